@@ -1,4 +1,4 @@
-"""From home through the plan into the shift, and back in after a loss."""
+"""Navigation from home through the briefing to the shift, and back after it."""
 
 from __future__ import annotations
 
@@ -32,13 +32,12 @@ def screen_of(player: Player) -> type:
 
 
 async def finish(player: Player, **changed: Any) -> None:
-    """The shift ends as it does when it is left alone, but for what is changed; without being played here."""
+    """End the shift with the idle result, changed as given, without playing it."""
     setting = player.shift.setting
     await player.end_with(replace(idle_result(setting.level.id, strategy=setting.offer.name), **changed))
 
 
-async def test_home_plan_shift_and_every_step_back(tmp_path: Path) -> None:
-    """↵ ↵ from home is the shift, stopped at 0:00; esc goes back home from the plan."""
+async def test_enter_goes_from_home_to_briefing_to_a_paused_shift_and_escape_goes_back(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("enter")
         assert screen_of(player) is BriefingScreen
@@ -58,8 +57,8 @@ async def test_home_plan_shift_and_every_step_back(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_level_that_is_named_is_briefed_first(tmp_path: Path) -> None:
-    """With the strategy and night that were asked for; also on the first run, which else begins with a shift."""
+async def test_level_named_on_the_command_line_opens_its_briefing(tmp_path: Path) -> None:
+    """With the requested strategy and seed, even on a first launch."""
     async with playing(tmp_path / "a", won=True, skip_home=True, offer="pb-async", seed="MANGO") as player:
         assert "[pb-async]" in player.text
         assert quote("screens.night", night="MANGO") in player.text
@@ -75,8 +74,8 @@ async def test_a_level_that_is_named_is_briefed_first(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_after_a_loss_enter_is_the_whole_way_back_in(tmp_path: Path) -> None:
-    """Another night at once, with the plan as it was; `p` is the plan itself."""
+async def test_enter_after_a_loss_retries_with_the_same_plan(tmp_path: Path) -> None:
+    """`p` opens the briefing instead."""
     async with playing(tmp_path, won=True) as player:
         await player.press("enter", "1", "enter")
         await finish(player, outcome=RunOutcome.LOST, stars=0)
@@ -92,7 +91,7 @@ async def test_after_a_loss_enter_is_the_whole_way_back_in(tmp_path: Path) -> No
 
 @pytest.mark.slow
 async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> None:
-    """And so does `n`, whatever the outcome; `p` is the plan once more."""
+    """So does `n` after any outcome; `p` reopens the briefing."""
     async with playing(tmp_path, won=True) as player:
         await player.press("enter", "enter")
         await finish(player, outcome=RunOutcome.WON, stars=2)
@@ -112,8 +111,7 @@ async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> No
 
 
 @pytest.mark.slow
-async def test_levels_are_chosen_at_home(tmp_path: Path) -> None:
-    """↑ ↓ go through all of them, ← → through acts; what is not open says what opens it and cannot be played."""
+async def test_arrow_keys_select_levels_and_a_locked_one_cannot_be_started(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("escape", "y", "down")
         assert "TWO ROOMS" in player.text
@@ -127,8 +125,7 @@ async def test_levels_are_chosen_at_home(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_who_comes_back_finds_the_next_level_marked(tmp_path: Path) -> None:
-    """What was lost last, or what a win has opened; after a win in the same game as well."""
+async def test_home_selects_the_level_last_lost_or_newly_unlocked(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("down", "enter", "2", "enter")
         assert player.shift.setting.level.id == "two-rooms"
@@ -142,8 +139,7 @@ async def test_who_comes_back_finds_the_next_level_marked(tmp_path: Path) -> Non
 
 
 @pytest.mark.slow
-async def test_home_after_a_lost_first_shift_has_its_record_and_the_other_levels(tmp_path: Path) -> None:
-    """The arrows choose before it, too."""
+async def test_home_shows_the_record_and_other_levels_after_a_lost_first_shift(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("escape", "y")
         await player.press("right")
@@ -158,8 +154,7 @@ async def test_home_after_a_lost_first_shift_has_its_record_and_the_other_levels
 
 
 @pytest.mark.slow
-async def test_the_mouse_chooses_level_offer_and_page(tmp_path: Path) -> None:
-    """A station once and again, a card, and twice to play it."""
+async def test_mouse_selects_level_offer_and_page(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, size=(80, 24)) as player:
         await player.click("Two Rooms")
         assert "TWO ROOMS" in player.text
@@ -174,8 +169,8 @@ async def test_the_mouse_chooses_level_offer_and_page(tmp_path: Path) -> None:
         assert player.shift.setting.offer.name == "pb-sync"
 
 
-async def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
-    """Cards, details and plan; ↵ starts from each; at 120x40 the last two are one page."""
+async def test_tab_cycles_the_briefing_pages_at_80x24(tmp_path: Path) -> None:
+    """Enter starts from any page. At 120x40, details and plan share one page."""
     async with playing(tmp_path, won=True, size=(80, 24)) as player:
         await player.press("enter", "tab")
         assert quote("screens.you-promised") in player.text
@@ -193,8 +188,7 @@ async def test_at_80x24_tab_turns_the_page(tmp_path: Path) -> None:
         assert screen_of(player) is ShiftScreen
 
 
-async def test_paper_and_hints(tmp_path: Path) -> None:
-    """`p` is a page of its own, `i` gives one hint after the other and stops at the last."""
+async def test_p_opens_the_paper_and_i_steps_through_the_hints(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("enter", "p")
         assert "Ongaro's dissertation 2014" in player.text
@@ -206,8 +200,7 @@ async def test_paper_and_hints(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_knobs_are_turned_and_the_plan_is_remembered(tmp_path: Path) -> None:
-    """↑↓ choose, ←→ turn, the ends hold; the shift runs with them, and a later briefing still has them."""
+async def test_knob_changes_apply_to_the_shift_and_are_remembered(tmp_path: Path) -> None:
     level = replace(find_level("first-cut"), plan_knobs=("reads", "election-timeout", "replication"))
 
     async with playing(tmp_path, won=True, level=level) as player:
@@ -230,8 +223,7 @@ async def test_knobs_are_turned_and_the_plan_is_remembered(tmp_path: Path) -> No
 
 
 @pytest.mark.slow
-async def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) -> None:
-    """`w`: four times the speed, no stop at pages, no move, and afterwards the save is as it was."""
+async def test_watch_mode_runs_fast_allows_no_moves_and_records_nothing(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, level=find_level("two-rooms")) as player:
         await player.press("enter", "w")
         shift = player.shift
@@ -266,8 +258,7 @@ async def test_watching_is_fast_marked_powerless_and_not_kept(tmp_path: Path) ->
 
 
 @pytest.mark.slow
-async def test_every_level_is_briefed(tmp_path: Path) -> None:
-    """Whatever is shipped; ascii is ascii."""
+async def test_briefing_is_ascii_only_in_ascii_mode(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, options=PlayerOptions(ink=RenderMode.ASCII, reduced_motion=True)) as player:
         for level in few_levels():
             player.app.post_message(OpenBriefing(level.id))

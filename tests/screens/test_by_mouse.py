@@ -1,4 +1,4 @@
-"""The smallest terminal, by mouse alone: whatever leads on is a key at the foot, and each of these can be clicked."""
+"""Navigating by mouse alone on the smallest terminal."""
 
 import pytest
 from players import playing
@@ -14,7 +14,7 @@ from capgame.tui.widgets.appearance import key_label_overrides
 
 
 @pytest.mark.slow
-async def test_clicks_lead_into_the_playground_home_and_out(tmp_path):
+async def test_clicks_open_the_playground_return_home_and_quit(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         await player.click("c " + tr("packs.next-key"))  # any campaign but On Call lists the other modes
         await player.click(tr("home.playground-name"))
@@ -28,8 +28,8 @@ async def test_clicks_lead_into_the_playground_home_and_out(tmp_path):
 
 
 @pytest.mark.parametrize("ink", [RenderMode.FULL, RenderMode.ASCII])
-def test_every_key_of_home_has_room_at_every_width(ink):
-    """Caps are longer in ascii."""
+def test_every_home_key_hint_fits_at_every_width(ink):
+    """Key labels are longer in ASCII mode."""
     for width in range(80, 200):
         canvas = Canvas(width, 1, DARK_PALETTE, ink)
         canvas.key_labels = key_label_overrides(ink, {})

@@ -64,7 +64,7 @@ async def test_a_hint_names_the_offers_with_no_known_win_and_choosing_closes_it(
         assert quote("chooser.no-known-win-hint") not in player.text
 
 
-async def test_the_keys_of_a_narrow_footer_stay_apart(tmp_path):
+async def test_narrow_footer_keeps_key_hints_apart(tmp_path):
     async with briefed(tmp_path, find_level("opening-night"), size=(80, 24)) as player:
         await player.press("1")
         assert f"  h {tr('keys.hint')}  " in player.text
@@ -85,7 +85,7 @@ async def test_the_demo_steps_through_a_partition_and_selects_nothing(tmp_path):
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
 
 
-async def test_a_key_finishes_a_moving_step_before_it_goes_on(tmp_path, monkeypatch):
+async def test_key_finishes_the_demo_animation_before_advancing(tmp_path, monkeypatch):
     monkeypatch.setattr("capgame.tui.briefing.demo_screen.FRAME_S", 3600)
     async with briefed(
         tmp_path, options=PlayerOptions(ink=RenderMode.FULL, kernel="stepped", prepares_rewind=False)
@@ -126,7 +126,7 @@ async def test_after_a_loss_with_an_offer_that_cannot_win_enter_leads_to_the_cho
         assert player.text.count(tr("verdict.no-known-win")) == 1
 
 
-async def test_without_a_worker_the_trade_off_says_so_and_keys_work(tmp_path):
+async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
     def refuse(_):
         raise OSError
 

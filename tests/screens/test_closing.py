@@ -1,4 +1,4 @@
-"""Keys that come faster than a screen closes."""
+"""Keys that arrive while a screen is closing."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ from textual import events
 from capgame.tui.home.screen import HomeScreen
 
 
-async def test_a_key_too_many_closes_no_other_screen(tmp_path: Path) -> None:
-    """Help is closed twice at once; what lies under it gets the second key."""
+async def test_extra_close_key_does_not_close_the_screen_below(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         assert isinstance(player.app.screen, HomeScreen)
         await player.press("question_mark")
@@ -21,8 +20,8 @@ async def test_a_key_too_many_closes_no_other_screen(tmp_path: Path) -> None:
         assert player.app.is_running
 
 
-async def test_a_late_key_is_passed_on_once(tmp_path: Path) -> None:
-    """Twice would be a flood: each of both may come late again."""
+async def test_late_key_is_forwarded_only_once(tmp_path: Path) -> None:
+    """Each forwarded copy could arrive late again, causing a flood."""
     async with playing(tmp_path) as player:
         await player.press("enter")
         shift = player.shift
@@ -34,8 +33,8 @@ async def test_a_late_key_is_passed_on_once(tmp_path: Path) -> None:
         assert [event.key for event in heard if isinstance(event, events.Key)] == ["i"]
 
 
-async def test_a_search_that_begins_when_the_palette_is_closed_is_no_crash(tmp_path: Path) -> None:
-    """As when a letter and esc come at once."""
+async def test_search_after_the_palette_has_closed_does_not_crash(tmp_path: Path) -> None:
+    """This happens when a letter and Escape arrive together."""
     async with playing(tmp_path) as player:
         await player.press("ctrl+p")
         palette = player.app.screen

@@ -1,4 +1,4 @@
-"""Every verb of the game can be picked with keys alone: on a bare console, and some of them in the game."""
+"""Every move can be entered with keys alone."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ def at_the_console(offer: str, of: Callable[[str], Session] = only_looked_at) ->
     return session, input_state(session)
 
 
-def test_a_dear_move_is_asked_for_once_more_with_what_speaks_against_it() -> None:
+def test_risky_move_needs_confirmation_and_shows_its_warning() -> None:
     session, console = at_the_console("prices=pb")
     assert press(console, session, ["w", "1"]) is None
     assert draft_command_row(console.draft).text == tr("game.confirm", move=console.draft.text)
@@ -135,8 +135,7 @@ def press(console: InputState, session: Session, keys: list[str]) -> Move | None
 
 
 @pytest.mark.parametrize(("keys", "move"), PICKED.items())
-def test_keys_make_a_move(keys: str, move: str) -> None:
-    """The move is whole, is what was meant, and the level has it."""
+def test_key_sequence_builds_the_expected_move(keys: str, move: str) -> None:
     session, console = at_the_console(RAFT if VERBS[move.split()[0]].key in "xcu" else "")
     made = press(console, session, keys.split())
     assert made == parse_move(move)
@@ -144,13 +143,12 @@ def test_keys_make_a_move(keys: str, move: str) -> None:
     assert console.draft is None
 
 
-def test_every_kind_of_argument_is_picked_somewhere() -> None:
+def test_cases_cover_every_kind_of_argument() -> None:
     picked = {VERBS[move.split()[0]].arguments for move in PICKED.values()}
     assert picked == {verb.arguments for verb in VERBS.values()}
 
 
-def test_the_same_key_undoes() -> None:
-    """On a node where it is set, the key of freeze thaws, and so on; the fact says that it is free."""
+def test_same_key_undoes_freeze_fence_and_drain_for_free() -> None:
     for verb, undoing in (("freeze", "thaw"), ("fence", "unfence"), ("drain", "undrain")):
         session, console = at_the_console("", four_seconds_on)
         assert session.submit(f"{verb} n2").accepted
@@ -165,8 +163,7 @@ def test_the_same_key_undoes() -> None:
         assert undoing not in {each.verb for each in build_shift_view(session).verbs}
 
 
-def test_a_step_is_taken_back_at_a_time() -> None:
-    """A typed character, then a word, then the verb."""
+def test_back_removes_a_character_then_an_argument_then_the_verb() -> None:
     session, console = at_the_console("")
     press(console, session, ["s", "e", "3", "5"])
     words = []
@@ -177,8 +174,7 @@ def test_a_step_is_taken_back_at_a_time() -> None:
 
 
 @pytest.mark.slow
-async def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
-    """Lists and numbers, with real keys in a game; products by key and mouse."""
+async def test_list_and_number_arguments_and_product_switching_work_in_the_game(tmp_path: Path) -> None:
     level = load_text(LEVEL)
     async with playing(tmp_path, level=level, offer=RAFT, skip_home=True) as player:
         await player.press("enter")
@@ -199,8 +195,8 @@ async def test_moves_of_every_kind_in_the_game(tmp_path: Path) -> None:
         assert shift.live.session.service.name == "seats"
 
 
-async def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
-    """Nobody is promoted among replicas without a primary: the facts at its targets are those of the prices."""
+async def test_strategy_specific_move_switches_to_its_product(tmp_path: Path) -> None:
+    """Only the prices have a primary, so `promote` must show their state."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True) as player:
         await player.press("enter", "3")
         assert player.shift.live.session.service.name == "seats"
@@ -215,7 +211,7 @@ async def test_a_verb_of_one_strategy_shows_its_product(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_question_keeps_its_warning_after_a_move_for_another_product(tmp_path: Path) -> None:
+async def test_confirmation_keeps_its_warning_after_a_move_on_another_product(tmp_path: Path) -> None:
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True) as player:
         await player.press("enter")
         console, session = player.shift.move_input.state, player.shift.live.session
@@ -233,8 +229,8 @@ async def test_a_question_keeps_its_warning_after_a_move_for_another_product(tmp
         assert console.current_preview == warning
 
 
-async def test_a_small_screen_answers_moves_too(tmp_path: Path) -> None:
-    """Two rows of verbs leave no room for the command row at 80x24, except while it has something to say."""
+async def test_small_screen_shows_the_response_to_a_move(tmp_path: Path) -> None:
+    """At 80x24, two rows of verbs hide the command row unless it has a message."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True, size=(80, 24)) as player:
         await player.press("enter", "z", "2")
         assert quote("evidence.accepted-standing", move="freeze n2") in player.text, player.text

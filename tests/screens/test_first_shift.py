@@ -1,4 +1,4 @@
-"""From nothing to the first win: by keys, by mouse, by command, by palette."""
+"""From first launch to the first win, by keys, mouse, command line and palette."""
 
 from __future__ import annotations
 
@@ -34,8 +34,7 @@ def result_of(player: Player) -> RunResult:
     return screen._result
 
 
-async def test_a_shift_begins_stopped(tmp_path: Path) -> None:
-    """The clock stands at 0:00, and the headline says which two keys there are."""
+async def test_shift_starts_paused_with_key_hints(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.frames(10)
         assert player.shift.live.session.now == 0
@@ -56,8 +55,7 @@ async def test_a_shift_begins_stopped(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
-    """In the place of its speed: a page, or whose customers are served less than half."""
+async def test_automatic_pause_shows_its_reason_in_place_of_the_speed(tmp_path: Path) -> None:
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True, stop_at_pages=False)
     async with playing(tmp_path, size=(80, 24), level=CONSOLE_OPEN, options=options) as player:
         await player.press("space")
@@ -74,8 +72,7 @@ async def test_a_clock_that_stops_by_itself_says_why(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
-    """space, wait for the clock to stop by itself, r e 1, space: three stars, kept in the save."""
+async def test_first_level_is_won_with_three_stars_by_keys_alone(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")
         stopped = await player.until_it_stops()
@@ -95,7 +92,7 @@ async def test_keys_alone_win_with_three_stars(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path) -> None:
+async def test_route_prompt_fits_80_columns(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=CONSOLE_OPEN) as player:
         await player.burst("re")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
@@ -103,8 +100,8 @@ async def test_the_question_where_to_route_is_whole_in_80_columns(tmp_path: Path
 
 
 @pytest.mark.slow
-async def test_keys_that_come_at_once_are_taken_in_their_order(tmp_path: Path) -> None:
-    """`r e 1` pasted, or typed while the machine is busy, is a move all the same; so is `:route eu n2` and ↵."""
+async def test_burst_of_keys_is_handled_in_order(tmp_path: Path) -> None:
+    """As when they are pasted, or typed while the machine is busy."""
     async with playing(tmp_path) as player:
         await player.press("space")
         await player.until_it_stops()
@@ -115,7 +112,7 @@ async def test_keys_that_come_at_once_are_taken_in_their_order(tmp_path: Path) -
 
 @pytest.mark.slow
 async def test_arrows_and_enter_alone_make_a_move(tmp_path: Path) -> None:
-    """The palette begins a move without letters; ↵ takes what is marked, which is whoever fares worst."""
+    """Enter takes the marked choice, which starts on the worst-served group."""
     async with playing(tmp_path) as player:
         await player.press("enter")
         await player.until_it_stops()
@@ -127,7 +124,6 @@ async def test_arrows_and_enter_alone_make_a_move(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
-    """Click the cap that starts the clock, the verb, the customers, the node."""
     async with playing(tmp_path) as player:
         await player.click(quote("game.coach-start"))
         assert player.shift.live.running
@@ -143,7 +139,7 @@ async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 async def test_the_command_line_completes_and_runs(tmp_path: Path) -> None:
-    """`:` stops the clock, tab completes legal words, ↵ runs, and the clock goes on."""
+    """`:` pauses the clock, Tab completes, and Enter submits the move and resumes."""
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await player.press("space")
         await player.frames(20)
@@ -159,8 +155,7 @@ async def test_the_command_line_completes_and_runs(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None:
-    """A node that is not there: the nearest are named, and the line is still open."""
+async def test_refused_command_shows_why_and_stays_open_for_editing(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("colon", *"route", "space", *"eu", "space", *"n9", "enter")
         assert "n9" in player.text
@@ -172,8 +167,7 @@ async def test_a_refusal_says_why_and_stays_to_be_mended(tmp_path: Path) -> None
         assert not player.shift.move_input.line.has_class("-open")
 
 
-async def test_attention_that_is_spent_refuses_with_the_time(tmp_path: Path) -> None:
-    """Three moves, then none: the key says when the next can be paid."""
+async def test_move_without_attention_is_refused_with_the_time_to_refill(tmp_path: Path) -> None:
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         for node in ("n1", "n2", "n3"):
             await player.shift.move_input.submit(parse_move(f"route eu {node}"))
@@ -186,7 +180,7 @@ async def test_attention_that_is_spent_refuses_with_the_time(tmp_path: Path) -> 
 
 @pytest.mark.slow
 async def test_the_palette_lists_the_legal_moves(tmp_path: Path) -> None:
-    """ctrl+p stops the shift, shows every whole move, and ↵ runs the chosen one."""
+    """Ctrl+P pauses the shift, and Enter makes the selected move."""
     async with playing(tmp_path) as player:
         shift = player.shift
         await player.press("space")
@@ -203,8 +197,7 @@ async def test_the_palette_lists_the_legal_moves(tmp_path: Path) -> None:
         assert player.shift.live.running
 
 
-async def test_leaving_before_anything_happened_leads_home(tmp_path: Path) -> None:
-    """esc asks, ↵ leaves; nothing is recorded."""
+async def test_leaving_an_unstarted_shift_goes_home_and_records_nothing(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("escape", "y")
         assert isinstance(player.app.screen, HomeScreen)
@@ -213,9 +206,8 @@ async def test_leaving_before_anything_happened_leads_home(tmp_path: Path) -> No
 
 
 @pytest.mark.slow
-async def test_the_first_win_unlocks_the_lie(tmp_path: Path) -> None:
-    """Who has won comes home; the briefing has the other strategy under `2`, and so has the postmortem, which compares
-    both, left alone."""
+async def test_first_win_unlocks_the_second_strategy(tmp_path: Path) -> None:
+    """It is under `2` in the briefing, and the postmortem compares both."""
     async with playing(tmp_path, won=True) as player:
         assert isinstance(player.app.screen, HomeScreen)
         await player.press("enter")
@@ -231,7 +223,7 @@ async def test_the_first_win_unlocks_the_lie(tmp_path: Path) -> None:
         assert player.shift.setting.offer.name == "raft"
 
 
-async def test_a_stop_for_an_outage_is_explained_under_the_trouble(tmp_path: Path) -> None:
+async def test_outage_pause_is_explained_below_the_headline(tmp_path: Path) -> None:
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True, stop_at_pages=False, kernel="stepped")
     async with playing(tmp_path, level=CONSOLE_OPEN, options=options) as player:
         await player.press("space")

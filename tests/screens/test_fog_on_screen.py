@@ -1,4 +1,4 @@
-"""A shift in fog, with keys: an old sight is marked as one, and a probe shows for long enough what is there."""
+"""A shift in fog: stale information is marked, and a probe's result stays long enough to be read."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ FOGGED = CLEAR.replace("allow: [tune", "allow: [probe, tune").replace("  monitor
 
 
 async def until(player: Player, second: int) -> None:
-    """Let the clock run, whatever stops it."""
+    """Run until that second, resuming after every pause."""
     live = player.shift.live
     while live.session.now < second * 1_000_000:
         if live.paused:
@@ -42,7 +42,7 @@ async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None
         assert player.shift.live.speed == 4
 
 
-async def test_the_inspector_gives_no_load_and_no_links_that_only_a_probe_could_see(tmp_path: Path) -> None:
+async def test_inspector_hides_load_and_links_in_fog_until_probed(tmp_path: Path) -> None:
     async with playing(tmp_path, level=load_text(FOGGED), skip_home=True) as player:
         await player.press("enter")
         await until(player, 2)
@@ -51,7 +51,7 @@ async def test_the_inspector_gives_no_load_and_no_links_that_only_a_probe_could_
         assert " 0/s" not in player.text
 
 
-async def test_the_last_warning_before_a_promotion_is_read_whole_on_the_least_screen(tmp_path: Path) -> None:
+async def test_promotion_warning_fits_the_smallest_screen(tmp_path: Path) -> None:
     async with playing(tmp_path, level=load_text(FOGGED), skip_home=True, size=(80, 24)) as player:
         await player.press("enter")
         await until(player, 2)

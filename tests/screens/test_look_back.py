@@ -1,4 +1,4 @@
-"""Any moment of a run as it was on the screen, and the way on from there."""
+"""Looking back at any moment of a run, and resuming from there."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ score: {uptime: 82%, truth: 99%, prices: {stale-read: 1}, stars: [700, 820]}
 
 @pytest.fixture(autouse=True)
 def no_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The run is played again in this one."""
+    """Replay in this process instead of the keeper's."""
 
     async def ask(_: KeeperProcess, setting: RunConfig, question: KeeperRequest) -> Any:
         keeper, until = ReplayKeeper(setting), question.now + question.ahead_us
@@ -85,8 +85,8 @@ async def play_until(player: Player, at: int) -> None:
 
 
 @pytest.mark.slow
-async def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None:
-    """From its postmortem, to when it was felt, with the key of the move that was missing."""
+async def test_lost_shift_can_be_won_by_resuming_from_the_postmortem(tmp_path: Path) -> None:
+    """The look-back opens at the first page, where the missing move is made."""
     async with playing(tmp_path, level=SHORT) as player:
         await player.until_it_is_over()
         lost = player.app.screen
@@ -125,8 +125,7 @@ async def test_a_lost_shift_is_won_by_going_back_into_it(tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-async def test_one_goes_by_seconds_and_by_what_happened(tmp_path: Path) -> None:
-    """And back to where the shift stands, which has not moved."""
+async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(tmp_path: Path) -> None:
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)
         shift = player.shift
@@ -160,7 +159,7 @@ async def test_one_goes_by_seconds_and_by_what_happened(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_move_that_is_not_given_after_all_drops_nothing(tmp_path: Path) -> None:
+async def test_cancelled_move_in_the_look_back_keeps_the_later_run(tmp_path: Path) -> None:
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)
         shift = player.shift
@@ -181,8 +180,8 @@ async def test_a_move_that_is_not_given_after_all_drops_nothing(tmp_path: Path) 
         assert (shift.live.session.now, len(shift.live.session.operator.records)) == (5 * S, 0)
 
 
-def test_a_postmortem_leads_to_where_one_could_act() -> None:
-    """Not to the second before the page: until it rings nothing is allowed."""
+def test_look_back_from_a_postmortem_starts_at_a_page() -> None:
+    """Not a second earlier, because no move is allowed until then."""
     level = load_text(new_level_text("night").replace("at: 6s..11s", "at: 6500ms"))
     past = RewindableRun(configure_run(level), (), 40 * S)
     played = PlayedRun(past, RewindHistory(past.setting, AutoPause(PlayerOptions())), Race(), 0, ())
@@ -190,7 +189,7 @@ def test_a_postmortem_leads_to_where_one_could_act() -> None:
     assert played.first_page_since(30 * S).at == 30 * S
 
 
-def test_from_a_lost_stand_one_looks_first_at_the_last_page() -> None:
+def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
     past = RewindableRun(configure_run(find_level("first-cut")), (), 43 * S)
     played = PlayedRun(past, RewindHistory(past.setting, AutoPause(PlayerOptions())), Race(), 0, ())
     log = [SimpleNamespace(at=14 * S, kind="fault"), SimpleNamespace(at=42 * S, kind="over")]
@@ -201,12 +200,12 @@ def test_from_a_lost_stand_one_looks_first_at_the_last_page() -> None:
     assert [played.look_back_screen(game, final_view=view).moment.at for view in views] == [14 * S, 42 * S]
 
 
-def test_the_key_of_every_move_begins_it_while_one_looks_back() -> None:
+def test_look_back_bindings_do_not_shadow_move_keys() -> None:
     bound = {key for binding in LookBackScreen.BINDINGS for key in binding.key.split(",")}
     assert bound.isdisjoint(verb.key for verb in VERBS.values())
 
 
-async def test_each_of_several_products_can_be_looked_at(tmp_path: Path) -> None:
+async def test_look_back_can_switch_products(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         past = RewindableRun(configure_run(find_level("the-long-night")), (), 2 * S)
         screen = LookBackScreen(PastViews(player.app.keeper, past, 0), past.moment(S), lambda *_: None)
@@ -216,7 +215,7 @@ async def test_each_of_several_products_can_be_looked_at(tmp_path: Path) -> None
             await player.until(lambda shown=shown: screen.view and screen.view.products[shown].shown)
 
 
-async def test_the_clock_of_a_run_that_was_only_watched_stops_for_whoever_goes_on(tmp_path: Path) -> None:
+async def test_resuming_a_watched_run_pauses_at_pages_again(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         player.app.post_message(StartShift(watch=True))
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
@@ -227,7 +226,7 @@ async def test_the_clock_of_a_run_that_was_only_watched_stops_for_whoever_goes_o
         assert played.rewind.point_at(played.past.last).autopause.next_page_time(session, session.duration) is not None
 
 
-def test_a_pasted_run_is_looked_at_as_it_was_played() -> None:
+def test_pasted_run_is_looked_back_on_with_its_seed_and_moves() -> None:
     level, moves = find_level("first-cut"), ["16s route eu n1"]
     result = run_level(level, seed="FIG7", moves=moves).result
     past = screens._played_run(decode_run(encode_run(result, level)), PlayerOptions()).past

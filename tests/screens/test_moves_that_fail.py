@@ -1,4 +1,4 @@
-"""A move that is bound to fail is warned of, and one that fails stops the clock as a page does."""
+"""A move that will fail gets a warning, and one that fails pauses the clock."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ async def paged(player):
 
 
 @pytest.mark.slow
-async def test_a_newcomer_that_is_not_listed_last_is_warned_of_while_it_is_typed(tmp_path):
+async def test_chain_reconfiguration_with_a_new_node_not_last_warns_while_typed(tmp_path):
     async with playing(tmp_path, level=find_level("chain-gang"), won=True, skip_home=True, seed="NITI3") as player:
         await paged(player)
         session = player.shift.live.session
@@ -41,8 +41,8 @@ async def test_a_newcomer_that_is_not_listed_last_is_warned_of_while_it_is_typed
 
 
 @pytest.mark.slow
-async def test_a_move_that_fails_stops_the_clock_as_a_page_does(tmp_path):
-    """It says why in the headline, and a pause key that comes just too late doesn't start it again."""
+async def test_failed_move_pauses_the_clock_like_a_page(tmp_path):
+    """The headline says why, and a pause key that arrives just afterwards doesn't resume."""
     async with playing(tmp_path, level=find_level("tomorrows-writes"), won=True, skip_home=True, seed="OWL") as player:
         await paged(player)
         await player.burst(":clock n1\r")  # it is n2's that is wrong

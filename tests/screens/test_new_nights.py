@@ -1,4 +1,4 @@
-"""No night comes twice, and the same one again is a choice."""
+"""Each attempt gets a new seed, unless the player asks for the same one."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ async def ask(player: Player, message: StartShift | GoHome) -> None:
 
 
 @pytest.mark.slow
-async def test_every_try_is_another_night(tmp_path: Path) -> None:
-    """The very first shift is the level's own night; then new ones, in this game and in the next; or the same again."""
+async def test_every_attempt_gets_a_new_seed_unless_one_is_requested(tmp_path: Path) -> None:
+    """The very first shift uses the level's own seed."""
     seen = []
     for _ in range(2):
         async with playing(tmp_path) as player:
@@ -42,8 +42,7 @@ async def test_every_try_is_another_night(tmp_path: Path) -> None:
     assert len(set(seen)) == len(seen) == 6
 
 
-def test_two_players_have_other_nights(tmp_path: Path) -> None:
-    """But for the first one."""
+def test_players_get_different_seeds_after_the_first(tmp_path: Path) -> None:
     level, others = find_level("first-cut"), set()
     for folder in "abc":
         nights = NightPicker(Progress(tmp_path / folder), {})
@@ -54,7 +53,7 @@ def test_two_players_have_other_nights(tmp_path: Path) -> None:
     assert NightPicker(kept_by_an_older_game, {}).next(level) != level.seed
 
 
-def test_a_new_night_has_another_cause_than_the_last_two(tmp_path: Path) -> None:
+def test_new_seed_has_a_different_cause_from_the_last_two(tmp_path: Path) -> None:
     level, nights = find_level("stampede"), NightPicker(Progress(tmp_path), {})
     causes = [cause_for_seed(level, nights.next(level)).name for _ in range(60)]
     assert len(level.causes) == 4
@@ -62,7 +61,7 @@ def test_a_new_night_has_another_cause_than_the_last_two(tmp_path: Path) -> None
     assert causes[4:] != causes[:-4], "in a fixed order, the next cause would be known"
 
 
-def test_of_two_causes_either_may_come_next(tmp_path: Path) -> None:
+def test_with_two_causes_the_same_one_may_repeat(tmp_path: Path) -> None:
     level, nights = (
         replace(find_level("stampede"), causes=find_level("stampede").causes[:2]),
         NightPicker(Progress(tmp_path), {}),
@@ -72,8 +71,8 @@ def test_of_two_causes_either_may_come_next(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Path) -> None:
-    """Watching it is no try. Afterwards the plan offers it again, beside a new one."""
+async def test_requested_seed_is_used_for_the_first_attempt(tmp_path: Path) -> None:
+    """Watching doesn't use it up. Afterwards the briefing offers it again."""
     async with playing(tmp_path, won=True, skip_home=True, seed="MANGO") as player:
         assert quote("screens.night", night="MANGO") in player.text
         await player.press("w")
@@ -93,8 +92,8 @@ async def test_a_night_that_was_asked_for_is_that_of_the_first_try(tmp_path: Pat
     assert run.night
 
 
-async def test_the_theme_and_the_plan_are_remembered(tmp_path: Path) -> None:
-    """What a player has set is as it was left when the game opens again; a theme that is gone is our own."""
+async def test_theme_and_plan_persist_across_games(tmp_path: Path) -> None:
+    """An unknown theme or offer falls back to the default."""
     async with playing(tmp_path, won=True, skip_home=True) as player:
         assert player.app.progress.chosen("theme") is None
         player.app.theme = "gruvbox"

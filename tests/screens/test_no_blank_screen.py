@@ -15,7 +15,7 @@ from capgame.tui.playground.start import open_smallest_cluster
 
 @pytest.mark.slow
 def test_a_screen_is_painted_when_it_is_first_shown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A cluster of one's own, a sheet over it, and the help."""
+    """Covers the playground, a form over it, and the help."""
     first: dict[str, str] = {}
     display = CapgameApp._display
 

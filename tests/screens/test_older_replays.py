@@ -28,7 +28,7 @@ def look(path, monkeypatch):
 
 
 @pytest.mark.slow
-async def test_it_opens_unverified_with_both_results(tmp_path, monkeypatch):
+async def test_older_replay_opens_unverified_with_both_scores(tmp_path, monkeypatch):
     code, (screen,) = look(OLD_CART, monkeypatch)
     assert code == 0
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=PlayerOptions(), home_screen=screen)
@@ -51,13 +51,13 @@ def test_a_mismatch_under_the_current_rules_does_not_open(tmp_path, monkeypatch)
     assert look(forged, monkeypatch) == (1, [])
 
 
-def test_one_that_cannot_be_played_does_not_open(tmp_path, monkeypatch):
+def test_unplayable_replay_does_not_open(tmp_path, monkeypatch):
     unknown = tmp_path / "unknown.capreplay"
     unknown.write_text(OLD_CART.read_text(encoding="ascii").replace("e8ed0408", "00000000"), encoding="ascii")
     assert look(unknown, monkeypatch) == (3, [])
 
 
-def test_pasted_into_the_game_it_has_a_run_to_look_at():
+def test_pasted_older_replay_is_undecided_but_viewable():
     view = verify_pasted_code(OLD_CART.read_text(encoding="ascii"))
     assert (view.state, view.result.score) == (CodeState.UNDECIDED, 995)
     assert view.sentences == (view.notice,)

@@ -35,7 +35,7 @@ def test_narrow_glyphs_fill_the_same_cells_and_leave_chinese_alone():
     assert to_narrow(text).endswith('"值班"\x1b[0m')
 
 
-def test_a_width_that_is_no_width_is_refused():
+def test_invalid_ambiguous_width_is_rejected():
     with pytest.raises(BadInput, match="CAPGAME_AMBIGUOUS_WIDTH"):
         configured_width({"CAPGAME_AMBIGUOUS_WIDTH": "wide"})
 
@@ -80,7 +80,7 @@ def test_the_editor_screen_returns_and_keeps_the_reason_when_the_external_editor
 
 
 @pytest.mark.slow
-def test_regions_have_a_ground_of_their_own_in_256_colours(tmp_path):
+def test_regions_have_a_distinct_background_in_256_colours(tmp_path):
     terminal = Terminal(tmp_path, *CLUSTER, COLORTERM="", NO_COLOR="")
     assert terminal.shows(NODE)
     stop(terminal)

@@ -1,4 +1,4 @@
-"""What a player has written: listed at home, and played, edited and built on from there."""
+"""The player's own levels: listed at home, and played, edited or opened in the playground from there."""
 
 from __future__ import annotations
 
@@ -28,8 +28,10 @@ def written(folder: Path) -> Path:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("key", "opened"), [("enter", BriefingScreen), ("e", EditorScreen), ("b", PlaygroundScreen)])
-async def test_a_level_of_ones_own_is_opened_from_home(key: str, opened: type[Screen[None]], tmp_path: Path) -> None:
-    """The campaign stays where it is; who has written comes back to the list, and from there home."""
+async def test_own_level_can_be_played_edited_or_opened_in_the_playground(
+    key: str, opened: type[Screen[None]], tmp_path: Path
+) -> None:
+    """The campaign's selection is unchanged, and the editor returns to the list."""
     written(tmp_path)
 
     async with playing(tmp_path) as player:
@@ -48,7 +50,7 @@ async def test_a_level_of_ones_own_is_opened_from_home(key: str, opened: type[Sc
         assert player.app.campaign.level.id == "first-cut"
 
 
-def test_a_file_that_is_gone_is_not_listed_and_a_spoiled_one_says_why(tmp_path: Path) -> None:
+def test_missing_file_is_not_listed_and_an_invalid_one_shows_its_error(tmp_path: Path) -> None:
     file, progress = written(tmp_path), Progress(tmp_path)
     file.write_text("id: night\n")
     assert list_own_levels(progress)[0].error

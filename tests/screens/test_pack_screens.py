@@ -55,7 +55,7 @@ def test_each_pack_has_its_own_progress(tmp_path):
     assert (campaign.level.shipped, campaign.home().stars) == (True, 0)
 
 
-def test_the_results_of_a_class_name_the_pack(tmp_path):
+def test_class_results_name_the_pack(tmp_path):
     win(open_campaign(tmp_path, write_pack(tmp_path / "a", "first-cut")), "a/first-cut")
     (row,) = collect_results([Player("1", "Ada", tmp_path)], (), ["first-cut", "a/first-cut"])
     assert [standing.level for standing in row.standings] == ["a/first-cut"]

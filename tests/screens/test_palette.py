@@ -1,4 +1,4 @@
-"""The palette reaches whatever the letters of the screen do, and is painted in the player's ink."""
+"""The command palette offers what the screen's keys do, in the current render mode."""
 
 import pytest
 from players import playing
@@ -16,7 +16,7 @@ def _highlighted(player):
 
 
 @pytest.mark.slow
-async def test_a_keyboard_without_our_letters_opens_everything_and_ascii_stays_ascii(tmp_path):
+async def test_palette_runs_a_screen_action_and_respects_ascii_mode(tmp_path):
     name = tr("keys.deeds")
     async with playing(tmp_path, won=True, options=PlayerOptions(ink=RenderMode.ASCII)) as player:
         await player.press("ctrl+p")

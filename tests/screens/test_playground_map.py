@@ -107,7 +107,7 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
         assert active_faults(screen) == ["cut n4 | n5", "crash n2"]
 
 
-async def test_a_nodes_menu_works_by_keys_and_leaves_a_paused_clock_paused(tmp_path):
+async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
         await player.press("space", "asterisk", "4", "5")

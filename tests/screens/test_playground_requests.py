@@ -1,4 +1,4 @@
-"""Being the client in the playground: by keys and clicks, through rewinds, other strategies and saving."""
+"""Sending single requests in the playground, by keys and clicks."""
 
 import pytest
 from players import playing
@@ -33,7 +33,7 @@ READ = {"at": "3s", "to": "n3", "op": "read", "key": "mine"}
 
 
 async def settled(player):
-    """The screen, once the level has been played again."""
+    """Return the playground screen once it has replayed the level."""
     app = player.app
     await player.until(lambda: isinstance(app.screen, PlaygroundScreen) and not app.screen.workshop.is_replaying)
     await player.until(lambda: app.screen.is_mounted and not app.screen.live.busy)
@@ -109,7 +109,7 @@ async def test_a_request_is_removed_and_restored(tmp_path):
 
 
 @pytest.mark.slow
-async def test_a_number_that_the_traffic_has_written_is_taken_from_it_and_traffic_can_be_turned_off(tmp_path):
+async def test_manual_write_value_is_unique_and_traffic_can_be_toggled(tmp_path):
     async with playing(tmp_path) as player:
         await open_playground(player, level_text_from_form({"length": "6s"}))
         await player.frames(2, real_us=SECOND_US)
@@ -162,7 +162,7 @@ def test_requests_that_no_longer_fit_are_removed_with_a_notice(change, left):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("level", ["first-cut", "stampede"])
-def test_traffic_comes_back_as_it_was(level):
+def test_restoring_traffic_restores_the_level_hash(level):
     text = find_level(level).source
     quiet = without_traffic(text)
     assert not has_traffic(quiet)

@@ -1,4 +1,4 @@
-"""The playground by keys and by clicks: a cluster at once, broken, changed, saved, left and found again."""
+"""The playground by keys and clicks: adding faults, editing, saving and resuming."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ S = 1_000_000
 
 
 async def built(player: Player) -> PlaygroundScreen:
-    """Once it is played again up to where it stood."""
+    """Return the playground screen once it has replayed up to its clock."""
     for _ in range(2_000):
         screen = player.app.screen
         if isinstance(screen, PlaygroundScreen) and screen.is_mounted and not screen.live.busy:
@@ -46,8 +46,7 @@ async def begin(player: Player) -> PlaygroundScreen:
 
 
 @pytest.mark.slow
-async def test_a_fault_now_is_played_from_where_the_clock_stood(tmp_path: Path) -> None:
-    """Two keys cut the leader off; undo gives the run back as it was, and redo the cut."""
+async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         screen = await begin(player)
         await player.frames(2, real_us=S)
@@ -68,8 +67,7 @@ async def test_a_fault_now_is_played_from_where_the_clock_stood(tmp_path: Path) 
 
 
 @pytest.mark.slow
-async def test_two_keys_in_a_row_open_one_form(tmp_path: Path) -> None:
-    """That of the first one: the second was pressed before there was anything to read. Behind it stands the shift."""
+async def test_two_quick_commands_open_only_the_first_form(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         workshop = (await begin(player)).workshop
         await player.press("minus")
@@ -82,8 +80,8 @@ async def test_two_keys_in_a_row_open_one_form(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_plays_that_went_with_their_fault_are_told_until_somebody_reads_it(tmp_path: Path) -> None:
-    """Also to whoever takes out the chosen fault, and puts in another one at once."""
+async def test_notice_about_dropped_plays_stays_until_dismissed(tmp_path: Path) -> None:
+    """Even if another fault is added at once."""
     async with playing(tmp_path) as player:
         text = find_level("first-cut").source
         player.app.switch_screen(open_playground(player.app, PlaygroundState(text)))
@@ -102,8 +100,7 @@ async def test_plays_that_went_with_their_fault_are_told_until_somebody_reads_it
 
 
 @pytest.mark.slow
-async def test_a_fault_of_the_future_is_moved_and_taken_out(tmp_path: Path) -> None:
-    """It is chosen by an arrow; what was changed is played when the clock goes on."""
+async def test_future_fault_can_be_moved_and_removed(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await begin(player)
         await player.press("X", "down", "down", "4", "0", "s", "enter")
@@ -118,7 +115,7 @@ async def test_a_fault_of_the_future_is_moved_and_taken_out(tmp_path: Path) -> N
 
 
 @pytest.mark.slow
-async def test_what_makes_no_sense_is_refused_with_the_reason(tmp_path: Path) -> None:
+async def test_invalid_fault_target_is_rejected_in_the_form(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await begin(player)
         await player.press("C", "down", *"n9")
@@ -128,8 +125,10 @@ async def test_what_makes_no_sense_is_refused_with_the_reason(tmp_path: Path) ->
 
 
 @pytest.mark.slow
-def test_it_is_saved_as_a_level_and_found_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Leaving asks nothing, since nothing is lost by it; nor is what was changed in its file before one builds on."""
+def test_playground_is_saved_as_a_level_and_resumed_from_its_draft(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Leaving needs no confirmation, and external edits to the file aren't overwritten."""
     monkeypatch.chdir(tmp_path)
     file = tmp_path / "dead.yaml"
 
@@ -164,10 +163,10 @@ def test_it_is_saved_as_a_level_and_found_again(tmp_path: Path, monkeypatch: pyt
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("key", "opened"), [("f5", BriefingScreen), ("f2", EditorScreen)])
-async def test_what_was_saved_is_named_whole_and_opened_by_a_key(
+async def test_saved_path_is_shown_in_full_and_the_level_opens_by_a_key(
     key: str, opened: type[Screen[None]], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The clock waits, so that the path can be read."""
+    """The clock pauses so that the path can be read."""
     monkeypatch.chdir(tmp_path)
 
     async with playing(tmp_path) as player:
@@ -183,8 +182,7 @@ async def test_what_was_saved_is_named_whole_and_opened_by_a_key(
 
 
 @pytest.mark.slow
-async def test_a_night_ends_with_the_comparison_and_is_built_on(tmp_path: Path) -> None:
-    """It can be gone back into, and ends again."""
+async def test_finished_run_opens_the_comparison_and_can_be_rewound(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         player.app.switch_screen(open_playground(player.app, PlaygroundState(begin_text({"length": "10s"}))))
         await built(player)
@@ -207,8 +205,7 @@ async def test_a_night_ends_with_the_comparison_and_is_built_on(tmp_path: Path) 
 
 
 @pytest.mark.slow
-async def test_a_new_fault_is_drawn_at_once_and_the_clock_waits_for_it(tmp_path: Path) -> None:
-    """The old night does not go on, whatever is pressed; the first key that builds is for the new one."""
+async def test_new_fault_is_drawn_at_once_and_keys_wait_for_the_replay(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         screen = await begin(player)
         await player.frames(2, real_us=S)

@@ -1,4 +1,4 @@
-"""The postmortem's summary page: three lines, hints one after the other, and every way back in under one key."""
+"""The postmortem screen: its summary, hints, and keys for playing again."""
 
 from __future__ import annotations
 
@@ -30,10 +30,7 @@ def lost() -> RunResult:
 
 
 @pytest.mark.slow
-async def test_a_loss_is_told_in_three_lines_with_charts_and_hints_one_key_behind(
-    tmp_path: Path, lost: RunResult
-) -> None:
-    """`d` there and back; `esc` goes the same way, then to the trade-off, and then home."""
+async def test_loss_shows_the_summary_with_details_and_hints_one_key_away(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(lost)
         await player.press("w")
@@ -72,8 +69,7 @@ async def test_a_win_that_lacks_a_star_has_hints_too(tmp_path: Path, lost: RunRe
 
 
 @pytest.mark.slow
-async def test_the_same_night_is_the_same_and_again_is_another(tmp_path: Path, lost: RunResult) -> None:
-    """`s` and `↵`."""
+async def test_s_retries_the_same_seed_and_enter_a_new_one(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path) as player:
         await player.end_with(lost)
         assert "pb-async" not in player.text  # only a win unlocks it
@@ -86,8 +82,8 @@ async def test_the_same_night_is_the_same_and_again_is_another(tmp_path: Path, l
 
 
 @pytest.mark.slow
-async def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path: Path) -> None:
-    """After six good seconds it has no stars, and no best run beside it, on either page."""
+async def test_abandoned_shift_is_marked_as_not_counted(tmp_path: Path) -> None:
+    """It shows no stars and no best run on either page."""
     result = idle_result(until_us=6_000_000)
     assert result.stars == 3
 
@@ -107,7 +103,7 @@ async def test_a_shift_that_was_left_is_not_counted_and_says_what_it_is(tmp_path
 
 
 @pytest.mark.slow
-async def test_an_offer_of_this_level_is_not_taken_along_by_a_key_that_came_before_it(tmp_path: Path) -> None:
+async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.end_with(run_level(find_level("first-cut"), moves=["page 1 + 2s route eu n1"]).result)
         postmortem = player.app.screen
@@ -120,7 +116,7 @@ async def test_an_offer_of_this_level_is_not_taken_along_by_a_key_that_came_befo
 
 
 @pytest.mark.slow
-async def test_how_it_went_wrong_and_what_it_cost_are_read_while_the_blame_is_still_sought(
+async def test_outcome_and_cost_are_shown_while_the_analysis_is_running(
     tmp_path: Path, lost: RunResult, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
@@ -144,7 +140,7 @@ async def test_how_it_went_wrong_and_what_it_cost_are_read_while_the_blame_is_st
 
 
 @pytest.mark.slow
-async def test_what_to_try_is_there_before_the_worker_answers(tmp_path: Path, lost: RunResult, monkeypatch) -> None:
+async def test_initial_advice_is_shown_before_the_worker_answers(tmp_path: Path, lost: RunResult, monkeypatch) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         monkeypatch.setattr(player.app.analysis, "run_on_level", lambda *_: asyncio.Event().wait())
         await player.end_with(lost)
@@ -170,7 +166,7 @@ async def test_the_best_known_run_is_played_during_the_shift_once_the_worker_is_
 
 
 @pytest.mark.slow
-async def test_stars_that_were_won_with_going_back_are_hollow_on_the_causes_page(
+async def test_stars_won_with_rewind_are_hollow_on_the_causes_page(
     tmp_path: Path, lost: RunResult, monkeypatch
 ) -> None:
     async def with_each_cause() -> list[CauseOutcome]:

@@ -104,7 +104,7 @@ async def wait(player, clock, seconds):
 
 
 async def debriefed(player, clock):
-    """Let a shift that is over settle, and wait for its debrief and the simulation."""
+    """Let a finished shift settle, and wait for its debrief and the simulation."""
     await wait(player, clock, 0.1)
     await wait(player, clock, 3)
     await shown(player, DebriefScreen)
@@ -368,7 +368,7 @@ async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_
         assert (fault.target, fault.at + fault.for_us) == ("eu | us", active.ended)
 
 
-async def test_the_cluster_form_refuses_unsupported_values_and_starts_that_cluster(tmp_path, servers, clock):
+async def test_cluster_form_rejects_unsupported_values_and_starts_the_chosen_cluster(tmp_path, servers, clock):
     async with opened(tmp_path, playground("redis")) as player:
         await player.press("W")
         screen = player.app.screen

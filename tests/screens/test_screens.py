@@ -1,4 +1,4 @@
-"""Every size, every ink, and whoever presses anything."""
+"""The screens at every size, in every render mode, and under random input."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ KEYS = (
 
 
 @pytest.mark.slow
-async def test_at_80x24_everything_that_counts_is_there(tmp_path: Path) -> None:
-    """Headline, both budgets, customers, playhead, attention; pager and inspector are drawers."""
+async def test_shift_shows_its_essentials_at_80x24(tmp_path: Path) -> None:
+    """The pager and the inspector become drawers."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("space")
         await player.until_it_stops()
@@ -50,8 +50,8 @@ async def test_at_80x24_everything_that_counts_is_there(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_the_screen_follows_the_terminal(tmp_path: Path) -> None:
-    """From 80x24 to 200x60 and back in the middle of a shift; too small says so, and nothing is lost."""
+async def test_shift_survives_resizing(tmp_path: Path) -> None:
+    """A terminal that is too small shows the required size."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("space")
         await player.frames(20)
@@ -67,8 +67,7 @@ async def test_the_screen_follows_the_terminal(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_the_ends_of_a_long_page_are_a_key_away(tmp_path: Path) -> None:
-    """Help at 24 rows: `end` shows its last line, `home` its first."""
+async def test_home_and_end_keys_scroll_a_long_page(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("question_mark")
         first = player.text
@@ -79,7 +78,7 @@ async def test_the_ends_of_a_long_page_are_a_key_away(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_ascii_ink_is_ascii_on_every_screen(tmp_path: Path) -> None:
+async def test_ascii_mode_is_ascii_on_every_screen(tmp_path: Path) -> None:
     texts = []
     async with playing(tmp_path, options=PlayerOptions(ink=RenderMode.ASCII, reduced_motion=True)) as player:
         await player.press("space")
@@ -96,8 +95,7 @@ async def test_ascii_ink_is_ascii_on_every_screen(tmp_path: Path) -> None:
     assert all(text.isascii() and len(set(text)) > 20 for text in texts)
 
 
-async def test_no_color_is_drawn_in_lines(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """With NO_COLOR nothing carries a colour, and nothing crashes."""
+async def test_no_color_variable_selects_line_mode(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("NO_COLOR", "1")
     monkeypatch.setenv("LC_ALL", "C.UTF-8")
 
@@ -106,7 +104,7 @@ async def test_no_color_is_drawn_in_lines(tmp_path: Path, monkeypatch: pytest.Mo
         assert "╭──" in player.text
 
 
-def test_an_empty_no_color_takes_no_colour_away(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_empty_no_color_variable_is_ignored(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """See no-color.org."""
 
     async def main() -> None:
@@ -117,8 +115,7 @@ def test_an_empty_no_color_takes_no_colour_away(tmp_path: Path, monkeypatch: pyt
     asyncio.run(main())
 
 
-async def test_another_theme_is_worn_at_once(tmp_path: Path) -> None:
-    """Any theme works; one that cannot be mixed gets lines."""
+async def test_theme_change_applies_at_once(tmp_path: Path) -> None:
     async with playing(tmp_path, options=PlayerOptions()) as player:
         for theme in ("cap-day", "gruvbox", "textual-light", "nord"):
             player.app.theme = theme
@@ -127,8 +124,7 @@ async def test_another_theme_is_worn_at_once(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_covered_shift_waits(tmp_path: Path) -> None:
-    """Help lies over it: no time goes by."""
+async def test_shift_is_paused_while_help_covers_it(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         shift = player.shift
         await player.press("space")
@@ -142,8 +138,7 @@ async def test_a_covered_shift_waits(tmp_path: Path) -> None:
         assert shift.live.session.now > before
 
 
-async def test_a_step_is_one_event(tmp_path: Path) -> None:
-    """`.` stops the clock and goes on by little, every time."""
+async def test_step_key_pauses_and_advances_by_one_event(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")
         await player.frames(10)
@@ -157,13 +152,12 @@ async def test_a_step_is_one_event(tmp_path: Path) -> None:
 
 
 async def stays() -> None:
-    """Instead of quitting."""
+    """Replace the quit action."""
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("keys", [100, pytest.param(3_000, marks=pytest.mark.soak)])
-async def test_a_monkey_breaks_nothing(tmp_path: Path, keys: int) -> None:
-    """Random keys and clicks, with time going by between them. It cannot quit."""
+async def test_random_keys_and_clicks_do_not_crash_the_game(tmp_path: Path, keys: int) -> None:
     dice = random.Random(1)
     async with playing(tmp_path, won=True) as player:
         player.app.action_quit = stays  # type: ignore[method-assign]

@@ -1,4 +1,4 @@
-"""From a cause of the postmortem to its story, as it happened, and back."""
+"""Opening a cause's sequence diagram from the postmortem, and returning."""
 
 from __future__ import annotations
 
@@ -14,9 +14,8 @@ from capgame.tui.postmortem.screen import PostmortemScreen
 
 
 @pytest.mark.slow
-async def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Path) -> None:
-    """The impossible answer is marked, and what proves it stands before it. What was looked at last is selected in the
-    postmortem's details."""
+async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
+    """The anomaly is marked after its proof. The last cause viewed stays selected in the postmortem's details."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(idle_result(strategy="pb-async"))
         await player.press("w")
@@ -49,8 +48,7 @@ async def test_a_cause_is_told_as_it_happened_and_so_are_the_others(tmp_path: Pa
         assert "≠" not in marked
 
 
-async def test_nothing_wrong_and_nothing_missed_opens_nothing(tmp_path: Path) -> None:
-    """Without a cause there is no story."""
+async def test_sequence_screen_does_not_open_without_a_cause(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         result = idle_result()
         await player.end_with(replace(result, refusals=(), anomalies=()))

@@ -14,7 +14,7 @@ from capgame.tui.preferences.options import PlayerOptions
 
 
 @pytest.mark.slow
-async def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path):
+async def test_rebound_key_works_and_is_shown_on_every_screen(tmp_path):
     async with playing(
         tmp_path, options=PlayerOptions(ink=RenderMode.FULL, reduced_motion=True, stop_at_pages=False)
     ) as player:
@@ -36,7 +36,7 @@ async def test_a_key_that_was_moved_holds_and_is_shown_on_every_screen(tmp_path)
 
 
 @pytest.mark.slow
-async def test_a_change_is_seen_at_once_by_keys_and_by_clicks(tmp_path):
+async def test_setting_changes_apply_at_once_by_keys_and_clicks(tmp_path):
     async with playing(tmp_path, won=True) as player:
         before = player.app.appearance
         await player.until(lambda: quote("keys.settings") in player.text)
@@ -54,14 +54,14 @@ async def test_a_change_is_seen_at_once_by_keys_and_by_clicks(tmp_path):
 
 
 @pytest.mark.slow
-async def test_the_palette_is_opened_once_whatever_lies_over_it(tmp_path):
+async def test_palette_does_not_open_twice_under_another_screen(tmp_path):
     async with playing(tmp_path, won=True) as player:
         await player.press("ctrl+p", "ctrl+o", "ctrl+p")
         assert isinstance(player.app.screen, SettingsScreen)
 
 
-async def test_a_click_on_a_command_that_is_gone_does_nothing(tmp_path):
-    """Its list may be another one by the time the click is there."""
+async def test_click_on_a_stale_palette_entry_is_ignored(tmp_path):
+    """The list may have changed before the click arrives."""
     async with playing(tmp_path, won=True) as player:
         await player.press("ctrl+p")
         await player.until(lambda: quote("game.theme-help") in player.text)

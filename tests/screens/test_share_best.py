@@ -1,4 +1,4 @@
-"""The best run of a level is shared from where it is shown, long after its postmortem."""
+"""Sharing a level's best run from the briefing."""
 
 from __future__ import annotations
 
@@ -25,10 +25,9 @@ LEVEL = find_level("first-cut")
 
 
 @pytest.mark.slow
-async def test_y_shares_the_best_run_if_it_still_comes_to_its_score(
+async def test_y_shares_the_best_run_only_if_it_still_reproduces_its_score(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """From the plan; of one that comes to something else nothing is sent."""
     sent: list[str] = []
 
     async def send(_: object, text: str) -> CopyResult:

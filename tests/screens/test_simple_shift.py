@@ -87,7 +87,7 @@ async def test_the_pager_is_a_drawer_where_the_level_has_no_side_panel(tmp_path)
 
 
 @pytest.mark.parametrize("name", SHIPPED)
-def test_the_alert_before_a_reference_s_first_move_offers_that_move(name):
+def test_alert_offers_the_first_move_of_the_reference_play(name):
     level = find_level(name)
     play = reference_play(level)
     if play is None or not (trial := trial_of_play(level, play)).moves:
@@ -107,7 +107,7 @@ async def until_the_alert(player, name, offer, seed=""):
         await player.frames(1, 1_000_000)
 
 
-async def test_an_alert_s_banner_says_why_an_early_pause_key_did_nothing(tmp_path):
+async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "just-looking", "raft")
         await player.press("space")

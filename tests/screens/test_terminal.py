@@ -1,4 +1,4 @@
-"""The game in a terminal of its own: it comes up, and whatever ends it gives the terminal back."""
+"""The game on a pseudo-terminal: it starts, and restores the terminal however it ends."""
 
 from __future__ import annotations
 
@@ -45,8 +45,8 @@ def test_the_tutorial_opens(tmp_path, words):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])
-def test_a_signal_gives_the_terminal_back(tmp_path: Path, number: signal.Signals) -> None:
-    """In the middle of a running shift: no alternate screen and no mouse reports are left behind."""
+def test_signal_restores_the_terminal(tmp_path: Path, number: signal.Signals) -> None:
+    """The alternate screen and mouse reporting are switched off."""
     terminal = open_shift(tmp_path, *PLAY)
     terminal.type(b" ")
     terminal.read(0.5)
@@ -68,8 +68,8 @@ raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
 
 
 @pytest.mark.slow
-def test_it_plays_where_asyncio_hears_of_no_signal(tmp_path: Path) -> None:
-    """And where there is no SIGHUP; what ends it gives the terminal back all the same."""
+def test_sigint_restores_the_terminal_without_asyncio_signal_support(tmp_path: Path) -> None:
+    """As on Windows, which also lacks SIGHUP."""
     terminal = open_shift(tmp_path, "-c", LIKE_WINDOWS)
     os.kill(terminal.process, signal.SIGINT)
     code, last = terminal.ended()
@@ -92,8 +92,8 @@ raise SystemExit(main([]))
 
 
 @pytest.mark.slow
-def test_no_thread_that_is_left_keeps_the_process(tmp_path: Path) -> None:
-    """As Textual's may be, after a hang-up."""
+def test_leftover_thread_does_not_keep_the_process_alive(tmp_path: Path) -> None:
+    """Textual may leave one after a hang-up."""
     terminal = Terminal(tmp_path, "-c", HELD)
     assert terminal.ended()[0] == 0
 
@@ -109,8 +109,8 @@ raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
 
 
 @pytest.mark.slow
-def test_a_crash_is_a_line_and_a_report(tmp_path: Path) -> None:
-    """The exit code is no answer's, the terminal is given back, and the report plays the shift again."""
+def test_crash_restores_the_terminal_and_writes_a_report(tmp_path: Path) -> None:
+    """The exit code is 70, and the report has the command that reproduces the shift."""
     terminal = open_shift(tmp_path, "-c", CRASHING)
     terminal.type(b" ")
     terminal.read(0.5)
@@ -128,8 +128,8 @@ def test_a_crash_is_a_line_and_a_report(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_ctrl_c_asks_before_it_throws_a_shift_away(tmp_path: Path) -> None:
-    """Once more quits."""
+def test_ctrl_c_asks_before_abandoning_a_shift(tmp_path: Path) -> None:
+    """A second press quits."""
     terminal = open_shift(tmp_path, *PLAY)
     terminal.type(b" ")
     terminal.read(0.5)
@@ -142,8 +142,7 @@ def test_ctrl_c_asks_before_it_throws_a_shift_away(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_what_a_terminal_says_ends_no_game_and_changes_none(tmp_path: Path) -> None:
-    """Not all of it is UTF-8; and one that can tell where in a cell it was clicked does so for the game alone."""
+def test_invalid_utf8_and_mode_reports_are_handled_and_modes_are_restored(tmp_path: Path) -> None:
     terminal = open_shift(tmp_path, *PLAY)
     terminal.type(b"\xff\xe9\x1b[?2048;2$y")
     assert b"\x1b[?1016h" in terminal.read(10, b"\x1b[?1016h")
@@ -181,7 +180,7 @@ SAID = (  # by a terminal, or by somebody's hand
 
 
 def press_at_random(terminal: Terminal, dice: random.Random) -> None:
-    """Anything that may come out of a keyboard, or a window that is pulled at."""
+    """Send random key and mouse sequences, and resize at random."""
     for _ in range(40):
         said = dice.choice(SAID)
         terminal.type(said % (dice.randrange(1, 99), dice.randrange(1, 30)) if b"%d" in said else said)
@@ -192,7 +191,7 @@ def press_at_random(terminal: Terminal, dice: random.Random) -> None:
 
 
 def leave_by(terminal: Terminal, key: bytes) -> None:
-    """With `esc`, and `y` where it asks, until that key is heard."""
+    """Press Escape, `y` and the key in turn until the game exits."""
     terminal.type(b"\x1b[201~")
     for _ in range(60):
         for one in (b"\x1b", b"y", key):
@@ -205,8 +204,8 @@ def leave_by(terminal: Terminal, key: bytes) -> None:
 @pytest.mark.soak
 @pytest.mark.parametrize("way", ["q", "ctrl+q", "SIGTERM", "SIGHUP", "SIGINT", "an exception"])
 @pytest.mark.parametrize("opened", OPENED)
-def test_whatever_was_pressed_the_terminal_is_given_back(tmp_path: Path, opened: str, way: str) -> None:
-    """And no process and no temporary file is left of the game."""
+def test_terminal_is_restored_after_random_input(tmp_path: Path, opened: str, way: str) -> None:
+    """No process or temporary file is left either."""
     if (opened, way) == ("edit", "q"):
         pytest.skip("there q is a letter")
     words = OPENED[opened]

@@ -1,4 +1,4 @@
-"""The shift of the day, from home and back, without a trace in the campaign."""
+"""The daily shift, which doesn't affect campaign progress."""
 
 import asyncio
 from datetime import timedelta
@@ -14,7 +14,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.tonight_screen import TonightScreen
 
 
-def test_tonights_shift_is_played_from_home_and_counts_for_nothing_else(tmp_path, monkeypatch):
+def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path, monkeypatch):
     monkeypatch.setattr(of, "ROTATIONS", (of.DailyRotation(of.FIRST_DATE, of.ROTATIONS[0].levels[:1]),))
 
     async def play():

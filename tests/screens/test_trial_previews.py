@@ -1,4 +1,4 @@
-"""Trials reach the shift screen in the background, and nothing waits for them."""
+"""Trial results reach the shift screen in the background, and nothing waits for them."""
 
 from __future__ import annotations
 

@@ -22,7 +22,7 @@ def win(progress, level):
     progress.choose(level=level.id)
 
 
-def test_levels_names_each_campaign():
+def test_levels_command_names_each_campaign():
     levels = json.loads(capgame("levels", "--json").stdout)["levels"]
     assert [level["campaign"] for level in levels[:35]] == [ON_CALL_CAMPAIGN] * 23 + [MAIN_CAMPAIGN] * 12
     assert capgame("levels").stdout.lstrip().startswith("Pick a Side")

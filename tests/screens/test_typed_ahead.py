@@ -1,4 +1,4 @@
-"""Keys on the command line count in the order in which they were pressed, also while the game is busy."""
+"""Command line keys are handled in order, even while the game is busy."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from players import CONSOLE_OPEN, playing
 from textual import events
 
 
-async def test_moves_that_are_typed_in_one_go_are_as_many_moves(tmp_path: Path) -> None:
-    """Also what was mended on the way."""
+async def test_several_moves_typed_in_a_burst_are_all_made(tmp_path: Path) -> None:
+    """Including one corrected with Backspace."""
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await player.press("colon")
         names = {":": "colon", " ": "space", "\r": "enter", "\b": "backspace"}

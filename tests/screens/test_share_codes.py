@@ -1,4 +1,4 @@
-"""A run is shared as a line, and a line that is pasted is played again."""
+"""Copying a run's share code, and verifying a pasted one."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def result() -> RunResult:
 
 @pytest.fixture
 def written(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """What went to the terminal beside pictures; there is no desktop, and no tmux."""
+    """Collect the escape sequences written to the terminal, with no desktop clipboard and no tmux."""
     sequences: list[str] = []
 
     async def no_desktop(*_: object, **__: object) -> None:
@@ -55,7 +55,7 @@ def written(monkeypatch: pytest.MonkeyPatch) -> list[str]:
 
 
 async def finish(player: Player, result: RunResult) -> None:
-    """The end of a shift, without playing it here."""
+    """End the shift with this result, without playing it."""
     player.app.post_message(ShiftOver(result))
     await until(player, lambda: isinstance(player.app.screen, PostmortemScreen))
 
@@ -79,23 +79,23 @@ def settled(player: Player) -> bool:
 
 
 def kept(sequence: str) -> str:
-    """What a terminal keeps of an OSC 52."""
+    """Decode an OSC 52 sequence."""
     assert sequence.startswith("\x1b]52;c;")
     assert sequence.endswith("\a")
     return QuotableText(base64.b64decode(sequence[7:-1]).decode())
 
 
 def line_on(text: str) -> str:
-    """What a mouse would mark below the heading of the code."""
+    """Return the text below the code's heading."""
     rows = text.split(tr("screens.the-line"))[1].splitlines()[1:-1]
     return "\n".join(rows)
 
 
 @pytest.mark.slow
-async def test_y_shares_the_run_as_one_line(
+async def test_y_copies_the_code_by_osc_52_and_shows_it(
     tmp_path: Path, result: RunResult, written: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Through the terminal, wrapped in tmux, and always on the screen, where a long one scrolls."""
+    """The sequence is wrapped for tmux, and not sent if it is too long."""
 
     def sent() -> list[str]:
         return [sequence for sequence in written if "]52;" in sequence]
@@ -128,15 +128,14 @@ async def test_y_shares_the_run_as_one_line(
         assert f"night {result.seed}" in line_on(player.text)
 
 
-def test_a_clipboard_that_hangs_is_given_up_on(monkeypatch: pytest.MonkeyPatch) -> None:
-    """And one that fails is none."""
+def test_hanging_or_failing_clipboard_helper_returns_none(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(clipboard, "DESKTOP_TIMEOUT_S", 0.3)
     assert asyncio.run(clipboard._run_pyperclip("import time; time.sleep(60)", "x")) is None
     assert asyncio.run(clipboard._run_pyperclip("raise SystemExit(1)", "x")) is None
 
 
-def test_what_a_clipboard_starts_may_live_on() -> None:
-    """X's selections are kept by a process; one that keeps what it was given of ours does not count as hanging."""
+def test_clipboard_helper_may_leave_a_child_running() -> None:
+    """On X11 a background process owns the selection, which isn't a hang."""
     keeps = "import subprocess, sys; subprocess.Popen([sys.executable, '-c', 'import time; time.sleep(3)'])"
     began = time.monotonic()
     assert asyncio.run(clipboard._run_pyperclip(keeps, "x")) == ""
@@ -144,10 +143,10 @@ def test_what_a_clipboard_starts_may_live_on() -> None:
 
 
 @pytest.mark.slow
-async def test_what_is_pasted_at_home_is_judged(
+async def test_text_pasted_at_home_is_verified_or_rejected(
     tmp_path: Path, result: RunResult, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A true one, one with a typo, one of other rules; and what is none at all."""
+    """Covers a valid code, a typo, newer rules and text without a code."""
     cases = [
         (
             f"`{encode_run(result, FIRST)}`\n",
@@ -181,14 +180,14 @@ async def test_what_is_pasted_at_home_is_judged(
         assert quote("game.no-clipboard-text") in QuotableText(said[1])
 
 
-def test_a_code_that_takes_too_long_is_let_go(result: RunResult) -> None:
-    """Whoever made it chose how long it takes."""
+def test_slow_verification_times_out(result: RunResult) -> None:
+    """A code's author controls how long it takes."""
     view = asyncio.run(screens.verify_code(encode_run(result, FIRST), Platform(), 0.01))
     assert quote("game.too-slow", limit_s=0.01) in QuotableText(view.sentences[0])
 
 
-async def test_leaving_before_the_verdict_leaves_nothing_behind(tmp_path: Path, result: RunResult) -> None:
-    """Back, and out of the game, while it is being played again."""
+async def test_leaving_during_verification_is_safe(tmp_path: Path, result: RunResult) -> None:
+    """Both going back and quitting."""
     async with playing(tmp_path, won=True) as player:
         await paste(player, encode_run(result, FIRST))
         await player.press("escape")
@@ -198,10 +197,10 @@ async def test_leaving_before_the_verdict_leaves_nothing_behind(tmp_path: Path, 
 
 
 @pytest.mark.slow
-async def test_a_shift_waits_for_a_verdict_and_goes_on(
+async def test_shift_resumes_after_verifying_a_pasted_code(
     tmp_path: Path, result: RunResult, monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
-    """From the clipboard, from a paste into the command line, and typed into it."""
+    """From the clipboard, pasted into the command line, or typed there."""
     code = encode_run(result, FIRST)
 
     async def fetched(_: object) -> str:

@@ -1,4 +1,4 @@
-"""Whoever presses, clicks, pastes and pulls at the window at random, on every screen, breaks nothing and finds home."""
+"""Random keys, clicks, pastes and resizes crash no screen, and Escape always leads home."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
 
 
 class Hands:
-    """Somebody at random, who cannot quit."""
+    """Sends random input, except for quitting."""
 
     def __init__(self, player: Player, seed: str) -> None:
         self.player, self.app, self.dice = player, player.app, random.Random(seed)
@@ -100,7 +100,7 @@ class Hands:
         self.done: list[tuple[object, ...]] = []  # to be read when something breaks
 
     async def settle(self) -> None:
-        """Until all that was done is answered. `Pilot.pause()` would wait for an idle processor."""
+        """Wait until pending input is handled. `Pilot.pause()` would wait for an idle CPU."""
         await self.player.pilot.pause(0)
         await self.player.clock.tick(self.dice.randrange(1, 250_000))
         assert self.app.failure.error is None
@@ -152,7 +152,7 @@ class Hands:
         return size
 
     async def go_home(self) -> None:
-        """By `esc` and what it asks, as somebody would who is lost."""
+        """Press Escape and confirm its questions until the home screen shows."""
         self.resize(SIZES[0])
         for _ in range(60):
             await self.settle()
@@ -167,7 +167,7 @@ class Hands:
 
 @pytest.fixture
 def few_processes(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """Nobody plays beside the game, which says less then, and nobody gets at this machine's clipboard."""
+    """Disable background processes and the machine's clipboard."""
 
     async def run(*_: object, **__: object) -> None:
         return None
@@ -189,7 +189,7 @@ def few_processes(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
 
 @contextmanager
 def keeping() -> Iterator[Any]:
-    """What keeps the moments of a run, as a copy of this process: it has imported everything."""
+    """Yield a keeper forked from this process, which has already imported everything."""
 
     def keep() -> None:
         ours.close()
@@ -210,7 +210,9 @@ def keeping() -> Iterator[Any]:
 @pytest.mark.slow
 @pytest.mark.parametrize("hands", [25, pytest.param(1_060, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("scene", SCENES)
-def test_random_hands_break_nothing_and_find_home(tmp_path: Path, few_processes: None, scene: str, hands: int) -> None:
+def test_random_input_crashes_nothing_and_escape_leads_home(
+    tmp_path: Path, few_processes: None, scene: str, hands: int
+) -> None:
     async def play(keeper: Any, beside: Any) -> None:
         more = {}
         if scene == "author":
@@ -240,8 +242,8 @@ def test_random_hands_break_nothing_and_find_home(tmp_path: Path, few_processes:
 @pytest.mark.soak
 @pytest.mark.parametrize("ink", RenderMode)
 @pytest.mark.parametrize("size", SIZES[:2], ids=str)
-async def test_random_hands_that_stay_in_the_other_chair_break_nothing(tmp_path, few_processes, size, ink):
-    """Whoever wanders off is led back: over 20,000 events in all, on the puzzle, its road and its table."""
+async def test_random_input_on_the_puzzle_screens_crashes_nothing(tmp_path, few_processes, size, ink):
+    """Over 20,000 events in all. Input that leaves those screens is steered back."""
 
     def seated(player):
         return isinstance(player.app.screen, (PuzzleScreen, PuzzleListScreen)) or "Who survives" in player.text

@@ -1,4 +1,4 @@
-"""What the game has worked out beside it: a process that fails is heard of, and none is waited for."""
+"""Projections and analysis in other processes: failures are reported, and nothing waits for them."""
 
 from __future__ import annotations
 
@@ -40,14 +40,13 @@ S = 1_000_000
 
 
 def keeper_that(says: Callable[[KeeperRequest], Any]) -> KeeperProcess:
-    """One that has no process, and says this to every question."""
+    """Return a keeper without a process that answers every request with `says(request)`."""
     keeper = KeeperProcess()
     keeper.adopt(SimpleNamespace(submit=lambda task: InlinePool().submit(partial(says, task.args[1]))))
     return keeper
 
 
-def test_a_run_of_which_nothing_can_be_told_is_asked_about_once() -> None:
-    """Its strategy breaks when it is settled; the clock stands, and there is nothing to wait for."""
+def test_failed_projection_is_not_requested_again_while_paused() -> None:
     questions: list[KeeperRequest] = []
 
     async def main() -> None:
@@ -60,8 +59,8 @@ def test_a_run_of_which_nothing_can_be_told_is_asked_about_once() -> None:
     assert len(questions) == 1
 
 
-def test_what_would_be_later_is_not_shown_before() -> None:
-    """While the clock runs it is asked ahead: the player may still prevent what it finds there."""
+def test_projection_of_a_future_instant_is_not_shown_early() -> None:
+    """The player may still prevent what it predicts."""
 
     async def main() -> None:
         keeper = keeper_that(lambda question: RunProjection(question.now + question.ahead_us, ()))
@@ -74,8 +73,8 @@ def test_what_would_be_later_is_not_shown_before() -> None:
     asyncio.run(asyncio.wait_for(main(), 30))
 
 
-def test_a_shift_is_lost_only_by_an_answer_about_this_very_moment() -> None:
-    """One that comes late is shown, and calls nothing lost; the next is waited for, also after a move."""
+def test_only_a_current_projection_declares_the_shift_lost() -> None:
+    """A late one is shown but declares nothing, and a move makes it stale."""
     lost = ProductProjection(ZERO, Decimal(1_000_000), (), ())
     session = Session(configure_run(CONSOLE_OPEN))
     live, asked, heard = SimpleNamespace(session=session, running=True, speed=1.0), [], []
@@ -117,8 +116,7 @@ def test_a_shift_is_lost_only_by_an_answer_about_this_very_moment() -> None:
 
 
 @pytest.mark.parametrize("frames", range(30, 36))
-async def test_an_answer_about_a_clock_that_stands_is_painted_at_once(frames: int) -> None:
-    """However many frames have gone by until it comes."""
+async def test_projection_is_painted_at_once_while_paused(frames: int) -> None:
     session = Session(configure_run(find_level("first-cut")))
     live = SimpleNamespace(session=session, running=False, speed=1.0, busy=False)
 
@@ -137,7 +135,7 @@ async def test_an_answer_about_a_clock_that_stands_is_painted_at_once(frames: in
     assert [frame(), frame(), frame(), frame()] == [RepaintScope.ALL, *[RepaintScope.NOTHING] * 3]
 
 
-def test_a_worker_that_is_at_something_is_not_waited_for() -> None:
+def test_stopping_the_analysis_worker_does_not_wait_for_its_task() -> None:
     bugs: list[Exception] = []
 
     async def main() -> None:
@@ -152,7 +150,7 @@ def test_a_worker_that_is_at_something_is_not_waited_for() -> None:
     assert not bugs
 
 
-def test_a_bug_in_what_plays_runs_again_costs_words_and_is_reported(
+def test_analysis_exception_degrades_the_postmortem_and_writes_a_crash_report(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def breaks(_: object) -> None:

@@ -1,4 +1,4 @@
-"""Back, again, a hint, and out: the keys of somebody for whom it does not go well."""
+"""Shift controls: undo, retry, hints, leaving, and refused commands."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def moves(player: Player) -> list[str]:
 
 
 async def until(player: Player, at: int) -> None:
-    """Let the clock run until then, whatever stops it."""
+    """Run until that time, resuming after every pause."""
     live = player.shift.live
     while live.session.now < at:
         player.shift.attempt.set_running(True)
@@ -35,8 +35,8 @@ async def until(player: Player, at: int) -> None:
 
 
 @pytest.mark.slow
-async def test_backspace_takes_back_the_move_and_says_so(tmp_path: Path) -> None:
-    """At the stop; the drawer and the node that were looked at stay, the pager forgets."""
+async def test_backspace_undoes_the_last_move(tmp_path: Path) -> None:
+    """The open drawer and focused node stay, and the pager drops the move."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("space")
         await until(player, 14 * S)
@@ -58,8 +58,7 @@ async def test_backspace_takes_back_the_move_and_says_so(tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-async def test_backspace_while_picking_is_a_step_back_there(tmp_path: Path) -> None:
-    """No move and no stop is taken back by somebody who changes their mind about a target."""
+async def test_backspace_while_picking_undoes_only_the_pick(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         await player.press("r", "e", "backspace", "backspace")
@@ -68,8 +67,7 @@ async def test_backspace_while_picking_is_a_step_back_there(tmp_path: Path) -> N
 
 
 @pytest.mark.slow
-async def test_what_is_typed_before_the_answer_to_a_line_is_another_move(tmp_path: Path) -> None:
-    """A refused line comes back with the reason, unless the player is at something else by then."""
+async def test_command_line_closes_on_submit_and_reopens_on_refusal(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         attempt, line = player.shift.attempt, player.shift.move_input.line
@@ -88,8 +86,7 @@ async def test_what_is_typed_before_the_answer_to_a_line_is_another_move(tmp_pat
 
 
 @pytest.mark.slow
-async def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path) -> None:
-    """Left alone the first cut spends its uptime: back, again, a hint, or watch on. Hints come one by one."""
+async def test_lost_shift_pauses_once_and_offers_undo_retry_and_hints(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("h")
         assert quote("screens.hint-of", number=1) in player.text  # before anything is lost
@@ -114,8 +111,8 @@ async def test_a_lost_shift_stops_once_and_says_what_can_be_done(tmp_path: Path)
 
 
 @pytest.mark.slow
-async def test_a_page_is_read_whole(tmp_path: Path) -> None:
-    """Also where the shift's own headline has something else to say."""
+async def test_page_text_is_shown_in_full(tmp_path: Path) -> None:
+    """Even if the headline has other news."""
     async with playing(tmp_path, size=(80, 24), level=find_level("odd-one-out"), won=True, skip_home=True) as player:
         await player.press("enter")
         for page in player.shift.live.session.pages[:3]:
@@ -126,8 +123,8 @@ async def test_a_page_is_read_whole(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_question_takes_answers_only(tmp_path: Path) -> None:
-    """Any key but one stays, and does nothing else; only a move that is begun goes on."""
+async def test_leave_prompt_is_cancelled_by_other_keys_without_their_usual_action(tmp_path: Path) -> None:
+    """Only a key that starts a move keeps its action."""
     async with playing(tmp_path) as player:
         await player.press("space")
         await player.frames(5)
@@ -144,8 +141,7 @@ async def test_a_question_takes_answers_only(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_leaving_gives_the_postmortem_of_what_it_would_have_come_to(tmp_path: Path) -> None:
-    """The same document as that of a run that was stopped there."""
+async def test_leaving_shows_the_postmortem_of_the_run_so_far(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 20 * S)
         await player.press("escape", "y")
@@ -160,11 +156,9 @@ async def test_leaving_gives_the_postmortem_of_what_it_would_have_come_to(tmp_pa
 
 
 @pytest.mark.slow
-async def test_leaving_a_shift_whose_strategy_breaks_then_says_so(
+async def test_strategy_error_while_leaving_is_shown_and_the_game_continues(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """What it would have come to cannot be told, and the game goes on."""
-
     async def breaks(_: Session) -> None:
         raise SimulationError("n1: KeyError: 'lost'")
 
@@ -179,8 +173,7 @@ async def test_leaving_a_shift_whose_strategy_breaks_then_says_so(
         assert isinstance(player.app.screen, HomeScreen)
 
 
-async def test_a_window_that_is_too_small_holds_the_shift(tmp_path: Path) -> None:
-    """Nobody can see it, so nothing happens; it goes on by itself."""
+async def test_too_small_window_pauses_the_shift_until_it_grows(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")
         await player.frames(5)
@@ -193,8 +186,7 @@ async def test_a_window_that_is_too_small_holds_the_shift(tmp_path: Path) -> Non
         assert player.shift.live.session.now > before
 
 
-async def test_again_is_another_night_and_has_its_own_frames(tmp_path: Path) -> None:
-    """ctrl+r in the middle: the same level from 0:00, and its clock can run."""
+async def test_restart_key_starts_a_new_shift_with_a_new_seed(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         before = player.shift
         await until(player, 5 * S)
@@ -207,8 +199,8 @@ async def test_again_is_another_night_and_has_its_own_frames(tmp_path: Path) -> 
 
 
 @pytest.mark.slow
-async def test_the_next_shift_is_as_slow_as_the_last_one_but_not_as_fast(tmp_path: Path) -> None:
-    """Again, and in the next game; to watch is always fast, and changes nothing."""
+async def test_slow_speed_is_remembered_but_fast_speed_is_not(tmp_path: Path) -> None:
+    """Watching is always fast, and doesn't change the preference."""
     async with playing(tmp_path, won=True, skip_home=True) as player:
         await player.press("enter", "plus", "plus", "ctrl+r")
         assert player.shift.live.speed == 1.0
@@ -223,8 +215,7 @@ async def test_the_next_shift_is_as_slow_as_the_last_one_but_not_as_fast(tmp_pat
 
 
 @pytest.mark.slow
-async def test_standing_on_a_target_tells_what_would_follow(tmp_path: Path) -> None:
-    """The mouse marks what a key would: one reads it before the click."""
+async def test_hovering_over_a_target_selects_it_for_preview(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         await player.press("r", "e")
@@ -238,7 +229,7 @@ async def test_standing_on_a_target_tells_what_would_follow(tmp_path: Path) -> N
 
 
 @pytest.mark.slow
-async def test_escape_cancels_a_move_with_all_its_words(tmp_path: Path) -> None:
+async def test_escape_cancels_the_whole_move(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         await player.press("r", "e", "escape")
@@ -246,7 +237,7 @@ async def test_escape_cancels_a_move_with_all_its_words(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_a_colon_begins_a_typed_move_while_another_is_picked(tmp_path: Path) -> None:
+async def test_colon_starts_a_typed_move_while_another_is_being_picked(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         await player.press("r")
@@ -256,7 +247,7 @@ async def test_a_colon_begins_a_typed_move_while_another_is_picked(tmp_path: Pat
 
 
 @pytest.mark.slow
-async def test_a_move_typed_into_a_question_is_made_and_the_question_is_asked_again(tmp_path: Path) -> None:
+async def test_move_typed_during_a_confirmation_is_made_and_the_confirmation_returns(tmp_path: Path) -> None:
     level = find_level("your-monitor-is-lying")
     async with playing(tmp_path, level=level, offer="by-hand", skip_home=True) as player:
         await player.press("enter")
@@ -282,7 +273,7 @@ async def test_a_move_typed_into_a_question_is_made_and_the_question_is_asked_ag
         ("route eu n9", tr("errors.choices", names="n1, n2, n3, home", count=4)),
     ],
 )
-async def test_a_refusal_that_has_no_room_keeps_its_next_step(tmp_path: Path, typed: str, advice: str) -> None:
+async def test_clipped_refusal_keeps_its_advice(tmp_path: Path, typed: str, advice: str) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await until(player, 14 * S)
         await player.shift.move_input.run_command(typed)
@@ -291,7 +282,7 @@ async def test_a_refusal_that_has_no_room_keeps_its_next_step(tmp_path: Path, ty
         assert player.shift.move_input.line.value == typed
 
 
-async def test_a_word_too_many_is_objected_to_before_enter(tmp_path: Path) -> None:
+async def test_extra_argument_is_flagged_while_typing(tmp_path: Path) -> None:
     advice = tr("moves.one-way", undo="route us home")
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("enter")

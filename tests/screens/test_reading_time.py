@@ -1,4 +1,4 @@
-"""A warning is an answer to what somebody wants to do: it has to have been on the screen."""
+"""A warning or page must be visible before a key can dismiss it."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ CUT = replace(ROOMS.faults[0], at=200_000, chance=None)
 AWAKE = replace(ROOMS, faults=(CUT,), moves=replace(ROOMS.moves, from_page=False))
 
 
-async def test_a_harmful_move_that_is_typed_at_once_is_not_made_before_its_warning_was_seen(tmp_path: Path) -> None:
+async def test_harmful_move_typed_in_a_burst_waits_until_its_warning_was_shown(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, level=AWAKE, skip_home=True, offer="pb-async") as player:
         await player.press("enter", "space")
         await player.frames(4, real_us=200_000)
@@ -30,8 +30,8 @@ async def test_a_harmful_move_that_is_typed_at_once_is_not_made_before_its_warni
 
 
 @pytest.mark.slow
-async def test_a_key_that_meets_a_clock_which_has_just_stopped_does_not_start_it(tmp_path: Path) -> None:
-    """Whoever wanted to stop it has not read the page yet."""
+async def test_pause_key_just_after_an_automatic_pause_does_not_resume(tmp_path: Path) -> None:
+    """The player meant to pause, and hasn't read the page yet."""
     async with playing(tmp_path) as player:
         live = player.shift.live
         await player.press("space")
@@ -45,8 +45,8 @@ async def test_a_key_that_meets_a_clock_which_has_just_stopped_does_not_start_it
 
 
 @pytest.mark.slow
-async def test_a_pause_that_comes_a_little_after_the_page_keeps_it_on_the_screen(tmp_path: Path) -> None:
-    """The hand was on its way. The next press is meant, however soon it comes."""
+async def test_only_the_first_late_pause_key_is_ignored(tmp_path: Path) -> None:
+    """The next press resumes, however soon it comes."""
     async with playing(tmp_path) as player:
         live = player.shift.live
         await player.press("space")
@@ -60,7 +60,7 @@ async def test_a_pause_that_comes_a_little_after_the_page_keeps_it_on_the_screen
 
 
 @pytest.mark.slow
-async def test_another_try_stands_still_like_the_first(tmp_path: Path) -> None:
+async def test_retry_starts_paused(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         for key in ("a", "s", "enter"):
             await player.end_with(idle_result())

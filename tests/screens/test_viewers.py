@@ -1,4 +1,4 @@
-"""What was recorded, on a screen: a judged history, and a run from a file."""
+"""The viewers for a checked history and a recorded run."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def judged() -> HistoryScreen:
 
 
 async def shown(screen: HistoryScreen, tmp_path: Path, *keys: str) -> list[str]:
-    """What is on the screen after each key."""
+    """Return the screen's text after each key."""
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True)
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), options=options, home_screen=screen)
     app.projector.stop()
@@ -62,8 +62,8 @@ async def shown(screen: HistoryScreen, tmp_path: Path, *keys: str) -> list[str]:
     return pages
 
 
-def test_a_wrong_answer_stands_beside_what_proves_it(tmp_path: Path) -> None:
-    """However much lay between them; with everything else, or with what is about its key."""
+def test_history_viewer_shows_an_anomaly_beside_its_proof(tmp_path: Path) -> None:
+    """However far apart they are, and also when filtered by key."""
     whole, alone, again, of_key, other, _ = asyncio.run(
         shown(judged(), tmp_path, "right_curly_bracket", "o", "o", "k", "full_stop", "escape")
     )
@@ -79,7 +79,7 @@ def test_a_wrong_answer_stands_beside_what_proves_it(tmp_path: Path) -> None:
     assert "w x=5" not in other
 
 
-def test_one_node_is_shown_alone_or_one_session_where_nobody_knows_of_nodes(tmp_path: Path) -> None:
+def test_history_viewer_filters_by_node_or_else_by_session(tmp_path: Path) -> None:
     first, second, _, everything, _ = asyncio.run(shown(judged(), tmp_path, "tab", "tab", "tab", "tab", "escape"))
     assert "w x=5" in first
     assert "r x=0" not in first
@@ -88,12 +88,11 @@ def test_one_node_is_shown_alone_or_one_session_where_nobody_knows_of_nodes(tmp_
     assert "only" not in everything.splitlines()[0]
 
 
-def test_ctrl_c_leaves_a_history(tmp_path: Path) -> None:
+def test_ctrl_c_quits_the_history_viewer(tmp_path: Path) -> None:
     assert asyncio.run(shown(judged(), tmp_path, "ctrl+c"))  # which holds that the game has ended
 
 
-def test_rows_stand_in_the_order_of_events() -> None:
-    """What returned before another was called is above it, and nothing is left out between two pages."""
+def test_history_rows_are_in_event_order_across_pages() -> None:
     reel = HistoryCursor(read_history(io.BytesIO(history().encode()), "it.jsonl"))
     seen = []
     for first in range(0, len(reel.events), 10):
@@ -103,7 +102,7 @@ def test_rows_stand_in_the_order_of_events() -> None:
     assert seen == sorted(event.place for event in reel.events)
 
 
-async def test_a_recorded_run_opens_at_its_beginning(tmp_path: Path) -> None:
+async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
     result = idle_result()
     screen = replay_screen(decode_run(encode_run(result, find_level("first-cut"))), result)
 
@@ -129,6 +128,8 @@ async def test_a_recorded_run_opens_at_its_beginning(tmp_path: Path) -> None:
         ("replay saves/reference/first-cut.capreplay --look --json", "--json"),
     ],
 )
-def test_one_thing_is_looked_at_and_by_somebody(words: str, said: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_look_option_needs_one_history_and_a_terminal(
+    words: str, said: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert run(words.split()) == 2
     assert said in QuotableText(capsys.readouterr().err)

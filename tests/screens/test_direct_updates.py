@@ -1,4 +1,4 @@
-"""What is written past Textual's compositor leaves the terminal as the compositor would."""
+"""Updates that bypass Textual's compositor leave the terminal as the compositor would."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ DEEDS = ("space", 9, "tab", "i", 2, "r", 2, "escape", "colon", "r", "o", 2, "esc
 
 
 class Terminal:
-    """Cells with their styles, as far as the game speaks to one."""
+    """A minimal terminal emulator that keeps cells and their styles."""
 
     def __init__(self, *written: str) -> None:
         self.cells: dict[tuple[int, int], tuple[str, str]] = {}

@@ -1,4 +1,4 @@
-"""A level whose author writes Chinese is played as any other: nothing of it is cut, shifted, or a question mark."""
+"""A level written in Chinese plays like any other, without clipped, shifted or replaced characters."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from capgame.tui.shift.screen import ShiftScreen
 
 
 async def whole(player: Player) -> str:
-    """What is on the screen, once it is laid out; every row fills it."""
+    """Return the screen's text, after checking that every row has the full width."""
     await player.until(lambda: player.app.screen._compositor.render_strips())
     width, height = player.app.size
     rows = ["".join(segment.text for segment in strip) for strip in player.app.screen._compositor.render_strips()]
@@ -24,7 +24,9 @@ async def whole(player: Player) -> str:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-async def test_a_chinese_level_is_played_from_its_story_to_its_end(size: tuple[int, int], tmp_path: Path) -> None:
+async def test_chinese_level_renders_correctly_from_briefing_to_postmortem(
+    size: tuple[int, int], tmp_path: Path
+) -> None:
     async with playing(tmp_path, level=chinese.level(), size=size, won=True) as player:
         while not isinstance(player.app.screen, ShiftScreen):
             before = await whole(player)

@@ -1,5 +1,6 @@
-"""A night that is a problem, on the screen: evidence instead of answers, a second thought before a loss for good, the
-other causes afterwards, and stars that show whether one went back."""
+"""What the player is told around a risky decision: previews, confirmations, pauses, hidden causes, and stars won with
+rewind.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +43,7 @@ def preview_at(level, move, *, seed="", second=14, preview=tried_preview):
 
 
 @pytest.mark.parametrize("act", [1, 3])
-def test_in_every_act_a_preview_says_what_would_follow_if_nothing_is_hidden(act):
+def test_preview_predicts_the_outcome_in_every_act_if_nothing_is_hidden(act):
     assert preview_at(replace(LEVEL, act=act), "promote n2", seed=CUT).text == tr("preview.tag-two-primaries")
 
 
@@ -55,7 +56,7 @@ def test_a_loss_is_described_in_terms_of_the_budget():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("second", "loses"), [(10, False), (19, True)], ids=["up to date", "refilling"])
-def test_a_primary_that_is_up_does_not_make_it_safe_to_promote_a_copy_that_is_far_behind(second, loses):
+def test_promoting_a_lagging_replica_warns_even_if_the_primary_is_up(second, loses):
     level = find_edition("stampede", "73a29dda71ecf846")
     level = replace(level, moves=replace(level.moves, from_page=False))
     assert preview_at(level, "promote n2", second=second, preview=instant_preview).harmful
@@ -63,12 +64,12 @@ def test_a_primary_that_is_up_does_not_make_it_safe_to_promote_a_copy_that_is_fa
     assert (result.counts.get("money-lost", 0) > 10) is loses
 
 
-def test_while_a_fault_is_unseen_a_target_says_whose_customer_it_answered():
+def test_preview_shows_observed_answers_while_a_fault_is_unseen():
     preview = preview_at(level("raft", faults=("at: 1s, crash: n5, unseen: 9s",)), "route eu n1", second=3)
     assert quote("evidence.answers", node="n1") in QuotableText(preview.sentence)
 
 
-def test_in_fog_confirming_a_promotion_says_what_the_budget_can_bear():
+def test_promotion_in_fog_shows_the_budget_at_stake():
     foggy = replace(LEVEL, cluster=replace(LEVEL.cluster, fog=True))
     assert quote("preview.stake") in QuotableText(preview_at(foggy, "promote n2").sentence)
     strict = replace(foggy, score=replace(foggy.score, contracts=("no-lost-writes",)))
@@ -77,7 +78,7 @@ def test_in_fog_confirming_a_promotion_says_what_the_budget_can_bear():
 
 
 @pytest.mark.slow
-def test_customers_are_not_shown_to_use_a_drained_node_while_they_have_another():
+def test_clients_avoid_a_drained_node_while_another_is_available():
     used = []
     moves = ["30s drain n1", *(f"50s drain n{number}" for number in (2, 3))]
     hooks = [(at * S, lambda session: used.append(build_shift_view(session).groups[0].asks)) for at in (29, 31, 51)]
@@ -86,7 +87,7 @@ def test_customers_are_not_shown_to_use_a_drained_node_while_they_have_another()
 
 
 @pytest.mark.slow
-async def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
+async def test_typed_move_that_loses_data_needs_confirmation(tmp_path):
     async with playing(tmp_path, level=LAGGING, won=True, skip_home=True, seed="OWL") as player:
         await player.press("enter", "space")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
@@ -102,7 +103,7 @@ async def test_a_typed_move_that_loses_data_is_asked_for_once_more(tmp_path):
 
 
 @pytest.mark.slow
-async def test_a_question_gives_way_to_no_key_that_repeats_fast_and_no_move_that_would_leave_it_unaffordable(tmp_path):
+async def test_confirmation_resists_key_repeat_and_moves_that_would_make_it_unaffordable(tmp_path):
     poor = replace(LAGGING, moves=replace(LAGGING.moves, budget=VERBS["promote"].cost))
     async with playing(tmp_path, level=poor, won=True, skip_home=True, seed="OWL", size=(80, 24)) as player:
         await player.press("enter", "space")
@@ -124,7 +125,7 @@ async def test_a_question_gives_way_to_no_key_that_repeats_fast_and_no_move_that
 
 
 @pytest.mark.slow
-async def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(tmp_path):
+async def test_postmortem_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path):
     tempted = run_level(LEVEL, seed=CUT, moves=["page 1 + 2s promote n2", "page 1 + 2s route north n2"]).result
     lost = run_level(LEVEL).result
 
@@ -146,7 +147,7 @@ async def test_the_postmortem_tells_the_cause_and_the_next_night_begins_with_it(
 
 
 @pytest.mark.slow
-async def test_a_run_that_went_back_is_known_as_one(tmp_path):
+async def test_win_with_rewind_earns_hollow_stars(tmp_path):
     async with playing(tmp_path, level=LEVEL, won=True, skip_home=True, seed="OWL") as player:
         await player.press("enter", "space")
         await player.until_it_stops()
@@ -162,7 +163,7 @@ async def test_a_run_that_went_back_is_known_as_one(tmp_path):
         assert player.app.progress.hollow(LEVEL.id) == 3
 
 
-def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are(tmp_path):
+def test_hollow_stars_are_filled_by_a_win_without_rewind_or_an_older_save(tmp_path):
     progress = Progress(tmp_path)
     progress.record(make_result(stars=1, score=600))
     name = make_result().level.id
@@ -178,7 +179,7 @@ def test_stars_are_full_once_they_are_won_in_one_go_and_those_of_older_games_are
 @pytest.mark.parametrize(
     ("went_back", "said"), [(True, quote("verdict.went-back")), (False, quote("verdict.in-one-go")), (None, None)]
 )
-def test_a_shared_code_says_how_it_was_played(went_back, said):
+def test_share_text_says_whether_rewind_was_used(went_back, said):
     result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result
     text = in_a_chat(result, LEVEL, went_back=went_back)
     (recording,) = extract_recordings(text, "chat")
@@ -189,7 +190,7 @@ def test_a_shared_code_says_how_it_was_played(went_back, said):
 
 
 @pytest.mark.slow
-async def test_the_plan_shows_par_and_home_says_what_is_next(tmp_path):
+async def test_briefing_shows_par_and_home_previews_the_next_level(tmp_path):
     async with playing(tmp_path, won=True) as player:
         assert tr("verdict.next-elsewhere", level="Two Rooms") in player.text
         await player.press("enter", "d")
@@ -211,7 +212,7 @@ def test_a_headline_names_a_wrong_clock_only_once_the_timeline_shows_it():
 
 
 @pytest.mark.slow
-async def test_a_move_that_fails_stops_the_clock(tmp_path):
+async def test_failed_move_pauses_the_clock(tmp_path):
     async with playing(tmp_path, won=True, level=find_level("tomorrows-writes"), skip_home=True, seed="OWL") as player:
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
@@ -224,7 +225,7 @@ async def test_a_move_that_fails_stops_the_clock(tmp_path):
 
 
 @pytest.mark.slow
-async def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
+async def test_every_knob_fits_80_columns(tmp_path):
     level = find_level("one-bad-port")
 
     async with playing(tmp_path, size=(80, 24), won=True, level=level, skip_home=True, seed="PORT") as player:
@@ -241,7 +242,7 @@ async def test_every_knob_can_be_read_whole_in_80_columns(tmp_path):
 
 
 @pytest.mark.slow
-async def test_who_has_had_time_to_see_that_it_stands_resumes_with_one_key(tmp_path):
+async def test_space_resumes_once_the_pause_has_been_visible_long_enough(tmp_path):
     async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
         await player.press("enter", "space")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
@@ -252,7 +253,7 @@ async def test_who_has_had_time_to_see_that_it_stands_resumes_with_one_key(tmp_p
 
 
 @pytest.mark.slow
-async def test_a_dropped_pause_key_says_so_and_a_clock_that_hurries_shows_it(tmp_path):
+async def test_ignored_pause_key_and_fast_forward_are_indicated(tmp_path):
     async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
         await player.press("enter", "space")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
@@ -275,7 +276,7 @@ async def test_a_dropped_pause_key_says_so_and_a_clock_that_hurries_shows_it(tmp
 
 
 @pytest.mark.slow
-def test_forcing_out_committed_entries_is_a_loss():
+def test_force_that_discards_committed_entries_is_previewed_as_a_loss():
     source = level("raft", faults=("at: 1s, cut: n5 | *",)).source
     preview = preview_at(load_text(re.sub(r"keys: \d+", "keys: fresh", source)), "force n5", second=5)
     assert preview.harmful
@@ -283,7 +284,7 @@ def test_forcing_out_committed_entries_is_a_loss():
 
 
 @pytest.mark.slow
-async def test_the_opening_headline_goes_as_soon_as_traffic_starts(tmp_path):
+async def test_opening_headline_is_replaced_when_traffic_starts(tmp_path):
     async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))

@@ -1,4 +1,4 @@
-"""The author's screen: text on the left, what it means on the right, and nothing is lost."""
+"""The level editor: the text, its preview, and protection against losing work."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from capgame.tui.shift.screen import ShiftScreen
 
 @asynccontextmanager
 async def writing(folder: Path, text: str = "", size: tuple[int, int] = (120, 40)) -> AsyncIterator[Player]:
-    """The screen on `night.yaml`, which holds this text, or is new."""
+    """Open the editor on `night.yaml` with this text, or on a new file."""
     path, clock = folder / "night.yaml", ManualFrameClock()
     if text:
         path.write_text(text)
@@ -45,7 +45,7 @@ def editor(player: Player) -> LevelTextArea:
 
 
 @pytest.mark.slow
-async def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_path: Path) -> None:
+async def test_editor_shows_the_preview_and_reports_errors_while_typing(tmp_path: Path) -> None:
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
         assert f"▏ {tr('faults.cut-tag')} " in player.text.split(tr("screens.what-happens"))[1]
@@ -61,7 +61,7 @@ async def test_a_mistake_shows_at_its_line_and_the_level_beside_its_text(tmp_pat
 
 
 @pytest.mark.slow
-async def test_the_shift_begins_at_the_fault_under_the_cursor_and_ends_at_the_text(tmp_path: Path) -> None:
+async def test_play_from_the_editor_starts_at_the_fault_under_the_cursor_and_returns(tmp_path: Path) -> None:
     async with writing(tmp_path, new_level_text("night").replace("6s..11s", "1s")) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
         editor(player).go_to(editor(player).document.lines.index("    cut: n3 | n1 n2") + 1)
@@ -79,8 +79,7 @@ async def test_the_shift_begins_at_the_fault_under_the_cursor_and_ends_at_the_te
 
 
 @pytest.mark.slow
-async def test_a_key_for_a_text_that_is_still_being_read_is_kept(tmp_path: Path) -> None:
-    """Also one that was pressed right after it was changed; what is typed then takes it back."""
+async def test_play_key_waits_for_parsing_and_is_cancelled_by_more_typing(tmp_path: Path) -> None:
     async with writing(tmp_path) as player:
         desk = player.app.screen
         read = desk._parser.request_parse
@@ -96,7 +95,7 @@ async def test_a_key_for_a_text_that_is_still_being_read_is_kept(tmp_path: Path)
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
 
 
-async def test_text_that_was_never_saved_is_offered_next_time(tmp_path: Path) -> None:
+async def test_unsaved_text_is_offered_on_the_next_start(tmp_path: Path) -> None:
     async with writing(tmp_path, "id: night\n") as player:
         await player.press("h", "i")
     async with writing(tmp_path) as player:
@@ -108,7 +107,7 @@ async def test_text_that_was_never_saved_is_offered_next_time(tmp_path: Path) ->
     assert (tmp_path / "night.yaml").read_text() == "hiid: night\n"
 
 
-async def test_what_somebody_else_wrote_is_asked_about_before_it_is_replaced(tmp_path: Path) -> None:
+async def test_externally_changed_file_is_overwritten_only_after_confirmation(tmp_path: Path) -> None:
     async with writing(tmp_path, "id: night\n") as player:
         await player.press("x")
         (tmp_path / "night.yaml").write_text("theirs\n")
@@ -120,8 +119,7 @@ async def test_what_somebody_else_wrote_is_asked_about_before_it_is_replaced(tmp
         assert (tmp_path / "night.yaml.theirs").read_text() == "theirs\n"
 
 
-async def test_what_is_typed_at_once_comes_in_its_order(tmp_path: Path) -> None:
-    """Words are completed, new lines begin where they should, and a step out is one key."""
+async def test_burst_of_keys_is_completed_and_indented_in_order(tmp_path: Path) -> None:
     async with writing(tmp_path, "x") as player:
         keys = [
             "end",
@@ -145,8 +143,8 @@ async def test_what_is_typed_at_once_comes_in_its_order(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_the_mouse_reaches_all_of_it(tmp_path: Path) -> None:
-    """A fault leads to its line, a mistake to its place, a word is taken, and keys are pressed by their caps."""
+async def test_editor_works_by_mouse(tmp_path: Path) -> None:
+    """Clicks go to a fault's line or an error, accept a completion and press a key hint."""
     async with writing(tmp_path) as player:
         await player.until(lambda: quote("editor.valid") in player.text)
         await player.click(f"▏ {tr('faults.cut-tag')} ")

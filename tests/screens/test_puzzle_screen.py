@@ -1,4 +1,4 @@
-"""The Other Chair by keys and by mouse: faults are put on the timeline, and the claim breaks, or holds."""
+"""The puzzle screen by keys and mouse: placing faults to break a claim, or declaring that it holds."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ HOLDS = load_text(f"{ASKS}  holds: 3\n".replace("id: small", "id: sound"))
 
 
 def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int = 0, **how: object) -> None:
-    """Down from home to one of the two puzzles, and play."""
+    """Open one of the two test puzzles from home, and run `then`."""
 
     async def play() -> None:
         async with playing(folder, won=True, **how) as player:
@@ -53,7 +53,7 @@ def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int =
 
 
 async def pull(player: Player, begin: tuple[int, int], end: tuple[int, int]) -> None:
-    """With the button down, as a terminal tells it."""
+    """Drag with the mouse button down, sending the events that a terminal would."""
     for event, (x, y), button in (
         (events.MouseDown, begin, 1), (events.MouseMove, end, 1), (events.MouseUp, end, 1),
     ):  # fmt: skip
@@ -67,8 +67,8 @@ def two_puzzles(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.slow
-def test_a_claim_breaks_at_par_by_keys(tmp_path: Path) -> None:
-    """A slow clock at the leader, then a cut: three stars, its story, and the same script another time."""
+def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp_path: Path) -> None:
+    """The script is a slow clock on the leader, then a cut."""
 
     async def play(player: Player) -> None:
         await player.press("3", "2", "tab", "tab", "greater_than_sign")
@@ -93,9 +93,7 @@ def test_a_claim_breaks_at_par_by_keys(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_fault_is_pulled_by_the_mouse(tmp_path: Path) -> None:
-    """By its middle to another time, by its end to another length; a click on a machine aims it there."""
-
+def test_fault_can_be_dragged_and_retargeted_by_mouse(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
         screen = player.app.screen
         assert isinstance(screen, PuzzleScreen)
@@ -113,9 +111,7 @@ def test_a_fault_is_pulled_by_the_mouse(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_whoever_says_that_it_holds_is_right_or_loses_a_star(tmp_path: Path) -> None:
-    """It is asked twice, and what can be broken is worth one star less from then on."""
-
+def test_declaring_that_a_claim_holds_needs_confirmation_and_costs_a_star_if_wrong(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
         await player.press("H")
         await player.until(lambda: quote("chair.tag-sure") in player.text)
@@ -148,7 +144,7 @@ def test_one_script_is_tried_on_every_strategy(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_one_sits_through_it_in_the_playground(tmp_path: Path) -> None:
+def test_script_opens_in_the_playground(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
         await player.press("2", "b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
@@ -157,10 +153,9 @@ def test_one_sits_through_it_in_the_playground(tmp_path: Path) -> None:
     sit(tmp_path, play)
 
 
-def test_a_puzzle_that_is_named_is_opened_and_joins_no_campaign(
+def test_puzzle_given_to_play_opens_directly_outside_the_campaign(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """`capgame play LEVEL`, for a file of one's own too."""
     opened: list[CapgameApp] = []
     monkeypatch.setattr(launch, "run_app", lambda app, **_: opened.append(app) or 0)
     assert launch.launch_game(BREAKS, saves=str(tmp_path)) == 0
@@ -170,13 +165,12 @@ def test_a_puzzle_that_is_named_is_opened_and_joins_no_campaign(
     assert app.campaign.level.id == "first-cut"
 
 
-def test_a_puzzle_without_a_price_to_beat_is_refused_before_the_screen_is_taken(tmp_path: Path) -> None:
+def test_puzzle_without_par_is_rejected_before_the_tui_starts(tmp_path: Path) -> None:
     with refusal("chair.unscored-advice"):
         launch.launch_game(load_text(LEASE), saves=str(tmp_path))
 
 
-def test_what_a_save_holds_is_counted_as_far_as_it_makes_sense(tmp_path: Path) -> None:
-    """The least price is kept; another game may have written anything."""
+def test_puzzle_progress_keeps_the_lowest_price_and_tolerates_malformed_entries(tmp_path: Path) -> None:
     progress = Progress(tmp_path)
     assert puzzle_stars(progress) == {}
     for found, price in ((1, 7), (3, 5), (2, 6)):
@@ -189,8 +183,8 @@ def test_what_a_save_holds_is_counted_as_far_as_it_makes_sense(tmp_path: Path) -
 
 
 @pytest.mark.slow
-def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The code opens the same night with moves; afterwards the attack stands beside the defence."""
+def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The code opens the same night with moves allowed, and the postmortem compares both runs."""
     sent: list[str] = []
 
     async def send(_: object, text: str) -> CopyResult:
@@ -227,7 +221,7 @@ def test_an_attack_is_shared_and_a_friend_defends_against_it(tmp_path: Path, mon
     sit(tmp_path, play)
 
 
-def test_the_road_opens_by_what_was_solved_and_by_the_acts_that_were_met() -> None:
+def test_puzzles_unlock_by_solved_puzzles_and_acts_reached() -> None:
     def open_ones(won: dict[str, int], met: set[int]) -> list[int]:
         return [
             number for number, one in enumerate(puzzle_views(load_all_puzzles(), won, met), 1) if not one.unlock_hint
@@ -253,7 +247,7 @@ def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> No
 @pytest.mark.soak
 @pytest.mark.parametrize("place", range(16))
 async def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
-    """By its par script, or by saying that it holds."""
+    """Using its par script, or by declaring that the claim holds."""
     level = load_all_puzzles()[place]
 
     async def put(player, fault):
