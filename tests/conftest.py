@@ -14,6 +14,7 @@ from types import SimpleNamespace
 
 import pytest
 from hypothesis import settings
+from sampling import SHORT_SOAKS
 
 from capgame.i18n import ENGLISH, set_language
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
@@ -76,6 +77,25 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
         return None
     asyncio.run(test(**{name: pyfuncitem.funcargs[name] for name in inspect.signature(test).parameters}))
     return True
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """With `SHORT_SOAKS=1`, keep only the first selected case of each soak test."""
+    if not SHORT_SOAKS:
+        return
+    seen: set[str] = set()
+    kept, dropped = [], []
+    for item in items:
+        if item.get_closest_marker("soak"):
+            test = item.nodeid.partition("[")[0]
+            if test in seen:
+                dropped.append(item)
+                continue
+            seen.add(test)
+        kept.append(item)
+    items[:] = kept
+    config.hook.pytest_deselected(items=dropped)
 
 
 def pytest_collection_finish() -> None:

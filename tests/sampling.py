@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable
 from functools import cache
 from typing import Any
@@ -12,9 +13,17 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.discovery import shipped_ids
 from capgame.levels.level import Level
 
+SHORT_SOAKS = os.environ.get("SHORT_SOAKS") == "1"
+
+
+def soak_size(full: int, short: int) -> int:
+    """Return `full`, or `short` with `SHORT_SOAKS=1`."""
+    return short if SHORT_SOAKS else full
+
 
 def seeds(plain: int, soak: int) -> list[Any]:
     """Two ranges for `parametrize`: [0, plain), and [plain, soak) for the soak."""
+    soak = soak_size(soak, min(soak, 2 * plain))
     return [
         pytest.param(range(plain), id=f"{plain} seeds"),
         pytest.param(range(plain, soak), id=f"{soak} seeds", marks=pytest.mark.soak),

@@ -1,7 +1,7 @@
 """No shift is lost before the player can act, unless the briefing warns about the offer."""
 
 import pytest
-from sampling import level_names, sample_cases
+from sampling import level_names, sample_cases, soak_size
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
@@ -44,4 +44,4 @@ def test_first_page_comes_before_the_shift_is_lost(name):
 @pytest.mark.soak
 @pytest.mark.parametrize("name", level_names())
 def test_first_page_comes_before_the_shift_is_lost_on_a_hundred_seeds(name):
-    assert unfair(name, 100) == []
+    assert unfair(name, soak_size(100, 3)) == []

@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from quotes import QuotableText, quote
+from sampling import soak_size
 
 from capgame import maelstrom
 from capgame.i18n import tr, tr_term
@@ -74,8 +75,12 @@ def test_an_example_passes_and_its_twin_fails_the_same_run(mistake: str, tmp_pat
 @pytest.mark.parametrize("mistake", TWINS)
 def test_right_nodes_always_pass_and_wrong_ones_nearly_never(mistake: str, tmp_path: Path) -> None:
     name, flags, sentence = TWINS[mistake]
-    assert [run(tmp_path, flags, example(name, tmp_path)).returncode for _ in range(20)] == [0] * 20
-    assert sum(sentence in run(tmp_path, flags, example(name, tmp_path, mistake)).stdout for _ in range(10)) >= 9
+    runs, tries = soak_size(20, 1), soak_size(10, 2)
+    assert [run(tmp_path, flags, example(name, tmp_path)).returncode for _ in range(runs)] == [0] * runs
+    assert (
+        sum(sentence in run(tmp_path, flags, example(name, tmp_path, mistake)).stdout for _ in range(tries))
+        >= tries - 1
+    )
 
 
 @pytest.mark.slow
@@ -272,7 +277,8 @@ def test_a_run_again_finds_the_leader_wherever_it_is(tmp_path: Path) -> None:
     twin = example(name, tmp_path, "stale-leader")
     assert run(tmp_path, flags, twin).returncode == 1
     failed = (tmp_path / "run.captest").rename(tmp_path / "failed.captest")
-    assert sum(run(tmp_path, f"--again {failed}", twin).returncode == 1 for _ in range(10)) >= 9
+    tries = soak_size(10, 2)
+    assert sum(run(tmp_path, f"--again {failed}", twin).returncode == 1 for _ in range(tries)) >= tries - 1
 
 
 def test_an_interpreter_finds_its_script_and_other_words_stay(tmp_path: Path, monkeypatch) -> None:

@@ -7,6 +7,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from sampling import soak_size
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.scoring.refusals import ResponseStatus
@@ -68,7 +69,7 @@ def test_one_run_of_each_level_and_a_week_make_no_false_claim(number):
 @pytest.mark.soak
 @pytest.mark.parametrize("first", range(0, 1000, 50))
 def test_a_thousand_runs_make_no_false_claim(first):
-    assert_all_true(check_runs(range(first, first + 50)))
+    assert_all_true(check_runs(range(first, first + soak_size(50, 3))))
 
 
 def test_four_rounds_play_every_level_and_a_week_in_every_style():
@@ -232,7 +233,7 @@ UNCONFIRMED = {50: ["98"], 250: ["271"]}
 @pytest.mark.parametrize("first", range(0, 300, 50))
 def test_three_hundred_generated_levels_have_no_new_finding(first):
     report = Report()
-    for number in range(first, first + 50):
+    for number in range(first, first + soak_size(50, 3)):
         check_generated(number, report)
     assert [finding.where.split()[2] for finding in report.findings] == UNCONFIRMED.get(first, []), report.summary()
 

@@ -12,6 +12,7 @@ from time import process_time
 from unicodedata import category
 
 import pytest
+from sampling import soak_size
 
 from capgame.api.history_export import HISTORY_WRITERS
 from capgame.checkers.budget import CheckBudget
@@ -125,7 +126,7 @@ KINDS: dict[str, tuple[Callable[[bytes], object], Callable[[], list[bytes]]]] = 
 TRIED = [
     pytest.param(range(30), id="30 seeds"),
     *(
-        pytest.param(range(first, first + 1_000), id=f"seeds from {first}", marks=pytest.mark.soak)
+        pytest.param(range(first, first + soak_size(1_000, 60)), id=f"seeds from {first}", marks=pytest.mark.soak)
         for first in range(30, 17_030, 1_000)
     ),
 ]

@@ -17,6 +17,7 @@ from fault_runs import (
     default_fault_mix,
     run_with_faults,
 )
+from sampling import soak_size
 
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.swarm import swarm_kinds
@@ -76,7 +77,7 @@ def test_nobody_gets_a_wrong_answer() -> None:
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Scenario) -> None:
     """The same over 500 seeds, and every rare state that honest disks allow is reached."""
-    reached = hold(ground, range(500))
+    reached = hold(ground, range(soak_size(500, 5)))
     assert set(Chain.probes) - set(reached) <= {"new-life-voted-in"}
 
 

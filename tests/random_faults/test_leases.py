@@ -21,6 +21,7 @@ from fault_runs import (
     random_faults,
     run_config,
 )
+from sampling import soak_size
 
 from capgame.game.config import configure_run
 from capgame.levels.loader import load_text
@@ -88,4 +89,4 @@ def test_who_holds_the_lease_is_the_only_one(way: str) -> None:
 @pytest.mark.soak
 @pytest.mark.parametrize("way", WAYS)
 def test_who_holds_the_lease_is_the_only_one_in_two_hundred_runs(way: str) -> None:
-    hold(way, range(200))
+    hold(way, range(soak_size(200, 5)))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from fault_runs import FIVE, THREE, Outcome, Scenario, assert_no_anomalies, run_with_faults
+from sampling import soak_size
 
 from capgame.strategies.majority.strategy import Majority
 
@@ -35,7 +36,7 @@ def test_nobody_gets_a_wrong_answer(ground: Scenario) -> None:
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Scenario) -> None:
     """The same over 500 seeds."""
-    hold(ground, range(500))
+    hold(ground, range(soak_size(500, 5)))
 
 
 def test_both_kernels_see_the_same_fire() -> None:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 
 import pytest
 from fault_runs import FIVE, Outcome, Scenario, default_fault_mix, run_with_faults
-from sampling import sample_cases
+from sampling import sample_cases, soak_size
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.nemesis.faults import Fault
@@ -179,13 +179,13 @@ def test_replicas_are_one_after_a_disk_lied_and_was_repaired(name: str) -> None:
 @pytest.mark.soak
 @each
 def test_a_claim_holds_in_five_hundred_runs(case: Case) -> None:
-    hold(case, range(500))
+    hold(case, range(soak_size(500, 5)))
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("case", JOINED.values(), ids=JOINED)
 def test_replicas_are_one_in_the_end_of_a_hundred_runs(case: Case) -> None:
-    hold_together(replace(case, kinds=("crash", "cut", "isolate")), range(100))
+    hold_together(replace(case, kinds=("crash", "cut", "isolate")), range(soak_size(100, 5)))
 
 
 @pytest.mark.slow

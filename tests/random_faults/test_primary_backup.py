@@ -20,7 +20,7 @@ from fault_runs import (
     default_fault_mix,
     run_with_faults,
 )
-from sampling import sample_cases
+from sampling import sample_cases, soak_size
 
 from capgame.sim.geography import MonitorConfig
 from capgame.strategies.primary_backup import PrimaryBackup
@@ -76,7 +76,7 @@ def test_nobody_notices_a_failover(where: str) -> None:
 @pytest.mark.soak
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_nobody_notices_a_failover_in_five_hundred_runs(ground: Scenario) -> None:
-    hold(ground, range(500))
+    hold(ground, range(soak_size(500, 5)))
 
 
 @pytest.mark.slow

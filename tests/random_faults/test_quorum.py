@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from fault_runs import FIVE, THREE, Outcome, Scenario, default_fault_mix, run_with_faults
-from sampling import sample_cases
+from sampling import sample_cases, soak_size
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.strategies.quorum import Quorum
@@ -92,19 +92,19 @@ def test_siblings_lose_no_add() -> None:
 @pytest.mark.soak
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_overlapping_quorums_are_regular_in_five_hundred_runs(ground: Scenario) -> None:
-    hold_regular(ground, range(500))
+    hold_regular(ground, range(soak_size(500, 5)))
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("knobs", WAYS.values(), ids=WAYS)
 @pytest.mark.parametrize("ground", [*GROUNDS.values(), CARTS], ids=(*GROUNDS, "carts"))
 def test_replicas_agree_in_the_end_of_a_hundred_runs(ground: Scenario, knobs: dict[str, str]) -> None:
-    hold_convergence(ground, knobs, range(100))
+    hold_convergence(ground, knobs, range(soak_size(100, 5)))
 
 
 @pytest.mark.soak
 def test_siblings_lose_no_add_in_two_hundred_runs() -> None:
-    hold_adds(range(200))
+    hold_adds(range(soak_size(200, 5)))
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from fault_runs import (
     default_fault_mix,
     run_with_faults,
 )
+from sampling import soak_size
 
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.strategies.raft import Raft
@@ -94,14 +95,14 @@ def test_nor_while_voters_change_disks_are_wiped_and_logs_cut_short(nodes: str) 
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_nor_in_three_hundred_runs_of_that(ground: Scenario) -> None:
     """The same over 300 seeds."""
-    hold(ground, range(300), hot_fire)
+    hold(ground, range(soak_size(300, 5)), hot_fire)
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Scenario) -> None:
     """The same over 500 seeds."""
-    hold(ground, range(500))
+    hold(ground, range(soak_size(500, 5)))
 
 
 @pytest.mark.slow

@@ -15,7 +15,7 @@ import pytest
 from quotes import QuotableText, is_not, quote
 from results import make_result
 from run_cache import replayed_once  # noqa: F401 - a fixture
-from sampling import seeds
+from sampling import seeds, soak_size
 
 from capgame.cli.app import run
 from capgame.errors import BadInput, CapgameError, NotVerified
@@ -225,7 +225,7 @@ def test_replay_survives_a_bom_and_added_whitespace(way: Callable[[str], str], b
     assert str(bad.found).startswith(f"mine:{line}: seed: 'FULL'")
 
 
-@pytest.mark.parametrize("stride", [31, pytest.param(1, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("stride", [31, pytest.param(soak_size(1, 7), marks=pytest.mark.soak)])
 def test_replay_with_any_field_changed_is_rejected_or_matches_its_claims(blink: RunResult, stride: int) -> None:
     lines = format_replay(blink, replace(FIRST, shipped=False)).split("\n")
     tried = 0

@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 from quotes import QuotableText, quote
 from results import make_result
+from sampling import soak_size
 
 from capgame.game.results.schema import RunResult
 from capgame.records.progress import Progress
@@ -95,7 +96,7 @@ def room_for(size: int) -> Iterator[None]:
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
 
 
-@pytest.mark.parametrize("stride", [37, pytest.param(1, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("stride", [37, pytest.param(soak_size(1, 7), marks=pytest.mark.soak)])
 def test_disk_full_at_any_byte_loses_nothing(tmp_path: Path, stride: int) -> None:
     """The old file stays until there is space, and then gets all the pending runs."""
     progress = Progress(tmp_path)
@@ -124,7 +125,7 @@ def test_pending_changes_are_merged_with_those_of_another_game(tmp_path: Path) -
     assert Progress(tmp_path).chosen("plans") == {"a": 1, "b": 2}
 
 
-@pytest.mark.parametrize("rounds", [25, pytest.param(1_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("rounds", [25, pytest.param(soak_size(1_000, 50), marks=pytest.mark.soak)])
 def test_concurrent_games_lose_no_run(tmp_path: Path, rounds: int) -> None:
     def play() -> None:
         progress = Progress(tmp_path)

@@ -16,6 +16,7 @@ import players
 import pytest
 from players import Player, idle_result, playing
 from quotes import QuotableText, quote
+from sampling import soak_size
 from textual import events
 from textual.binding import Binding
 from textual.geometry import Size
@@ -208,7 +209,7 @@ def keeping() -> Iterator[Any]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("hands", [25, pytest.param(1_060, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("hands", [25, pytest.param(soak_size(1_060, 50), marks=pytest.mark.soak)])
 @pytest.mark.parametrize("scene", SCENES)
 def test_random_input_crashes_nothing_and_escape_leads_home(
     tmp_path: Path, few_processes: None, scene: str, hands: int
@@ -253,7 +254,7 @@ async def test_random_input_on_the_puzzle_screens_crashes_nothing(tmp_path, few_
         somebody = Hands(player, f"{size} {ink}")
         own = (key for binding in PuzzleScreen.BINDINGS for key in binding.key.split(","))
         somebody.keys = (*[key for key in own if key not in ("escape", "q", "b")] * 8, *ANYWHERE)
-        for _ in range(3_400):
+        for _ in range(soak_size(3_400, 100)):
             if not seated(player):
                 await somebody.go_home()
                 somebody.resize(size)

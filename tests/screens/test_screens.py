@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from players import idle_result, playing
 from quotes import QuotableText, quote
+from sampling import soak_size
 
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
@@ -156,7 +157,7 @@ async def stays() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("keys", [100, pytest.param(3_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("keys", [100, pytest.param(soak_size(3_000, 200), marks=pytest.mark.soak)])
 async def test_random_keys_and_clicks_do_not_crash_the_game(tmp_path: Path, keys: int) -> None:
     dice = random.Random(1)
     async with playing(tmp_path, won=True) as player:

@@ -11,6 +11,7 @@ from unittest import mock
 import pytest
 from command import CommandResult, capgame
 from quotes import QuotableText, is_not, quote
+from sampling import soak_size
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -71,9 +72,9 @@ def test_claims_hold_for_a_few_runs_of_each_strategy() -> None:
 
 @pytest.mark.soak
 def test_claims_hold_for_thousands_of_virtual_seconds() -> None:
-    tally = hunted(seconds=20_000)
+    tally = hunted(seconds=soak_size(20_000, 600))
     assert not tally.violations, [(found.strategy, found.violation, found.case.source) for found in tally.failures]
-    assert tally.liveness_runs > 100
+    assert tally.liveness_runs > soak_size(100, 3)
     print(f"{tally.virtual_us // 1_000_000} s, {tally.runs} runs, never reached: {tally.never_reached()}")
 
 

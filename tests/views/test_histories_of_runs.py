@@ -8,7 +8,7 @@ from collections import Counter
 import pytest
 from every_verb import run_until
 from quotes import QuotableText, quote
-from sampling import sample_cases
+from sampling import sample_cases, soak_size
 
 from capgame.api.history_export import HISTORY_WRITERS, history_metadata
 from capgame.checkers.budget import CheckBudget
@@ -19,7 +19,7 @@ from capgame.soak.generation.case import generate_case
 from capgame.soak.runner import case_seed
 from capgame.strategies import STRATEGIES
 
-FEW, MANY = range(1), range(1, 60)  # cases of each strategy; they draw workload, knobs, faults and moves
+FEW, MANY = range(1), range(1, soak_size(60, 3))  # cases of each strategy; they draw workload, knobs, faults and moves
 ALIKE = ("sequential", "causal", "transactional-causal", "sessions")
 SAME = {"linearizable": "cas-register", **dict(zip(ALIKE, ALIKE, strict=True))}
 
