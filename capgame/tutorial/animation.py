@@ -2,82 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from enum import Enum
+from dataclasses import replace
 
 from capgame.game.request_path import RequestHop
 from capgame.game.requests import RequestReport
 from capgame.history.operation import OK
 from capgame.i18n import tr
-from capgame.tutorial.recording import TutorialRun
+from capgame.tutorial.recording import FAR_NODE, NEAR_NODE, TutorialRun
 from capgame.values.sequential import READ
-
-# Real time that one message takes on the screen.
-CLIENT_HOP_US, LINK_HOP_US = 700_000, 1_500_000
-LOST_AT_PROGRESS = 0.6  # a lost message reaches the cut after this share of its time, then stays there
-
-
-class ExchangeOutcome(Enum):
-    PENDING = "pending"
-    CORRECT = "correct"
-    WRONG = "wrong"
-    REFUSED = "refused"
-
-
-@dataclass(frozen=True, slots=True)
-class Exchange:
-    """A client's request to one replica, and its outcome."""
-
-    client: str
-    question: str
-    outcome: ExchangeOutcome = ExchangeOutcome.PENDING
-    answer: str = ""
-    verdict: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class AnimatedMessage:
-    """A message in flight; None stands for the client. A lost message is at the cut when `progress` is 1."""
-
-    source: str | None
-    target: str | None
-    label: str
-    outcome: ExchangeOutcome  # PENDING unless the message is a reply
-    lost: bool
-    progress: float = 0.0
-
-
-@dataclass(frozen=True, slots=True)
-class TutorialFrame:
-    prices: Mapping[str, int]  # by node; 0 before the first write
-    cut: bool
-    exchanges: Mapping[str, Exchange]  # by node
-    message: AnimatedMessage | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class Animation:
-    """A sequence of frames with one message each, and the frame that stays on screen afterwards."""
-
-    frames: Sequence[TutorialFrame]
-    end: TutorialFrame
-
-    @property
-    def duration_us(self) -> int:
-        return sum(map(_frame_duration_us, self.frames))
-
-    def at(self, elapsed_us: int, *, reduced_motion: bool = False) -> TutorialFrame:
-        """Return the frame after `elapsed_us` of real time. Reduced motion holds messages halfway or at the cut."""
-        for frame in self.frames:
-            assert frame.message is not None, "every animated frame has a message"
-            if elapsed_us < _frame_duration_us(frame):
-                progress = 0.5 if reduced_motion else elapsed_us / _frame_duration_us(frame)
-                if frame.message.lost:
-                    progress = 1.0 if reduced_motion else min(1.0, progress / LOST_AT_PROGRESS)
-                return replace(frame, message=replace(frame.message, progress=progress))
-            elapsed_us -= _frame_duration_us(frame)
-        return self.end
+from capgame.views.replica_pair import (
+    AnimatedMessage,
+    Animation,
+    Exchange,
+    ExchangeOutcome,
+    LinkState,
+    PairFrame,
+    ReplicaBox,
+)
 
 
 def animate(recording: TutorialRun, since_us: int, until_us: int) -> Animation:
@@ -94,13 +35,15 @@ def animate(recording: TutorialRun, since_us: int, until_us: int) -> Animation:
     return Animation(frames, replace(frame_at(recording, until_us - 1), message=lost[-1] if lost else None))
 
 
-def frame_at(recording: TutorialRun, at_us: int) -> TutorialFrame:
+def frame_at(recording: TutorialRun, at_us: int) -> PairFrame:
     """Return the frame at an instant. Each replica shows its latest request, ignoring those from before the cut."""
     state = recording.states[at_us]
     since_us = min((at for at, earlier in recording.states.items() if at <= at_us and earlier.cut), default=0)
     recent = (report for report in recording.reports if since_us < report.request.at <= at_us)
-    return TutorialFrame(
-        state.prices, state.cut, {report.request.node: _exchange_at(report, at_us) for report in recent}
+    return PairFrame(
+        {node: _replica_box(node, state.prices[node]) for node in (NEAR_NODE, FAR_NODE)},
+        (LinkState(tr("tutorial.link-cut" if state.cut else "tutorial.link"), state.cut),),
+        {report.request.node: _exchange_at(report, at_us) for report in recent},
     )
 
 
@@ -127,6 +70,11 @@ def format_price(value: object) -> str:
     return f"${value}"
 
 
+def _replica_box(node: str, price: int) -> ReplicaBox:
+    title = tr("tutorial.replica", city=tr(f"tutorial.{node}"))
+    return ReplicaBox(title, price, currency="$") if price else ReplicaBox(title, lines=(tr("tutorial.no-price"),))
+
+
 def _exchange_at(report: RequestReport, at_us: int) -> Exchange:
     is_read = report.request.operation == READ
     if is_read:
@@ -147,8 +95,3 @@ def _message_for_hop(hop: RequestHop, report: RequestReport) -> AnimatedMessage:
         return AnimatedMessage(hop.source, None, answer_label(report), outcome_of(report), hop.lost)
     label = tr("tutorial.price-asked") if report.request.operation == READ else format_price(report.request.value)
     return AnimatedMessage(hop.source, hop.target, label, ExchangeOutcome.PENDING, hop.lost)
-
-
-def _frame_duration_us(frame: TutorialFrame) -> int:
-    between_replicas = frame.message is not None and None not in (frame.message.source, frame.message.target)
-    return LINK_HOP_US if between_replicas else CLIENT_HOP_US

@@ -10,9 +10,6 @@ from capgame.game.requests import RequestReport
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.tutorial.animation import (
-    Animation,
-    ExchangeOutcome,
-    TutorialFrame,
     animate,
     format_price,
     frame_at,
@@ -29,6 +26,7 @@ from capgame.tutorial.recording import (
     TutorialRun,
     record_run,
 )
+from capgame.views.replica_pair import Animation, ExchangeOutcome, PairFrame
 
 ENTER = "↵"
 CHOICE_KEYS = {REFUSE_OFFER: "1", ANSWER_OFFER: "2"}
@@ -148,7 +146,7 @@ class Tutorial:
             write_result(far_write, heal_us, TutorialAction("h", tr("tutorial.do-heal"))),
             TutorialStep(
                 healed,
-                _heal_sentence(run.states[heal_us - 1].prices, healed.end.prices, far_write),
+                _heal_sentence(run.states[heal_us - 1].prices, healed.end, far_write),
                 (TutorialAction(ENTER, tr("tutorial.do-name")),),
             ),
         ]
@@ -161,7 +159,7 @@ class Tutorial:
         cut = animate(answered, cut_us, self._level.requests[-2].at).end  # shows the lost replication message
         following = (TutorialAction(ENTER, tr("tutorial.do-next")),)
 
-        def step(name: str, frame: TutorialFrame, comparison: ComparisonTable | None = None) -> TutorialStep:
+        def step(name: str, frame: PairFrame, comparison: ComparisonTable | None = None) -> TutorialStep:
             sentence, heading = tr(f"tutorial.{name}-sentence"), tr(f"tutorial.{name}-heading")
             return TutorialStep(_still_animation(frame), sentence, following, heading, comparison)
 
@@ -178,25 +176,25 @@ class Tutorial:
         ]
 
 
-def _still_animation(frame: TutorialFrame) -> Animation:
+def _still_animation(frame: PairFrame) -> Animation:
     return Animation((), frame)
 
 
-def _write_sentence(report: RequestReport, after: TutorialFrame) -> str:
+def _write_sentence(report: RequestReport, after: PairFrame) -> str:
     node, value = report.request.node, report.request.value
     other = FAR_NODE if node == NEAR_NODE else NEAR_NODE
     here, there = tr(f"tutorial.{node}"), tr(f"tutorial.{other}")
-    new, old = format_price(value), format_price(after.prices[other])
+    new, old = format_price(value), format_price(after.replicas[other].number)
     if outcome_of(report) is ExchangeOutcome.REFUSED:
         return tr("tutorial.write-refused", here=here, price=new)
-    if after.prices[other] == value:
+    if after.replicas[other].number == value:
         return tr("tutorial.write-copied", here=here, there=there, price=new)
     if node == FAR_NODE:
         return tr("tutorial.write-conflicts", price=new, other=old)
     return tr("tutorial.write-not-copied", price=new, old=old)
 
 
-def _read_sentence(report: RequestReport, after: TutorialFrame) -> str:
+def _read_sentence(report: RequestReport, after: PairFrame) -> str:
     outcome = outcome_of(report)
     if outcome is ExchangeOutcome.REFUSED:
         return tr("tutorial.read-refused")
@@ -204,12 +202,13 @@ def _read_sentence(report: RequestReport, after: TutorialFrame) -> str:
         return tr(
             "tutorial.read-wrong",
             price=format_price(report.operation.value),
-            latest=format_price(after.prices[NEAR_NODE]),
+            latest=format_price(after.replicas[NEAR_NODE].number),
         )
     return tr("tutorial.read-correct", price=format_price(report.operation.value))
 
 
-def _heal_sentence(before: Mapping[str, int], after: Mapping[str, int], last_write: RequestReport) -> str:
+def _heal_sentence(before: Mapping[str, int], healed: PairFrame, last_write: RequestReport) -> str:
+    after = {node: replica.number for node, replica in healed.replicas.items()}
     if after[NEAR_NODE] != after[FAR_NODE]:
         return tr("tutorial.healed-apart", near=format_price(after[NEAR_NODE]), far=format_price(after[FAR_NODE]))
     dropped = [value for value in before.values() if value != after[NEAR_NODE]]
@@ -218,7 +217,7 @@ def _heal_sentence(before: Mapping[str, int], after: Mapping[str, int], last_wri
     return tr("tutorial.healed", price=format_price(after[NEAR_NODE]))
 
 
-def _with_cap_verdicts(frame: TutorialFrame) -> TutorialFrame:
+def _with_cap_verdicts(frame: PairFrame) -> PairFrame:
     """Replace the checker's verdict on a read by what it means for C and A."""
     reads = {
         node: replace(exchange, verdict=tr(f"tutorial.property-{exchange.outcome.value}"))

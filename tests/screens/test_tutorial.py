@@ -71,8 +71,8 @@ def test_a_copy_travels_along_the_link_and_stops_at_the_cut():
     delivered, lost = columns(steps[1], "$10"), columns(steps[4], "$12")
     assert delivered == sorted(set(delivered))
     assert lost[0] < lost[-1] < 40 < delivered[-1]
-    assert steps[1].animation.frames[-1].prices == {"n1": 10, "n2": 0}
-    assert steps[1].animation.end.prices == {"n1": 10, "n2": 10}
+    assert [box.number for box in steps[1].animation.frames[-1].replicas.values()] == [10, None]
+    assert [box.number for box in steps[1].animation.end.replicas.values()] == [10, 10]
 
 
 @pytest.mark.parametrize(
