@@ -12,21 +12,23 @@ import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
+from capgame.compat.members import aliased
 from capgame.i18n import join_names, tr
 
 
+@aliased
 class CapgameError(Exception):
     """The base class of capgame's errors.
 
-    `told` is the message, and `of` names the file or code that it is about. `gist` is a shorter message for a screen
+    `of` names the file or code that the message is about. `gist` is a shorter message for a screen
     that already shows that name and the outcome.
     """
 
     exit_code = 2
 
-    def __init__(self, told: str, *, of: str = "", gist: str = "") -> None:
-        super().__init__(sanitize(tr("errors.of-thing", thing=of, problem=told)) if of else told)
-        self._of, self._gist = of, gist or told
+    def __init__(self, message: str, *, of: str = "", gist: str = "") -> None:
+        super().__init__(sanitize(tr("errors.of-thing", thing=of, problem=message)) if of else message)
+        self._of, self._gist = of, gist or message
 
     def beside(self, name: str) -> str:
         """Return the message without `name`, for a context that already shows it."""

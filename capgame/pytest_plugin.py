@@ -480,7 +480,7 @@ def _describe_instant(failed: ClaimFailed, outcome: PlayOutcome) -> str:
     from capgame.levels.paging import page_times
     from capgame.values.units import format_seconds
 
-    at = Expectation.parse(failed.expected, page_times(outcome.run.setting.level)).at
+    at = Expectation.parse(failed.expected, page_times(outcome.run.config.level)).at
     return (
         f"at {format_seconds(outcome.run.session.now)}, when all was over" if at is None else f"at {format_seconds(at)}"
     )

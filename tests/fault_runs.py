@@ -147,7 +147,7 @@ def _is_lost_to_wipes(session: Session, charge: Charge) -> bool:
     """Return whether a write was lost because every copy was wiped, which no protocol can survive."""
     wiped = any(change.wiped for change in session.nemesis.changes)
     at_the_end = charge.anomaly.at == session.now
-    return wiped and at_the_end and not any(session.service.finals.values())
+    return wiped and at_the_end and not any(session.service.final_values.values())
 
 
 def build_case(

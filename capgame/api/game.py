@@ -70,7 +70,7 @@ class Game:
         self.close()
 
     def __repr__(self) -> str:
-        offer, now = self._session.setting.offer.name, format_duration(self._now_us)
+        offer, now = self._session.config.offer.name, format_duration(self._now_us)
         return f"<Game {self._session.level.id}, {offer}, seed {self.seed}, at {now}>"
 
     @property
@@ -83,7 +83,7 @@ class Game:
 
     @property
     def seed(self) -> str:
-        return self._session.setting.seed
+        return self._session.config.seed
 
     @property
     def now(self) -> float:
@@ -299,7 +299,7 @@ def submit_move(session: Session, text: str) -> MoveResponse:
     """Submit a move now. Unlike `Session.submit`, raise BadInput for one that the level could never accept."""
     require_type(text, str, "move", '"route eu n1"')
     move = parse_immediate_move(text)
-    check_move(session.setting, move)
+    check_move(session.config, move)
     return session.operator.submit(move)
 
 

@@ -147,7 +147,7 @@ def _prepare(
     def accept(edition: Level) -> tuple[Level, RunChoices]:
         level = add_faults(with_user_strategies(edition, user_strategies), faults)
         chosen = replace(choices, offer=offer or choose_offer(level, backend, choices.seed))
-        build_move_script(chosen.setting(level), chosen.moves)
+        build_move_script(chosen.config(level), chosen.moves)
         return level, chosen
 
     current = load_level(source)

@@ -45,12 +45,12 @@ class Simulation:
         self.level = level
         self._choices = choices
         self._keep_trace, self._traced, self._hooks, self._begun = keep_trace, traced, hooks, begun
-        setting = choices.setting(level)
-        self._script = build_move_script(setting, choices.moves)
-        self._start(setting, self._script)
+        config = choices.config(level)
+        self._script = build_move_script(config, choices.moves)
+        self._start(config, self._script)
 
-    def _start(self, setting: RunConfig, script: Sequence[tuple[int, Move]]) -> None:
-        self.session = Session(setting, keep_trace=self._keep_trace, traced=self._traced)
+    def _start(self, config: RunConfig, script: Sequence[tuple[int, Move]]) -> None:
+        self.session = Session(config, keep_trace=self._keep_trace, traced=self._traced)
         self._begun(self.session)
         self._runner = ScriptRunner(self.session, script, self._hooks)
         self._events_before_now = 0
@@ -86,21 +86,21 @@ class Simulation:
 
     def change_level(self, level: Level) -> None:
         """Continue on a level that differs in its faults or requests from now on."""
-        setting = self._choices.setting(level)
-        if self._can_extend_to(setting):
-            self.session.expect(setting)
+        config = self._choices.config(level)
+        if self._can_extend_to(config):
+            self.session.extend(config)
             run_stepped(self._runner.advance(self.now))  # starts a fault that is due now
         else:
-            self._run_again(setting)
+            self._run_again(config)
         self.level = level
 
-    def _can_extend_to(self, setting: RunConfig) -> bool:
+    def _can_extend_to(self, config: RunConfig) -> bool:
         """Return whether the session can take the change and stay identical to a run that had it from the start."""
-        old, new = self.session.level.faults, setting.level.faults
-        if new[: len(old)] != old or self.session.obstacle(setting):
+        old, new = self.session.level.faults, config.level.faults
+        if new[: len(old)] != old or self.session.why_not_extendable(config):
             return False
         has_refusals = not all(record.accepted for record in self.session.operator.records)
-        if new != old and (has_refusals or offered_moves(setting) != self.session.board):
+        if new != old and (has_refusals or offered_moves(config) != self.session.legal_moves):
             return False  # which moves are accepted can depend on the script
         for fault in new[len(old) :]:
             if fault.unseen_us or fault.warn_us:  # the first changes what a move reveals; the second may page now
@@ -117,12 +117,12 @@ class Simulation:
         has_moved = any(record.at == self.now for record in self.session.operator.records)
         return self.session.timeline.events - self._events_before_now == end_of_second and not has_moved
 
-    def _run_again(self, setting: RunConfig) -> None:
+    def _run_again(self, config: RunConfig) -> None:
         now = self.now
         # Refused moves are left out: they had no effect, and the new level might accept them.
         made = [(record.at, record.move) for record in self.session.operator.records if record.accepted]
         self.session.close()
-        self._start(setting, [*made, *((at, move) for at, move in self._script if at > now)])
+        self._start(config, [*made, *((at, move) for at, move in self._script if at > now)])
         self.advance(now)
 
     def finish(self) -> HeadlessRun:
@@ -135,4 +135,4 @@ class Simulation:
         finally:
             session.close()
         moves = tuple(replace(record.move, at=record.at) for record in session.operator.records)
-        return HeadlessRun(session.setting, moves, session, result, session)
+        return HeadlessRun(session.config, moves, session, result, session)

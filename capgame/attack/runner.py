@@ -44,7 +44,7 @@ async def _run_until_violation(session: Session, claim: SafetyClaim) -> ClaimVio
             claim.first_violation(judge.charges, len(judge.charges)) for judge in judges
         ):
             return violation
-    await session.rest()
+    await session.quiesce()
     live = [len(judge.charges) for judge in judges]
     for service in session.services:
         service.settle()

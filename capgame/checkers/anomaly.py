@@ -12,6 +12,7 @@ from typing import Any
 
 from capgame.checkers.messages.phrases import AnomalyMessage
 from capgame.checkers.messages.timed_text import disambiguate_times
+from capgame.compat.members import aliased
 from capgame.history.operation import Operation
 
 
@@ -109,9 +110,10 @@ class Anomaly:
     answer: str = ""
 
 
+@aliased
 def make_anomaly(
     kind: AnomalyKind | IsolationAnomalyKind | LogAnomalyKind | ResponseAnomalyKind,
-    said: str | AnomalyMessage,
+    message: str | AnomalyMessage,
     charged: Operation,
     *evidence: Operation,
     at: int | None = None,
@@ -126,5 +128,5 @@ def make_anomaly(
     involved = dict.fromkeys(op.id for op in (charged, *evidence))
     nodes = dict.fromkeys(op.node for op in (charged, *evidence) if op.node)
     any_kind: Any = kind  # see the comment on Anomaly.kind
-    sentence, because = AnomalyMessage(disambiguate_times(said)) if isinstance(said, str) else said
+    sentence, because = AnomalyMessage(disambiguate_times(message)) if isinstance(message, str) else message
     return Anomaly(any_kind, ended, charged.key, tuple(involved), tuple(nodes), sentence, amount, because)

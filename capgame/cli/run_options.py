@@ -103,7 +103,7 @@ def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunReques
 
 def _warn_about_missing_leader(request: RunRequest, faults: Sequence[str]) -> None:
     for fault in filter(names_leader, faults):
-        if all(part.strategy.leaderless for part in request.choices.setting(request.level).parts):
+        if all(part.strategy.leaderless for part in request.choices.config(request.level).parts):
             reason = tr("authoring.no-leader", node=request.level.cluster.nodes[0])
             print_error(tr("unused.warning", problem=Problem("--fault", fault, reason, missing=True)))
 
@@ -124,9 +124,9 @@ def _build_request(edition: Level, options: argparse.Namespace, moves_text: str)
         moves = _parse_moves(options.move, moves_text, options.moves, page_times(draw_night(level, seed)))
         offer = options.strategy or choose_offer(level, options.backend or SIMULATOR, seed)
         choices, play_claims = RunChoices(offer, seed, knobs, moves), ()
-    setting = choices.setting(level)
-    build_move_script(setting, choices.moves)
-    check_claims(setting.level, options.expect, page_times(setting.level), "--expect")
+    config = choices.config(level)
+    build_move_script(config, choices.moves)
+    check_claims(config.level, options.expect, page_times(config.level), "--expect")
     return RunRequest(level, choices, (*play_claims, *options.expect), options.policy, level_arguments)
 
 

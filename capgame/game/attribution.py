@@ -79,9 +79,9 @@ def _attributions(
     service: Service, node: str, faults: Sequence[ActiveFault], is_undone: Callable[[ActiveFault], bool]
 ) -> Iterator[Attribution]:
     for active in sorted(faults, key=lambda held: (held.fault.degrades_links, -held.began)):
-        leader = service.leader_named()
+        leader = service.leader_name()
         # Without a leader, no single degraded link matters more than another.
-        leader_matters = not active.fault.degrades_links or not service.setting.strategy.leaderless
+        leader_matters = not active.fault.degrades_links or not service.config.strategy.leaderless
         effect = _effect_on_node(active, node, service.cluster.members, leader if leader_matters else "")
         if effect and not is_undone(active):
             yield Attribution(node, effect, leader, active.began)

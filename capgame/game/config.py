@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
@@ -28,6 +29,7 @@ from capgame.workloads import WORKLOADS
 from capgame.workloads.base import Workload, WorkloadConfig
 
 
+@aliased
 @dataclass(frozen=True, slots=True)
 class RunConfig:
     """Everything needed to start a session.
@@ -58,7 +60,7 @@ class RunConfig:
         return {name: value for name, value in self.knobs.items() if name in used or not declared[name].opt_in}
 
     @property
-    def told_knobs(self) -> dict[str, str]:
+    def knob_texts(self) -> dict[str, str]:
         """The formatted value of every listed knob, by its level-wide name (`bank.reads`)."""
         return {
             part.begins + name: part.strategy.knobs[name].show(value)

@@ -99,17 +99,17 @@ class StrategyDemo:
     def __init__(self, offered: RunConfig) -> None:
         workload = _choose_workload(offered.strategy)
         assert workload is not None, "see can_demonstrate"
-        setting = _build_demo_config(offered, workload)
+        config = _build_demo_config(offered, workload)
         self.script, self._key = SCRIPTS[workload.kind], KEYS[workload.kind]
-        self.near, self.far = (region.nodes for region in setting.level.cluster.regions)
+        self.near, self.far = (region.nodes for region in config.level.cluster.regions)
         self._starts_us = [START_US]
         for action in self.script:
             length_us = REQUEST_US
             if isinstance(action, DemoEvent):
                 length_us = DETECTION_US if action is DemoEvent.CUT else CATCH_UP_US
-            self._starts_us.append(self._starts_us[-1] + length_us + setting.strategy.round_us(setting.knobs))
-        level = replace(setting.level, requests=self._requests(), duration_us=self._starts_us[-1])
-        self._session = Session(replace(setting, level=level), traced=False)
+            self._starts_us.append(self._starts_us[-1] + length_us + config.strategy.round_us(config.knobs))
+        level = replace(config.level, requests=self._requests(), duration_us=self._starts_us[-1])
+        self._session = Session(replace(config, level=level), traced=False)
         self._steps: list[DemoStep] = []
         self._partitioned = False
         self._advance(START_US - 1)
@@ -216,11 +216,11 @@ def _build_demo_config(offered: RunConfig, workload: WorkloadSpec) -> RunConfig:
         deadline_us={READ: SECOND_US, WRITE: SECOND_US}, moves=MoveRules(0, 0, ()),
         score=ScoreRules("linearizable", 0, 0),
     )  # fmt: skip
-    setting = configure_run(level)
-    knobs = dict(setting.knobs)
+    config = configure_run(level)
+    knobs = dict(config.knobs)
     for name, knob in offered.strategy.knobs.items():
         if isinstance(knob, NodeName):
             knobs[name] = nodes[0]
         elif not isinstance(knob, Shares) and knob.needs in ("", "monitor"):  # the others need more machines
             knobs[name] = offered.knobs[name]
-    return replace(setting, knobs=knobs)
+    return replace(config, knobs=knobs)

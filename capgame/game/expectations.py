@@ -60,13 +60,13 @@ class SessionQueries:
         return self._leading("primary")
 
     def _leading(self, role: str) -> str | None:
-        views = self.session.led_by(role).snapshots()
+        views = self.session.service_for_role(role).statuses()
         leading = [(-view.epoch, name) for name, view in views.items() if view.leads]
         return min(leading)[1] if leading else None
 
     def term(self, node: str) -> int:
         """Return the node's term or epoch, or 0 if it is down."""
-        views = self.session.service.snapshots()
+        views = self.session.service.statuses()
         return views[node].epoch if node in views else 0
 
     def served(self, group: str, window_us: int) -> int | None:

@@ -52,7 +52,7 @@ def compute_frontier(
             results.append(summarize_unattended(choices.run(level, begun=begun).result))
         except Exception as error:
             crashes.append(describe_crash(level, choices, error, level_arguments))
-    return Frontier(level.id, RunChoices(seed=seed).setting(level).seed, tuple(results), tuple(crashes))
+    return Frontier(level.id, RunChoices(seed=seed).config(level).seed, tuple(results), tuple(crashes))
 
 
 def summarize_unattended(run: RunResult) -> UnattendedResult:

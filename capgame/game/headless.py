@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Self, TypedDict, Unpack
 
+from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.operator.rules import check_move
@@ -27,6 +28,7 @@ from capgame.values.page_instants import resolve_page_instant
 from capgame.values.units import format_duration
 
 
+@aliased
 @dataclass(frozen=True, slots=True)
 class HeadlessRun:
     """A finished or stopped run, with its result.
@@ -35,7 +37,7 @@ class HeadlessRun:
     a separate one if the run stopped early.
     """
 
-    setting: RunConfig
+    config: RunConfig
     moves: tuple[Move, ...]
     session: Session
     result: RunResult
@@ -83,18 +85,18 @@ def run_level(
     A run that stops at `until_us` is scored as if its faults ended there. This uses a second session, so that the first
     stays as it stopped.
     """
-    setting = configure_run(level, offer=strategy, knobs=knobs, seed=seed)
-    script = build_move_script(setting, moves)
-    session = Session(setting, kernel=kernel, keep_trace=keep_trace, traced=traced)
+    config = configure_run(level, offer=strategy, knobs=knobs, seed=seed)
+    script = build_move_script(config, moves)
+    session = Session(config, kernel=kernel, keep_trace=keep_trace, traced=traced)
     begun(session)
     if until_us is None or until_us >= level.duration_us:
         _run_script(session, script, level.duration_us, hooks, settle=True)
-        return HeadlessRun(setting, tuple(move for _, move in script), session, build_result(session), session)
+        return HeadlessRun(config, tuple(move for _, move in script), session, build_result(session), session)
     _run_script(session, script, until_us, hooks)
-    settled = Session(setting, traced=traced)
+    settled = Session(config, traced=traced)
     begun(settled)
     _run_script(settled, script, until_us, settle=True)
-    return HeadlessRun(setting, tuple(move for _, move in script), session, build_result(session, settled), settled)
+    return HeadlessRun(config, tuple(move for _, move in script), session, build_result(session, settled), settled)
 
 
 class SessionOptions(TypedDict, total=False):
@@ -112,6 +114,7 @@ class RunOptions(SessionOptions, total=False):
     until_us: int | None
 
 
+@aliased
 @dataclass(frozen=True, slots=True)
 class RunChoices:
     """Everything that determines a run of a level. Empty strings mean the level's defaults."""
@@ -129,7 +132,7 @@ class RunChoices:
     def of_play(cls, play: Play) -> Self:
         return cls(play.strategy, play.seed, play.knobs, play.moves)
 
-    def setting(self, level: Level) -> RunConfig:
+    def config(self, level: Level) -> RunConfig:
         """Return the configuration for these choices. Raises BadInput if the level does not allow them."""
         return configure_run(level, offer=self.offer, knobs=dict(self.knobs), seed=self.seed)
 
@@ -215,20 +218,21 @@ async def finish_run(session: Session) -> RunResult:
     return build_result(session)
 
 
-def build_move_script(setting: RunConfig, moves: Sequence[str]) -> list[tuple[int, Move]]:
+@aliased
+def build_move_script(config: RunConfig, moves: Sequence[str]) -> list[tuple[int, Move]]:
     """Parse script lines into (time, move) pairs, earliest first.
 
     Raises BadInput if a move is not allowed, comes after the shift, or is timed from a page that does not ring that
     night.
     """
     script = []
-    pages_at = page_times(setting.level)
+    pages_at = page_times(config.level)
     for text in moves:
         move = parse_timed_move(resolve_page_instant(text, pages_at))
         assert move.at is not None, "parse_timed_move requires a time"
-        check_move(setting, move)
-        if move.at >= setting.level.duration_us:
-            advice = tr("console.shift-lasts", duration_us=format_duration(setting.level.duration_us))
+        check_move(config, move)
+        if move.at >= config.level.duration_us:
+            advice = tr("console.shift-lasts", duration_us=format_duration(config.level.duration_us))
             raise BadInput(Problem("move", text, tr("console.within-shift"), advice))
         script.append((move.at, move))
     return sorted(script, key=lambda timed: timed[0])

@@ -15,6 +15,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.game.request_path import PathTracer, RequestHop
@@ -71,6 +72,7 @@ class _ChainedWatcher:
             self.previous(flight)
 
 
+@aliased
 class RequestSender:
     """Sends the manual requests of one product, and reports on them by their index in the level."""
 
@@ -82,7 +84,7 @@ class RequestSender:
         self._sent: dict[int, tuple[ManualRequest, Operation, PathTracer]] = {}
         self._tracers: list[PathTracer] = []
 
-    def obstacle(self, request: ManualRequest) -> Problem | None:
+    def why_not_addable(self, request: ManualRequest) -> Problem | None:
         """Return why a request cannot be added to this run although it could be in a new one, or None."""
         workload = self._judge.workload
         number = workload.number_in(request.operation, request.value)
@@ -158,12 +160,13 @@ class RequestSender:
         return sequential.step(read, None, *states)[1].value
 
 
-def with_requests(setting: RunConfig, requests: Sequence[ManualRequest]) -> RunConfig:
+@aliased
+def with_requests(config: RunConfig, requests: Sequence[ManualRequest]) -> RunConfig:
     """Return the setting with more requests, also in its level's source and hash. Raises BadInput."""
     from capgame.levels.editing.rewrite import replace_keys
     from capgame.levels.loader import load_text  # imported late: most runs need no YAML writer
 
-    level = setting.level
+    level = config.level
     keys = [request.as_keys() for request in (*level.requests, *requests)]
     try:
         loaded = load_text(replace_keys(level.source, {"requests": keys}), level.path)
@@ -173,5 +176,5 @@ def with_requests(setting: RunConfig, requests: Sequence[ManualRequest]) -> RunC
     def updated(old: Level) -> Level:
         return replace(old, requests=loaded.requests, source=loaded.source, hash=loaded.hash, shipped=False)
 
-    products = tuple(replace(part, level=updated(part.level)) for part in setting.products)
-    return replace(setting, level=updated(level), products=products)
+    products = tuple(replace(part, level=updated(part.level)) for part in config.products)
+    return replace(config, level=updated(level), products=products)

@@ -40,7 +40,7 @@ def rerun_command_for_run(run: HeadlessRun) -> str:
     """Return `rerun_command` without the moves that were refused immediately, which had no effect."""
     submitted = zip(run.result.moves, run.session.operator.records, strict=True)
     accepted = tuple(move for move, record in submitted if record.accepted)
-    return rerun_command(replace(run.result, moves=accepted), run.setting.level, run.level_arguments)
+    return rerun_command(replace(run.result, moves=accepted), run.config.level, run.level_arguments)
 
 
 def rerun_command_for_play(level: Level, name: str) -> str:

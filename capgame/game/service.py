@@ -17,6 +17,7 @@ from typing import NamedTuple
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.split_brain import SplitBrainChecker
+from capgame.compat.members import aliased
 from capgame.errors import SimulationError
 from capgame.game.config import RunConfig, build_client_config, build_geography, build_workload
 from capgame.game.events import EventLog
@@ -50,7 +51,7 @@ from capgame.workloads.arrivals import draw_arrivals
 from capgame.workloads.lock import LockWorkload
 
 MAX_TRACKED_MESSAGES = 300  # node-to-node messages that a watched service keeps
-TOLERABLE_TRUTH_SHARE = 0.5  # share of the truth budget; see `Service.bears`
+TOLERABLE_TRUTH_SHARE = 0.5  # share of the truth budget; see `Service.tolerates_anomalies`
 SLOW_MOVE_S = 5  # a move that is still running after this long is reported
 LOG_GROWTH_WINDOW_S = 2  # the period over which a log's growth is measured
 MEMBERS_KEY = ""  # the `MoveTracker` key of a membership change; no node has this name
@@ -59,43 +60,44 @@ MEMBERS_KEY = ""  # the `MoveTracker` key of a membership change; no node has th
 ExplainAnomaly = Callable[["Service", str, int], str]
 
 
+@aliased
 class Service:
     """A running product. `host` is the service whose machines it shares, or None if it owns them."""
 
     def __init__(
         self,
         timeline: Timeline,
-        setting: RunConfig,
+        config: RunConfig,
         log: EventLog,
         explain: ExplainAnomaly,
         host: Service | None = None,
     ) -> None:
-        self.setting = setting
-        self.name = setting.product
-        self.level = setting.level
+        self.config = config
+        self.name = config.product
+        self.level = config.level
         self.timeline = timeline
         self.workload = build_workload(self.level, self.name)
         self.cluster: Cluster = Cluster(
             timeline,
             build_geography(self.level),
             self._create_node,
-            setting.knobs,
+            config.knobs,
             self.workload.sequential,
             product=self.name if host is not None else "",
             host=host.cluster if host is not None else None,
-            seat=setting.strategy.seat,
+            seat=config.strategy.seat,
         )
         self.cluster.stocks = self.workload.stocks
         self.cluster.clients_retry = self.level.workload.retry > 0
-        self.finals: FinalValues = {}  # each replica's answers in the settle phase
-        self.flights: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)
-        self.findings: dict[str, str] = {}  # the latest probe report for each machine
-        self.measured: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
-        self.follow_up = MoveTracker(self)
+        self.final_values: FinalValues = {}  # each replica's answers in the settle phase
+        self.recent_messages: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)
+        self.probe_reports: dict[str, str] = {}  # the latest probe report for each machine
+        self.reported_links: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
+        self.move_tracker = MoveTracker(self)
         # (time, last log index by node), sampled once a second
         self._log_end_samples: deque[tuple[int, dict[str, int]]] = deque(maxlen=LOG_GROWTH_WINDOW_S + 1)
-        timeline.onlookers.append(self.follow_up.tell_ends)
-        if setting.strategy.has_primary():
+        timeline.onlookers.append(self.move_tracker.report_progress)
+        if config.strategy.has_primary():
             timeline.onlookers.append(lambda: self._log_end_samples.append((timeline.now, self._visible_log_ends())))
         self.arrivals = self._draw_arrivals()
         self.judge = self._create_judge(log.of(self.name) if self.name else log, partial(explain, self))
@@ -104,7 +106,7 @@ class Service:
 
     def _draw_arrivals(self) -> dict[str, list[Arrival]]:
         level = self.level
-        share = self.setting.share_ppm
+        share = self.config.share_ppm
         prefix = self.cluster.address
         return {
             region.name: draw_arrivals(
@@ -134,7 +136,7 @@ class Service:
         """Return the process for a machine: the strategy's node, or the resource that locks protect."""
         if machine.name in cluster.geography.resource:
             return ProtectedResource(machine, cluster, boot)
-        return self.setting.strategy.staff(machine, cluster, boot)
+        return self.config.strategy.staff(machine, cluster, boot)
 
     def _create_clients(self) -> Mapping[str, RequestClients | LockWorkers]:
         counters = IdCounters()
@@ -156,48 +158,46 @@ class Service:
         return groups
 
     @property
-    def crews(self) -> tuple[LockWorkers, ...]:
+    def worker_groups(self) -> tuple[LockWorkers, ...]:
         """The client groups that consist of lock workers."""
         return tuple(workers for workers in self.clients.values() if isinstance(workers, LockWorkers))
 
     @property
     def inspector(self) -> ReplicaInspector:
         """The source of protocol-specific figures for the screens."""
-        return self.setting.strategy.inspector_class(self.cluster)
+        return self.config.strategy.inspector_class(self.cluster)
 
     @property
-    def holder(self) -> str:
+    def lock_holder(self) -> str:
         """The name of the first worker that believes it holds a lock; empty if there is none."""
-        return next((workers.holder.name for workers in self.crews if workers.holder is not None), "")
+        return next((workers.holder.name for workers in self.worker_groups if workers.holder is not None), "")
 
     def find_directory(self, services: Sequence[Service]) -> None:
         """If the strategy can use a directory, keep its leases in another product that has consensus and
         compare-and-set.
         """
         candidates = (service for service in services if service is not self and CAS in service.workload.operations)
-        directory = next((service for service in candidates if service.setting.strategy.agrees), None)
-        if directory is not None and self.setting.strategy.has_use_for("directory"):
+        directory = next((service for service in candidates if service.config.strategy.agrees), None)
+        if directory is not None and self.config.strategy.has_use_for("directory"):
             # imported late to keep start-up fast
             from capgame.strategies.primary_backup.directory import ProductDirectory
 
             self.cluster.directory = ProductDirectory(self.name, directory.cluster)
 
     def watch(self) -> None:
-        """Start collecting node-to-node messages in `flights`, for the map."""
+        """Start collecting node-to-node messages in `recent_messages`, for the map."""
         for (source, target), link in self.cluster.network.links.items():
             if source in self.cluster.machines and target in self.cluster.machines:
-                link.watcher = self.flights.append
+                link.watcher = self.recent_messages.append
         self.requests.tap_links()
 
     def settle(self) -> None:
         """Check the final state, after the settle phase has read every replica."""
         promotions = [(takeover.at, takeover.node) for takeover in self.cluster.takeovers]
         # Without a leader, a replica answers only for its own copy, so every replica must have answered.
-        lacks_leader = not self.setting.strategy.leaderless and not any(
-            view.leads for view in self.snapshots().values()
-        )
+        lacks_leader = not self.config.strategy.leaderless and not any(view.leads for view in self.statuses().values())
         answers_needed = len(self.cluster.copies) if lacks_leader else 1
-        unanswered = (key for key, answers in self.finals.items() if len(answers) < answers_needed)
+        unanswered = (key for key, answers in self.final_values.items() if len(answers) < answers_needed)
         salvaged = {
             key: values
             for key in unanswered
@@ -207,18 +207,18 @@ class Service:
         f = self.workload.final
         silent_keys = {name for key in salvaged for name in (key, *sequential.keys(f, key, None))}
         try:
-            self.judge.settle({**self.finals, **salvaged}, promotions, silent_keys)
+            self.judge.settle({**self.final_values, **salvaged}, promotions, silent_keys)
         except (TypeError, ValueError) as error:  # a user's strategy may answer with values of another data type
-            message = tr("api.unreadable-final-state", offer=self.setting.offer.name, kind=self.workload.id, why=error)
+            message = tr("api.unreadable-final-state", offer=self.config.offer.name, kind=self.workload.id, why=error)
             raise SimulationError(message) from error
 
-    def hinted(self) -> list[str]:
+    def hinted_keys(self) -> list[str]:
         """Return the key of every hint that is waiting for handoff."""
-        return [key for status in self.snapshots().values() for key in status.hinted]
+        return [key for status in self.statuses().values() for key in status.hinted]
 
-    def only_in_hints(self) -> list[Anomaly]:
+    def losses_without_hints(self) -> list[Anomaly]:
         """Return the data losses that would occur if all hints were dropped."""
-        keys = dict.fromkeys(self.hinted())
+        keys = dict.fromkeys(self.hinted_keys())
         if not keys:
             return []
         copies = {key: self._local_values(key, lambda node, part: node.copy_of(part)) for key in keys}
@@ -244,26 +244,26 @@ class Service:
         return values
 
     @property
-    def is_stranded(self) -> bool:
+    def needs_promotion(self) -> bool:
         """Whether there is no primary and only the operator can promote one."""
-        strategy = self.setting.strategy
+        strategy = self.config.strategy
         manual_failover = strategy.has_primary() and not strategy.failover_scope(self.cluster.knobs)
-        return manual_failover and not any(view.leads for view in self.snapshots().values())
+        return manual_failover and not any(view.leads for view in self.statuses().values())
 
     def probe(self, name: str, faults: Sequence[ActiveFault]) -> None:
         """Inspect the machine `name` and send the report to the pager."""
-        self.findings[name] = self.tell(describe_probe(self, name, faults))
+        self.probe_reports[name] = self.notify(describe_probe(self, name, faults))
         if self.cluster.machines[name].up:
             _, degraded = diagnose_links(faults, name, self.cluster.network.links)
-            self.measured.update(links.reading for links in degraded if not links.to_customers)
+            self.reported_links.update(links.reading for links in degraded if not links.to_customers)
 
-    def tell(self, text: str) -> str:
+    def notify(self, text: str) -> str:
         """Queue a notice for the pager, and return it with the product's name as a prefix, if there is one."""
         notice = punctuate("{}: {}", self.name, text) if self.name else text
         self.cluster.news.append((self.timeline.now, notice))
         return notice
 
-    def growth(self, name: str, seconds: int = LOG_GROWTH_WINDOW_S) -> int | None:
+    def log_growth(self, name: str, seconds: int = LOG_GROWTH_WINDOW_S) -> int | None:
         """Return the recent growth of a replica's log in entries per second, or None if the player cannot see it."""
         now = self.timeline.now
         end = self._visible_log_ends().get(name)
@@ -276,7 +276,7 @@ class Service:
     def _visible_log_ends(self) -> dict[str, int]:
         """Return the last log index of each replica that the player can see."""
         if not self.level.cluster.fog:
-            statuses = self.snapshots()
+            statuses = self.statuses()
             # A replica that is waiting for its resync has no meaningful rate yet.
             idle = [name for status in statuses.values() for name, waits in status.resyncs if waits]
             return {
@@ -289,29 +289,29 @@ class Service:
             else {}
         )
 
-    def snapshots(self) -> dict[str, NodeStatus]:
+    def statuses(self) -> dict[str, NodeStatus]:
         """Return the status of every node that is not crashed."""
         machines = self.cluster.machines
         return {name: machine.node.view() for name, machine in machines.items() if machine.node is not None}
 
-    def leader_named(self) -> str:
+    def leader_name(self) -> str:
         """Return the leader with the highest term or epoch, else the last known leader, else the first member."""
-        leading = [(view.epoch, name) for name, view in self.snapshots().items() if view.leads]
+        leading = [(view.epoch, name) for name, view in self.statuses().items() if view.leads]
         if leading:
             highest = max(epoch for epoch, _ in leading)
             return next(name for epoch, name in leading if epoch == highest)
         return self.cluster.reigns[-1].node if self.cluster.reigns else self.cluster.members[0]
 
-    def left_out(self) -> list[str]:
+    def removed_nodes(self) -> list[str]:
         """Return the nodes that no leader counts as members any more.
 
         The leaders are asked because Raft's leader just stops talking to a removed node, which may never learn of it.
         Usually only the newest leader counts, but after a `force` each leader has its own voters.
         """
-        newest_leader = self.leader_named()
+        newest_leader = self.leader_name()
         leaders = {
             name: status
-            for name, status in self.snapshots().items()
+            for name, status in self.statuses().items()
             if name == newest_leader or (status.leads and status.voters)
         }
         members = {member for status in leaders.values() for member in status.members}
@@ -319,7 +319,7 @@ class Service:
         return [name for name in self.cluster.members if members and name not in members | leading]
 
     @property
-    def hurt(self) -> bool:
+    def has_failing_clients(self) -> bool:
         """Whether any client group is suffering: many requests miss their deadline, or too many answers are wrong.
 
         Wrong answers do not count in fog, where the player cannot see them.
@@ -327,27 +327,27 @@ class Service:
         now, fog = self.timeline.now, self.level.cluster.fog
         windows = {group: self.judge.meters.group_window(group, now) for group in self.clients}
         return any(
-            window.neglected or (window.wrong and not fog and not self.bears(group))
+            window.neglected or (window.wrong and not fog and not self.tolerates_anomalies(group))
             for group, window in windows.items()
         )
 
-    def charged(self, group: str) -> list[Charge]:
+    def recent_charges(self, group: str) -> list[Charge]:
         """Return the charges for a group's wrong answers within the last `GROUP_WINDOW_US`, newest first."""
         since, operations = self.timeline.now - GROUP_WINDOW_US, self.judge.history.operations
         recent = takewhile(lambda charge: charge.anomaly.at > since, reversed(self.judge.charges))
         return [charge for charge in recent if operations[charge.anomaly.operations[0] - 1].group == group]
 
-    def bears(self, group: str) -> bool:
+    def tolerates_anomalies(self, group: str) -> bool:
         """Return whether a group's current rate of wrong answers would be tolerable for the whole shift."""
-        recent_cost = float(sum(charge.price for charge in self.charged(group)))
+        recent_cost = float(sum(charge.price for charge in self.recent_charges(group)))
         projected_cost = recent_cost * self.level.duration_us / GROUP_WINDOW_US
         return projected_cost < TOLERABLE_TRUTH_SHARE * float(self.judge.meters.tally.truth.size)
 
     def reaches_node(self, group: str, node: str) -> bool:
         """Return whether the node is up and connected to the client group in both directions."""
-        return self.network_brings(group, node) and self.cluster.machines[node].up
+        return self.is_connected(group, node) and self.cluster.machines[node].up
 
-    def network_brings(self, group: str, node: str) -> bool:
+    def is_connected(self, group: str, node: str) -> bool:
         """Return whether the links between a client group and a node are up in both directions."""
         links, client = self.cluster.network.links, client_endpoint(group)
         return not links[client, node].down and not links[node, client].down
@@ -365,6 +365,7 @@ class _TrackedMove(NamedTuple):
     boots: int = 0  # repair only: the node's boot count; a reboot ends the tracking
 
 
+@aliased
 class MoveTracker:
     """Reports the progress and completion of repairs and membership changes, which outlast their moves."""
 
@@ -375,7 +376,7 @@ class MoveTracker:
     def begin(self, move: Move) -> None:
         """Start tracking a move that has just taken effect, if its work continues in the background."""
         service, node = self._service, move.args[0]
-        strategy, cluster, now = service.setting.strategy, service.cluster, service.timeline.now
+        strategy, cluster, now = service.config.strategy, service.cluster, service.timeline.now
         alone = not any(machine.up for name, machine in cluster.machines.items() if name != node)
         if move.verb == MoveKind.REPAIR and not alone and (goal := strategy.repair_goal(cluster, node)):
             message_id = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
@@ -389,14 +390,14 @@ class MoveTracker:
                 done_text = tr("console.move-finished", text=move.text)
                 self._running[MEMBERS_KEY] = _TrackedMove(move.text, now, goal, done_text)
 
-    def tell_ends(self) -> None:
+    def report_progress(self) -> None:
         """Report moves that have finished or are taking long. Called once per virtual second."""
         cluster, now = self._service.cluster, self._service.timeline.now
         for key, move in [*self._running.items()]:
             if move.boots and cluster.machines[key].boots != move.boots:
                 del self._running[key]
             elif move.is_finished():
-                self._service.tell(self._running.pop(key).done)
+                self._service.notify(self._running.pop(key).done)
             elif (seconds := (now - move.since) // SECOND_US) >= SLOW_MOVE_S:
                 self._report_unfinished(key, move, seconds)
 
@@ -413,7 +414,7 @@ class MoveTracker:
         elif unreplicated is not None:
             message = tr("console.repair-out", unfinished=message, node=key, at=format_clock(move.since))
             self._running[key] = move._replace(count_unreplicated=None)
-        self._service.tell(message)
+        self._service.notify(message)
 
 
 def describe_probe(service: Service, name: str, faults: Sequence[ActiveFault]) -> str:
@@ -423,7 +424,7 @@ def describe_probe(service: Service, name: str, faults: Sequence[ActiveFault]) -
     measured come after everything that is new.
     """
     machine = service.cluster.machines[name]
-    status = service.snapshots().get(name)
+    status = service.statuses().get(name)
     if status is None or machine.paused:
         stopped = tr("console.seen-down" if status is None else "console.seen-paused", node=name)
         return tr("console.and-full", found=stopped) if machine.disk.full else stopped
@@ -440,8 +441,8 @@ def describe_probe(service: Service, name: str, faults: Sequence[ActiveFault]) -
         problems.append(tr("console.load-takes", taken=_format_rate(load_rate), rate=_format_rate(capacity)))
     elif load_rate:
         problems.append(tr("console.is-loaded"))
-    problems += [links.said for links in degraded if links.reading not in service.measured]
-    known_problems = [links.briefly for links in degraded if links.reading in service.measured]
+    problems += [links.clause for links in degraded if links.reading not in service.reported_links]
+    known_problems = [links.briefly for links in degraded if links.reading in service.reported_links]
 
     report = _summarize_problems(name, status.role, problems, known_problems)
     if capacity and not partly_loaded:
@@ -507,7 +508,7 @@ def _append_lock_status(service: Service, name: str, report: str) -> str:
     """Extend a probe report with the fencing tokens and the numbers of paused and crashed lock workers."""
     if tokens := describe_tokens(service, name):
         report = tr("console.and-tokens", found=report, tokens=capitalize(tokens))
-    owners = [worker.owner for workers in service.crews for worker in workers.everybody.values()]
+    owners = [worker.owner for workers in service.worker_groups for worker in workers.everybody.values()]
     paused = sum(owner.alive and owner.paused for owner in owners)
     dead = sum(not owner.alive for owner in owners)
     return tr("console.workers-out", found=report, paused=paused, dead=dead) if paused or dead else report

@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import zip_longest
 
-from capgame.compat.members import moved
+from capgame.compat.members import aliased, moved
 from capgame.errors import BadInput, Problem
 from capgame.game import events
 from capgame.game.attribution import describe_circumstances, is_link_affected
@@ -46,6 +46,7 @@ from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, format_duration
 
 
+@aliased
 class Session:
     """One run of a level, with its services, nemesis, operator and log of events.
 
@@ -55,7 +56,7 @@ class Session:
 
     def __init__(
         self,
-        setting: RunConfig,
+        config: RunConfig,
         *,
         kernel: str = "stepped",
         keep_trace: bool = False,
@@ -63,31 +64,31 @@ class Session:
         watched: bool = False,
         timeline: Timeline | None = None,  # replaces the one that `kernel`, `keep_trace` and `traced` describe
     ) -> None:
-        self.setting = setting
-        self.level = setting.level
-        self.board: LegalMoves = offered_moves(setting)  # the moves offered to the player
-        self.duration = setting.level.duration_us
+        self.config = config
+        self.level = config.level
+        self.legal_moves: LegalMoves = offered_moves(config)  # the moves offered to the player
+        self.duration = config.level.duration_us
         self.over = False  # True once the session is settled
         self.shown = 0  # index of the product on screen; the simulation must never depend on it
         self.timeline = timeline or _create_timeline(
-            kernel, canonical_seed(setting.seed, "seed"), Trace(keep=keep_trace, wanted=traced)
+            kernel, canonical_seed(config.seed, "seed"), Trace(keep=keep_trace, wanted=traced)
         )
-        self.timeline.seed_as_typed = setting.seed.strip()
+        self.timeline.seed_as_typed = config.seed.strip()
         self.log = events.EventLog()
         self.services = self._create_services()
         self.nemesis = Nemesis(
             self.services[0].cluster,
-            setting.topology,
+            config.topology,
             self.level.faults,
             self._resolve_role,
             self._on_fault_event,
             lambda word, target: self.operator.effects.attempt(word, target),
             self._workers,
         )
-        self.operator = Operator(setting, self.services, self.nemesis, self._on_move_finished)
+        self.operator = Operator(config, self.services, self.nemesis, self._on_move_finished)
         self.pages: tuple[PageCall, ...] = page_calls(self.level)
-        self.ledger = DelayedTallies(self.services)  # the delayed budgets that are shown in fog
-        self.diagnosis = FaultDiscovery(self.nemesis, self.operator)
+        self.delayed_tallies = DelayedTallies(self.services)  # the delayed budgets that are shown in fog
+        self.discovery = FaultDiscovery(self.nemesis, self.operator)
         self._unlogged_ends: deque[ActiveFault] = deque()  # faults that ended at this instant and are not logged yet
         self._logged_until = -1  # pages up to this time are in the log
         if watched:
@@ -96,7 +97,7 @@ class Session:
         self._start()
 
     def _create_services(self) -> tuple[Service, ...]:
-        first, *others = self.setting.parts
+        first, *others = self.config.parts
         host = Service(self.timeline, first, self.log, self.explain)
         services = host, *(Service(self.timeline, part, self.log, self.explain, host) for part in others)
         for service in services:
@@ -106,7 +107,7 @@ class Session:
     @property
     def _workers(self) -> Mapping[str, LockWorker]:
         """A live view of all lock workers by name; it includes workers that are created later."""
-        return ChainMap(*(crew.everybody for service in self.services for crew in service.crews))
+        return ChainMap(*(crew.everybody for service in self.services for crew in service.worker_groups))
 
     def _start(self) -> None:
         self.services[0].cluster.boot()
@@ -140,9 +141,9 @@ class Session:
     def clients(self) -> Mapping[str, RequestClients | LockWorkers]:
         return self.service.clients
 
-    def show_for(self, verb: str) -> None:
+    def show_service_for(self, verb: str) -> None:
         """Switch the screen to a product whose strategy supports `verb`, unless the current one does."""
-        supporting = [index for index, service in enumerate(self.services) if supports_verb(service.setting, verb)]
+        supporting = [index for index, service in enumerate(self.services) if supports_verb(service.config, verb)]
         if supporting and self.shown not in supporting:
             self.shown = supporting[0]
 
@@ -156,14 +157,14 @@ class Session:
         counts_before = [(len(service.cluster.takeovers), len(service.cluster.news)) for service in self.services]
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:
-            self.ledger.note(self.now)
+            self.delayed_tallies.note(self.now)
         self._log_alerts()
         for service, (takeover_count, news_count) in zip(self.services, counts_before, strict=True):
             self._log_cluster_events(service, takeover_count, news_count)
 
     def _log_alerts(self) -> None:
         """Log the faults that monitoring discovered and the pages that rang since the last advance."""
-        for at, faults in self.diagnosis.by_monitoring(self._logged_until, self.now).items():
+        for at, faults in self.discovery.by_monitoring(self._logged_until, self.now).items():
             self.log.emit(events.FaultsDiscovered(at, tuple(faults)))
         new_pages = self.pages_between(self._logged_until, self.now)
         self._logged_until = self.now
@@ -176,7 +177,7 @@ class Session:
         for at, text in service.cluster.news[news_count:]:
             self.log.emit(events.ConsoleReport(at, text))
         for takeover in service.cluster.takeovers[max(1, takeover_count) :]:  # the first leader is not a change
-            at, node, word = takeover.at, takeover.node, service.setting.strategy.epoch_word()
+            at, node, word = takeover.at, takeover.node, service.config.strategy.epoch_word()
             by_script = self._was_transferred_to(node, at)
             self.log.emit(events.LeaderChanged(at, node, takeover.epoch, word, by_script, product=service.name))
 
@@ -187,12 +188,12 @@ class Session:
 
     async def settle(self) -> None:
         """Let the cluster become quiescent, then check its final state. The session cannot advance afterwards."""
-        await self.rest()
+        await self.quiesce()
         for service in self.services:
             service.settle()
         self.over = True
 
-    async def rest(self) -> None:
+    async def quiesce(self) -> None:
         """Stop the load, heal all faults, wait until no request is in flight, and read every replica."""
         for service in self.services:
             for clients in service.clients.values():
@@ -211,32 +212,32 @@ class Session:
         except BadInput as error:
             return MoveResponse(False, str(error))
 
-    def expect(self, setting: RunConfig) -> None:
+    def extend(self, config: RunConfig) -> None:
         """Switch to a configuration that appends future faults or requests to the current one.
 
         The run is the same as if they had been scripted from the start. Raises BadInput, without changing anything, if
-        there is an `obstacle`.
+        `why_not_extendable` finds a problem.
         """
-        if problem := self.obstacle(setting):
+        if problem := self.why_not_extendable(config):
             raise BadInput(problem)
         scheduled = len(self.level.requests)
-        self._schedule(setting.level.requests[scheduled:], scheduled)
-        for fault in setting.level.faults[len(self.level.faults) :]:
+        self._schedule(config.level.requests[scheduled:], scheduled)
+        for fault in config.level.faults[len(self.level.faults) :]:
             self.nemesis.add(fault)
-        self.setting = setting
-        self.level = setting.level
-        self.pages = page_calls(setting.level)
-        self.operator.expect(setting)
-        for service, part in zip(self.services, setting.parts, strict=True):
+        self.config = config
+        self.level = config.level
+        self.pages = page_calls(config.level)
+        self.operator.extend(config)
+        for service, part in zip(self.services, config.parts, strict=True):
             service.level = part.level
 
-    def obstacle(self, setting: RunConfig) -> Problem | None:
-        """Return why the additional requests in `setting` need a new session, or None if `expect` can add them."""
-        for request in setting.level.requests[len(self.level.requests) :]:
+    def why_not_extendable(self, config: RunConfig) -> Problem | None:
+        """Return why the additional requests in `config` need a new session, or None if `extend` can add them."""
+        for request in config.level.requests[len(self.level.requests) :]:
             if self.over or request.at <= self.now:
                 expected = tr("requests.still-to-come", now=format_duration(self.now))
                 return Problem("at", format_duration(request.at), expected)
-            if problem := self._sender(request).obstacle(request):
+            if problem := self._sender(request).why_not_addable(request):
                 return problem
         return None
 
@@ -249,7 +250,7 @@ class Session:
         The request is sent at virtual time `at`, by default in the next microsecond. Raises BadInput.
         """
         request = ManualRequest(self.now + 1 if at is None else at, node, operation, key, value, group, product)
-        self.expect(with_requests(self.setting, [request]))
+        self.extend(with_requests(self.config, [request]))
         return len(self.level.requests) - 1
 
     def request_report(self, index: int) -> RequestReport | None:
@@ -279,28 +280,28 @@ class Session:
     def _resolve_role(self, role: str) -> str:
         """Return who has a role that a fault script names: `leader`, `primary`, or the `holder` of any lock."""
         if role == HOLDER:
-            return next((service.holder for service in self.services if service.holder), "")
-        return self.led_by(role).leader_named()
+            return next((service.lock_holder for service in self.services if service.lock_holder), "")
+        return self.service_for_role(role).leader_name()
 
-    def led_by(self, word: str) -> Service:
+    def service_for_role(self, word: str) -> Service:
         """Return the service that the role `word` ("leader" or "primary") refers to.
 
         This is the first service whose strategy uses that term, else the first with any leader, else the first.
         """
-        with_leader = [service for service in self.services if not service.setting.strategy.leaderless]
-        matching = [service for service in with_leader if service.setting.strategy.has_primary() is (word == "primary")]
+        with_leader = [service for service in self.services if not service.config.strategy.leaderless]
+        matching = [service for service in with_leader if service.config.strategy.has_primary() is (word == "primary")]
         return next(iter(matching + with_leader), self.services[0])
 
     def explain(self, service: Service, node: str, at: int) -> str:
         """Return what faults `node` was under at time `at`, or an empty string."""
 
         def is_undone(active: ActiveFault) -> bool:
-            reset_at = self.set_right_at(active, (node,))
+            reset_at = self.clock_reset_at(active, (node,))
             return reset_at is not None and reset_at <= at
 
         return str(describe_circumstances(service, self.nemesis, node, at, is_undone))
 
-    def set_right_at(self, active: ActiveFault, nodes: Sequence[str]) -> int | None:
+    def clock_reset_at(self, active: ActiveFault, nodes: Sequence[str]) -> int | None:
         """Return when the operator finished resetting these nodes' clocks.
 
         Return None if any of them has not been reset, or if the fault is not a clock jump.
@@ -320,7 +321,7 @@ class Session:
         geography = self.cluster.geography
         return geography.client_rtt_us[geography.groups[group], geography.nodes[node]]
 
-    def is_news(self, active: ActiveFault) -> bool:
+    def should_report(self, active: ActiveFault) -> bool:
         """Return whether to report a fault. A rejected one is reported only in the playground, where the player wrote
         it.
         """
@@ -330,9 +331,9 @@ class Session:
         """Record a fault's start, end or rejection in every history, and log it if the player may know."""
         for service in self.services:
             service.judge.history.note("nemesis", self.now, f"{transition} {text}")
-        if transition == "ends" and self.diagnosis.was_found(active, self.now):
+        if transition == "ends" and self.discovery.was_found(active, self.now):
             self._unlogged_ends.append(active)
-        elif transition == "refused" and self.is_news(active) and self.diagnosis.was_found(active, self.now):
+        elif transition == "refused" and self.should_report(active) and self.discovery.was_found(active, self.now):
             self.log.emit(events.FaultRejected(self.now, active))
         if not self.nemesis.has_more_to_begin:  # a fault that starts at the same instant may undo the recovery
             while self._unlogged_ends:
@@ -358,7 +359,7 @@ class Session:
             for other in ongoing
             if (other.fault.word == kind or other.fault.cuts_links) and {*other.pairs} & {*active.pairs}
         ]
-        known_cuts = [other for other in overlapping if other.fault.cuts_links and self.diagnosis.was_found(other, now)]
+        known_cuts = [other for other in overlapping if other.fault.cuts_links and self.discovery.was_found(other, now)]
         if any(other.fault.degrades_links for other in overlapping) or (overlapping and not known_cuts):
             return
         if (active.machines and not running) or (active.fault.degrades_links and not self._is_announced(active)):
@@ -383,19 +384,19 @@ class Session:
         for service in self.services:
             service.judge.history.note("move", self.now, text)
         move = next(record.move for record in reversed(self.operator.records) if record.move.text == text)
-        unreachable, is_isolated = self.beyond_repair(move.args[0]) if move.verb == MoveKind.REPAIR else ([], False)
+        unreachable, is_isolated = self.unreachable_peers(move.args[0]) if move.verb == MoveKind.REPAIR else ([], False)
         report = self.operator.effects.report(move)
         self.log.emit(events.MoveCompleted(self.now, move, report, tuple(unreachable), is_isolated))
 
-    def beyond_repair(self, node: str) -> tuple[list[str], bool]:
+    def unreachable_peers(self, node: str) -> tuple[list[str], bool]:
         """Return the peers that a repair of `node` cannot reach, and whether that is all of them.
 
         Only faults on the map count. The list is empty in fog, and for strategies that repair from a leader.
         """
-        repairable = [service for service in self.services if MoveKind.REPAIR in service.setting.strategy.verbs]
-        if self.level.cluster.fog or not all(service.setting.strategy.leaderless for service in repairable):
+        repairable = [service for service in self.services if MoveKind.REPAIR in service.config.strategy.verbs]
+        if self.level.cluster.fog or not all(service.config.strategy.leaderless for service in repairable):
             return [], False
-        visible = [active for active in self.nemesis.active if active not in self.diagnosis.unseen(self.now)]
+        visible = [active for active in self.nemesis.active if active not in self.discovery.unseen(self.now)]
         cut_links = tuple(pair for active in visible for pair in active.blocked_links)
         stopped = [name for active in visible for name in active.stopped_nodes]
         peers = [name for name in repairable[0].cluster.copies if name != node]

@@ -67,7 +67,7 @@ class SettlePhase:
 
     async def _run_overtime(self, audits: Sequence[ReplicaAudit]) -> None:
         timeline = self._timeline
-        finals_before = [service.finals for service in self._services]
+        finals_before = [service.final_values for service in self._services]
         await self._deliver_hints()
         for service, audit in zip(self._services, audits, strict=True):
             if audit.before_hand_off:
@@ -86,14 +86,15 @@ class SettlePhase:
             elapsed_s += 1 + idle_s
         # The order of the answers decides which writes are charged, so keep the earlier dict if nothing changed.
         for service, earlier in zip(self._services, finals_before, strict=True):
-            service.finals = {
-                key: earlier[key] if earlier.get(key) == latest else latest for key, latest in service.finals.items()
+            service.final_values = {
+                key: earlier[key] if earlier.get(key) == latest else latest
+                for key, latest in service.final_values.items()
             }
 
     async def _deliver_hints(self) -> None:
         """Force hinted handoff until no hints remain or their number stops falling."""
         previous = sys.maxsize
-        while 0 < (remaining := sum(len(service.hinted()) for service in self._services)) < previous:
+        while 0 < (remaining := sum(len(service.hinted_keys()) for service in self._services)) < previous:
             machines = (machine for service in self._services for machine in service.cluster.machines.values())
             for machine in machines:
                 if isinstance(machine.node, Strategy):
@@ -145,12 +146,12 @@ class ReplicaAudit:
         self.before_hand_off = False  # whether hints existed when the last round began
         self._agreeing_rounds = 0  # consecutive rounds in which all replicas gave the same, unchanged answers
         # How long this service may take to settle, overtime included.
-        self.seconds_most = MAX_SYNC_ROUNDS * service.setting.strategy.round_us(cluster.knobs) // SECOND_US
+        self.seconds_most = MAX_SYNC_ROUNDS * service.config.strategy.round_us(cluster.knobs) // SECOND_US
 
     def begin(self) -> bool:
         """Start a round of reads, and return whether no client request was in flight before it."""
         quiet = not any(clients.open for clients in self._service.clients.values())
-        self.before_hand_off = bool(self._service.hinted())
+        self.before_hand_off = bool(self._service.hinted_keys())
         self._auditor.ask(self._keys, self._nodes)
         return quiet
 
@@ -160,8 +161,8 @@ class ReplicaAudit:
         One round is not always enough: two replicas that each lack one of the other's deposits have the same sum.
         """
         finals = self._auditor.finals
-        unchanged = finals == self._service.finals
-        self._service.finals = finals
+        unchanged = finals == self._service.final_values
+        self._service.final_values = finals
         unanimous = all(
             len(answers) == len(self._nodes) and len(set(answers.values())) == 1 for answers in finals.values()
         )
@@ -171,4 +172,6 @@ class ReplicaAudit:
             self._agreeing_rounds += 1
         else:
             self._agreeing_rounds = 1
-        return self._agreeing_rounds >= self._service.workload.final_rounds or (unchanged and self._service.is_stranded)
+        return self._agreeing_rounds >= self._service.workload.final_rounds or (
+            unchanged and self._service.needs_promotion
+        )

@@ -9,6 +9,7 @@ from functools import cache, reduce
 from string import Formatter
 from typing import Any
 
+from capgame.compat.members import aliased
 from capgame.i18n.catalogues import (
     ENGLISH,
     PROSE,
@@ -187,11 +188,12 @@ def join_names(names: Sequence[str], last: str = "and") -> str:
     return tr("words.and", others=others, last=names[-1]) if last else f"{others}{tr('words.comma')}{names[-1]}"
 
 
-def join_clauses(told: Sequence[str]) -> str:
+@aliased
+def join_clauses(clauses: Sequence[str]) -> str:
     """Join clauses into one sentence. Some languages join clauses differently from names."""
-    if len(told) < 2:
-        return "".join(told)
-    return tr("words.and-also", others=tr("words.pause").join(told[:-1]), last=told[-1])
+    if len(clauses) < 2:
+        return "".join(clauses)
+    return tr("words.and-also", others=tr("words.pause").join(clauses[:-1]), last=clauses[-1])
 
 
 def group_names(names: Sequence[str]) -> str:

@@ -52,7 +52,7 @@ def run_trials(
 ) -> OutcomeDict:
     """Run trials with the same offer, knobs and seed. A trial mapped to False may stop early as `LOST_EARLY`."""
     first = next(iter(trials))
-    config = first.setting(level)
+    config = first.config(level)
     started = [_start_trial(config, trial, run_to_end, claimed.get(trial, ())) for trial, run_to_end in trials.items()]
     traced = any("digest" in claim for trial in trials for claim in claimed.get(trial, ()))
     outcomes: OutcomeDict = {}
@@ -107,7 +107,7 @@ def _next_stop(session: Session, active: list[ActiveTrial]) -> int:
 def _is_lost(session: Session) -> bool:
     """Return whether the run can no longer be won."""
     for service in session.services:
-        service.judge.meters.look(session.now)
+        service.judge.meters.update(session.now)
     return not all(service.judge.meters.tally.holds for service in session.services)
 
 

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import product
 
+from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import join_names, tr
 from capgame.moves.parser import parse_move
@@ -51,16 +52,17 @@ class LegalMoves:
         return tuple(verb for verb in VERBS.values() if verb.name in self.allow or verb.undoes in self.allow)
 
 
-def validate_move(move: Move, board: LegalMoves, thing: str = "move") -> None:
+@aliased
+def validate_move(move: Move, legal_moves: LegalMoves, thing: str = "move") -> None:
     """Raise BadInput if the level does not allow the verb or one of its arguments."""
-    allowed = [verb.name for verb in board.verbs]
+    allowed = [verb.name for verb in legal_moves.verbs]
     if move.verb not in allowed:
         advice = tr("moves.allowed", allowed=join_names(allowed, "") or tr("moves.none"))
         raise BadInput(Problem(thing, move.text, tr("moves.allowed-here"), advice))
     for index, word in enumerate(move.args):
         argument = move.row.argument(index)
         assert argument is not None, "a move has as many words as its verb takes"
-        names = _argument_choices(move.row, board, move.args[:index])
+        names = _argument_choices(move.row, legal_moves, move.args[:index])
         if argument in FREE_FORM_ARGUMENTS:
             _check_free_form(argument, word, thing)
         elif argument in DISTINCT_ARGUMENTS and word in move.args[:index]:
@@ -88,85 +90,92 @@ def _check_free_form(argument: MoveArgument, word: str, subject: str) -> None:
         raise BadInput(Problem(subject, word, tr("moves.whole-number", low=low, high=high), tr("moves.in-digits")))
 
 
-def parse_legal_move(text: str, board: LegalMoves) -> Move | None:
+@aliased
+def parse_legal_move(text: str, legal_moves: LegalMoves) -> Move | None:
     """Return the move that `text` describes, or None if it is incomplete or illegal."""
     try:
         move = parse_move(text)
-        validate_move(move, board)
+        validate_move(move, legal_moves)
     except BadInput:
         return None
     return move
 
 
-def complete_command(text: str, board: LegalMoves) -> list[str]:
+@aliased
+def complete_command(text: str, legal_moves: LegalMoves) -> list[str]:
     """Return the legal completions of a partial command, each as the full line up to the end of its next word.
 
     `ro` gives `route`, and `route ` gives `route us` and `route eu`. A finished or illegal command gives none.
     """
     words = text.split()
     typed = words.pop() if words and not text[-1].isspace() else ""
-    return [" ".join((*words, name)) for name in _next_words(words, board) if name.startswith(typed)]
+    return [" ".join((*words, name)) for name in _next_words(words, legal_moves) if name.startswith(typed)]
 
 
-def suggest_arguments(verb: Verb, args: tuple[str, ...], board: LegalMoves) -> tuple[str, ...]:
+@aliased
+def suggest_arguments(verb: Verb, args: tuple[str, ...], legal_moves: LegalMoves) -> tuple[str, ...]:
     """Return the choices for the argument that follows `args`, or examples if it is free-form."""
-    return _argument_choices(verb, board, args) or board.examples.get(args[-1] if args else "", ())
+    return _argument_choices(verb, legal_moves, args) or legal_moves.examples.get(args[-1] if args else "", ())
 
 
-def is_free_form(verb: Verb, args: tuple[str, ...], board: LegalMoves) -> bool:
+@aliased
+def is_free_form(verb: Verb, args: tuple[str, ...], legal_moves: LegalMoves) -> bool:
     """Return whether the argument that follows `args` accepts values other than the suggested ones."""
     argument = verb.argument(len(args))
-    return argument in FREE_FORM_ARGUMENTS or (argument is MoveArgument.VALUE and not board.knobs.get(args[-1]))
+    return argument in FREE_FORM_ARGUMENTS or (argument is MoveArgument.VALUE and not legal_moves.knobs.get(args[-1]))
 
 
-def enumerate_moves(board: LegalMoves) -> list[Move]:
-    return [Move(verb.name, args) for verb in board.verbs for args in _enumerate_arguments(verb, board)]
+@aliased
+def enumerate_moves(legal_moves: LegalMoves) -> list[Move]:
+    return [Move(verb.name, args) for verb in legal_moves.verbs for args in _enumerate_arguments(verb, legal_moves)]
 
 
-def _next_words(words: list[str], board: LegalMoves) -> tuple[str, ...]:
-    verbs = {verb.name: verb for verb in board.verbs}
+def _next_words(words: list[str], legal_moves: LegalMoves) -> tuple[str, ...]:
+    verbs = {verb.name: verb for verb in legal_moves.verbs}
     if not words:
         return tuple(verbs)
     verb, args = verbs.get(words[0]), tuple(words[1:])
     if verb is None:
         return ()
     for index, word in enumerate(args):
-        names = _argument_choices(verb, board, args[:index])
+        names = _argument_choices(verb, legal_moves, args[:index])
         if names is not None and verb.argument(index) not in FREE_FORM_ARGUMENTS and word not in names:
             return ()
-    return _argument_choices(verb, board, args) or ()
+    return _argument_choices(verb, legal_moves, args) or ()
 
 
-def _argument_choices(verb: Verb, board: LegalMoves, before: tuple[str, ...]) -> tuple[str, ...] | None:
+def _argument_choices(verb: Verb, legal_moves: LegalMoves, before: tuple[str, ...]) -> tuple[str, ...] | None:
     """Return the legal values of the argument that follows `before`, or None if any value may be legal."""
     argument = verb.argument(len(before))
     if argument is None:
         return ()
     if argument is MoveArgument.VALUE:
-        return board.knobs[before[-1]] or None
-    nodes = tuple(node for node in board.nodes if node not in board.in_vain.get(verb.name, ()))
+        return legal_moves.knobs[before[-1]] or None
+    nodes = tuple(node for node in legal_moves.nodes if node not in legal_moves.in_vain.get(verb.name, ()))
     names = {
-        MoveArgument.GROUP: board.groups,
+        MoveArgument.GROUP: legal_moves.groups,
         MoveArgument.NODE: nodes,
         MoveArgument.NODES: nodes,
         MoveArgument.WAY: (*nodes, HOME),
-        MoveArgument.PLACE: (*board.nodes, *board.regions),
-        MoveArgument.KNOB: tuple(board.knobs),
+        MoveArgument.PLACE: (*legal_moves.nodes, *legal_moves.regions),
+        MoveArgument.KNOB: tuple(legal_moves.knobs),
         MoveArgument.PERCENT: SUGGESTED_PERCENTS,
-        MoveArgument.COUNT: board.amounts,
+        MoveArgument.COUNT: legal_moves.amounts,
         MoveArgument.MANNER: READ_MODES,
         MoveArgument.KEY: (ALL_KEYS,),
-        MoveArgument.MERGE: board.merges,
+        MoveArgument.MERGE: legal_moves.merges,
     }[argument]
     return tuple(name for name in names if name not in before) if argument in DISTINCT_ARGUMENTS else names
 
 
-def _enumerate_arguments(verb: Verb, board: LegalMoves) -> Iterator[tuple[str, ...]]:
+def _enumerate_arguments(verb: Verb, legal_moves: LegalMoves) -> Iterator[tuple[str, ...]]:
     if MoveArgument.VALUE in verb.arguments:
-        for knob, values in board.knobs.items():
+        for knob, values in legal_moves.knobs.items():
             yield from product((knob,), values)
         return
     combinations: list[tuple[str, ...]] = [()]
     for _ in verb.arguments:
-        combinations = [(*args, name) for args in combinations for name in _argument_choices(verb, board, args) or ()]
+        combinations = [
+            (*args, name) for args in combinations for name in _argument_choices(verb, legal_moves, args) or ()
+        ]
     yield from combinations

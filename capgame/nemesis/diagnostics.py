@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from math import ceil
 from typing import TYPE_CHECKING, NamedTuple
 
+from capgame.compat.members import aliased
 from capgame.i18n import join_names, tr
 from capgame.nemesis.descriptions import list_endpoints
 from capgame.nemesis.partitions.resolution import DirectedLink
@@ -20,10 +21,11 @@ if TYPE_CHECKING:
 CUT_KINDS_BY_SEVERITY = ("cut-off", "unheard", "deaf", "flapping")
 
 
+@aliased
 class DegradedLinks(NamedTuple):
     """A group of one machine's links that are degraded in the same way."""
 
-    said: str  # a clause with the measurements
+    clause: str  # a clause with the measurements
     briefly: str  # the same clause without them
     reading: tuple[int, str]  # (start time, measurements); identifies a finding across probes
     to_customers: bool
@@ -126,7 +128,7 @@ def _group_degraded_links(
         )
         degraded.append(
             DegradedLinks(
-                said=tr(message_id, peers=peers, count=len(trips), figures=figures),
+                clause=tr(message_id, peers=peers, count=len(trips), figures=figures),
                 briefly=tr(repeat_id, peers=peers, count=len(trips)),
                 reading=(max(began[peer] for peer in trips), figures),
                 to_customers=any(peer.startswith(CLIENT_PREFIX) for peer in trips),

@@ -291,7 +291,7 @@ FAULTS: dict[str, FaultSpec] = {
             drawn_as="disk",
             harms_disk=True,
             bears=True,
-            weigh=lambda machine, faults: machine.fill(bool(faults)),
+            weigh=lambda machine, faults: machine.set_disk_full(bool(faults)),
         ),
         FaultSpec(
             FaultKind.LOSE_SYNC,
@@ -304,7 +304,7 @@ FAULTS: dict[str, FaultSpec] = {
             harms_disk=True,
             delays=False,
             defies=tr_lazy("faults.lose-sync-defies"),
-            weigh=lambda machine, faults: machine.forget_syncs(bool(faults)),
+            weigh=lambda machine, faults: machine.set_disk_lies(bool(faults)),
         ),
         FaultSpec(
             FaultKind.LOAD,

@@ -117,7 +117,7 @@ def tuned_setting(state: PlaygroundState) -> StrategySetting:
 
 
 def faults_by_time(text: str) -> list[Fault]:
-    return sorted(PlaygroundState(text).setting.level.faults, key=lambda fault: fault.at)
+    return sorted(PlaygroundState(text).config.level.faults, key=lambda fault: fault.at)
 
 
 def measure(text: str, candidate: Candidate, fault_count: int | None = None) -> Measurement | NotMeasured:
@@ -155,7 +155,7 @@ def fault_costs(faults: Sequence[Fault], nights: Sequence[Measurement]) -> list[
 def _measurement(run: HeadlessRun) -> Measurement:
     result = run.result
     return Measurement(
-        label=run_label(run.service.setting, result),
+        label=run_label(run.service.config, result),
         uptime_ppm=round(result.uptime.value * WHOLE_PPM),
         correctness_ppm=round(result.truth.value * WHOLE_PPM),
         offered=result.uptime.offered,
@@ -170,7 +170,7 @@ def _measurement(run: HeadlessRun) -> Measurement:
 
 
 def _latency(run: HeadlessRun, *, reads: bool) -> Latency | None:
-    duration_us = run.setting.level.duration_us  # later reads are the checker's own
+    duration_us = run.config.level.duration_us  # later reads are the checker's own
     times = sorted(
         op.ended - op.at
         for op in run.service.judge.history.operations

@@ -37,7 +37,7 @@ def apply_change(text: str, change: FaultChange, at: int) -> str:
 
     The text is unchanged if the level already starts that fault then, as after a double click.
     """
-    faults = PlaygroundState(text).setting.level.faults
+    faults = PlaygroundState(text).config.level.faults
     if isinstance(change, StartFault):
         if Fault(at, change.kind, change.target) in faults:
             return text

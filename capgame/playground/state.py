@@ -40,14 +40,14 @@ class PlaygroundState(NamedTuple):
         return load_text(self.text, "playground")
 
     @property
-    def setting(self) -> RunConfig:
+    def config(self) -> RunConfig:
         """The run configuration for the playground, where moves are unlimited."""
         return configure_run(with_unlimited_moves(self.level))
 
     @property
     def past(self) -> RewindableRun:
         """The run to replay to reach this state. Moves that an edit has made illegal are left out."""
-        config = self.setting
+        config = self.config
         moves = tuple((at, move) for at, move in self.moves if at <= self.at and _is_legal(config, move))
         return RewindableRun(config, moves, min(self.at, config.level.duration_us))
 
@@ -72,8 +72,8 @@ def resume_time_after_edit(state: PlaygroundState, text: str) -> int:
     That is a second before the first new fault or request in the past, or 0 if the night is over. The clock stays where
     it is if going back would undo a move.
     """
-    before = state.setting.level
-    after = PlaygroundState(text).setting.level
+    before = state.config.level
+    after = PlaygroundState(text).config.level
     added = [fault.at for fault in after.faults if fault not in before.faults and fault.at <= state.at]
     added += [request.at for request in after.requests[len(before.requests) :] if request.at <= state.at]
     if added:
@@ -87,8 +87,8 @@ def resume_time_after_edit(state: PlaygroundState, text: str) -> int:
 
 def without_overruled_tuning(state: PlaygroundState, text: str) -> TimedMoves:
     """Return the moves, except `tune` moves that would undo the choice of strategy or knob that `text` makes."""
-    old, new = state.setting, PlaygroundState(text).setting
-    changed = {name for name, value in old.told_knobs.items() if new.told_knobs.get(name) != value}
+    old, new = state.config, PlaygroundState(text).config
+    changed = {name for name, value in old.knob_texts.items() if new.knob_texts.get(name) != value}
     return tuple(
         (at, move)
         for at, move in state.moves

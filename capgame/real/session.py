@@ -41,11 +41,11 @@ SETTLE_ROUND_S = 0.3
 class RealSession(Session):
     """A `Session` whose nodes are real servers. It cannot be copied, rewound or replayed.
 
-    `config` is the run as the simulator would play it. `setting` offers only the moves that the backend supports.
+    `simulated_config` is the run as the simulator would play it. `config` offers only the backend's moves.
     """
 
     def __init__(self, config: RunConfig, backend: Backend, servers: ServerCluster, *, watched: bool = False) -> None:
-        self.config = config
+        self.simulated_config = config
         self.backend = backend
         self._servers = servers
         self._strategy = real_strategy(config.strategy, servers, backend)
@@ -76,18 +76,20 @@ class RealSession(Session):
         """Return the settled session's result, or None if the runner was starved. It has no digest to verify."""
         return None if self.lag.starved else replace(build_result(self), digest="", digests=())
 
-    def obstacle(self, setting: RunConfig) -> Problem | None:
+    def why_not_extendable(self, config: RunConfig) -> Problem | None:
         try:
-            check_supported(setting, self.backend.name)
+            check_supported(config, self.backend.name)
         except BadInput as error:
             return error.problems[0]
-        return super().obstacle(setting)
+        return super().why_not_extendable(config)
 
-    def expect(self, setting: RunConfig) -> None:
-        super().expect(_restrict(setting, self.backend, self._strategy))
-        self.config = replace(self.config, level=replace(setting.level, moves=self.config.level.moves))
+    def extend(self, config: RunConfig) -> None:
+        super().extend(_restrict(config, self.backend, self._strategy))
+        self.simulated_config = replace(
+            self.simulated_config, level=replace(config.level, moves=self.simulated_config.level.moves)
+        )
 
-    async def rest(self) -> None:
+    async def quiesce(self) -> None:
         """Stop the load, heal all faults, and read every server once they have converged. Raises ServerFailure.
 
         Keys are read in bulk. The simulator's audit sends one request per key and node, which would swamp the runner.
@@ -118,7 +120,7 @@ class RealSession(Session):
         while (latest := await self._servers.read_final_values(names, keys)) is None or latest != previous:
             previous = latest
             await trio.sleep(SETTLE_ROUND_S)
-        self.service.finals = latest
+        self.service.final_values = latest
 
 
 @asynccontextmanager

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
+from capgame.compat.members import aliased
 from capgame.game.results.schema import RunResult
 from capgame.i18n import catalogue, tr
 from capgame.levels.level import Level
@@ -94,6 +95,7 @@ STREAK_NIGHTS = 3
 MANY_VERBS_MIN = 3  # verbs that the level allows
 
 
+@aliased
 @dataclass(frozen=True, slots=True)
 class Achievement:
     """An achievement and its condition, `done`. Its texts are in the `deeds` catalogue under its id."""
@@ -106,7 +108,7 @@ class Achievement:
         return tr(f"deeds.{self.id}.name")
 
     @property
-    def told(self) -> str:
+    def description(self) -> str:
         """The description. It follows the word "You", and must fit on one row of a small terminal with the name."""
         return tr(f"deeds.{self.id}.told")
 

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import PurePath
 
+from capgame.compat.members import aliased
 from capgame.errors import CapgameError
 from capgame.records.links import strip_trailing_url
 from capgame.records.replay_file import Replay, is_replay, parse_replay
@@ -18,20 +19,21 @@ from capgame.records.share_text import add_header_claims
 _LINE_NUMBER_SUFFIX = re.compile(r":\d+\Z")
 
 
+@aliased
 @dataclass(frozen=True, slots=True)
 class Recording:
     """A recording found in a text. `found` is the parsed replay, or the error that parsing raised."""
 
     name: str  # the file, or file:line, for messages
     found: Replay | CapgameError
-    said: str = ""  # the sender's name, guessed from the text before it
+    sender: str = ""  # the sender's name, guessed from the text before it
     code: str = ""  # the code and the text after it, from which a week's code is read
     before: str = ""  # the text between the previous code and this one
 
     @property
     def who(self) -> str:
         """The sender's name, or else the recording's."""
-        return self.said or self.name
+        return self.sender or self.name
 
     @property
     def replay(self) -> Replay:
@@ -56,7 +58,7 @@ def extract_recordings(text: str, name: str) -> list[Recording]:
         line += before.count("\n")
         label = name if len(codes) == 1 else f"{name}:{line}"
         recording = _try_read_recording(label, lambda: add_header_claims(decode_run(code, label), before))  # noqa: B023 (called at once)
-        recordings.append(replace(recording, said=guess_sender(before, author), code=code, before=before))
+        recordings.append(replace(recording, sender=guess_sender(before, author), code=code, before=before))
         previous_start = start
     return recordings
 
@@ -66,12 +68,12 @@ def assign_unique_names(found: Sequence[Recording]) -> list[Recording]:
     candidates = {
         recording.name: list(dict.fromkeys(_candidate_names(recording.name)))
         for recording in found
-        if not recording.said
+        if not recording.sender
     }
     uses = Counter(name for names in candidates.values() for name in names)
-    uses.update({recording.said for recording in found if recording.said})
+    uses.update({recording.sender for recording in found if recording.sender})
     chosen = {file: next((name for name in names if uses[name] == 1), file) for file, names in candidates.items()}
-    return [replace(recording, said=recording.said or chosen[recording.name]) for recording in found]
+    return [replace(recording, sender=recording.sender or chosen[recording.name]) for recording in found]
 
 
 def _candidate_names(file: str) -> Iterator[str]:

@@ -212,7 +212,7 @@ def _label_attacks_and_defences(judged: Sequence[JudgedRecording]) -> Iterator[J
 
 def _names_by_seed(judged: Sequence[JudgedRecording]) -> dict[str, str]:
     """Map seeds to the names that yield them with `--seed-per`, trying senders, file names and parts of both."""
-    names = [entry.recording.said or PurePath(entry.recording.name).stem for entry in judged]
+    names = [entry.recording.sender or PurePath(entry.recording.name).stem for entry in judged]
     parts = [part for name in names for part in _word_runs(name)]
     return {seed_from_name(name): name for name in (*parts, *names) if normalize_name(name)}
 

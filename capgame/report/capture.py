@@ -35,7 +35,7 @@ class CapturedRun:
 
     @property
     def level(self) -> Level:
-        return self.run.setting.level
+        return self.run.config.level
 
     @cached_property
     def summary(self) -> PostmortemSummary:
@@ -95,5 +95,5 @@ class FrameRecorder:
         judged = self._sessions[-1]
         moves = tuple(record.move for record in first.operator.records)
         return CapturedRun(
-            HeadlessRun(first.setting, moves, first, result, judged), tuple(map(tuple, self._views.values()))
+            HeadlessRun(first.config, moves, first, result, judged), tuple(map(tuple, self._views.values()))
         )

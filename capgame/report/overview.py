@@ -58,7 +58,7 @@ def introduction(captured: CapturedRun) -> str:
 
 def opening_sections(captured: CapturedRun) -> tuple[Section, ...]:
     """Return what the level asked, what the player chose, and what came of it."""
-    parts = captured.run.setting.parts
+    parts = captured.run.config.parts
     asked = [_of_product(part, join_sentences(*_promises(part))) for part in parts]
     return (
         Section(tr("overview.asked"), (*asked, *_faults(captured))),

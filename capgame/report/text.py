@@ -49,7 +49,7 @@ WHO_COULD_SERVE = {  # description of each availability bound
 def text_report(run: HeadlessRun, lines: PostmortemSummary | None = None) -> str:
     """Return the full report. `lines` is the run's summary; it is computed if not given."""
     judge = run.service.judge
-    level = run.setting.level
+    level = run.config.level
     fewest = min_wrong_answers_line(len(judge.charges), min_wrong_answers(judge))
     text = postmortem_text(run.result, level, fewest, lines or summarize_run(level, run))
     return f"{text}\n{sanitize(rerun_command_for_run(run))}"
@@ -178,7 +178,7 @@ def _move_lines(result: RunResult) -> list[str]:
 
 def _format_move(move: MoveResult) -> str:
     refused = tr("pages.refused-why", why=move.why) if move.refused else ""
-    return move.told + refused
+    return move.display_text + refused
 
 
 def _lesson_lines(result: RunResult, level: Level, luck: str) -> list[str]:

@@ -62,7 +62,7 @@ def advance_and_collect_flights(
     The links are watched directly because `service.flights` keeps only the latest messages, which under load cover a
     fraction of a second.
     """
-    flights = [flight for flight in service.flights if flight[3] >= session.now]
+    flights = [flight for flight in service.recent_messages if flight[3] >= session.now]
     for (source, target), link in service.cluster.network.links.items():
         if source in service.cluster.machines and target in service.cluster.machines:
             link.watcher = flights.append

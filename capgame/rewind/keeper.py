@@ -61,8 +61,8 @@ class RunKeeper(Protocol):
     def close(self) -> None: ...
 
 
-def create_keeper(setting: RunConfig) -> RunKeeper:
-    return SnapshotKeeper(setting) if CAN_FORK else ReplayKeeper(setting)
+def create_keeper(config: RunConfig) -> RunKeeper:
+    return SnapshotKeeper(config) if CAN_FORK else ReplayKeeper(config)
 
 
 class SnapshotKeeper:
@@ -72,8 +72,8 @@ class SnapshotKeeper:
     after which the keeper is unusable.
     """
 
-    def __init__(self, setting: RunConfig) -> None:
-        session = Session(setting, traced=False, watched=True)
+    def __init__(self, config: RunConfig) -> None:
+        session = Session(config, traced=False, watched=True)
         run_stepped(session.advance(0))
         self._first = fork_first_snapshot(session)
         session.close()
@@ -163,8 +163,8 @@ class ReplayKeeper:
     moment next.
     """
 
-    def __init__(self, setting: RunConfig) -> None:
-        self._setting = setting
+    def __init__(self, config: RunConfig) -> None:
+        self._setting = config
         self._idle: list[tuple[RunPosition, Session]] = []  # least recently used first
 
     def follow(self, moves: TimedMoves, now: int, job: KeeperJob[T], ahead_us: int = 0) -> T:
@@ -219,14 +219,14 @@ class _KeeperCache:
     """Holds the keeper of the most recently queried run."""
 
     def __init__(self) -> None:
-        self.setting: RunConfig | None = None
+        self.config: RunConfig | None = None
         self.keeper: RunKeeper | None = None
         self.language = ""  # snapshots keep the language that was active when they were forked
 
-    def keeper_for(self, setting: RunConfig) -> RunKeeper:
-        if self.keeper is None or self.setting != setting or self.language != current_language():
+    def keeper_for(self, config: RunConfig) -> RunKeeper:
+        if self.keeper is None or self.config != config or self.language != current_language():
             self.close()
-            self.setting, self.language, self.keeper = setting, current_language(), create_keeper(setting)
+            self.config, self.language, self.keeper = config, current_language(), create_keeper(config)
         return self.keeper
 
     def close(self) -> None:
@@ -239,10 +239,10 @@ class _KeeperCache:
 _keeper_cache = _KeeperCache()
 
 
-def handle_request(setting: RunConfig, request: KeeperRequest) -> Any:
+def handle_request(config: RunConfig, request: KeeperRequest) -> Any:
     """Answer a request in the keeper's process. Return a `RunCrash` if the run crashed, None if a snapshot died."""
     try:
-        keeper = _keeper_cache.keeper_for(setting)
+        keeper = _keeper_cache.keeper_for(config)
         if request.is_past:
             return keeper.query_past(request.moves, request.now, request.job)
         return keeper.follow(request.moves, request.now, request.job, request.ahead_us)
@@ -250,14 +250,12 @@ def handle_request(setting: RunConfig, request: KeeperRequest) -> Any:
         _keeper_cache.close()
         return None
     except Exception as error:
-        return _describe_crash(setting, request, error) if is_crash(error) else None
+        return _describe_crash(config, request, error) if is_crash(error) else None
 
 
-def _describe_crash(setting: RunConfig, request: KeeperRequest, error: Exception) -> RunCrash:
-    level, values = setting.level, setting.told_knobs
+def _describe_crash(config: RunConfig, request: KeeperRequest, error: Exception) -> RunCrash:
+    level, values = config.level, config.knob_texts
     moves = (*request.moves, *([(request.now, request.trying)] if request.trying else []))
     knobs = tuple((name, values[name]) for name in level.plan_knobs if name in values)
-    choices = RunChoices(
-        setting.offer.name, setting.seed, knobs, tuple(replace(move, at=at).line for at, move in moves)
-    )
+    choices = RunChoices(config.offer.name, config.seed, knobs, tuple(replace(move, at=at).line for at, move in moves))
     return describe_crash(level, choices, error)

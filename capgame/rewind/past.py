@@ -27,16 +27,16 @@ class Moment(NamedTuple):
 class RewindableRun(NamedTuple):
     """Everything needed to replay a run up to the time `until`."""
 
-    setting: RunConfig
+    config: RunConfig
     moves: TimedMoves
     until: int
 
     @classmethod
     def of(cls, level: Level, choices: RunChoices, stopped_us: int | None = None) -> RewindableRun:
         """Build a run that lasts until `stopped_us`, or to the end of the level. May raise BadInput."""
-        setting = choices.setting(level)
+        config = choices.config(level)
         until = level.duration_us if stopped_us is None else stopped_us
-        return cls(setting, tuple(build_move_script(setting, choices.moves)), until)
+        return cls(config, tuple(build_move_script(config, choices.moves)), until)
 
     @property
     def last(self) -> Moment:

@@ -74,14 +74,14 @@ class PlaySpace:
             attention = attention.spend(move.cost, move.at or 0)
         choices = self.choices(candidate, self._seed)
         try:
-            build_move_script(choices.setting(self.level), choices.moves)
+            build_move_script(choices.config(self.level), choices.moves)
         except BadInput:
             return False
         return True
 
     def dials(self, candidate: Candidate) -> Iterator[list[Candidate]]:
         """Yield, for each knob, amount and time, the candidate at each setting in order. Each list contains it."""
-        defaults = self._configs[candidate.offer].told_knobs
+        defaults = self._configs[candidate.offer].knob_texts
         for name, values in self._plans[candidate.offer].items():
             yield [_with_knob(candidate, name, value, defaults) for value in values]
         for index, move in enumerate(candidate.moves):
@@ -119,7 +119,7 @@ class PlaySpace:
         moves = []
         for move in [*useful_first_moves(self.level, offer), *tunes]:
             if amounts := self._amounts(offer, move):
-                others = [amount for amount in amounts if amount != config.told_knobs.get(move.args[0])] or amounts
+                others = [amount for amount in amounts if amount != config.knob_texts.get(move.args[0])] or amounts
                 move = replace(move, args=(*move.args[:-1], others[(len(others) - 1) // 2]))
             moves.append(move)
         return list(dict.fromkeys(moves))
@@ -139,7 +139,7 @@ class PlaySpace:
         if last is MoveArgument.MANNER:
             restored = next(mode for mode in READ_MODES if mode != move.args[-1])
         elif move.knob_change:
-            restored = (self._configs[candidate.offer].told_knobs | dict(candidate.knobs)).get(move.args[0], "")
+            restored = (self._configs[candidate.offer].knob_texts | dict(candidate.knobs)).get(move.args[0], "")
         else:
             restored = HOME if last is MoveArgument.WAY else move.row.resets
         return Move(move.verb, (*move.args[:-1], restored)) if restored and restored != move.args[-1] else None

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from capgame.compat.members import aliased
 from capgame.sim.capacity import UNLIMITED_CAPACITY, Capacity, ServiceQueue
 from capgame.sim.clock import MachineClock
 from capgame.sim.disk import Disk
@@ -26,6 +27,7 @@ from capgame.sim.timeline import Timeline
 DISK_SYNC_US = 1_000  # one fsync on an SSD
 
 
+@aliased
 class Machine:
     """One computer in the cluster. `make(machine, boot)` creates the node for each boot."""
 
@@ -60,7 +62,7 @@ class Machine:
         if host is not None:
             self.queue = host.queue  # tenants share the host's queue
         self._make_node = make
-        self.arrive: MessageSink = _drop_message  # receives incoming messages; kept current by `tend`
+        self.arrive: MessageSink = _drop_message  # receives incoming messages; kept current by `update_receiver`
 
     @property
     def up(self) -> bool:
@@ -72,7 +74,7 @@ class Machine:
         self.boots += 1
         self.aborted = False
         self.node = self._make_node(self, self.boots)
-        self.tend()
+        self.update_receiver()
         self.node.start()
         for tenant in self.tenants:
             tenant.boot()
@@ -81,7 +83,7 @@ class Machine:
         """Stop the node. `fate` says what happens to the disk: "keep", "lose" (unsynced writes) or "wipe"."""
         node, self.node = self.node, None
         self.paused = False
-        self.tend()
+        self.update_receiver()
         if node is not None:
             self.timeline.kill(node.owner)
         if self.queue is not None and self._host is None:
@@ -103,7 +105,7 @@ class Machine:
             if self.queue is not None and self._host is None:
                 self.queue.pause()
             self.paused = True
-            self.tend()
+            self.update_receiver()
         for tenant in self.tenants:
             tenant.pause()
 
@@ -111,7 +113,7 @@ class Machine:
         """Continue after `pause`."""
         if self.node is not None and self.paused:
             self.paused = False
-            self.tend()
+            self.update_receiver()
             if self.queue is not None and self._host is None:
                 self.queue.resume()
             self.timeline.resume(self.node.owner)
@@ -124,13 +126,13 @@ class Machine:
         for machine in (self, *self.tenants):
             machine.slowness = factor
 
-    def fill(self, full: bool) -> None:
+    def set_disk_full(self, full: bool) -> None:
         """Mark the disk as full, or as having space again."""
         self._ensure_queue()
         for machine in (self, *self.tenants):
             machine.disk.full = full
 
-    def forget_syncs(self, lies: bool) -> None:
+    def set_disk_lies(self, lies: bool) -> None:
         """Make the disk acknowledge syncs without persisting them, or behave correctly again."""
         for machine in (self, *self.tenants):
             machine.disk.lies = lies
@@ -140,10 +142,10 @@ class Machine:
             self.queue = ServiceQueue(self, self._capacity)
             for machine in (self, *self.tenants):
                 machine.queue = self.queue
-                machine.tend()
+                machine.update_receiver()
         return self.queue
 
-    def tend(self) -> None:
+    def update_receiver(self) -> None:
         """Update `arrive` after a change of state, so that the state need not be checked for every message."""
         node = self.node
         if node is None or not node.ready:

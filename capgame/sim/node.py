@@ -120,7 +120,7 @@ class Node:
 
     async def _main(self) -> None:
         self.ready = True  # no message can be handled before `main` first parks or returns
-        self.machine.tend()
+        self.machine.update_receiver()
         await self.main()
 
     def _abort(self) -> None:

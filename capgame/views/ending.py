@@ -74,8 +74,8 @@ def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) ->
     if record is None:
         return LevelChoice(level.number, title)
     try:
-        presets = configure_run(level, offer=record.offer).told_knobs
-        config = (run or RunChoices(record.offer)).setting(level)
+        presets = configure_run(level, offer=record.offer).knob_texts
+        config = (run or RunChoices(record.offer)).config(level)
     except BadInput:  # the save file may hold anything
         return LevelChoice(level.number, title, record.offer, stars=record.stars, score=record.score)
     label = CapLabel.UNKNOWN if level.products else offer_label(config)

@@ -151,7 +151,7 @@ def _attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...
 
 def result_facts(result: RunResult, went_back: bool | None = None) -> tuple[tuple[str, str], ...]:
     how = tr("verdict.went-back") if went_back else tr("verdict.in-one-go")
-    done = [move.told for move in result.moves_done]
+    done = [move.display_text for move in result.moves_done]
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (
         (tr("shared.level"), f"{tr_prose(result.level.title)} ({result.level.id})"),

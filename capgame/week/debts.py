@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection
 from typing import NamedTuple
 
+from capgame.compat.members import aliased
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.strategies.quorum import Quorum
@@ -16,6 +17,7 @@ HINTS_DEBT = "hints"
 BEHIND_DEBT = "behind"
 
 
+@aliased
 class Debt(NamedTuple):
     """A problem at one node. `amount` is its clock error in milliseconds, the hints held for it, or its stale keys."""
 
@@ -29,8 +31,8 @@ class Debt(NamedTuple):
         return f"{'clock' if self.kind == CLOCK_DEBT else 'repair'} {self.node}"
 
     @property
-    def told(self) -> str:
-        # `told` is the debt as a sentence. Policies can use it, so the name is kept.
+    def description(self) -> str:
+        """The debt as a sentence."""
         if self.kind == CLOCK_DEBT:
             return tr("week.debt.clock", node=self.node, seconds=f"{self.amount / 1000:g}")
         if self.kind == HINTS_DEBT:

@@ -47,7 +47,7 @@ class Desk:
         If there is no replication lag to rank the backups by, the one with fewer entries ranks first.
         """
         session = self._week.session
-        held = {name: seen.newest for name, seen in session.orders.snapshots().items()}
+        held = {name: seen.newest for name, seen in session.orders.statuses().items()}
         return NodeRoles.at(session.primary, session.lag_us if any(session.lag_us.values()) else held)
 
     @property

@@ -246,7 +246,7 @@ class Week:
     def cost(self) -> NightCost:
         """Return tonight's cost so far. Lost orders are not counted until the morning audit."""
         for service in self.session.services:
-            service.judge.meters.look(self.session.now)
+            service.judge.meters.update(self.session.now)
         tally = self.session.tally
         uptime = int(tally.uptime.spent) - sum(night.cost.uptime for night in self.results)
         truth = int(tally.truth.spent) - sum(night.cost.truth for night in self.results)
@@ -411,7 +411,7 @@ class Week:
 
     def _day_shift(self) -> None:
         session = self.session
-        seen = session.orders.snapshots()
+        seen = session.orders.statuses()
         for move in (SEMI_SYNC, "route us home", "route eu home", *(f"undrain {name}" for name in machine_names())):
             session.apply_free_move(move)
         if not any(view.leads for view in seen.values()):

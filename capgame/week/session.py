@@ -53,7 +53,7 @@ class WeekSession(Session):
         self._is_lossy = False
         level = week_level(strip_edition(seed), self.edition.budgets)
         super().__init__(configure_run(level, seed=strip_edition(seed)), traced=False, watched=watched)
-        self.operator = NightOperator(self.setting, self.services, self.nemesis, self._on_move_finished)
+        self.operator = NightOperator(self.config, self.services, self.nemesis, self._on_move_finished)
         self.orders = self.services[ORDERS]
         self.profiles = self.services[PROFILES]
         assert isinstance(self.orders.judge.workload, RegisterWorkload)
@@ -75,7 +75,7 @@ class WeekSession(Session):
         return (
             max(leaderships, key=lambda leadership: leadership.epoch).node
             if leaderships
-            else self.orders.setting.first_leader
+            else self.orders.config.first_leader
         )
 
     def apply_free_move(self, move: str) -> bool:
@@ -89,13 +89,13 @@ class WeekSession(Session):
         moves = replace(base.moves, budget=base.moves.budget + more)
         cluster = replace(base.cluster, fog=fog, lag_us=self.lag_us)
         self.level = replace(base, cluster=cluster, moves=moves, duration_us=dawn)
-        self.setting = self.operator.setting = replace(self.setting, level=self.level)
-        self.duration, self.shown, self.pages, self.board = dawn, ORDERS, (), offered_moves(self.setting)
+        self.config = self.operator.config = replace(self.config, level=self.level)
+        self.duration, self.shown, self.pages, self.legal_moves = dawn, ORDERS, (), offered_moves(self.config)
         self.operator.attention = Attention(moves.budget, 0, moves.budget, self.now)
         self.operator.records.clear()
         self.log.events.clear()
         self.automatic_event_times.clear()
-        self.ledger = DelayedTallies(self.services)  # updated only in fog, so the old one may be nights behind
+        self.delayed_tallies = DelayedTallies(self.services)  # updated only in fog, so the old one may be nights behind
         for service in self.services:
             service.level = replace(service.level, cluster=cluster)
             for clients in service.clients.values():

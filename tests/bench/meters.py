@@ -74,7 +74,7 @@ def measure_errors(case: Case, late_us: int) -> MeterErrors:
         stale = stale_keeper.follow(tuple(move for move in script if move[0] <= stale_at), stale_at, project_run)
         exact = exact_keeper.follow(tuple(move for move in script if move[0] <= at), at, project_run)
         for index, service in enumerate(session.services):
-            service.judge.meters.look(at)
+            service.judge.meters.update(at)
             live = service.judge.meters.tally
             shown, actual = stale.products[index].on(live), exact.products[index].on(live)
             truth_error = abs(shown.truth.value_ppm - actual.truth.value_ppm)

@@ -62,7 +62,7 @@ async def measure_undos(level: Level, offer: str, speed: float) -> list[float]:
                 await run_frames(player, 0.2)
             shift.attempt.set_running(False)
             await run_frames(player, PAUSE_S)
-            for move in enumerate_moves(shift.live.session.board):
+            for move in enumerate_moves(shift.live.session.legal_moves):
                 if (await shift.attempt.submit(move)).accepted:
                     break
             while shift.live.session.now:

@@ -21,7 +21,7 @@ class VotesBlindly(Raft):
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
-        self.server.electable = lambda _: True
+        self.server.is_up_to_date = lambda _: True
 
 
 class IndexLeader(Leader):
@@ -87,12 +87,12 @@ class HastyCandidate(Candidate):
         server = self.server
         server.leader = None
         while True:
-            server.rest()
-            if await self.poll(server.term + 1, pre=True):
+            server.reset_election_timer()
+            if await self.request_votes(server.term + 1, pre=True):
                 self.campaign()
                 self.win()
                 return
-            await server.alarm.ring()
+            await server.election_timer.ring()
 
 
 class CountsPreVotes(Raft):
@@ -132,7 +132,7 @@ class InstallsOlder(Raft):
         server.hear_leader(source, ask.term)
         self.log.entries.restart(saved.last, saved.term)
         self.log.install(saved)
-        server.report(source, AppendEntriesReply(server.term, True, saved.last, saved.term, ask.sent))
+        server.send_append_reply(source, AppendEntriesReply(server.term, True, saved.last, saved.term, ask.sent))
 
 
 class TrustsTheWiped(Raft):

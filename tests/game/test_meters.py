@@ -183,7 +183,7 @@ def test_both_budgets_say_when_they_are_gone() -> None:
 def test_time_never_goes_back() -> None:
     board = meters()
     ask(board, 1, 2 * S)
-    with pytest.raises(AssertionError, match="stand at 2000000"):
+    with pytest.raises(AssertionError, match="are at 2000000"):
         ask(board, 2, 1 * S)
 
 

@@ -46,8 +46,8 @@ def test_every_replica_answers_at_the_end_however_busy_it_was() -> None:
     """What is asked then is asked for the judge: a machine with a capacity would refuse most of it."""
     busy = LIKES.source.replace("keys: 1, ", "keys: 300, ").replace("60ms}", "60ms}\n  capacity: 20/s")
     (service,) = run_level(load_text(busy)).session.services
-    assert len(service.finals) > 40
-    assert {len(answers) for answers in service.finals.values()} == {2}
+    assert len(service.final_values) > 40
+    assert {len(answers) for answers in service.final_values.values()} == {2}
 
 
 # ── replicas that gossip rarely
@@ -158,7 +158,7 @@ def test_stale_reads_do_not_hide_an_old_cluster_that_lives_on() -> None:
     moves = [*(f"4s reads {name} stale" for name in ("n1", "n2", "n3")), "5s force n4 n5"]
     run = run_level(load_text(FIVE % ("raft, leader: n1", "")), moves=moves)
     assert run.result.contracts["no-split-brain"] == "broken"
-    assert {len(answers) for answers in run.service.finals.values()} == {5}
+    assert {len(answers) for answers in run.service.final_values.values()} == {5}
 
 
 @pytest.mark.parametrize("strategy", ["raft, leader: n2", "chain"])

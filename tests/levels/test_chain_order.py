@@ -27,7 +27,7 @@ def test_the_order_reaches_the_nodes() -> None:
     assert build_geography(level).chain == ("n3", "n1")
     assert configure_run(level, offer="chain").first_leader == "n3"
     run = run_level(level, strategy="chain", until_us=2_000_000)
-    roles = {name: view.role for name, view in run.session.service.snapshots().items()}
+    roles = {name: view.role for name, view in run.session.service.statuses().items()}
     assert roles == {"n1": "tail", "n2": "outside", "n3": "head"}
 
 
@@ -35,7 +35,7 @@ def test_without_an_order_it_is_that_of_the_nodes() -> None:
     level = load_text(with_chain("[]"))
     assert configure_run(level, offer="chain").first_leader == "n1"
     run = run_level(level, strategy="chain", until_us=2_000_000)
-    assert run.session.service.snapshots()["n2"].role == "middle"
+    assert run.session.service.statuses()["n2"].role == "middle"
 
 
 def test_the_order_is_part_of_what_a_replay_checks() -> None:

@@ -82,7 +82,7 @@ def test_moves_and_claims_are_timed_from_the_nights_pages() -> None:
     level = load_text(OPEN)
     for seed in ("A1", "A2"):
         run = run_level(level, seed=seed, moves=["page 1 + 2s route eu n1"], until_us=20 * S)
-        assert [move.at_us for move in run.result.moves] == [page_times(run.setting.level)[0] + 2 * S]
+        assert [move.at_us for move in run.result.moves] == [page_times(run.config.level)[0] + 2 * S]
     tried = run_play(level, level.plays[0])
     assert tried.failed == ()
 

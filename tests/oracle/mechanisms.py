@@ -27,11 +27,11 @@ class Scene:
         self.operations = self.service.judge.history.operations
         self.anomalies = [each.anomaly for each in self.service.judge.charges if each.anomaly.kind in claim.kinds]
         self.wrong = [self.operations[anomaly.operations[0] - 1] for anomaly in self.anomalies if anomaly.operations]
-        self.strategy = self.service.setting.strategy.id
+        self.strategy = self.service.config.strategy.id
 
     def values(self, name):
         """Return every value that a knob had; none if the strategy lacks it."""
-        setting = self.service.setting
+        setting = self.service.config
         tuned = [move.split()[2] for move in self.moves if move.startswith(f"tune {setting.begins}{name} ")]
         knob = setting.strategy.knobs.get(name)
         return [] if knob is None else [setting.knobs[name], *map(knob.parse, tuned)]
@@ -107,7 +107,7 @@ def _missed_unfinished_write(scene):
 
 def _left_the_chain(scene):
     """A chain has a new epoch without a new head."""
-    epochs = [status.epoch for status in scene.service.snapshots().values()]
+    epochs = [status.epoch for status in scene.service.statuses().values()]
     return scene.strategy == "chain" and max(epochs) > 1 and any(op.node == scene.node for op in scene.wrong)
 
 

@@ -211,7 +211,7 @@ def faults_suffice(claim, night):
 def check_labels(level, run, report):
     """Check each product's CAP label against its history. CP must hold even where the level allows stale reads."""
     for service in run.judged.services:
-        label, reasons = run_label(service.setting, run.result), []
+        label, reasons = run_label(service.config, run.result), []
         if label is CapLabel.CP:
             reasons = [charge.anomaly.sentence for charge in _strict_charges(level, run, service)]
         elif label is CapLabel.AP:

@@ -46,7 +46,7 @@ def _plan(session, move):
 
 def _replay(session, plan, text):
     """Return the truth of a trial and whether its move took effect."""
-    copy = Session(session.setting, traced=False)
+    copy = Session(session.config, traced=False)
     truth = Truth(copy)
     for record in session.operator.records:
         run_stepped(copy.advance(record.at))

@@ -62,7 +62,7 @@ def check_generated(number, report):
 
 
 def check_level(level, choices, rng, report, *, previews=0, postmortem=False, name=""):
-    setting = choices.setting(level)
+    setting = choices.config(level)
     script = build_move_script(setting, choices.moves)
     session = Session(setting, traced=False)
     watcher = Watcher(session, rng, report, f"{name} ({level.id}, {choices})")
@@ -109,7 +109,7 @@ class Watcher:
             if preview_times and preview_times[0] <= session.now < session.duration:
                 preview_times.popleft()
                 is_due = moves and moves[0][0] <= session.now
-                if move := parse_immediate_move(moves[0][1]) if is_due else random_move(session.board, rng):
+                if move := parse_immediate_move(moves[0][1]) if is_due else random_move(session.legal_moves, rng):
                     check_preview(self._truth, view, move, self._report)
             while moves and moves[0][0] <= session.now:
                 submit(moves.popleft()[1])

@@ -40,14 +40,14 @@ def level_choices(level, style, rng):
     if style == "reference" and play is not None:
         choices = RunChoices.of_play(resolve_play(level, play, seed))
         try:
-            build_move_script(choices.setting(level), choices.moves)
+            build_move_script(choices.config(level), choices.moves)
         except BadInput:  # the play responds to a page that this night does not have
             return RunChoices.of_play(resolve_play(level, play))
         return choices
     choices = RunChoices(rng.choice(level.offers).name, seed)
     if style == "idle":
         return choices
-    setting = choices.setting(level)
+    setting = choices.config(level)
     moves = random_moves(offered_moves(setting), min(page_times(setting.level), default=0), level.duration_us, rng)
     return replace(choices, moves=tuple(f"{format_duration(at)} {text}" for at, text in moves))
 
@@ -58,7 +58,9 @@ def night_moves(week, style, rng):
         return []
     if style == "reference":
         return sorted(rng.choice(week.tonight.runbook_scripts), key=lambda timed: timed[0])
-    return random_moves(week.session.board, week.tonight.first_page_us, week.session.duration - week.session.now, rng)
+    return random_moves(
+        week.session.legal_moves, week.tonight.first_page_us, week.session.duration - week.session.now, rng
+    )
 
 
 def random_moves(board, since, until, rng):

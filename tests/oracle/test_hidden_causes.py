@@ -77,7 +77,7 @@ def banner_map_and_pager(session):
 def whole_screen(session):
     nodes = build_shift_view(session).nodes
     known = KnownState(session, nodes)
-    previews = {move.text: preview_move(known, move, confirming=True) for move in enumerate_moves(session.board)}
+    previews = {move.text: preview_move(known, move, confirming=True) for move in enumerate_moves(session.legal_moves)}
     return banner_map_and_pager(session) | {"nodes": nodes} | previews
 
 

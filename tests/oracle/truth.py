@@ -120,14 +120,14 @@ def _outcome(op, ended, deadline):
 
 def _moment(service):
     cluster, meters = service.cluster, service.judge.meters
-    meters.look(service.timeline.now)
+    meters.update(service.timeline.now)
     tally = meters.tally
     overspent = {
         "uptime": tally.uptime.spent > tally.uptime.size,
         "truth": tally.truth.spent > tally.truth.size,
         "contract": not all(tally.contracts.values()),
     }
-    workers = (worker for crew in service.crews for worker in crew.everybody.values())
+    workers = (worker for crew in service.worker_groups for worker in crew.everybody.values())
     return Moment(
         machines={name: _machine_state(machine) for name, machine in cluster.machines.items()},
         workers={worker.name: (worker.owner.alive, worker.owner.paused) for worker in workers},

@@ -45,7 +45,7 @@ def measured(text: str, setting: StrategySetting, fault_count: int | None = None
 
 
 def session_at(text: str, seconds: int) -> Session:
-    session = Session(PlaygroundState(text).setting)
+    session = Session(PlaygroundState(text).config)
     run_stepped(session.advance(seconds * SECOND_US))
     return session
 
@@ -159,5 +159,5 @@ def test_a_click_on_a_working_link_cuts_it_once() -> None:
     ("machines", "cut"), [("3+2", "eu | us"), ("2+2+1", "asia | us eu"), ("5", "n4 n5 | *"), ("2", "n2 | *")]
 )
 def test_the_partition_key_cuts_off_the_last_region_or_a_minority(machines: str, cut: str) -> None:
-    topology = PlaygroundState(level_text_from_form({"machines": machines})).setting.topology
+    topology = PlaygroundState(level_text_from_form({"machines": machines})).config.topology
     assert toggle_partition(topology, ()) == StartFault("cut", cut)

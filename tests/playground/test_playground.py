@@ -53,7 +53,7 @@ def new_cluster_form(**fields: str) -> SetupForm:
 def test_default_playground_of_each_strategy_earns_three_stars_without_faults(strategy: str) -> None:
     knobs = {knob.name: knob.parse(knob.default) for knob in STRATEGIES[strategy].knobs.values()}
     model = WORKLOADS[supported_workloads(strategy)[0]].checked_as(STRATEGIES[strategy].model(knobs) or "eventual")
-    run = Session(PlaygroundState(level_text_from_form({"strategy": strategy, "model": model, "length": "8s"})).setting)
+    run = Session(PlaygroundState(level_text_from_form({"strategy": strategy, "model": model, "length": "8s"})).config)
     assert run.level.offers[0].strategy == strategy
     assert run.level.workload.kind == supported_workloads(strategy)[0]
     run_stepped(run.advance(run.duration))
@@ -63,7 +63,7 @@ def test_default_playground_of_each_strategy_earns_three_stars_without_faults(st
 
 def test_adding_a_fault_keeps_the_digest_before_it() -> None:
     text = level_text_from_form({"length": "10s"})
-    runs = [Session(PlaygroundState(each).setting) for each in (text, add_fault(text, CUT))]
+    runs = [Session(PlaygroundState(each).config) for each in (text, add_fault(text, CUT))]
     for run in runs:
         run_stepped(run.advance(3 * SECOND_US - 1))
     assert runs[0].timeline.trace.digest == runs[1].timeline.trace.digest
@@ -74,10 +74,10 @@ def test_adding_a_fault_keeps_the_digest_before_it() -> None:
 
 def test_fault_added_mid_run_gives_the_same_result_as_one_from_the_start() -> None:
     text = level_text_from_form({"length": "10s"})
-    whole, later = Session(PlaygroundState(add_fault(text, CUT)).setting), Session(PlaygroundState(text).setting)
+    whole, later = Session(PlaygroundState(add_fault(text, CUT)).config), Session(PlaygroundState(text).config)
     run_stepped(later.advance(2 * SECOND_US))
-    assert only_adds_future_events(later.setting, whole.setting, later.now)
-    later.expect(whole.setting)
+    assert only_adds_future_events(later.config, whole.config, later.now)
+    later.expect(whole.config)
     for run in (whole, later):
         run_stepped(run.advance(run.duration))
         run_stepped(run.settle())
@@ -172,16 +172,16 @@ def test_faults_can_be_replaced_and_removed_by_index() -> None:
 @pytest.mark.parametrize("name", ["first-cut", "43-seconds"])
 def test_removing_a_fault_of_a_shipped_level_keeps_the_times_of_the_others(name: str) -> None:
     """Plays, rules and other faults may be timed relative to it."""
-    level = PlaygroundState(find_level(name).source).setting.level
+    level = PlaygroundState(find_level(name).source).config.level
     text, since = remove_fault_in_editor(level.source, level, 0)
-    left = PlaygroundState(text).setting.level.faults
+    left = PlaygroundState(text).config.level.faults
     assert since == level.faults[0].at
     assert [(fault.word, fault.at) for fault in left] == [(fault.word, fault.at) for fault in level.faults[1:]]
 
 
 def test_editing_a_fault_keeps_keys_that_its_form_lacks() -> None:
     stage = PlaygroundState(add_fault(level_text_from_form({}), {**CUT, "page": "5s"}))
-    form = FaultForm(stage.text, stage.setting.topology, "1s", leader_role="leader", index=0)
+    form = FaultForm(stage.text, stage.config.topology, "1s", leader_role="leader", index=0)
     (before,), text = (
         raw_faults(stage.text),
         form.updated_text(FormState(form, {**answers_for_fault(CUT), "at": "4s"}).answers),
@@ -289,7 +289,7 @@ def test_non_numeric_machine_count_is_rejected() -> None:
 def test_typing_letters_selects_a_choice_by_prefix() -> None:
     """A letter that doesn't continue the prefix starts a new one; a repeated letter cycles through the matches."""
     stage = PlaygroundState(level_text_from_form({}))
-    sheet = FormState(FaultForm(stage.text, stage.setting.topology, "1s", leader_role="leader"))
+    sheet = FormState(FaultForm(stage.text, stage.config.topology, "1s", leader_role="leader"))
     assert [step[:2] for step in sheet.rows[1].choices[:4]] == ["le", "n1", "n2", "n3"]
     kinds = sheet.rows[0].choices
     typed, choice = "", "cut"

@@ -112,7 +112,7 @@ def test_unearned_achievements_are_hinted_or_hidden() -> None:
     hidden = [deed for deed in ACHIEVEMENTS if not deed.hint]
     assert [view.name for view in views[-len(hidden) :]] == [""] * len(hidden)
     told = repr(views)
-    assert not any(deed.name in told or deed.told in told for deed in hidden)
+    assert not any(deed.name in told or deed.description in told for deed in hidden)
 
 
 def test_minority_is_not_earned_without_a_partition() -> None:

@@ -74,7 +74,11 @@ def test_share_text_with_a_link_has_its_claims_verified() -> None:
 
 def test_url_is_not_taken_for_the_sender_name() -> None:
     link = ShareLink(encode_run(idle_result(), FIRST_CUT)).at(SITE)
-    assert [one.said for one in extract_recordings(f"{link}\n\nBob {link}\nAda: {link}", "chat")] == ["", "Bob", "Ada"]
+    assert [one.sender for one in extract_recordings(f"{link}\n\nBob {link}\nAda: {link}", "chat")] == [
+        "",
+        "Bob",
+        "Ada",
+    ]
 
 
 def test_play_takes_a_link(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -181,7 +181,10 @@ def test_replay_verifies_every_code_in_a_text(
 )
 def test_sender_name_is_extracted_from_chat_prefixes(before: str, who: str, blink: RunResult) -> None:
     for shared in (encode_run(blink, FIRST), format_share_text(blink, FIRST, HOME)):
-        assert [one.said for one in extract_recordings(f"{before}{shared}\n{before}{shared}", "chat.txt")] == [who, who]
+        assert [one.sender for one in extract_recordings(f"{before}{shared}\n{before}{shared}", "chat.txt")] == [
+            who,
+            who,
+        ]
 
 
 def test_recordings_get_the_shortest_unique_names() -> None:

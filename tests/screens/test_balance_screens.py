@@ -67,7 +67,7 @@ async def test_knobs_set_on_the_choice_page_change_the_card_and_the_shift(tmp_pa
         assert (card.label, changed.label) == (CapLabel.NEITHER, CapLabel.AP)
         assert changed.latency != card.latency
         await player.press("enter")
-        assert [player.shift.setting.knobs[name] for name in "rw"] == [1, 1]
+        assert [player.shift.config.knobs[name] for name in "rw"] == [1, 1]
 
 
 async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_comes_first(tmp_path):

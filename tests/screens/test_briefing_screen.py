@@ -33,7 +33,7 @@ def screen_of(player: Player) -> type:
 
 async def finish(player: Player, **changed: Any) -> None:
     """End the shift with the idle result, changed as given, without playing it."""
-    setting = player.shift.setting
+    setting = player.shift.config
     await player.end_with(replace(idle_result(setting.level.id, strategy=setting.offer.name), **changed))
 
 
@@ -63,7 +63,7 @@ async def test_level_named_on_the_command_line_opens_its_briefing(tmp_path: Path
         assert "[pb-async]" in player.text
         assert quote("screens.night", night="MANGO") in player.text
         await player.press("enter")
-        setting = player.shift.setting
+        setting = player.shift.config
         assert (setting.offer.name, setting.seed) == ("pb-async", "MANGO")
     async with playing(tmp_path / "b", skip_home=True) as player:
         assert screen_of(player) is BriefingScreen
@@ -81,7 +81,7 @@ async def test_enter_after_a_loss_retries_with_the_same_plan(tmp_path: Path) -> 
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         assert screen_of(player) is PostmortemScreen
         await player.press("enter")
-        assert player.shift.setting.offer.name == "raft"
+        assert player.shift.config.offer.name == "raft"
         assert player.shift.live.session.now == 0
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         await player.press("p")
@@ -104,7 +104,7 @@ async def test_after_a_win_enter_goes_on_to_the_next_level(tmp_path: Path) -> No
         assert screen_of(player) is BriefingScreen
         assert "Two Rooms" in player.text
         await player.press("2", "enter")
-        assert player.shift.setting.level.id == "two-rooms"
+        assert player.shift.config.level.id == "two-rooms"
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         await player.press("n")  # what comes next in this act is not open yet; the next act is
         assert "Odd One Out  2·1" in player.text
@@ -128,7 +128,7 @@ async def test_arrow_keys_select_levels_and_a_locked_one_cannot_be_started(tmp_p
 async def test_home_selects_the_level_last_lost_or_newly_unlocked(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("down", "enter", "2", "enter")
-        assert player.shift.setting.level.id == "two-rooms"
+        assert player.shift.config.level.id == "two-rooms"
         await finish(player, outcome=RunOutcome.LOST, stars=0)
         await player.press("escape")
         assert "◉ Two Rooms" in player.text
@@ -166,7 +166,7 @@ async def test_mouse_selects_level_offer_and_page(tmp_path: Path) -> None:
         await player.click("pb-sync")
         assert "[pb-sync]" in player.text
         await player.click("[pb-sync]", times=2)
-        assert player.shift.setting.offer.name == "pb-sync"
+        assert player.shift.config.offer.name == "pb-sync"
 
 
 async def test_tab_cycles_the_briefing_pages_at_80x24(tmp_path: Path) -> None:
@@ -210,8 +210,8 @@ async def test_knob_changes_apply_to_the_shift_and_are_remembered(tmp_path: Path
         assert "[local]" in player.text
         assert "[500ms]" in player.text
         await player.press("enter")
-        assert player.shift.setting.knobs["reads"] == "local"
-        assert player.shift.setting.knobs["election-timeout"] == S // 2
+        assert player.shift.config.knobs["reads"] == "local"
+        assert player.shift.config.knobs["election-timeout"] == S // 2
         await player.press("escape", "y", "enter", "d")
         assert "[local]" in player.text
         await player.press("2")

@@ -35,7 +35,7 @@ async def test_nothing_starts_until_a_strategy_is_chosen(tmp_path, size):
         assert isinstance(player.app.screen, BriefingScreen)
         assert quote("chooser.choose-first") in player.text
         await player.press("down", "down", "enter")
-        assert player.shift.setting.offer.name == "raft"
+        assert player.shift.config.offer.name == "raft"
     async with briefed(tmp_path, size=size) as player:
         assert "[raft]" in player.text
 
@@ -44,7 +44,7 @@ async def test_the_only_visible_offer_needs_no_choosing(tmp_path):
     async with briefed(tmp_path, find_level("first-cut")) as player:
         assert quote("chooser.only-one") in player.text
         await player.press("enter")
-        assert player.shift.setting.offer.name == "raft"
+        assert player.shift.config.offer.name == "raft"
 
 
 async def test_each_product_is_chosen_in_turn(tmp_path):
@@ -53,7 +53,7 @@ async def test_each_product_is_chosen_in_turn(tmp_path):
             await player.press("enter")
             assert quote("chooser.promises-of", product=product) in player.text
             await player.press(key, "enter")
-        assert player.shift.setting.offer.name == "cart=crdt,seats=escrow,wallet=raft"
+        assert player.shift.config.offer.name == "cart=crdt,seats=escrow,wallet=raft"
 
 
 async def test_a_hint_names_the_offers_with_no_known_win_and_choosing_closes_it(tmp_path):
@@ -114,7 +114,7 @@ async def test_the_debrief_opens_on_the_trade_off_and_one_key_replays_the_night(
         await player.press("w")
         assert quote("report.happened") in player.text
         await player.press("escape", "2")
-        assert (player.shift.setting.offer.name, player.shift.setting.seed) == ("raft", "MANGO")
+        assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "MANGO")
 
 
 @pytest.mark.slow
@@ -136,4 +136,4 @@ async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
         await player.until(lambda: tr("tradeoff.not-run") in player.text)
         assert quote("tradeoff.unexplained") in player.text
         await player.press("2")
-        assert player.shift.setting.offer.name == "raft"
+        assert player.shift.config.offer.name == "raft"

@@ -139,7 +139,7 @@ def test_key_sequence_builds_the_expected_move(keys: str, move: str) -> None:
     session, console = at_the_console(RAFT if VERBS[move.split()[0]].key in "xcu" else "")
     made = press(console, session, keys.split())
     assert made == parse_move(move)
-    check_move(session.setting, made)
+    check_move(session.config, made)
     assert console.draft is None
 
 

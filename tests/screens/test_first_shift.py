@@ -214,13 +214,13 @@ async def test_first_win_unlocks_the_second_strategy(tmp_path: Path) -> None:
         assert "pb-async" in player.text
         await player.press("2", "enter")
         assert isinstance(player.app.screen, ShiftScreen)
-        assert player.shift.setting.offer.name == "pb-async"
+        assert player.shift.config.offer.name == "pb-async"
         await player.end_with(idle_result(strategy="pb-async"))
         await player.press("d")
         assert tr("harm.stale-read.name", count=9).upper() in player.text.upper()
         await player.until(lambda: quote("postmortem.alone-tonight") in player.text)
         await player.press("1")
-        assert player.shift.setting.offer.name == "raft"
+        assert player.shift.config.offer.name == "raft"
 
 
 async def test_outage_pause_is_explained_below_the_headline(tmp_path: Path) -> None:

@@ -184,14 +184,14 @@ def test_look_back_from_a_postmortem_starts_at_a_page() -> None:
     """Not a second earlier, because no move is allowed until then."""
     level = load_text(new_level_text("night").replace("at: 6s..11s", "at: 6500ms"))
     past = RewindableRun(configure_run(level), (), 40 * S)
-    played = PlayedRun(past, RewindHistory(past.setting, AutoPause(PlayerOptions())), Race(), 0, ())
+    played = PlayedRun(past, RewindHistory(past.config, AutoPause(PlayerOptions())), Race(), 0, ())
     assert played.first_page_since(6 * S).at == 8_500_000
     assert played.first_page_since(30 * S).at == 30 * S
 
 
 def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
     past = RewindableRun(configure_run(find_level("first-cut")), (), 43 * S)
-    played = PlayedRun(past, RewindHistory(past.setting, AutoPause(PlayerOptions())), Race(), 0, ())
+    played = PlayedRun(past, RewindHistory(past.config, AutoPause(PlayerOptions())), Race(), 0, ())
     log = [SimpleNamespace(at=14 * S, kind="fault"), SimpleNamespace(at=42 * S, kind="over")]
     left, game = SimpleNamespace(left_ppm=5, spent=False), SimpleNamespace(keeper=None)
     views = [
@@ -230,5 +230,5 @@ def test_pasted_run_is_looked_back_on_with_its_seed_and_moves() -> None:
     level, moves = find_level("first-cut"), ["16s route eu n1"]
     result = run_level(level, seed="FIG7", moves=moves).result
     past = screens._played_run(decode_run(encode_run(result, level)), PlayerOptions()).past
-    assert (past.setting.seed, past.until) == ("FIG7", level.duration_us)
+    assert (past.config.seed, past.until) == ("FIG7", level.duration_us)
     assert [f"{at // S}s {move.text}" for at, move in past.moves] == moves

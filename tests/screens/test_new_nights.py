@@ -19,7 +19,7 @@ from capgame.tui.progress.nights import NightPicker
 
 
 def night(player: Player) -> str:
-    return player.shift.setting.seed
+    return player.shift.config.seed
 
 
 async def ask(player: Player, message: StartShift | GoHome) -> None:

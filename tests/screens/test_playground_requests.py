@@ -138,13 +138,13 @@ async def test_a_shift_without_traffic_has_a_postmortem(tmp_path, text):
 @pytest.mark.parametrize("workload", supported_workloads("raft"))
 def test_the_form_proposes_a_valid_request_for_every_operation(workload):
     text = level_text_from_form({"workload": workload, "customers": "0/s"})
-    session = Session(PlaygroundState(text).setting)
+    session = Session(PlaygroundState(text).config)
     for operation in session.service.workload.operations:
         run_stepped(session.advance(session.now + SECOND_US))
         sheet = FormState(RequestForm(text, session, "n2"), {"op": operation})
         assert sheet.form.validate(sheet.answers) == ""
         text = sheet.form.updated_text(sheet.answers)
-        session = Session(PlaygroundState(text).setting)
+        session = Session(PlaygroundState(text).config)
         run_stepped(session.advance(session.level.requests[-1].at + SECOND_US))
         assert session.request_report(len(session.level.requests) - 1).operation.completion is OK
 

@@ -74,11 +74,11 @@ async def test_s_retries_the_same_seed_and_enter_a_new_one(tmp_path: Path, lost:
         await player.end_with(lost)
         assert "pb-async" not in player.text  # only a win unlocks it
         await player.press("s")
-        assert player.shift.setting.seed == lost.seed
+        assert player.shift.config.seed == lost.seed
         await player.end_with(lost)
         assert "pb-async" not in player.text  # only a win unlocks it
         await player.press("enter")
-        assert player.shift.setting.seed != lost.seed
+        assert player.shift.config.seed != lost.seed
 
 
 @pytest.mark.slow
@@ -156,10 +156,10 @@ async def test_the_best_known_run_is_played_during_the_shift_once_the_worker_is_
         player.app.analysis.adopt(SimpleNamespace(submit=tasks.append, close=lambda: None))
         await player.press("ctrl+r")
         assert not tasks
-        nights = [player.shift.setting.seed]
+        nights = [player.shift.config.seed]
         player.app.analysis.warm()
         await player.press("ctrl+r")
-        nights.append(player.shift.setting.seed)
+        nights.append(player.shift.config.seed)
         assert [(task.args[0], task.args[-1]) for task in tasks[1:]] == [
             (precompute_best_run, night) for night in nights
         ]

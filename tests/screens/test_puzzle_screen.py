@@ -148,7 +148,7 @@ def test_script_opens_in_the_playground(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
         await player.press("2", "b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
-        assert player.shift.setting.level.faults[0].word == "cut"
+        assert player.shift.config.level.faults[0].word == "cut"
 
     sit(tmp_path, play)
 
@@ -209,7 +209,7 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-        assert player.shift.setting.seed == "OWL"
+        assert player.shift.config.seed == "OWL"
         await player.press("space")
         await player.frames(8, 250_000)
         assert quote("game.page") in player.text

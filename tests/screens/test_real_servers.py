@@ -91,7 +91,7 @@ def shift(backend="etcd"):
 
 def playground(backend="etcd", **form):
     text = level_text_from_form({"strategy": BACKENDS[backend].strategy, "customers": "5/s", **form})
-    return start_playground(PlaygroundState(text).setting, backend)
+    return start_playground(PlaygroundState(text).config, backend)
 
 
 async def shown(player, kind):
@@ -295,7 +295,7 @@ async def test_every_offered_move_has_a_preview(tmp_path, clock, backend):
         await player.press("C", "enter")
         await wait(player, clock, 2)
         state = player.shift.move_input.state
-        moves = list(enumerate_moves(state.board))
+        moves = list(enumerate_moves(state.legal_moves))
         assert {move.verb for move in moves} <= {*BACKENDS[backend].verbs}
         previews = [state.preview(move.verb, move.args) for move in moves]
         assert any(previews)
@@ -364,7 +364,7 @@ async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_
         (active,) = session.nemesis.active
         await player.click(tr("playground.heal"))
         await wait(player, clock, 1)
-        (fault,) = session.config.level.faults
+        (fault,) = session.simulated_config.level.faults
         assert (fault.target, fault.at + fault.for_us) == ("eu | us", active.ended)
 
 

@@ -192,7 +192,7 @@ async def test_restart_key_starts_a_new_shift_with_a_new_seed(tmp_path: Path) ->
         await until(player, 5 * S)
         await player.press("ctrl+r")
         assert player.shift is not before
-        assert player.shift.setting.seed != before.setting.seed
+        assert player.shift.config.seed != before.config.seed
         player.shift.attempt.set_running(True)
         await player.frames(5)
         assert 0 < player.shift.live.session.now < 5 * S

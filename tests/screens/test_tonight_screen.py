@@ -31,12 +31,12 @@ def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path
             assert (app.campaign.level.id, drawn.seed in player.text) == (drawn.level, True)
             await player.press("1", "enter")
             assert isinstance(app.screen, ShiftScreen)
-            assert player.shift.setting.seed == drawn.seed
+            assert player.shift.config.seed == drawn.seed
             await player.end_with(idle_result())
             assert daily_best(app.progress, today()).tries == 1
             assert app.progress._levels == levels
             await player.press("s")
-            assert player.shift.setting.seed == drawn.seed
+            assert player.shift.config.seed == drawn.seed
             await player.press("escape", "y")
             await player.until(lambda: isinstance(app.screen, HomeScreen))
             assert app.campaign.level == chosen

@@ -38,7 +38,7 @@ def options(**changes):
 
 async def open_fault_form(player, **answers):
     """Open the form, and return its state and the list that receives submitted answers."""
-    state = FormState(FaultForm(STATE.text, STATE.setting.topology, "1s", leader_role="leader"), answers)
+    state = FormState(FaultForm(STATE.text, STATE.config.topology, "1s", leader_role="leader"), answers)
     submitted = []
     await player.app.push_screen(FormScreen(state, submitted.append, player.app.pop_screen))
     await player.until(lambda: player.app.focused is not None)
@@ -174,7 +174,7 @@ async def test_a_page_scrolls_to_its_end_and_needs_the_minimum_size(tmp_path):
     ],
 )
 def test_a_target_is_explained_in_words(kind, target, meaning):
-    assert describe_target(kind, target, STATE.setting.topology) == meaning
+    assert describe_target(kind, target, STATE.config.topology) == meaning
 
 
 @pytest.mark.parametrize("size", [SMALL, (120, 40)], ids=str)
@@ -212,7 +212,7 @@ async def test_a_long_verdict_scrolls_and_starts_at_the_top_again(tmp_path):
 @pytest.mark.parametrize("key", ["space", "right", "down", "enter"])
 async def test_a_key_from_the_previous_screen_does_nothing_to_a_form_that_is_still_opening(tmp_path, key):
     async with playing(tmp_path, size=SMALL, won=True) as player:
-        state = FormState(FaultForm(STATE.text, STATE.setting.topology, "1s", leader_role="leader"), {})
+        state = FormState(FaultForm(STATE.text, STATE.config.topology, "1s", leader_role="leader"), {})
         opening = player.app.push_screen(FormScreen(state, pytest.fail, player.app.pop_screen))
         assert not await player.app._check_bindings(key)  # as Textual does with a key that has bubbled up to the app
         await opening

@@ -12,6 +12,8 @@ class BelievesItself(Majority):
 
     @on(Read)
     async def read(self, client: str, read: Read) -> Reply:
-        states = [self.state_of(self.registers.stored(key)) for key in self.sequential.keys(read.f, read.key, None)]
+        states = [
+            self.state_or_initial(self.registers.stored(key)) for key in self.sequential.keys(read.f, read.key, None)
+        ]
         value, no = self.sequential.step(read.f, None, *states)[1]
         return Ok(value, self.name, no)

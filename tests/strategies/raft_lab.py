@@ -25,7 +25,7 @@ def leaders(lab: Lab) -> list[str]:
 def fill(lab: Lab, name: str, *terms: int, term: int) -> Raft:
     """Give a node one log entry for each of `terms`, and set its current term."""
     node: Raft = lab.node(name)
-    node.server.promise(term, None)
+    node.server.save_vote(term, None)
     for number, entry_term in enumerate(terms, 1):
         node.log.entries.append(
             LogEntry(entry_term, Write(f"k{number}", 10 * entry_term + number, 100 * entry_term + number))

@@ -185,7 +185,7 @@ def test_causal_is_ap_only_if_each_node_has_every_key(nodes, expected):
 def test_a_run_keeps_its_label_only_if_its_history_agrees(name, play, offered, earned):
     level = find_level(name)
     run = RunChoices.of_play(next(each for each in level.plays if each.name == play)).run(level, traced=False)
-    assert (offer_label(run.setting), run_label(run.setting, run.result)) == (offered, earned)
+    assert (offer_label(run.config), run_label(run.config, run.result)) == (offered, earned)
 
 
 @pytest.mark.parametrize(("drift", "expected"), [("", CP), ("  - {at: 1s, clock: n1, drift: -80%}\n", NEITHER)])
@@ -193,7 +193,7 @@ def test_lease_reads_under_drift_lose_the_cp_label_even_if_stale_reads_are_allow
     text = LEVEL.format(offer="is: raft, leader: n1, reads: lease", workload=REGISTER, promote="")
     run = run_level(load_text(text.replace("faults:\n", "faults:\n" + drift).replace("50%}", "50%, model: eventual}")))
     assert not run.result.anomalies
-    assert run_label(run.setting, run.result) is expected
+    assert run_label(run.config, run.result) is expected
 
 
 def card_of(name, offer):

@@ -459,14 +459,14 @@ def test_a_wiped_node_recovers_from_other_regions() -> None:
 def lose_power(lab: Lab, node: str) -> None:
     """Crash and restart a node whose disk has been ignoring syncs."""
     lab.crash(node, "lose")
-    lab.cluster.machines[node].forget_syncs(False)
+    lab.cluster.machines[node].set_disk_lies(False)
     lab.boot(node)
 
 
 def test_repair_restores_writes_lost_by_a_lying_disk() -> None:
     """The other regions believe that it has them, so they would never resend them."""
     lab = feeds()
-    lab.cluster.machines["ap1"].forget_syncs(True)
+    lab.cluster.machines["ap1"].set_disk_lies(True)
     alice = Client(lab)
     alice.write("ua", 1, "u0", "set-acl")
     alice.write("up", 2, "u0", "post")
@@ -482,7 +482,7 @@ def test_repair_restores_writes_lost_by_a_lying_disk() -> None:
 
 def test_a_node_that_lost_its_own_writes_recovers_them_and_replicates_new_ones() -> None:
     lab = Lab("causal", nodes=ISLANDS)
-    lab.cluster.machines["n1"].forget_syncs(True)
+    lab.cluster.machines["n1"].set_disk_lies(True)
     alice = Client(lab)
     alice.write("n1", 1)
     alice.write("n1", 2, "k1")
@@ -498,10 +498,10 @@ def test_a_node_forwards_its_own_recovered_writes_to_peers_that_missed_them(fate
     """Only n2 has n3's write, and nodes don't forward the writes of others."""
     lab = Lab("causal", nodes=ISLANDS)
     lab.cut("n1", "n3")
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     Client(lab).write("n3", 1)
     lab.crash("n3", fate)
-    lab.cluster.machines["n3"].forget_syncs(False)
+    lab.cluster.machines["n3"].set_disk_lies(False)
     lab.boot("n3")
     lab.advance(1 * S)
     lab.heal("n1", "n3")
@@ -534,13 +534,13 @@ def test_cas_and_locks_are_refused() -> None:
 
 def test_an_owner_with_a_full_disk_stores_nothing_and_catches_up_later() -> None:
     lab = feeds()
-    lab.cluster.machines["ep"].fill(True)
+    lab.cluster.machines["ep"].set_disk_full(True)
     there, here = lab.update("up", "post", 7, "u0"), lab.update("ea", "post", 8, "u1")
     lab.advance(3 * S)
     assert isinstance(there.reply, Ok)
     assert isinstance(here.reply, Unsure)
     assert not lab.node("ep").store.keys
-    lab.cluster.machines["ep"].fill(False)
+    lab.cluster.machines["ep"].set_disk_full(False)
     lab.advance(1 * S)
     assert lab.node("ep").store.keys == ["posts.u0"]
 
@@ -550,7 +550,7 @@ def test_a_write_is_refused_if_the_disk_fills_while_it_is_in_progress() -> None:
     key = next(key for key in map("k{}".format, range(99)) if lab.node("n1").placement.here(key) == "u2")
     asked = lab.update("n1", "add", 1, key)
     lab.advance(2 * MS)
-    lab.cluster.machines["n1"].fill(True)
+    lab.cluster.machines["n1"].set_disk_full(True)
     lab.advance(1 * S)
     assert asked.reply == Refused("the disk of n1 is full")
     assert not lab.node("u2").store.keys

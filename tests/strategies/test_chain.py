@@ -165,12 +165,12 @@ def test_resending_an_epoch_from_its_start_does_not_truncate_the_log() -> None:
 
 def test_the_chain_accepts_writes_after_the_head_loses_synced_data() -> None:
     lab = line()
-    lab.cluster.machines["n1"].forget_syncs(True)
+    lab.cluster.machines["n1"].set_disk_lies(True)
     for value in (1, 2, 3):
         lab.write("n1", value)
         lab.advance(100 * MS)
     lab.crash("n1", "lose")
-    lab.cluster.machines["n1"].forget_syncs(False)
+    lab.cluster.machines["n1"].set_disk_lies(False)
     lab.boot("n1")
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(10 * S)
@@ -266,10 +266,10 @@ def test_a_slow_joiner_is_not_flooded_with_state_transfers(trouble: str) -> None
     if trouble == "restart":
         lab.crash("n2")
         lab.boot("n2")
-    machine.fill(trouble == "full disk")
+    machine.set_disk_full(trouble == "full disk")
     assert lab.operate("reconfigure", "n1", "n3", "n4", "n2") is None
     lab.advance(10 * S)
-    machine.fill(False)
+    machine.set_disk_full(False)
     lab.advance(5 * S)
     assert chain(lab) == ("n1", "n3", "n4", "n2")
     asked = lab.write("n1", 99)

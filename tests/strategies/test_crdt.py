@@ -453,7 +453,7 @@ def test_repair_saves_more_than_fits_into_one_message() -> None:
 def test_repair_restores_updates_lost_by_a_lying_disk() -> None:
     """The others believe that n3 has them, so they would never resend them."""
     lab = Lab("crdt", sequential=Counter(), type="op")
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     lab.update("n1", "add", 7)
     lab.advance(2 * S)
     lab.crash("n3", "lose")
@@ -480,7 +480,7 @@ def test_repair_changes_nothing_where_nothing_was_lost(type_: str) -> None:
 def test_delta_gossip_restores_updates_lost_by_a_lying_disk_without_repair() -> None:
     """Deltas are relayed, so n3 learns from its peers' positions that it has lost some."""
     lab = Lab("crdt", sequential=Counter())
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     lab.update("n1", "add", 7)
     lab.advance(2 * S)
     lab.crash("n3", "lose")
@@ -495,13 +495,13 @@ def test_a_replica_that_lost_its_own_updates_recovers_them_under_a_new_actor_id(
     lab = Lab("crdt", sequential=Counter(), type=type_)
     lab.update("n3", "add", 20)
     lab.advance(2 * S)
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     lab.update("n3", "add", 4)
     lab.update("n1", "add", 2)
     lab.advance(2 * S)
     assert shown(lab) == [26, 26, 26]
     lab.crash("n3", "lose")
-    lab.cluster.machines["n3"].forget_syncs(False)
+    lab.cluster.machines["n3"].set_disk_lies(False)
     lab.boot("n3")
     lab.advance(after)
     lab.update("n3", "add", 1)
@@ -513,12 +513,12 @@ def test_a_replica_that_lost_its_own_updates_recovers_them_under_a_new_actor_id(
 def test_an_add_before_recovery_does_not_reuse_a_lost_dot() -> None:
     """A dot with two payloads would be gossiped back and forth for ever."""
     lab = Lab("crdt", sequential=Cart())
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     lab.update("n3", "add", 1)
     lab.update("n3", "add", 2)
     lab.advance(2 * S)
     lab.crash("n3", "lose")
-    lab.cluster.machines["n3"].forget_syncs(False)
+    lab.cluster.machines["n3"].set_disk_lies(False)
     lab.boot("n3")
     lab.update("n3", "add", 11)
     lab.advance(5 * S)
@@ -532,12 +532,12 @@ def test_adds_before_and_after_losing_data_both_count() -> None:
     """n1 has five adds that n3 has lost. n3 takes seven more and sends them to n2 before it finds out."""
     lab = Lab("crdt", sequential=Counter(), nodes=ISLANDS)
     lab.cut("n2", "n1 n3")
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     for _ in range(5):
         lab.update("n3", "add", 1)
     lab.advance(2 * S)
     lab.crash("n3", "lose")
-    lab.cluster.machines["n3"].forget_syncs(False)
+    lab.cluster.machines["n3"].set_disk_lies(False)
     lab.cut("n1", "n3")
     lab.heal("n2", "n3")
     lab.boot("n3")
@@ -567,12 +567,12 @@ def test_a_paused_replica_catches_up_when_resumed() -> None:
 def test_a_replica_with_a_full_disk_catches_up_once_there_is_room(type_: str) -> None:
     """It keeps serving reads meanwhile."""
     lab = Lab("crdt", sequential=Counter(), type=type_)
-    lab.cluster.machines["n3"].fill(True)
+    lab.cluster.machines["n3"].set_disk_full(True)
     for _ in range(5):
         lab.update("n1", "add", 1)
         lab.advance(1 * S)
     assert shown(lab) == [5, 5, 0]
-    lab.cluster.machines["n3"].fill(False)
+    lab.cluster.machines["n3"].set_disk_full(False)
     lab.advance(1 * S)
     assert shown(lab) == [5, 5, 5]
 

@@ -319,11 +319,11 @@ def test_the_initial_share_survives_a_power_loss_at_time_zero() -> None:
 def test_a_node_with_a_full_disk_lends_its_share_only_once_there_is_room() -> None:
     """All nine seats are sold in the end, none twice."""
     lab = box_office(9)
-    lab.cluster.machines["n3"].fill(True)
+    lab.cluster.machines["n3"].set_disk_full(True)
     assert sold(reserve(lab, "n1", *range(1, 8))) == 6  # its own and those of n2
     assert held(lab) == [0, 0, 3]
     assert lab.operate("rebalance", "n3", "n1", "1") == tr("strategies.escrow-disk-full", name="n3")
-    lab.cluster.machines["n3"].fill(False)
+    lab.cluster.machines["n3"].set_disk_full(False)
     assert sold(reserve(lab, "n1", *range(11, 15))) == 3
     lab.advance(2 * S)
     assert [len(seats) for seats in listed(lab)] == [9] * 3
@@ -335,11 +335,11 @@ def test_a_share_sent_to_a_full_disk_arrives_later_by_gossip() -> None:
     reserve(lab, "n1", 1)
     asked = lab.update("n1", "reserve", 2)
     lab.advance(2 * MS)
-    lab.cluster.machines["n1"].fill(True)
+    lab.cluster.machines["n1"].set_disk_full(True)
     lab.advance(2 * S)
     assert asked.reply == Refused("the disk of n1 is full")
     assert held(lab)[0] == 0
-    lab.cluster.machines["n1"].fill(False)
+    lab.cluster.machines["n1"].set_disk_full(False)
     lab.advance(2 * S)
     assert sum(held(lab)) == 2
     assert held(lab)[0]
@@ -349,7 +349,7 @@ def test_a_cancel_is_indeterminate_if_the_seller_has_a_full_disk() -> None:
     lab = box_office(9)
     reserve(lab, "n3", 1)
     lab.advance(1 * S)
-    lab.cluster.machines["n3"].fill(True)
+    lab.cluster.machines["n3"].set_disk_full(True)
     asked = lab.update("n1", "cancel", 1)
     lab.advance(1 * S)
     assert isinstance(asked.reply, Unsure)

@@ -99,7 +99,7 @@ def test_concurrent_writes_on_a_full_disk_do_not_share_a_version() -> None:
     cluster = lab()
     writes = [cluster.write("n1", value) for value in (1, 2)]
     cluster.advance(2 * MS)
-    cluster.cluster.machines["n1"].fill(True)
+    cluster.cluster.machines["n1"].set_disk_full(True)
     cluster.advance(1 * S)
     assert {type(asked.reply) for asked in writes} == {Unsure}
     assert stored(cluster, "n2")[0] == ZERO_VERSION
@@ -249,7 +249,7 @@ def test_a_wiped_node_asks_again_only_peers_that_have_not_replied() -> None:
 class CountsOldWords(Majority):
     """A broken variant that counts acknowledgements from nodes that have since been wiped."""
 
-    async def tell(self, key: str, stored: VersionedValue) -> None:
+    async def store_at_majority(self, key: str, stored: VersionedValue) -> None:
         await self.quorum(StoreRegister(key, stored), need=self.majority, within=self.knob("timeout"))
 
 
@@ -357,7 +357,7 @@ def test_stepped_and_live_kernels_give_equal_digests() -> None:
 def test_transcript_matches_the_golden_file() -> None:
     cluster = Lab("majority", jitter_ppm=0)
     run_scenario(cluster)
-    golden = GOLDEN / "majority-run_scenario.txt"
+    golden = GOLDEN / "majority-story.txt"
     check_golden(golden, cluster.transcript())
 
 

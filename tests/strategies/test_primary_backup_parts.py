@@ -23,7 +23,7 @@ class OneCopy(Strategy):
     def __init__(self, *made: Any) -> None:
         super().__init__(*made)
         self.leads: list[bool] = []
-        self.copy = self.hold(ReplicaState(self, self.leads.append))
+        self.replica = self.hold(ReplicaState(self, self.leads.append))
 
 
 def entry(epoch: int, value: int) -> LogEntry:
@@ -31,7 +31,7 @@ def entry(epoch: int, value: int) -> LogEntry:
 
 
 def test_entries_from_an_older_epoch_are_rejected() -> None:
-    copy = Lab(OneCopy).node("n2").copy
+    copy = Lab(OneCopy).node("n2").replica
     copy.ship("n1", ShipEntries(1, 0, 0, (entry(1, 7),)))
     copy.leave_epoch("ops", FenceEpoch(2))
     copy.ship("n1", ShipEntries(1, 1, 1, (entry(1, 8),)))
@@ -40,17 +40,17 @@ def test_entries_from_an_older_epoch_are_rejected() -> None:
 
 def test_entries_that_the_new_primary_lacks_are_truncated_and_saved_aside() -> None:
     node = Lab(OneCopy).node("n2")
-    node.copy.ship("n1", ShipEntries(1, 0, 0, (entry(1, 7), entry(1, 8))))
-    node.copy.ship("n3", ShipEntries(2, 1, 1, (LogEntry(2, None),)))
-    assert node.copy.log.state_machine.states == {"k0": 7}
+    node.replica.ship("n1", ShipEntries(1, 0, 0, (entry(1, 7), entry(1, 8))))
+    node.replica.ship("n3", ShipEntries(2, 1, 1, (LogEntry(2, None),)))
+    assert node.replica.log.state_machine.states == {"k0": 7}
     assert [thrown.write.value for thrown in node.disk.log("thrown").slice(0, 9)] == [8]
 
 
 def test_a_promotion_into_an_epoch_that_has_a_primary_is_rejected() -> None:
     lab = Lab(OneCopy)
-    copy = lab.node("n2").copy
-    assert copy.appoint("ops", Promote(2)).done
+    copy = lab.node("n2").replica
+    assert copy.on_promote("ops", Promote(2)).done
     assert lab.node("n2").leads == [True]
     copy.observe(3, "n3")
-    assert not copy.appoint("ops", Promote(3)).done
+    assert not copy.on_promote("ops", Promote(3)).done
     assert lab.node("n2").leads == [True, False]

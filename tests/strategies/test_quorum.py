@@ -260,10 +260,10 @@ def test_read_repair_updates_stale_replicas_only_when_enabled() -> None:
 
 def test_read_repair_skips_a_full_disk_until_there_is_room() -> None:
     cluster = lab(w="1", anti_entropy_every="off")
-    cluster.cluster.machines["n2"].fill(True)
+    cluster.cluster.machines["n2"].set_disk_full(True)
     cluster.write("n1", 7)
     for full, after in ((True, []), (False, [7])):
-        cluster.cluster.machines["n2"].fill(full)
+        cluster.cluster.machines["n2"].set_disk_full(full)
         seen = cluster.read("n2")
         cluster.advance(1 * S)
         assert seen.reply == Ok(7, "n2")

@@ -65,7 +65,7 @@ def test_a_leader_repairs_the_follower_logs_of_figure_7() -> None:
         leader = fill(lab, "n1", 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, term=7)
         fill(lab, "n2", *one, term=6)
         fill(lab, "n3", *other, term=6)
-        leader.server.promise(8, "n1")
+        leader.server.save_vote(8, "n1")
         leader.server.lead()
         lab.advance(15 * S)
         logs = [lab.node(name).log.entries for name in ("n1", "n2", "n3")]
@@ -114,10 +114,10 @@ def test_an_entry_of_an_older_term_is_not_committed_by_counting_replicas() -> No
     leader = fill(lab, "n1", 1, 2, term=4)
     role = Leader(leader.server)
     leader.become(role)
-    role.appended("n2", agreed(4, 2))
+    role.on_append_reply("n2", agreed(4, 2))
     assert leader.log.commit == 0
     leader.log.entries.append(LogEntry(4, None))
-    role.appended("n2", agreed(4, 3))
+    role.on_append_reply("n2", agreed(4, 3))
     assert leader.log.commit == 3  # and with it all that came before
 
 
@@ -131,7 +131,7 @@ def test_figure_8_an_uncommitted_entry_on_a_majority_can_be_overwritten() -> Non
     role = Leader(old.server)
     old.become(role)  # in term 4, its own first entry still at home only
     for peer in ("n2", "n3"):
-        role.appended(peer, agreed(4, 2))
+        role.on_append_reply(peer, agreed(4, 2))
     assert old.log.commit == 0
     lab.cut("n1", "n2 n3 n4 n5")
     lab.node("n5").become(Candidate(lab.node("n5").server, handed=True))
@@ -184,12 +184,12 @@ def test_a_long_tail_of_a_deposed_leader_is_replaced_in_a_few_round_trips() -> N
 def test_a_follower_that_lost_acknowledged_entries_gets_them_again() -> None:
     """n3's disk ignored syncs. The leader needs n3 when n2 crashes."""
     lab = led()
-    lab.cluster.machines["n3"].forget_syncs(True)
+    lab.cluster.machines["n3"].set_disk_lies(True)
     for value in range(1, 10):
         lab.write("n1", value)
         lab.advance(200 * MS)
     lab.crash("n3", "lose")
-    lab.cluster.machines["n3"].forget_syncs(False)
+    lab.cluster.machines["n3"].set_disk_lies(False)
     lab.boot("n3")
     lab.advance(1 * S)
     assert leaders(lab) == ["n1 1"]

@@ -32,7 +32,7 @@ def test_a_wiped_voter_neither_votes_nor_campaigns_until_it_has_caught_up() -> N
     wipe(lab, "n2")
     lab.advance(5 * S)
     node = lab.node("n2")
-    assert not node.server.counts
+    assert not node.server.is_voter
     assert node.role.word == "follower"  # nor does it campaign
     assert node.view().role == "non-voter"
     assert node.server.vote("n3", RequestVote(99, 99, 99, False, False)) is None
@@ -58,7 +58,7 @@ def test_a_write_held_only_by_a_wiped_voter_and_a_crashed_leader_survives() -> N
     lab.advance(500 * MS)
     assert isinstance(asked.reply, Ok)
     assert asked.reply.value == 7
-    assert lab.node("n2").server.counts
+    assert lab.node("n2").server.is_voter
 
 
 def test_acknowledgements_of_a_wiped_voter_do_not_count_towards_a_quorum() -> None:
@@ -81,7 +81,7 @@ def test_a_wiped_voter_counts_again_once_a_majority_without_it_commits_its_log()
     lab.advance(500 * MS)
     wipe(lab, "n2")
     lab.advance(1 * S)
-    assert lab.node("n2").server.counts
+    assert lab.node("n2").server.is_voter
     assert lab.node("n1").role.replication.wiped == ()
     assert lab.settled() == {"n1": 7, "n2": 7, "n3": 7}
     assert lab.cluster.reached["blank-welcomed"] == 1
@@ -106,7 +106,7 @@ def test_a_stale_leader_cannot_readmit_a_wiped_voter() -> None:
     lab.advance(1 * S)
     assert old.role.word == "leader"
     assert old.role.replication.wiped == (voter,)
-    assert not lab.node(voter).server.counts
+    assert not lab.node(voter).server.is_voter
 
 
 def test_a_power_loss_at_time_zero_is_not_treated_as_a_wipe() -> None:
@@ -126,7 +126,7 @@ def test_a_wiped_leader_follows_its_successor() -> None:
     wipe(lab, "n1")
     lab.advance(3 * S)
     assert leaders(lab)[0].startswith(("n2", "n3"))
-    assert lab.node("n1").server.counts
+    assert lab.node("n1").server.is_voter
     assert lab.settled() == {"n1": 7, "n2": 7, "n3": 7}
 
 
@@ -134,7 +134,7 @@ def test_a_wiped_majority_elects_no_leader_until_forced() -> None:
     lab = led(election_timeout="300ms")
     wipe(lab, "n2", "n3")
     lab.advance(5 * S)
-    assert all(not lab.node(name).server.counts for name in ("n2", "n3"))
+    assert all(not lab.node(name).server.is_voter for name in ("n2", "n3"))
     assert not leaders(lab)
     assert lab.operate("force", "n1") is None
     lab.advance(2 * S)
@@ -149,9 +149,9 @@ def test_a_reply_from_before_a_second_wipe_does_not_readmit_the_voter() -> None:
     wipe(lab, "n2")
     lab.advance(120 * MS)
     role = leader.role
-    proof = role.returning["n2"].proof
-    role.blank("n2", WipedReply(2, AppendEntriesReply(1, True, proof, 1, 0)))
-    assert role.returning["n2"].boot == 3
+    proof = role.rejoining["n2"].proof
+    role.on_wiped_reply("n2", WipedReply(2, AppendEntriesReply(1, True, proof, 1, 0)))
+    assert role.rejoining["n2"].boot == 3
 
 
 # ── force
@@ -208,7 +208,7 @@ def test_a_node_left_out_of_a_force_rejoins_only_after_a_wipe() -> None:
     wipe(lab, "n3")
     assert lab.operate("reconfigure", "n3", "n4", "n5") is None
     lab.advance(3 * S)
-    assert lab.node("n3").server.counts
+    assert lab.node("n3").server.is_voter
     assert lab.node("n3").log.membership.voters == ("n3", "n4", "n5")
     assert lab.node("n3").log.state_machine.states == {"k0": 7}
 
@@ -227,7 +227,7 @@ def test_a_snapshot_from_before_a_force_does_not_restore_the_old_cluster() -> No
     assert lab.operate("reconfigure", "n1", "n3") is None
     lab.advance(2 * S)
     assert lab.cluster.reached["snapshot-installed"] == 1
-    assert lab.node("n3").server.counts
+    assert lab.node("n3").server.is_voter
     assert lab.settled() == {"n1": 29, "n3": 29}
 
 

@@ -177,7 +177,7 @@ def test_a_leader_that_lost_entries_in_a_snapshot_of_a_follower_keeps_working() 
     """Two disks ignored syncs. The third node's snapshot reaches far beyond the end of the new leader's log."""
     lab = led(snapshot_every="10")
     for name in ("n1", "n2"):
-        lab.cluster.machines[name].forget_syncs(True)
+        lab.cluster.machines[name].set_disk_lies(True)
     write(lab, 30)
     lab.cut("n3", "n1 n2")
     for name in ("n1", "n2"):

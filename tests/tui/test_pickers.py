@@ -62,6 +62,6 @@ def test_home_does_not_share_a_key_with_a_group():
 
 def test_knob_range_covers_every_suggested_value():
     session = run_until(find_level("stampede"), S)
-    values = [int(value) for value in suggest_arguments(VERBS["tune"], ("resync-slots",), session.board)]
+    values = [int(value) for value in suggest_arguments(VERBS["tune"], ("resync-slots",), session.legal_moves)]
     expected = tr("strategies.takes-count", low=min(values), high=max(values))
     assert instant_preview(session, "tune resync-slots").allowed_values == expected

@@ -19,7 +19,7 @@ def test_step_stops_with_a_message_half_way() -> None:
     session = Session(configure_run(find_level("first-cut")), watched=True)
     for _ in range(3):
         run_stepped(step_to_next_event(session))
-        halves = [(sent + arrives) // 2 for _, _, sent, arrives, *_ in session.service.flights]
+        halves = [(sent + arrives) // 2 for _, _, sent, arrives, *_ in session.service.recent_messages]
         assert any(0 <= session.now - half < STEP_US for half in halves)
 
 

@@ -98,7 +98,7 @@ def test_a_site_that_is_a_name_of_its_own_may_be_cut() -> None:
         assert eyes.missing("n1")
         assert eyes.sightings["n1"].at < 21_000_000
         assert eyes.in_sight("n2")
-        assert session.service.leader_named() == "n1"
+        assert session.service.leader_name() == "n1"
 
     run_headless(session.timeline, main)
 

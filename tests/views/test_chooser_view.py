@@ -124,7 +124,7 @@ def test_a_card_explains_its_name_and_label(size):
 def test_the_latency_on_a_card_is_that_of_a_run(offer):
     level = find_level("nothing-is-broken")
     run = run_level(level, strategy=offer, traced=False)
-    numbers = strategy_card(run.setting).latency.replace("–", " ").split()
+    numbers = strategy_card(run.config).latency.replace("–", " ").split()
     stated = [int(word) for word in numbers if word.isdigit()]
     medians = []
     for f in ("read", "write"):

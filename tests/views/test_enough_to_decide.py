@@ -37,7 +37,7 @@ def test_clock_says_that_it_follows_the_time_server_in_every_act():
     for act in (1, 4):
         session = run_until(replace(level("quorum", faults=("at: 0s, clock: n1, jump: 9s, unseen: 9s",)), act=act), S)
         assert quote("preview.clock-unseen", node="n1") in QuotableText(instant_preview(session, "clock n1").sentence)
-    helps = {verb.name: text for verb, text in describe_verbs(session.setting)}
+    helps = {verb.name: text for verb, text in describe_verbs(session.config)}
     assert tr("help.more-clock") in helps["clock"]
 
 

@@ -65,7 +65,7 @@ def test_a_probe_shows_a_node_as_it_is_for_a_while() -> None:
     go(session, 26.5 + PROBE_VISIBILITY_US / SECOND_US)
     assert node(build_shift_view(session), "n4").seen_us_ago == 0  # the cut is over, and the monitor sees it again
     assert node(build_shift_view(session), "n4").tail == ()
-    assert "probe" not in session_of(CLEAR.replace("allow: [tune", "allow: [probe, tune"), 1).board.allow
+    assert "probe" not in session_of(CLEAR.replace("allow: [tune", "allow: [probe, tune"), 1).legal_moves.allow
 
 
 def test_budgets_are_those_of_five_seconds_ago() -> None:

@@ -61,7 +61,7 @@ def test_a_good_day_is_as_long_as_it_was_said_to_be(name: str) -> None:
             for op in run.session.judge.history.operations
             if (op.group, op.f, op.completion) == (group, f, Completion.OK) and op.ended is not None
         ]
-        said = run.setting.strategy.good_day(cluster.geography, run.setting.knobs, group, f).total_us
+        said = run.config.strategy.good_day(cluster.geography, run.config.knobs, group, f).total_us
         assert len(taken) > 20
         assert said == pytest.approx(median(taken), rel=0.1, abs=2 * MS), (group, f)
 

@@ -110,7 +110,7 @@ def test_messages_do_not_fly_over_a_region_s_title(name, offer):
 def test_help_explains_the_knobs_on_the_screen(name, offer):
     session = run(name, offer, "", 1)
     assert [knob.name for knob in build_shift_view(session).shown_knobs] == ["r", "w"]
-    assert {"r", "w"} <= dict(describe_knobs(session.setting)).keys()
+    assert {"r", "w"} <= dict(describe_knobs(session.config)).keys()
 
 
 def test_a_switch_that_is_on_is_shown_and_explained():

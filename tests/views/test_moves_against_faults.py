@@ -239,7 +239,7 @@ def test_a_chain_is_asked_through_whoever_hears_the_console() -> None:
 def test_a_scripted_order_needs_no_console() -> None:
     """The operator is cut off from the leader; the script is not."""
     run = play(level("raft", faults=("at: 5s, cut: ops | n1 n2 n3 n4 n5", "at: 8s, transfer: n1")), until_s=12)
-    assert run.session.service.leader_named() == "n1"
+    assert run.session.service.leader_name() == "n1"
 
 
 @pytest.mark.parametrize("cut", ["ops | n1", "n1 | n4"])

@@ -131,7 +131,7 @@ def test_a_machine_that_boots_anew_serves_again(both: tuple[str, str]) -> None:
 
 def test_raft_hands_over_to_whom_it_is_told() -> None:
     run = play(level("raft"), "6s transfer n2", until_s=8)
-    assert run.session.service.leader_named() == "n2"
+    assert run.session.service.leader_name() == "n2"
 
 
 def test_raft_agrees_on_other_voters() -> None:

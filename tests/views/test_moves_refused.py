@@ -239,7 +239,7 @@ TWO = load_file(Path(__file__).parent.parent / "levels" / "two-products.yaml")
 def test_a_verb_of_one_product_leaves_the_other_alone() -> None:
     run = run_level(TWO, strategy="bank=raft", moves=["5s transfer n2"], until_us=8 * S)
     assert move_status(run) == "done"
-    assert [service.leader_named() for service in run.session.services] == ["n1", "n2"]
+    assert [service.leader_name() for service in run.session.services] == ["n1", "n2"]
 
 
 def test_what_no_product_knows_is_refused_in_the_name_of_all() -> None:

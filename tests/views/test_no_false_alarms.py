@@ -67,7 +67,7 @@ def pager(faults: str, seconds: int) -> list[str]:
 
 def foreseen(shift: Level, at: int, moves: list[str]) -> RunProjection:
     session = Session(configure_run(shift))
-    for given, move in build_move_script(session.setting, moves):
+    for given, move in build_move_script(session.config, moves):
         run_stepped(session.advance(given))
         assert session.operator.submit(move).accepted
     run_stepped(session.advance(at))

@@ -221,7 +221,7 @@ def test_stranded_money_is_told_as_an_upper_bound(fog: str) -> None:
 def test_r_and_w_are_said_to_go_up_to_the_number_of_replicas():
     session = run_until(load_text(level("quorum").source.replace("[read-repair]", "[r, w]")), S)
     three = tr("strategies.takes-count", low=1, high=3)  # of five nodes
-    assert three in dict(describe_knobs(session.setting))["w"]
+    assert three in dict(describe_knobs(session.config))["w"]
     assert instant_preview(session, "tune r").allowed_values == three
 
 

@@ -74,7 +74,7 @@ def test_a_region_that_is_cut_off(name: str) -> None:
         others = " ".join(other.name for other in level.cluster.regions if other.name != region)
         fault = Fault(BEGINS, "cut", f"{region} | {others}", ENDS - BEGINS)
         run = run_level(broken(level, knobs, fault), strategy=offer.name, knobs=knobs)
-        held_against(run, forecast_region_cut(run.setting, region))
+        held_against(run, forecast_region_cut(run.config, region))
 
 
 @pytest.mark.parametrize("name", sample_cases(CASES, 5))
@@ -85,7 +85,7 @@ def test_a_leader_that_is_down(name: str) -> None:
     run = run_level(
         broken(level, knobs, Fault(BEGINS, "crash", leader, ENDS - BEGINS)), strategy=offer.name, knobs=knobs
     )  # fmt: skip
-    held_against(run, forecast_node_down(run.setting, leader))
+    held_against(run, forecast_node_down(run.config, leader))
 
 
 def said(level: str, offer: str) -> dict[str, str]:

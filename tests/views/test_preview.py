@@ -58,7 +58,7 @@ def test_the_first_sentence_of_every_preview_fits_in_a_row(strategy):
     known, sentences = known_state(session), {}
 
     def walk(verb, args):
-        for name in suggest_arguments(verb, args, session.board):
+        for name in suggest_arguments(verb, args, session.legal_moves):
             move = Move(verb.name, (*args, name))
             preview = preview_move(known, move)
             if len(move.args) >= len(verb.arguments):
@@ -66,7 +66,7 @@ def test_the_first_sentence_of_every_preview_fits_in_a_row(strategy):
             if len(args) < 2 and verb.argument(len(args) + 1) is not None:
                 walk(verb, move.args)
 
-    for verb in session.board.verbs:
+    for verb in session.legal_moves.verbs:
         walk(verb, ())
     assert len(sentences) > 60
     assert [move for move, text in sentences.items() if not text.endswith(".")] == []
@@ -92,7 +92,7 @@ def test_a_replayed_trial_equals_a_forked_one(monkeypatch):
     forked = run_trial(session, move)
     monkeypatch.setattr("capgame.views.preview.trial.can_fork_now", lambda: False)
     assert run_trial(session, move) == forked
-    keeper = ReplayKeeper(session.setting)
+    keeper = ReplayKeeper(session.config)
     outcome = keeper.follow(submitted_moves(session), session.now, lambda copy: play_out(copy, forked.plan, move))
     keeper.close()
     assert outcome == forked.outcome
@@ -118,7 +118,7 @@ def test_promoting_past_a_fenced_primary_says_what_really_happens():
     assert sentence(preview).startswith(quote("preview.new-leader", node="n1"))
     assert "monitor" not in preview.sentence
     promoted = at(shift, "pb-async", 33, fence, "27s promote n1", seed="DOMO5")
-    assert promoted.service.snapshots()["n1"].leads
+    assert promoted.service.statuses()["n1"].leads
 
 
 @pytest.mark.slow

@@ -89,7 +89,7 @@ def _compare(session: Session, asked: TimedMoves, early: RunKeeper, exact: RunKe
                 run_stepped(session.advance(when))
                 session.operator.submit(move)
         run_stepped(session.advance(at))
-        session.judge.meters.look(at)
+        session.judge.meters.update(at)
         live = session.judge.meters.tally
         said = early.follow(until(asked, at - LATE_US), at - LATE_US, project_run).products[0].on(live)
         came = exact.follow(until(asked, at), at, project_run).products[0].on(live)

@@ -83,12 +83,12 @@ def test_it_is_so_and_a_promotion_ends_it() -> None:
     leading: dict[int, list[str]] = {}
 
     def look(session: Session) -> None:
-        leading[session.now // S] = [name for name, seen in session.service.snapshots().items() if seen.leads]
+        leading[session.now // S] = [name for name, seen in session.service.statuses().items() if seen.leads]
 
     hooks = [(at * S, look) for at in (3, 14, 20)]
     run = run_level(
         level("primary-backup"), moves=("4s replace n1", "15s promote n2"), hooks=hooks, until_us=20 * S + 1
     )
     assert leading == {3: ["n1"], 14: [], 20: ["n2"]}
-    logs = {name: seen.newest for name, seen in run.session.service.snapshots().items() if name in ("n1", "n2")}
+    logs = {name: seen.newest for name, seen in run.session.service.statuses().items() if name in ("n1", "n2")}
     assert logs["n1"] > 0

@@ -32,7 +32,7 @@ def run() -> HeadlessRun:
 
 @pytest.fixture(scope="module")
 def text(run: HeadlessRun) -> str:
-    return format_replay(run.result, run.setting.level)
+    return format_replay(run.result, run.config.level)
 
 
 def changed(text: str, pattern: str, by: str) -> str:
@@ -74,7 +74,7 @@ def test_a_stopped_run_is_verified_up_to_there() -> None:
 def test_a_move_that_the_run_never_came_to_is_refused() -> None:
     """It would be told as played; nothing of it is in any digest."""
     stopped = run_level(find_level("first-cut"), until_us=5_000_000)
-    text = format_replay(stopped.result, stopped.setting.level).replace("until:", "move: 40s route eu n1\nuntil:")
+    text = format_replay(stopped.result, stopped.config.level).replace("until:", "move: 40s route eu n1\nuntil:")
     with pytest.raises(NotVerified, match=quote("records.move-differs", move="40s route eu n1").pattern):
         verify(parse_replay(text, "mine"))
 
@@ -100,7 +100,7 @@ def test_a_changed_claim_is_named_beside_the_truth(run: HeadlessRun, text: str, 
 
 def test_a_loss_called_a_win_is_named() -> None:
     lost = run_level(find_level("first-cut"))
-    lie = changed(format_replay(lost.result, lost.setting.level), "outcome: ", "outcome: won")
+    lie = changed(format_replay(lost.result, lost.config.level), "outcome: ", "outcome: won")
     with pytest.raises(
         NotVerified, match=quote("records.claim-differs", key="outcome", claimed="won", found="lost").pattern
     ):
@@ -111,7 +111,7 @@ def test_a_count_left_out_is_named() -> None:
     """Nothing claimed is not the same as nothing wrong."""
     liar = run_level(find_level("first-cut"), strategy="pb-async")
     stale = liar.result.counts["stale-read"]
-    text = re.sub(r"counts\..*\n", "", format_replay(liar.result, liar.setting.level))
+    text = re.sub(r"counts\..*\n", "", format_replay(liar.result, liar.config.level))
     with pytest.raises(
         NotVerified,
         match=quote("records.claim-differs", key="counts.stale-read", claimed="nothing", found=stale).pattern,
@@ -187,7 +187,7 @@ def own(by: tuple[str, str] = ("KIWI", "MANGO")) -> HeadlessRun:
 def test_a_level_of_ones_own_travels_along() -> None:
     """It verifies anywhere, and is not taken for the shipped one of that name."""
     played = own()
-    verified = verify(parse_replay(format_replay(played.result, played.setting.level), "mine"))
+    verified = verify(parse_replay(format_replay(played.result, played.config.level), "mine"))
     assert verified.result == played.result
     assert not verified.level.shipped
 
@@ -196,7 +196,7 @@ def test_a_level_of_ones_own_travels_along() -> None:
 def test_a_level_changed_on_its_way_is_refused() -> None:
     """An easier deadline has another hash, and prose has not."""
     played = own()
-    text = format_replay(played.result, played.setting.level)
+    text = format_replay(played.result, played.config.level)
     with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
         verify(parse_replay(text.replace("|deadline: 400ms", "|deadline: 900ms"), "mine"))
     assert verify(parse_replay(text.replace("|title: The First Cut", "|title: Der erste Schnitt"), "mine"))
@@ -204,14 +204,14 @@ def test_a_level_changed_on_its_way_is_refused() -> None:
 
 def test_a_level_under_anothers_name_is_refused() -> None:
     played = own()
-    text = format_replay(played.result, played.setting.level).replace("level: first-cut", "level: harbour")
+    text = format_replay(played.result, played.config.level).replace("level: first-cut", "level: harbour")
     with pytest.raises(NotVerified, match=quote("records.brings-other", level="harbour", id="first-cut").pattern):
         verify(parse_replay(text, "mine"))
 
 
 def test_a_broken_level_is_bad_input() -> None:
     played = own()
-    text = format_replay(played.result, played.setting.level).replace("|deadline: 400ms", "|deadline: soon")
+    text = format_replay(played.result, played.config.level).replace("|deadline: 400ms", "|deadline: soon")
     with refusal(quote("records.its-level", name="mine") + ":…:…: deadline: 'soon'"):
         verify(parse_replay(text, "mine"))
 
@@ -243,7 +243,7 @@ def test_what_older_rules_judged_is_played_again(run: HeadlessRun, text: str) ->
         verify(parse_replay(changed(older, "score: ", "score: 31"), "mine"))
     with pytest.raises(Unverified, match=quote("records.came", stars="2.5").pattern):
         verify(parse_replay(changed(older, "stars: ", "stars: 2.5"), "mine"))
-    own_level = changed(format_replay(own().result, own().setting.level), "rules: ", f"rules: {RULES_VERSION - 1}")
+    own_level = changed(format_replay(own().result, own().config.level), "rules: ", f"rules: {RULES_VERSION - 1}")
     with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
         verify(parse_replay(own_level.replace("|deadline: 400ms", "|deadline: 900ms"), "mine"))
 
@@ -350,7 +350,7 @@ def test_bad_lines_are_refused_with_their_number(text: str, old: str, new: str, 
 def test_other_ends_of_lines_do_no_harm(text: str) -> None:
     """A replay may have come through a mail, and its level too."""
     played = own()
-    for sent in (text, format_replay(played.result, played.setting.level)):
+    for sent in (text, format_replay(played.result, played.config.level)):
         assert verify(parse_replay(sent.replace("\n", "\r\n"), "mine"))
 
 

@@ -159,7 +159,7 @@ def test_the_clock_stops_for_what_is_found():
 @pytest.mark.parametrize(("then", "stops"), [("a | b", False), ("n2 | n3", True)])
 def test_a_finding_that_a_visible_fault_has_overtaken_does_not_stop_the_clock(then, stops):
     session = at(8, f"cut: n1 | n2}}\n  - {{at: 5s, cut: {then}")
-    assert session.service.hurt
+    assert session.service.has_failing_clients
     assert (AutoPause(default_options()).check_page(session) is not None) is stops
     assert any(line.text == quote("console.found") for line in session.log.lines)
 

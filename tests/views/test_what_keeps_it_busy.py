@@ -57,7 +57,7 @@ def test_a_repair_says_that_it_jumps_the_resync_queue_and_does():
     nodes = build_shift_view(session).nodes
     last = [node.name for node in nodes if node.resync and node.resync.waits][-1]
     assert instant_preview(session, f"repair {last}").sentence == tr("preview.jumps-queue", node=last)
-    assert session.service.setting.strategy.operate(session.cluster, "repair", (last,), 0) is None
+    assert session.service.config.strategy.operate(session.cluster, "repair", (last,), 0) is None
     after = build_shift_view(session).nodes
     assert [node.name for node in after if node.resync and not node.resync.waits] == [last]
 

@@ -57,14 +57,14 @@ def test_a_bad_link_explains_an_old_answer_but_no_leak(kind, is_blamed):
 
 def test_the_far_end_of_another_node_s_bad_line_is_not_said_to_be_on_it():
     session = run_until(level("raft", faults=("at: 1s, link: n5 <-> *, delay: 400ms",)), 3 * S)
-    leader = session.service.leader_named()
+    leader = session.service.leader_name()
     blamed = [node for node in session.cluster.members if session.explain(session.service, node, 2 * S)]
     assert leader != "n5"
     assert blamed == ["n5"]
 
 
 def test_one_bad_link_explains_a_follower_if_it_is_the_one_to_its_leader():
-    calm = run_until(level("raft"), 2 * S).service.leader_named()
+    calm = run_until(level("raft"), 2 * S).service.leader_name()
     session = run_until(level("raft", faults=(f"at: 2s, link: n5 <-> {calm}, delay: 400ms",)), 3 * S)
     assert session.explain(session.service, "n5", 3 * S) == tr(
         "mechanisms.circumstances", clauses=tr("faults.link-cause", node="n5", at="2.0 s")

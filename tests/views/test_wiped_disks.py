@@ -73,7 +73,7 @@ def test_what_no_disk_holds_is_lost_though_nobody_answers(strategy):
     run = played(f"is: {strategy}", wipe("n1 n2 n3"))
     operations = run.session.judge.history.operations
     promised = [op for op in operations if op.f == "write" and op.completion == "ok"]
-    assert not any(run.session.service.finals.values())
+    assert not any(run.session.service.final_values.values())
     assert run.result.counts == {"lost-write": len(promised)}
     assert promised
 
@@ -83,7 +83,7 @@ def test_what_no_disk_holds_is_lost_though_nobody_answers(strategy):
 def test_what_one_silent_disk_holds_is_not_lost(strategy, workload):
     """Also where it has not applied it: it was restarted, and nobody tells it what is committed."""
     run = played(strategy, wipe("n1 n2"), "{at: 4s, for: 1s, crash: n3}", workload=workload)
-    assert not any(run.session.service.finals.values())
+    assert not any(run.session.service.final_values.values())
     assert run.result.counts == {}
 
 

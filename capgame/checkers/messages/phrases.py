@@ -26,6 +26,7 @@ from capgame.checkers.messages.timed_text import (
     punctuate,
     tr,
 )
+from capgame.compat.members import aliased
 from capgame.errors import shorten
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, READ
@@ -108,13 +109,14 @@ def then_refused(op: Operation, what: str) -> str:
     return tr("judge.then-refused", who=session_name(op), what=what, when=by_node(op))
 
 
-def with_node_context(said: str, answered: Operation, context: NodeContext) -> AnomalyMessage:
+@aliased
+def with_node_context(text: str, answered: Operation, context: NodeContext) -> AnomalyMessage:
     """Finish a sentence, appending what `context` knows about the node that answered."""
     clause = context(answered.node, answered.ended) if answered.node and answered.ended is not None else ""
     return (
-        AnomalyMessage(disambiguate_times(punctuate("{}; {}", said, clause)), str(disambiguate_times(clause, said)))
+        AnomalyMessage(disambiguate_times(punctuate("{}; {}", text, clause)), str(disambiguate_times(clause, text)))
         if clause
-        else AnomalyMessage(disambiguate_times(said))
+        else AnomalyMessage(disambiguate_times(text))
     )
 
 

@@ -13,6 +13,7 @@ from functools import partial
 from typing import Any
 
 from capgame import i18n
+from capgame.compat.members import aliased
 
 MAX_DECIMALS = 6  # timestamps are in microseconds
 TENTH_SECOND_US = 100_000
@@ -83,9 +84,10 @@ def compose_text(text: str, parts: Collection[object], render: Callable[[Any], s
     return text
 
 
-def with_undated_form(said: str, without: Callable[[], str]) -> str:
+@aliased
+def with_undated_form(text: str, without: Callable[[], str]) -> str:
     """Attach the wording to use when the time is shown separately."""
-    return optionally_dated(said, without) if isinstance(said, _TimedText) else said
+    return optionally_dated(text, without) if isinstance(text, _TimedText) else text
 
 
 def optionally_dated(dated: str, undated: Callable[[], str]) -> str:
@@ -94,25 +96,27 @@ def optionally_dated(dated: str, undated: Callable[[], str]) -> str:
     return either
 
 
-def without_timestamps(said: Any) -> Any:
+@aliased
+def without_timestamps(text: Any) -> Any:
     """Return the text without its response times, and with other timestamps in tenths of a second."""
-    if isinstance(said, _CompositeText):
-        return said.render([without_timestamps(part) for part in said.parts])
-    return said.undated() if isinstance(said, _OptionallyDatedText) else said
+    if isinstance(text, _CompositeText):
+        return text.render([without_timestamps(part) for part in text.parts])
+    return text.undated() if isinstance(text, _OptionallyDatedText) else text
 
 
-def disambiguate_times(said: str, beside: str = "") -> str:
+@aliased
+def disambiguate_times(text: str, beside: str = "") -> str:
     """Finish a sentence by adding decimals to timestamps that would look equal: `at 1.92 s` and `at 1.93 s`.
 
     If the text is only part of a sentence, `beside` is the rest.
     """
-    if not isinstance(said, _TimedText):
-        return said
-    instants = _collect_instants((said, beside), set())
+    if not isinstance(text, _TimedText):
+        return text
+    instants = _collect_instants((text, beside), set())
     ambiguous = len({at // TENTH_SECOND_US for at in instants}) < len(instants)
     # Convert to a plain string, so that an enclosing sentence does not reformat it again.
     return optionally_dated(
-        str(_reformat_instants(said, instants) if ambiguous else said), partial(without_timestamps, said)
+        str(_reformat_instants(text, instants) if ambiguous else text), partial(without_timestamps, text)
     )
 
 

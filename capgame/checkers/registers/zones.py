@@ -26,6 +26,7 @@ from typing import Any
 
 from capgame.checkers.events import NEVER
 from capgame.checkers.verdict import Verdict
+from capgame.compat.members import aliased
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.values.sequential import INITIAL_VALUE, READ, WRITE
 
@@ -93,13 +94,14 @@ class KeyZones:
         zone.last_call = -1
 
 
+@aliased
 class OfflineZones:
     """The zones of one key in a recorded history: each value's first return and last call.
 
     They are kept in arrays, because memory locality dominates the time for a million operations.
     """
 
-    __slots__ = ("begun", "early", "first", "last", "places", "refuted", "told_apart")
+    __slots__ = ("begun", "early", "first", "is_applicable", "last", "places", "refuted")
 
     def __init__(self, initial: Any) -> None:
         self.places = {initial: 0}  # value -> its index in the arrays
@@ -108,11 +110,11 @@ class OfflineZones:
         self.last = array("q", [-1])
         self.early: list[Operation] = []  # reads that were invoked before their value's write
         self.refuted = False  # a value was read that had not been written
-        self.told_apart = True  # zones apply: there are only reads and writes, and all values are unique
+        self.is_applicable = True  # zones apply: there are only reads and writes, and all values are unique
 
     def verdict(self) -> Verdict:
         """Return whether the key is linearizable, or unknown if zones do not apply."""
-        if not self.told_apart:
+        if not self.is_applicable:
             return Verdict.UNKNOWN
         for op in self.early:
             self._read(op, self.places.get(op.value))
@@ -122,7 +124,7 @@ class OfflineZones:
         """Record a write, whatever its outcome."""
         value = op.value
         if value in self.places or value is None:
-            self.told_apart = False
+            self.is_applicable = False
             return
         self.places[value] = len(self.begun)
         self.begun.append(NEVER if op.completion is FAIL else op.called)
@@ -159,7 +161,7 @@ def build_offline_zones(operations: Iterable[Operation], initial: Any) -> dict[s
         zones = by_key.get(op.key)
         if zones is None:
             zones = by_key[op.key] = OfflineZones(initial)
-        if not zones.told_apart:
+        if not zones.is_applicable:
             continue  # zones cannot decide this key
         if op.f == READ:
             if op.completion is OK and (op.value is not None or initial is None):
@@ -167,7 +169,7 @@ def build_offline_zones(operations: Iterable[Operation], initial: Any) -> dict[s
         elif op.f == WRITE:
             zones.write(op)
         else:
-            zones.told_apart = False
+            zones.is_applicable = False
     return by_key
 
 

@@ -68,7 +68,7 @@ class Model:
         for name, parameter in self.parameters.items():
             value = recorded.parameters.get(name)
             if value is not None and parameter.fits is not None and not parameter.fits(value):
-                raise BadInput(Problem(tr("checkers.parameter", name=name), to_edn(value), parameter.said))
+                raise BadInput(Problem(tr("checkers.parameter", name=name), to_edn(value), parameter.description))
         mismatch = None if self.takes_requests(recorded) else find_type_mismatch(recorded, self.things)
         if mismatch is not None:
             raise BadInput(_describe_mismatch(self, recorded, mismatch))
@@ -133,4 +133,4 @@ def _describe_mismatch(model: Model, recorded: RecordedHistory, mismatch: TypeMi
     subject = tr(
         "checkers.answer-of" if op.f in READ_OPERATIONS else "checkers.argument-of", model=model.id, f=op.f, id=op.id
     )
-    return Problem(subject, to_edn(op.value), supported[op.f].said, advice, where)
+    return Problem(subject, to_edn(op.value), supported[op.f].description, advice, where)

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from capgame.checkers.value_types import is_number
+from capgame.compat.members import aliased
 from capgame.history.formats.kafka import is_pair
 from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
@@ -19,10 +20,11 @@ from capgame.i18n import tr_lazy
 from capgame.values.sequential import READ_OPERATIONS
 
 
+@aliased
 class ValueSpec(NamedTuple):
-    """The type of an update's argument or a read's response. `said` describes it; if `fits` is None, any value fits."""
+    """The type of an update's argument or a read's response. If `fits` is None, any value fits."""
 
-    said: str = ""
+    description: str = ""
     fits: Callable[[Any], bool] | None = None
     judged: bool = False  # if some values fit, the checker reports the others as anomalies
 

@@ -18,6 +18,7 @@ from capgame.checkers.specs.model import MODELS, Model
 from capgame.checkers.specs.nil_reads import is_key_value_history, nil_reads_as_initial_value
 from capgame.checkers.specs.object_types import find_type_mismatch
 from capgame.checkers.verdict import CheckResult, Verdict
+from capgame.compat.members import aliased
 from capgame.history.formats.keyed_values import may_be_keyed
 from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
@@ -29,21 +30,22 @@ RECHECK_STEPS = 500_000
 REGISTER_MODEL_IDS = ("register", "cas-register", "sequential")
 
 
+@aliased
 def sensitivity_notes(
-    model: Model, recorded: RecordedHistory, judged: CheckResult, said: frozenset[str]
+    model: Model, recorded: RecordedHistory, judged: CheckResult, given_options: frozenset[str]
 ) -> Iterator[str]:
-    """Yield a note for each alternative that changes the verdict. `said` holds the options that the user passed."""
+    """Yield a note for each alternative that changes the verdict. `given_options` are those that the user passed."""
     undecided = judged.verdict is Verdict.UNKNOWN and not model.untested(recorded)
     if undecided or len(recorded.operations) > MAX_RECHECKED_OPERATIONS:
         return
     if model.id in REGISTER_MODEL_IDS and not recorded.workload:
-        if "--initial" not in said:
+        if "--initial" not in given_options:
             yield from _initial_value_notes(model, recorded, judged)
             yield from _nil_read_notes(model, recorded, judged)
-        if "--failed-cas" not in said:
+        if "--failed-cas" not in given_options:
             yield from _failed_cas_notes(model, recorded, judged)
     if judged.verdict is Verdict.INVALID:
-        if model.id in REGISTER_MODEL_IDS and "--values" not in said:
+        if model.id in REGISTER_MODEL_IDS and "--values" not in given_options:
             yield from _keyed_value_notes(model, recorded)
         yield from _type_confusion_notes(recorded, judged)
         if {anomaly.kind for anomaly in judged.anomalies} <= {AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION}:

@@ -56,7 +56,7 @@ def _run_on_servers(options: argparse.Namespace, backend: str, text: str, ink: s
     else:
         strategy = PlaygroundState(text).level.offers[0].strategy if text else find_backend(backend).strategy
         text = cluster_form.level_text_from_form({"strategy": strategy, "length": REAL_SHIFT_LENGTH})
-    check_supported(PlaygroundState(text).setting, backend)
+    check_supported(PlaygroundState(text).config, backend)
     find_program(backend)
 
     def load() -> Callable[[], int]:

@@ -116,7 +116,7 @@ def _meets_expectations(request: RunRequest, until_us: int | None) -> bool:
 
 def _write_outputs(options: argparse.Namespace, run: HeadlessRun) -> None:
     if options.save is not None:
-        write_text(options.save, "--save", [replay_file.format_replay(run.result, run.setting.level)])
+        write_text(options.save, "--save", [replay_file.format_replay(run.result, run.config.level)])
     if options.history is not None:
         write_histories(product_histories(run.session), options.history, "--history")
     if options.trace is not None:

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, field
 
+from capgame.compat.members import aliased
 from capgame.errors import BadInput
 from capgame.game.config import RunConfig
 from capgame.game.operator.effects import MoveEffects
@@ -75,6 +76,7 @@ class MoveRecord:
         return self.fate is MoveStatus.DONE
 
 
+@aliased
 @dataclass(slots=True)
 class Operator:
     """Accepts the moves of one run.
@@ -82,7 +84,7 @@ class Operator:
     `announce(text, why)` is called when an accepted move finishes. `why` is the reason for a failure, or empty.
     """
 
-    setting: RunConfig
+    config: RunConfig
     services: Sequence[Service]
     nemesis: Nemesis
     announce: Callable[[str, str], None]
@@ -95,17 +97,17 @@ class Operator:
     _opens_at: int = field(init=False)
 
     def __post_init__(self) -> None:
-        rules = self.setting.level.moves
+        rules = self.config.level.moves
         self.attention = Attention.full(rules.budget, rules.refill_us)
         self.effects = MoveEffects(self.services, self.nemesis)
         self._timeline = self.services[0].timeline
-        self._allowed = allowed_moves(self.setting)
-        self._opens_at = console_opens_at(self.setting.level)
+        self._allowed = allowed_moves(self.config)
+        self._opens_at = console_opens_at(self.config.level)
 
-    def expect(self, setting: RunConfig) -> None:
+    def extend(self, config: RunConfig) -> None:
         """Switch to a configuration with more faults. One of them may page first, and so open the console sooner."""
-        self.setting = setting
-        self._opens_at = console_opens_at(setting.level)
+        self.config = config
+        self._opens_at = console_opens_at(config.level)
 
     def done_at(self, verb: str, nodes: Container[str], since: int) -> int | None:
         """Return the first time from `since` on at which `verb` took effect on one of `nodes`, or None."""
@@ -119,10 +121,10 @@ class Operator:
     def submit(self, move: Move) -> MoveResponse:
         """Submit a move at the current time. Call this only between advances. A refused move costs nothing."""
         now = self._timeline.now
-        if now >= self.setting.level.duration_us:
+        if now >= self.config.level.duration_us:
             return MoveResponse(False, tr("game.shift-over"))
         try:
-            check_move(self.setting, move, self._allowed)
+            check_move(self.config, move, self._allowed)
         except BadInput as error:
             return MoveResponse(False, str(error), error.problems[0].advice)
         why = self._refusal_reason(move, now)
@@ -141,21 +143,21 @@ class Operator:
 
     def _warning(self, move: Move) -> str:
         """Return a warning if the move wipes the only primary, else an empty string. Fog hides who that is."""
-        if not move.row.wipes or has_fog(self.setting):
+        if not move.row.wipes or has_fog(self.config):
             return ""
         for service in self.services:
-            leaders = [name for name, status in service.snapshots().items() if status.leads]
+            leaders = [name for name, status in service.statuses().items() if status.leads]
             if leaves_no_primary(service, move.verb, move.args[0], leaders):
                 return tr("console.only-primary", node=move.args[0])
         return ""
 
     def _refusal_reason(self, move: Move, now: int) -> str:
         """Return why the move cannot be accepted whatever it costs, or an empty string."""
-        if not supports_verb(self.setting, move.verb):
-            return describe_unsupported_verb(self.setting.parts, move.verb)
+        if not supports_verb(self.config, move.verb):
+            return describe_unsupported_verb(self.config.parts, move.verb)
         if why := self.too_soon(now) or self._why_pointless(move) or self.moot(move):
             return why
-        if now + move.row.takes_us > self.setting.level.duration_us:
+        if now + move.row.takes_us > self.config.level.duration_us:
             return tr("console.too-late", verb=move.verb, takes=format_duration(move.row.takes_us))
         return ""
 
@@ -168,9 +170,9 @@ class Operator:
 
     def _why_pointless(self, move: Move) -> str:
         """Return why a legal move can never have an effect in this level, or an empty string."""
-        if not is_verb_useful(self.setting, move.verb):
+        if not is_verb_useful(self.config, move.verb):
             return tr("console.no-fog")
-        return next(filter(None, (why_inapplicable(self.setting, move.verb, name) for name in move.args)), "")
+        return next(filter(None, (why_inapplicable(self.config, move.verb, name) for name in move.args)), "")
 
     def moot(self, move: Move) -> str:
         """Return why the move would change nothing, or an empty string.
@@ -184,10 +186,10 @@ class Operator:
             return tr("console.under-way", text=move.text) if is_duplicate else ""
         # For example a hidden clock fault, which refusing a `clock` move would give away.
         has_hidden_fault = any(
-            fault.unseen_us and fault.spec.revealed_by == move.verb for fault in self.setting.level.faults
+            fault.unseen_us and fault.spec.revealed_by == move.verb for fault in self.config.level.faults
         )
         if move.row.again is not RepeatEffect.SETS and (
-            has_fog(self.setting) or has_hidden_fault or self.effects.out_of_reach(move)
+            has_fog(self.config) or has_hidden_fault or self.effects.out_of_reach(move)
         ):
             return ""
         return tr_reason(self.effects.moot(move) or "")
@@ -207,7 +209,7 @@ class Operator:
         why = tr_reason(self.effects.carry_out(move) or "")
         record.fate = MoveStatus.FAILED if why else MoveStatus.DONE
         record.why = why
-        if why and self.setting.level.moves.refund:
+        if why and self.config.level.moves.refund:
             self.attention = self.attention.give_back(move.cost, self._timeline.now)
         self._timeline.record(f"move {'refused' if why else 'done'} {move.text}")
         self.announce(move.text, why)

@@ -28,7 +28,7 @@ class MoveEffects(MoveContext):
         if why := self.out_of_reach(move) or self.moot(move):
             return why
         if move.row.protocol and not self.supporting(move.verb):
-            return describe_unsupported_verb((service.setting for service in self.services), move.verb)
+            return describe_unsupported_verb((service.config for service in self.services), move.verb)
         return HANDLERS[move.verb].apply(self, move)
 
     def report(self, move: Move) -> str:
@@ -71,10 +71,10 @@ class MoveEffects(MoveContext):
         if kind == FaultKind.STALE_PLAN:
             since = parse_instant(target)
             return combine_refusals(
-                [service.setting.strategy.stale_plan(service.cluster, since) for service in self.services]
+                [service.config.strategy.stale_plan(service.cluster, since) for service in self.services]
             )
         if not self.supporting(kind):
-            titles = list(dict.fromkeys(service.setting.strategy.title for service in self.services))
+            titles = list(dict.fromkeys(service.config.strategy.title for service in self.services))
             names = " and ".join(titles)
             if len(titles) == 1:
                 return Reason(ReasonCode.CANNOT_HAND_OVER, strategy=names, kind=kind)

@@ -11,6 +11,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from capgame.compat.members import aliased
 from capgame.game.config import RunConfig
 from capgame.game.service import Service
 from capgame.i18n import join_names, region_name, tr, tr_term
@@ -43,19 +44,20 @@ class MoveContext:
 
     def supporting(self, verb: str) -> list[Service]:
         """Return the products whose strategies list the verb."""
-        return [service for service in self.services if verb in service.setting.strategy.verbs]
+        return [service for service in self.services if verb in service.config.strategy.verbs]
 
 
+@aliased
 class MoveHandler(ABC):
     """The behaviour of a kind of move. Only `apply` may change anything."""
 
-    def validate(self, setting: RunConfig, move: Move) -> None:  # noqa: B027 (optional hook)
+    def validate(self, config: RunConfig, move: Move) -> None:  # noqa: B027 (optional hook)
         """Raise BadInput if the arguments are invalid in a way that the verb's `MoveArgument`s cannot express."""
 
     def noop_reason(self, context: MoveContext, move: Move) -> str | None:
         """Return why the move would change nothing now, or None. By default, the supporting strategies decide."""
         services = context.supporting(move.verb)
-        reasons = [service.setting.strategy.moot(service.cluster, move.verb, move.args) for service in services]
+        reasons = [service.config.strategy.moot(service.cluster, move.verb, move.args) for service in services]
         return combine_refusals(reasons) if reasons else None
 
     @abstractmethod
@@ -84,12 +86,12 @@ class ProtocolHandler(MoveHandler):
         services = context.supporting(move.verb)
         epochs = [service.cluster.new_epoch() for service in services]
         reasons = [
-            service.setting.strategy.operate(service.cluster, move.verb, move.args, epoch)
+            service.config.strategy.operate(service.cluster, move.verb, move.args, epoch)
             for service, epoch in zip(services, epochs, strict=True)
         ]
         for service, why in zip(services, reasons, strict=True):
             if why is None:
-                service.follow_up.begin(move)
+                service.move_tracker.begin(move)
         return combine_refusals(reasons)
 
 
@@ -129,22 +131,23 @@ class ShedHandler(MoveHandler):
             clients.shed_ppm = int(percent) * PERCENT_PPM
 
 
+@aliased
 class TuneHandler(MoveHandler):
-    def validate(self, setting: RunConfig, move: Move) -> None:
+    def validate(self, config: RunConfig, move: Move) -> None:
         name, text = move.args
-        part = next(part for part in setting.parts if name.startswith(part.begins))
-        parse_knob(part.strategy.knobs, name.removeprefix(part.begins), text, setting.topology.homes)
+        part = next(part for part in config.parts if name.startswith(part.begins))
+        parse_knob(part.strategy.knobs, name.removeprefix(part.begins), text, config.topology.homes)
 
     def noop_reason(self, context: MoveContext, move: Move) -> str | None:
         name, text = move.args
         service, knob = _find_knob(context, name)
-        unchanged = service.cluster.knobs[knob] == service.setting.strategy.knobs[knob].parse(text)
+        unchanged = service.cluster.knobs[knob] == service.config.strategy.knobs[knob].parse(text)
         return tr("console.tuned-already", name=name, text=text) if unchanged else None
 
     def apply(self, context: MoveContext, move: Move) -> None:
         name, text = move.args
         service, knob = _find_knob(context, name)
-        service.cluster.turn(knob, service.setting.strategy.knobs[knob].parse(text))
+        service.cluster.turn(knob, service.config.strategy.knobs[knob].parse(text))
 
 
 class ReadModeHandler(MoveHandler):
@@ -202,7 +205,7 @@ class ClockHandler(MoveHandler):
         clock, host = context.machine(node).clock, context.services[0]
         if clock.wall - clock.skew_us != host.timeline.now:
             return None
-        level = host.setting.level
+        level = host.config.level
         if level.cluster.fog or any(fault.unseen_us for fault in level.faults):
             return tr("console.clock-in-step", node=node)  # only a probe reveals whether the server is right
         time_server = tr("console.time-server", skew_us=format_duration(abs(clock.skew_us))) if clock.skew_us else ""
@@ -278,14 +281,14 @@ def _silence_reason(context: MoveContext, move: Move) -> str | None:
 def _strategy_outcome(context: MoveContext, move: Move) -> str:
     """Return the first message that a supporting strategy has about the move, or an empty string."""
     services = context.supporting(move.verb)
-    outcomes = (service.setting.strategy.move_outcome(service.cluster, move.verb, move.args) for service in services)
+    outcomes = (service.config.strategy.move_outcome(service.cluster, move.verb, move.args) for service in services)
     return next(filter(None, outcomes), "")
 
 
 def _find_knob(context: MoveContext, name: str) -> tuple[Service, str]:
     """Return the service that owns a level-wide knob name, and the knob's name within it."""
-    service = next(service for service in context.services if name.startswith(service.setting.begins))
-    return service, name.removeprefix(service.setting.begins)
+    service = next(service for service in context.services if name.startswith(service.config.begins))
+    return service, name.removeprefix(service.config.begins)
 
 
 def _route_target(node: str) -> str | None:
@@ -300,4 +303,4 @@ def _uses_only(clients: ClientGroup, node: str | None) -> bool:
 
 def _default_read_mode(service: Service) -> str:
     """Return `strong` if the strategy's knobs allow only strong reads, else an empty string."""
-    return "" if service.setting.strategy.reads_laxly(service.cluster.knobs) else "strong"
+    return "" if service.config.strategy.reads_laxly(service.cluster.knobs) else "strong"

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.game.operator.handlers import HANDLERS
 from capgame.game.service import Service
@@ -19,46 +20,47 @@ from capgame.moves.verbs import MoveArgument, NodeDuty
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch
 
 
-def allowed_moves(setting: RunConfig) -> LegalMoves:
+@aliased
+def allowed_moves(config: RunConfig) -> LegalMoves:
     """Return all verbs and arguments that the level permits."""
     knobs: dict[str, tuple[str, ...]] = {}
-    for part in setting.parts:
+    for part in config.parts:
         declared = part.strategy.knobs
         knobs |= {
             part.begins + name: _knob_choices(declared[name]) for name in part.level.moves.knobs if name in declared
         }
-    topology = setting.topology
-    return LegalMoves(setting.level.moves.allow, topology.groups, topology.nodes, knobs, tuple(topology.regions))
+    topology = config.topology
+    return LegalMoves(config.level.moves.allow, topology.groups, topology.nodes, knobs, tuple(topology.regions))
 
 
-def offered_moves(setting: RunConfig) -> LegalMoves:
+@aliased
+def offered_moves(config: RunConfig) -> LegalMoves:
     """Return `allowed_moves` without those that can never have an effect, and with example values."""
-    allowed = allowed_moves(setting)
-    merges = _merge_policies(setting)
+    allowed = allowed_moves(config)
+    merges = _merge_policies(config)
     choices = {MoveArgument.MERGE: merges, MoveArgument.KNOB: tuple(allowed.knobs)}
     without_choices = {argument for argument, options in choices.items() if not options}
     allow = tuple(
         verb
         for verb in allowed.allow
-        if supports_verb(setting, verb)
-        and is_verb_useful(setting, verb)
+        if supports_verb(config, verb)
+        and is_verb_useful(config, verb)
         and not without_choices & {*VERBS[verb].arguments}
     )
     return replace(
         allowed,
         allow=allow,
-        examples={name: _knob_examples(setting, name) for name, values in allowed.knobs.items() if not values},
-        in_vain={
-            verb: tuple(node for node in allowed.nodes if why_inapplicable(setting, verb, node)) for verb in VERBS
-        },
-        amounts=_round_amounts(initial_stock(setting) // len(build_geography(setting.level).copies)) or allowed.amounts,
+        examples={name: _knob_examples(config, name) for name, values in allowed.knobs.items() if not values},
+        in_vain={verb: tuple(node for node in allowed.nodes if why_inapplicable(config, verb, node)) for verb in VERBS},
+        amounts=_round_amounts(initial_stock(config) // len(build_geography(config.level).copies)) or allowed.amounts,
         merges=merges,
     )
 
 
-def why_inapplicable(setting: RunConfig, verb: str, name: str) -> str:
+@aliased
+def why_inapplicable(config: RunConfig, verb: str, name: str) -> str:
     """Return why `verb` can never affect the node `name` (a witness or lock resource), or an empty string."""
-    cluster, spec = setting.level.cluster, VERBS[verb]
+    cluster, spec = config.level.cluster, VERBS[verb]
     if name in cluster.resource and (spec.duty is NodeDuty.ASKED or spec.protocol):
         return tr("console.is-resource", name=name)
     if name in cluster.witnesses and spec.duty in (NodeDuty.ASKED, NodeDuty.ANSWERS):
@@ -66,24 +68,26 @@ def why_inapplicable(setting: RunConfig, verb: str, name: str) -> str:
     return tr("console.witness-holds", name=name) if name in cluster.witnesses and spec.duty is NodeDuty.KEEPS else ""
 
 
-def supports_verb(setting: RunConfig, verb: str) -> bool:
+@aliased
+def supports_verb(config: RunConfig, verb: str) -> bool:
     """Return whether some product's strategy supports `verb`. Verbs that act on machines are always supported."""
-    return not VERBS[verb].protocol or any(verb in part.strategy.verbs for part in setting.parts)
+    return not VERBS[verb].protocol or any(verb in part.strategy.verbs for part in config.parts)
 
 
-def is_verb_useful(setting: RunConfig, verb: str) -> bool:
+@aliased
+def is_verb_useful(config: RunConfig, verb: str) -> bool:
     """Return False for a verb that only reveals information (`probe`) in a level that hides nothing.
 
     A level with several root causes counts as hiding something, even if this night has no hidden fault.
     """
-    level = setting.level
-    hides_something = has_fog(setting) or bool(level.causes) or any(fault.unseen_us for fault in level.faults)
+    level = config.level
+    hides_something = has_fog(config) or bool(level.causes) or any(fault.unseen_us for fault in level.faults)
     return hides_something or not VERBS[verb].in_fog
 
 
 def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[str]) -> bool:
     """Return whether `verb` wipes the only primary, and no automatic failover will replace it."""
-    strategy = service.setting.strategy
+    strategy = service.config.strategy
     manual_failover = strategy.has_primary() and not strategy.failover_scope(service.cluster.knobs)
     return VERBS[verb].wipes and manual_failover and list(leading) == [node]
 
@@ -96,15 +100,17 @@ def describe_unsupported_verb(parts: Iterable[RunConfig], verb: str) -> str:
     )
 
 
-def has_fog(setting: RunConfig) -> bool:
+@aliased
+def has_fog(config: RunConfig) -> bool:
     """Return whether the player sees the nodes only through a monitor."""
-    return setting.level.cluster.fog
+    return config.level.cluster.fog
 
 
-def check_move(setting: RunConfig, move: Move, names: LegalMoves | None = None) -> None:
+@aliased
+def check_move(config: RunConfig, move: Move, names: LegalMoves | None = None) -> None:
     """Raise BadInput unless the level permits the move. Pass `allowed_moves(setting)` as `names` to reuse it."""
-    validate_move(move, names or allowed_moves(setting))
-    HANDLERS[move.verb].validate(setting, move)
+    validate_move(move, names or allowed_moves(config))
+    HANDLERS[move.verb].validate(config, move)
 
 
 def _knob_choices(knob: Knob) -> tuple[str, ...]:
@@ -117,16 +123,16 @@ def _knob_choices(knob: Knob) -> tuple[str, ...]:
             return ()
 
 
-def _knob_examples(setting: RunConfig, name: str) -> tuple[str, ...]:
+def _knob_examples(config: RunConfig, name: str) -> tuple[str, ...]:
     """Return values worth trying for a knob whose values cannot be enumerated."""
-    part = next(part for part in setting.parts if name.startswith(part.begins))
+    part = next(part for part in config.parts if name.startswith(part.begins))
     local_name = name.removeprefix(part.begins)
     knob, value = part.strategy.knobs[local_name], part.knobs[local_name]
-    if setting.level.show and (listed := setting.level.show.setting(name)) and listed.values:
+    if config.level.show and (listed := config.level.show.setting(name)) and listed.values:
         return listed.values
     if isinstance(knob, Count) and knob.counts == "stock" and initial_stock(part):
         return (str(knob.low), *_round_amounts(initial_stock(part)))
-    steps = knob.steps(setting.level.cluster.nodes)
+    steps = knob.steps(config.level.cluster.nodes)
     if isinstance(knob, Duration) and isinstance(value, int) and value:
         return _nearby_durations(knob, value, steps)
     return steps
@@ -139,8 +145,8 @@ def _nearby_durations(knob: Duration, current_us: int, steps: Sequence[str]) -> 
     return tuple(map(knob.show, dict.fromkeys(near + longer)))
 
 
-def _merge_policies(setting: RunConfig) -> tuple[str, ...]:
-    per_product = [part.strategy.merges(part.knobs, build_workload(part.level).sequential) for part in setting.parts]
+def _merge_policies(config: RunConfig) -> tuple[str, ...]:
+    per_product = [part.strategy.merges(part.knobs, build_workload(part.level).sequential) for part in config.parts]
     return tuple(dict.fromkeys(policy for policies in per_product for policy in policies))
 
 

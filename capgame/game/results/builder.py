@@ -49,10 +49,10 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         format=RESULT_FORMAT,
         rules=RULES_VERSION,
         level=LevelIdentity(session.level.id, session.level.hash, session.level.title),
-        seed=session.setting.seed,
-        offer=session.setting.offer.name,
+        seed=session.config.seed,
+        offer=session.config.offer.name,
         strategy=worst.strategy,
-        knobs=session.setting.told_knobs,
+        knobs=session.config.knob_texts,
         moves=tuple(map(_move_result, session.operator.records)),
         outcome=worst.outcome,
         stars=worst.stars,
@@ -74,15 +74,15 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
 
 
 def _product_result(session: Session, service: Service, *, ended: bool) -> ProductResult:
-    setting = service.setting
+    config = service.config
     judge = service.judge
     tally = judge.meters.tally
     bounds = _availability_bounds(session, service)
     return ProductResult(
         name=service.name,
-        offer=setting.offer.name,
-        strategy=setting.strategy.id,
-        knobs={name: setting.strategy.knobs[name].show(value) for name, value in setting.listed_knobs.items()},
+        offer=config.offer.name,
+        strategy=config.strategy.id,
+        knobs={name: config.strategy.knobs[name].show(value) for name, value in config.listed_knobs.items()},
         outcome=tally.outcome(ended),
         stars=tally.stars,
         score=tally.score,
@@ -167,7 +167,7 @@ def _availability_bounds(session: Session, service: Service) -> AvailabilityBoun
         job_us = service.workload.hold_us
         offered = [OfferedOperation(op.at, op.group, op.f, op.deadline_us - job_us) for op in offered]
     geography = service.cluster.geography
-    resource = geography.resource[:1] if service.crews else ()  # only lock workers use the resource
+    resource = geography.resource[:1] if service.worker_groups else ()  # only lock workers use the resource
     return compute_bounds(
         _network_segments(session, service), offered, service.cluster.members, geography.witnesses, resource
     )

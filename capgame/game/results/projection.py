@@ -67,7 +67,7 @@ async def project_run(session: Session) -> RunProjection:
     at = session.now
     snapshots = [_snapshot_meters(service, at) for service in session.services]
     session.nemesis.end_all()  # restart crashed nodes, so that their hints are visible
-    hinted = [service.only_in_hints() for service in session.services]
+    hinted = [service.losses_without_hints() for service in session.services]
     await session.settle()
     products = (
         _project_product(service.judge, before, charge_count, at_risk)
@@ -79,7 +79,7 @@ async def project_run(session: Session) -> RunProjection:
 def _snapshot_meters(service: Service, at: int) -> tuple[Tally, int]:
     """Return a copy of the tally, and the number of charges so far."""
     judge = service.judge
-    judge.meters.look(at)
+    judge.meters.update(at)
     tally = judge.meters.tally
     copy = replace(tally, uptime=replace(tally.uptime), truth=replace(tally.truth), contracts=dict(tally.contracts))
     return copy, len(judge.charges)

@@ -12,6 +12,7 @@ from itertools import accumulate
 from typing import TypeAlias
 
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.compat.members import aliased
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.moves import Move, MoveStatus
@@ -35,6 +36,7 @@ class LevelIdentity:
     title: str
 
 
+@aliased
 @wire("MoveMade", "at_us text result why")
 @dataclass(frozen=True, slots=True)
 class MoveResult:
@@ -63,7 +65,7 @@ class MoveResult:
         return f"{format_duration(self.at_us)} {self.text}"
 
     @property
-    def told(self) -> str:
+    def display_text(self) -> str:
         """The move for display, with its time in tenths of a second."""
         return f"{format_tenths(self.at_us)} {self.text}"
 

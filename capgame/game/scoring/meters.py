@@ -14,6 +14,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
+from capgame.compat.members import aliased
 from capgame.game.scoring.budgets import Tally, lookup_amount
 from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, ResponseStatus, response_status
 from capgame.game.scoring.windows import SERVED, BurnRate, GroupWindow, SlidingWindow, WindowEntry
@@ -57,6 +58,7 @@ class OperationCounts:
             self.refused += 1
 
 
+@aliased
 class Meters:
     """Counts outcomes per second and per client group, and drains the budgets in `tally`."""
 
@@ -98,7 +100,7 @@ class Meters:
 
     def charged(self, op: Operation, price: Decimal) -> None:
         """Charge a completed operation to the truth budget. The price may be 0 for a loss that is already paid for."""
-        assert op.id not in self._open, f"operation {op.id} is charged before its completion was told"
+        assert op.id not in self._open, f"operation {op.id} is charged before it completed"
         assert op.id not in self._charged, f"operation {op.id} is charged twice"
         self._charged.add(op.id)
         self._row(op).wrong += 1
@@ -113,7 +115,7 @@ class Meters:
     def is_charged(self, op: Operation) -> bool:
         return op.id in self._charged
 
-    def look(self, now: int) -> None:
+    def update(self, now: int) -> None:
         """Count the deadlines that have passed by `now`. No event marks them, so call this before reading `tally`."""
         self._advance_to(now)
 
@@ -153,7 +155,7 @@ class Meters:
 
     def _advance_to(self, now: int) -> None:
         """Count the deadlines before `now` as missed. An answer exactly at its deadline is still in time."""
-        assert now >= self._now, f"the meters stand at {self._now} and are told of {now}"
+        assert now >= self._now, f"the meters are at {self._now} and cannot go back to {now}"
         self._now = now
         while self._deadlines and self._deadlines[0][0] < now:
             deadline, op_id = heapq.heappop(self._deadlines)

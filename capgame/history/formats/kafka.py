@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from capgame.compat.members import aliased
 from capgame.history.edn import to_edn
 from capgame.history.operation import TRUE, EdnLiteral, Operation
 
@@ -88,12 +89,13 @@ def merge_log_fields(value: Any, seek: Any, rebalances: Any) -> Any:
     return (*value, (REBALANCED, *keys)) if keys else value
 
 
-def merge_partial_result(asked: Any, told: Any) -> Any:
-    """Return a `fail` or `info` operation's steps: the prefix it reported (`told`), then the rest of `asked`."""
+@aliased
+def merge_partial_result(asked: Any, reported: Any) -> Any:
+    """Return a `fail` or `info` operation's steps: the prefix it reported (`reported`), then the rest of `asked`."""
     if not is_log_operation(asked):
-        return told
-    steps = without_rebalance(told)
-    return (*steps, *asked[len(steps) :], *told[len(steps) :]) if answers_prefix(steps, asked) else asked
+        return reported
+    steps = without_rebalance(reported)
+    return (*steps, *asked[len(steps) :], *reported[len(steps) :]) if answers_prefix(steps, asked) else asked
 
 
 def without_rebalance(completed: Any) -> Any:

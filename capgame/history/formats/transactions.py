@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from capgame.compat.members import aliased
 from capgame.errors import Problem, shorten
 from capgame.history.edn import MICRO_OPERATION_KEYWORDS, to_edn
 from capgame.history.formats.kafka import answers_prefix, is_same_log_step, without_rebalance
@@ -28,6 +29,7 @@ def is_transaction(value: Any) -> bool:
     return type(step) is tuple and len(step) == 3 and getattr(step[0], "keyword", step[0]) in MICRO_OPERATIONS
 
 
+@aliased
 class TransactionResults:
     """Validates and applies the results of one file's transactions."""
 
@@ -35,21 +37,21 @@ class TransactionResults:
         self._source = source
         self._without_reads = 0  # transactions that completed without their read results
 
-    def learn(self, op: Operation, told: Any, line: int, asked_line: int) -> None:
-        """Apply `told`, the value of a transaction's `ok` completion. Raises BadInput if its steps differ."""
+    def learn(self, op: Operation, reported: Any, line: int, asked_line: int) -> None:
+        """Apply `reported`, the value of a transaction's `ok` completion. Raises BadInput if its steps differ."""
         invoked = op.value
-        if told is None and type(invoked) is tuple:
+        if reported is None and type(invoked) is tuple:
             op.value = tuple(step for step in invoked if type(step) is not tuple or _step_name(step) != "r")
             self._without_reads += len(op.value) < len(invoked)
-        elif told is not None:
-            if not result_matches_request(invoked, told):
-                self._refuse(invoked, told, line, asked_line, is_same_step)
-            op.value = told
+        elif reported is not None:
+            if not result_matches_request(invoked, reported):
+                self._refuse(invoked, reported, line, asked_line, is_same_step)
+            op.value = reported
 
-    def expect_on_logs(self, asked: Any, told: Any, line: int, asked_line: int) -> None:
+    def expect_on_logs(self, asked: Any, reported: Any, line: int, asked_line: int) -> None:
         """Raise BadInput unless an `ok` completion has the invoked sends and polls."""
-        steps = without_rebalance(told)
-        if told is not None and not (answers_prefix(steps, asked) and len(steps) == len(asked)):
+        steps = without_rebalance(reported)
+        if reported is not None and not (answers_prefix(steps, asked) and len(steps) == len(asked)):
             self._refuse(asked, steps, line, asked_line, is_same_log_step)
 
     def _refuse(
@@ -70,27 +72,29 @@ class TransactionResults:
         return [tr("formats.silent", count=self._without_reads)]
 
 
-def result_matches_request(asked: Any, told: Any) -> bool:
-    """Return whether the completed steps (`told`) can be the result of the invoked ones (`asked`)."""
-    if asked == told or type(asked) is not tuple or (asked and not is_transaction(asked)):
+@aliased
+def result_matches_request(asked: Any, reported: Any) -> bool:
+    """Return whether the completed steps (`reported`) can be the result of the invoked ones (`asked`)."""
+    if asked == reported or type(asked) is not tuple or (asked and not is_transaction(asked)):
         return True  # equal, or the file does not give the invoked steps
-    if type(told) is not tuple or len(told) != len(asked):
+    if type(reported) is not tuple or len(reported) != len(asked):
         return False
     # A plain loop is twice as fast as `all`, and this runs for every transaction.
-    for left, right in zip(asked, told, strict=True):  # noqa: SIM110
+    for left, right in zip(asked, reported, strict=True):
         if left != right and not is_same_step(left, right):
             return False
     return True
 
 
-def is_same_step(asked: Any, told: Any) -> bool:
+@aliased
+def is_same_step(asked: Any, reported: Any) -> bool:
     """Return whether both steps do the same to the same key, ignoring the result of a read or an `inc`."""
-    if type(asked) is not tuple or type(told) is not tuple or asked[1:2] != told[1:2]:
-        return bool(asked == told)
-    if asked and told and asked[0] is READ_STEP is told[0]:
+    if type(asked) is not tuple or type(reported) is not tuple or asked[1:2] != reported[1:2]:
+        return bool(asked == reported)
+    if asked and reported and asked[0] is READ_STEP is reported[0]:
         return True
     name = _step_name(asked)
-    return name == _step_name(told) and (name not in WRITE_STEPS or asked[2:] == told[2:])
+    return name == _step_name(reported) and (name not in WRITE_STEPS or asked[2:] == reported[2:])
 
 
 def _step_name(step: tuple[Any, ...]) -> Any:

@@ -112,7 +112,7 @@ def _cost_against_par(night: NightResult) -> str:
 
 
 def _debts_text(debts: Sequence[Debt]) -> str:
-    return tr("words.semicolon").join(punctuate("{} ({})", debt.told, debt.fix) for debt in debts)
+    return tr("words.semicolon").join(punctuate("{} ({})", debt.description, debt.fix) for debt in debts)
 
 
 def draw_morning_page(

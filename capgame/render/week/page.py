@@ -106,4 +106,4 @@ def calendar_text(week: Week) -> str:
 
 
 def debt_text(debt: Debt, *, due: bool) -> str:
-    return tr("week.due", debt=debt.told) if due else debt.told
+    return tr("week.due", debt=debt.description) if due else debt.description

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.causal.knobs import CLOCK_BOUND
 from capgame.strategies.causal.messages import TimeReply, TimeRequest
@@ -18,6 +19,7 @@ from capgame.strategies.strategy import Strategy
 CLOCK_POLL_US = 500_000
 
 
+@aliased
 class ClockSkewGuard(NodeComponent):
     """Estimates the peers' clocks, and detects timestamps that are too far ahead."""
 
@@ -36,11 +38,11 @@ class ClockSkewGuard(NodeComponent):
         self.node.send(source, TimeReply(ask.now, self.node.wall))
 
     @on(TimeReply)
-    def learn_time(self, source: str, told: TimeReply) -> None:
+    def on_time_reply(self, source: str, reply: TimeReply) -> None:
         """Estimate a peer's clock offset (Cristian 1989). A reply slower than `clock-bound` is ignored."""
-        round_trip_us = self.node.now - told.asked
+        round_trip_us = self.node.now - reply.asked
         if round_trip_us <= self.node.knob(CLOCK_BOUND):
-            self.walls[source] = told.wall + round_trip_us // 2 - self.node.now
+            self.walls[source] = reply.wall + round_trip_us // 2 - self.node.now
 
     @property
     def own_is_wrong(self) -> bool:

@@ -35,10 +35,10 @@ class CausalReplication(Gossiper):
         return tuple([delta for delta, _ in entries if owner_in(delta.key, region) == peer])
 
     @on(DeltaBatch)
-    def hear(self, source: str, told: DeltaBatch) -> None:
+    def on_batch(self, source: str, batch: DeltaBatch) -> None:
         """Accept a batch, unless it has a timestamp too far ahead. It then stays unacknowledged and is resent."""
-        if self.clocks.believes(told.deltas):
-            super().hear(source, told)
+        if self.clocks.believes(batch.deltas):
+            super().on_batch(source, batch)
 
     def is_news(self, delta: Delta) -> bool:
         return super().is_news(delta) and delta not in self.pending
@@ -65,13 +65,13 @@ class CausalReplication(Gossiper):
         self.node.disk.sync()
 
     @on(FullState)
-    def hear_everything(self, source: str, told: FullState) -> None:
+    def on_full_state(self, source: str, message: FullState) -> None:
         """After a wipe, restore this node's keys from another region's full state.
 
         The sender's progress vector is ignored, because it says nothing about other owners' keys. This node's own
         writes are published again, because some regions may not have received them.
         """
-        owned = tuple(delta for delta in told.states if self.placement.here(delta.key) == self.node.name)
+        owned = tuple(delta for delta in message.states if self.placement.here(delta.key) == self.node.name)
         if self.clocks.believes(owned):
             for delta in owned:
                 key, stored = delta
@@ -80,4 +80,4 @@ class CausalReplication(Gossiper):
                 elif not self.store.has_shown(key, stored.version):
                     self.store.show(key, stored)
                 self.store.raise_floor(key, stored.version)
-            super().hear_everything(source, told._replace(states=(), heard=()))
+            super().on_full_state(source, message._replace(states=(), heard=()))

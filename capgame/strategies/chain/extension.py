@@ -9,6 +9,7 @@ limited.
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.chain.messages import CatchUpRequest, StateTransfer
 from capgame.strategies.chain.propagation import UpdatePropagation
@@ -16,6 +17,7 @@ from capgame.strategies.chain.propagation import UpdatePropagation
 MAX_TRANSFERS_IN_FLIGHT = 2
 
 
+@aliased
 class ChainExtension(NodeComponent):
     """Serves catch-up requests, and installs the state that this replica requested."""
 
@@ -49,12 +51,12 @@ class ChainExtension(NodeComponent):
         return True
 
     @on(StateTransfer)
-    def take_state(self, source: str, told: StateTransfer) -> None:
+    def on_state_transfer(self, source: str, transfer: StateTransfer) -> None:
         propagation = self.propagation
-        if propagation.is_old(source, told.epoch) or (propagation.is_member and source != propagation.predecessor):
+        if propagation.is_old(source, transfer.epoch) or (propagation.is_member and source != propagation.predecessor):
             return
-        if told.upto > self.log.commit:
-            self.log.install(told.upto, told.upto_epoch, told.image)
+        if transfer.upto > self.log.commit:
+            self.log.install(transfer.upto, transfer.upto_epoch, transfer.image)
         if not propagation.is_member:
             self.state_epoch = self.register.epoch
 

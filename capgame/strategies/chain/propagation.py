@@ -9,6 +9,7 @@ majorities share a voter, and that voter stopped granting old leases when it acc
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Write
 from capgame.strategies.chain.configuration import ChainConfiguration
@@ -20,6 +21,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry
 
 
+@aliased
 class UpdatePropagation(NodeComponent):
     """Exchanges updates and acknowledgements with this replica's neighbours in the chain."""
 
@@ -93,53 +95,53 @@ class UpdatePropagation(NodeComponent):
         return ChainUpdate(self.register.epoch, index, log.term(index), entries, self.log.commit, True)
 
     @on(ChainUpdate)
-    def update(self, source: str, told: ChainUpdate) -> None:
-        if self.is_old(source, told.epoch) or source != self.predecessor:
+    def on_update(self, source: str, update: ChainUpdate) -> None:
+        if self.is_old(source, update.epoch) or source != self.predecessor:
             return
-        if told.whole and self.has_lost(told):
+        if update.whole and self.would_lose_commits(update):
             self.log.forget()
         log = self.log.entries
-        fits = log.matches(told.prev, told.prev_epoch) if told.whole else self.is_caught_up
-        if not fits or told.prev > log.last:
+        fits = log.matches(update.prev, update.prev_epoch) if update.whole else self.is_caught_up
+        if not fits or update.prev > log.last:
             self.ask(source)
             return
-        if told.whole:
-            self.take_whole(told)
-        elif told.prev < log.last:
+        if update.whole:
+            self.replace_log(update)
+        elif update.prev < log.last:
             return  # a duplicate, already delivered to the previous incarnation
         else:
-            self.log.append(*told.entries)
-        self.log.advance(min(told.commit, log.last))
-        if told.whole:
+            self.log.append(*update.entries)
+        self.log.advance(min(update.commit, log.last))
+        if update.whole:
             self.is_caught_up = True
             self.pass_on()
         else:
-            self.hand_down(told)
+            self.hand_down(update)
 
-    def take_whole(self, told: ChainUpdate) -> None:
+    def replace_log(self, update: ChainUpdate) -> None:
         """Adopt the predecessor's entries, and once per epoch delete any entries beyond them.
 
         Later entries came from the predecessor too. A stream can redeliver the epoch's first update after a restart,
         and truncating again would then drop entries that the chain relies on.
         """
         log = self.log.entries
-        longer = log.last > told.prev + len(told.entries) and not self.was_caught_up
-        if longer or log.conflict(told.prev, told.entries):
+        longer = log.last > update.prev + len(update.entries) and not self.was_caught_up
+        if longer or log.conflict(update.prev, update.entries):
             self.node.reached("uncommitted-cut")
         self.node.disk["caught up"] = self.register.epoch
-        self.log.replace(told.prev, told.entries, cut=longer)
+        self.log.replace(update.prev, update.entries, cut=longer)
 
     @property
     def was_caught_up(self) -> bool:
         """Whether the disk records that this replica has synchronized with its predecessor in this epoch."""
         return bool(self.node.disk.get("caught up") == self.register.epoch)
 
-    def has_lost(self, told: ChainUpdate) -> bool:
+    def would_lose_commits(self, update: ChainUpdate) -> bool:
         """Return whether the predecessor lacks committed entries, which only a lying disk can cause."""
         log = self.log.entries
-        end = told.prev + len(told.entries)
-        agrees = log.matches(told.prev, told.prev_epoch)
-        diverges_at = (log.conflict(told.prev, told.entries) or end + 1) if agrees else told.prev
+        end = update.prev + len(update.entries)
+        agrees = log.matches(update.prev, update.prev_epoch)
+        diverges_at = (log.conflict(update.prev, update.entries) or end + 1) if agrees else update.prev
         return diverges_at <= self.log.commit and not self.was_caught_up
 
     def ask(self, whom: str) -> None:
@@ -168,9 +170,9 @@ class UpdatePropagation(NodeComponent):
             self.node.stream(self.predecessor).send(CommitAck(self.register.epoch, self.log.commit))
 
     @on(CommitAck)
-    def committed(self, source: str, told: CommitAck) -> None:
-        if not self.is_old(source, told.epoch) and source == self.successor:
-            self.log.advance(min(told.upto, self.log.entries.last))
+    def on_commit_ack(self, source: str, ack: CommitAck) -> None:
+        if not self.is_old(source, ack.epoch) and source == self.successor:
+            self.log.advance(min(ack.upto, self.log.entries.last))
             self.acknowledge()
 
     @property

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.compat.members import aliased
 from capgame.i18n import tr, tr_lazy
 from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import NodeComponent, on
@@ -55,6 +56,7 @@ def actor_boot(actor: str) -> int:
     return int(actor.rpartition(".")[2] or 0)
 
 
+@aliased
 class Gossiper(NodeComponent):
     """Runs the gossip protocol for one replica, with a round every `interval`."""
 
@@ -64,7 +66,7 @@ class Gossiper(NodeComponent):
         self.acknowledged = dict.fromkeys(node.peers, PeerAck("", 0)) if log.is_new else {}
         self.sent: dict[str, UnackedBatch] = {}
         self.ask_again_at = 0
-        self.told = len(log)  # highest log position that may have been sent
+        self.sent_upto = len(log)  # highest log position that may have been sent
         self.urgent = 0  # log length at the last repair; up to here, batches do not wait for a round
         self.beat = Alarm(node)
 
@@ -122,7 +124,7 @@ class Gossiper(NodeComponent):
             return
         upto = sent.upto + len(entries)
         self.sent[peer] = sent._replace(upto=upto)
-        self.told = max(self.told, upto)
+        self.sent_upto = max(self.sent_upto, upto)
         self.node.send(peer, DeltaBatch(self.log.actor, sent.upto, upto, self.concerning(peer, entries)))
 
     def patience_us(self, peer: str) -> int:
@@ -132,7 +134,7 @@ class Gossiper(NodeComponent):
     def tell_everything(self, peer: str) -> None:
         """Send the full state to `peer`."""
         log, states = self.log, tuple(Delta(key, state) for key, state in self.states.all())
-        self.told = len(log)
+        self.sent_upto = len(log)
         self.node.reached("whole-state-sent")
         self.node.send(peer, FullState(log.actor, len(log), log.learned, states, log.disk["heard"]))
 
@@ -142,7 +144,7 @@ class Gossiper(NodeComponent):
         ack = self.acknowledged.get(source)
         if answer.actor != self.log.actor or (ack and actor_boot(answer.by) < actor_boot(ack.name)):
             return
-        if answer.upto > self.told:
+        if answer.upto > self.sent_upto:
             self.begin_anew(source)
             return
         upto = max(answer.upto, ack.upto) if ack and ack.name == answer.by else answer.upto
@@ -160,8 +162,8 @@ class Gossiper(NodeComponent):
         Full states are needed from all peers, or only from `witness` if states cannot be joined.
         """
         self.node.note(f"has forgotten what {witness} has heard of it")
-        self.log.begin_anew(self.told, self.node.peers if self.states.joins else (witness,))
-        self.told = 0
+        self.log.begin_anew(self.sent_upto, self.node.peers if self.states.joins else (witness,))
+        self.sent_upto = 0
         self.acknowledged = dict.fromkeys(self.node.peers, PeerAck("", 0))
         self.sent.clear()
         self.urgent = 0
@@ -178,21 +180,21 @@ class Gossiper(NodeComponent):
         return tr("strategies.gossip-unheard", count=self.unheard) if self.unheard else ""
 
     @on(DeltaBatch)
-    def hear(self, source: str, told: DeltaBatch) -> None:
+    def on_batch(self, source: str, batch: DeltaBatch) -> None:
         """Merge a batch if it leaves no gap, and acknowledge the position reached."""
-        log, position = self.log, self.log.heard(told.actor)
+        log, position = self.log, self.log.heard(batch.actor)
         if log.is_blank:
             return
         ack = self.acknowledged.get(source)
-        if not self.states.joins and ack and actor_boot(ack.name) < actor_boot(told.actor):
+        if not self.states.joins and ack and actor_boot(ack.name) < actor_boot(batch.actor):
             del self.acknowledged[source]  # the peer was wiped and restored from just one other replica
-        if told.since < min(position, told.upto):
+        if batch.since < min(position, batch.upto):
             self.node.reached("heard-twice")
-        if told.since <= position:  # otherwise there is a gap, and the batch will be resent
-            self.take(self.new(told), source)
-            log.hear(((told.actor, told.upto),))
+        if batch.since <= position:  # otherwise there is a gap, and the batch will be resent
+            self.take(self.unseen_deltas(batch), source)
+            log.hear(((batch.actor, batch.upto),))
             log.disk.sync()
-        self.answer(source, told)
+        self.acknowledge(source, batch)
 
     def take(self, deltas: tuple[Delta, ...], source: str) -> None:
         self.log.take(deltas, source)
@@ -200,17 +202,17 @@ class Gossiper(NodeComponent):
     def is_news(self, delta: Delta) -> bool:
         return self.states.is_news(delta)
 
-    def answer(self, source: str, told: DeltaBatch | FullState) -> None:
-        self.node.send(source, GossipAck(self.log.actor, told.actor, self.log.heard(told.actor)))
+    def acknowledge(self, source: str, message: DeltaBatch | FullState) -> None:
+        self.node.send(source, GossipAck(self.log.actor, message.actor, self.log.heard(message.actor)))
 
-    def new(self, told: DeltaBatch) -> tuple[Delta, ...]:
+    def unseen_deltas(self, batch: DeltaBatch) -> tuple[Delta, ...]:
         """Return the batch's deltas, without those already received if each must count only once."""
-        already_received = self.log.heard(told.actor) - told.since if self.states.counts_once else 0
-        return told.deltas[max(0, already_received) :]
+        already_received = self.log.heard(batch.actor) - batch.since if self.states.counts_once else 0
+        return batch.deltas[max(0, already_received) :]
 
-    def weighs(self, told: DeltaBatch | FullState) -> int:
+    def count_news(self, message: DeltaBatch | FullState) -> int:
         """Return the cost of a message: the number of its deltas that are new to this replica."""
-        return sum(map(self.is_news, told.states if isinstance(told, FullState) else self.new(told)))
+        return sum(map(self.is_news, message.states if isinstance(message, FullState) else self.unseen_deltas(message)))
 
     @on(FullStateRequest)
     def pulled(self, source: str, ask: FullStateRequest) -> None:
@@ -219,20 +221,20 @@ class Gossiper(NodeComponent):
             self.tell_everything(source)
 
     @on(FullState)
-    def hear_everything(self, source: str, told: FullState) -> None:
+    def on_full_state(self, source: str, message: FullState) -> None:
         """Merge a peer's full state. If states cannot be joined, only a requested one is accepted."""
         log, joins = self.log, self.states.joins
         if joins or source in log.lacks:
-            for delta in told.states:
+            for delta in message.states:
                 log.publish(delta, source)
-            log.hear(told.heard)
-            log.hear(((told.actor, told.upto),))
+            log.hear(message.heard)
+            log.hear(((message.actor, message.upto),))
             log.disk["lacks"] = tuple(peer for peer in log.lacks if peer != source) if joins else ()
-            log.learn_whole(told.learned)
+            log.learn_whole(message.learned)
             log.disk.sync()
             if not joins:
                 self.acknowledged.clear()  # contact every peer under the new name; some may know more
-        self.answer(source, told)
+        self.acknowledge(source, message)
 
     def catch_up(self) -> None:
         """Start a repair: send all new deltas now, and request full states if they can be merged.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.compat.members import aliased
 from capgame.sim.disk import Disk
 from capgame.sim.node import Node
 from capgame.strategies.gossip.messages import Delta
@@ -31,6 +32,7 @@ def stored_actor(disk: Disk) -> str | None:
     return actor
 
 
+@aliased
 class DeltaLog:
     """The deltas to send to peers, kept on disk together with the states that they were merged into."""
 
@@ -92,13 +94,13 @@ class DeltaLog:
         if self.states.passes_on and learned > self.learned:
             self.disk["before"] = learned - len(self.entries)
 
-    def begin_anew(self, told: int, lacks: tuple[str, ...]) -> None:
+    def begin_anew(self, sent_upto: int, lacks: tuple[str, ...]) -> None:
         """Continue under a new actor name after the disk has lied.
 
-        `told` is how much of the log may have been sent, and `lacks` lists the peers to request full states from.
+        `sent_upto` is how much of the log may have been sent, and `lacks` lists the peers to request full states from.
         """
         if not self.states.joins:
-            self._forget_sums(told)
+            self._forget_sums(sent_upto)
         self.actor = self.disk["actor"] = self.author
         self.disk["lacks"] = lacks
         self.disk.sync()

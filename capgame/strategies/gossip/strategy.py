@@ -31,7 +31,7 @@ class GossipStrategy(Strategy):
         self.gossip.hurry()
 
     def weighs(self, body: Any) -> int:
-        return self.gossip.weighs(body) if type(body) in (DeltaBatch, FullState) else super().weighs(body)
+        return self.gossip.count_news(body) if type(body) in (DeltaBatch, FullState) else super().weighs(body)
 
     @classmethod
     def round_us(cls, knobs: Mapping[str, Any]) -> int:

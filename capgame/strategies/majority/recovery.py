@@ -5,6 +5,7 @@ After Michael, Ports, Sharma & Szekeres 2017 (Recovering Shared Objects Without 
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.majority.messages import RecoveryRequest, RecoveryResponse, VersionedValue
 from capgame.strategies.strategy import Strategy
@@ -17,6 +18,7 @@ WIPE_VECTOR_KEY = ("wiped",)  # absent only on a wiped disk; a tuple, so it cann
 RECOVERY_RETRY_US = SECOND_US
 
 
+@aliased
 class RegisterStore:
     """The versioned value of each key, on disk."""
 
@@ -27,11 +29,11 @@ class RegisterStore:
         value: VersionedValue = self.disk.get(key, UNWRITTEN)
         return value
 
-    def keep(self, key: str, told: VersionedValue) -> bool:
+    def store_if_newer(self, key: str, versioned: VersionedValue) -> bool:
         """Store a value if it is newer than the current one, and return whether it was. The caller must sync."""
-        if told.version <= self.stored(key).version:
+        if versioned.version <= self.stored(key).version:
             return False
-        self.disk[key] = told
+        self.disk[key] = versioned
         return True
 
     def everything(self) -> tuple[tuple[str, VersionedValue], ...]:
@@ -39,6 +41,7 @@ class RegisterStore:
         return tuple((name, self.stored(name)) for name in self.disk if type(name) is str)
 
 
+@aliased
 class WipeRecovery(NodeComponent):
     """Restores a wiped node from its peers, and tracks which nodes have been wiped.
 
@@ -73,14 +76,14 @@ class WipeRecovery(NodeComponent):
         self.node.send(source, RecoveryResponse(ask.boot, self.remembers, self.wiped, self.registers.everything()))
 
     @on(RecoveryResponse)
-    def recall(self, source: str, told: RecoveryResponse) -> None:
+    def on_recovery_response(self, source: str, response: RecoveryResponse) -> None:
         """Merge a peer's data, and finish recovery once enough peers have responded."""
-        if self.remembers or told.boot != self.node.boot:
+        if self.remembers or response.boot != self.node.boot:
             return  # a response to an earlier boot may lack later acknowledged writes
-        for key, state in told.states:
-            self.registers.keep(key, state)
-        self.wiped = join_vectors(self.wiped, told.wiped)
-        self.reminded[source] = told.knows
+        for key, state in response.states:
+            self.registers.store_if_newer(key, state)
+        self.wiped = join_vectors(self.wiped, response.wiped)
+        self.reminded[source] = response.knows
         peers = len(self.node.peers)
         if 2 * sum(self.reminded.values()) > peers or len(self.reminded) == peers:
             self.remembers = True

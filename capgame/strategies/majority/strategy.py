@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
+from capgame.compat.members import aliased
 from capgame.i18n import Reason, ReasonCode, tr, tr_lazy
 from capgame.sim.call import NoQuorum
 from capgame.sim.cluster import Cluster
@@ -60,6 +61,7 @@ WRITE_BACK = Switch(
 )
 
 
+@aliased
 class Majority(Strategy):
     """A replica that coordinates each request in two round trips to a majority."""
 
@@ -106,7 +108,7 @@ class Majority(Strategy):
         return Refused(Reason(ReasonCode.WIPED, node=self.name))
 
     def copy_of(self, key: str) -> State:
-        return self.state_of(self.registers.stored(key))
+        return self.state_or_initial(self.registers.stored(key))
 
     def salvage(self, key: str) -> State:
         return self.copy_of(key)
@@ -121,7 +123,7 @@ class Majority(Strategy):
     def put(self, source: str, ask: StoreRegister) -> StoreAck | None:
         if not self.recovery.remembers:
             return None
-        if self.registers.keep(ask.key, ask.told):
+        if self.registers.store_if_newer(ask.key, ask.told):
             self.disk.sync()
         return StoreAck(self.recovery.wiped)
 
@@ -141,12 +143,12 @@ class Majority(Strategy):
                     sight(self, RareState.UNFINISHED_WRITE_MISSED, read.key, read.identity)
                 if self.knob(WRITE_BACK):
                     for key, newest in zip(touched, current, strict=True):
-                        await self.tell(key, newest)
+                        await self.store_at_majority(key, newest)
             except NoQuorum:
                 return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
             versions = self.cluster.evidence.returned
             versions[read.key] = max(current[0].version, versions.get(read.key, ZERO_VERSION))
-        value, no = self.sequential.step(read.f, None, *map(self.state_of, current))[1]
+        value, no = self.sequential.step(read.f, None, *map(self.state_or_initial, current))[1]
         return Ok(value, self.name, no)
 
     @on(Write)
@@ -163,7 +165,7 @@ class Majority(Strategy):
         except NoQuorum:
             self.begun.discard(write.identity)  # nothing was stored, so a retry is safe
             return Refused(Reason(ReasonCode.NO_MAJORITY, node=self.name))
-        states, answer = self.sequential.step(write.f, write.value, *map(self.state_of, current))
+        states, answer = self.sequential.step(write.f, write.value, *map(self.state_or_initial, current))
         if answer.no:
             return Ok(answer.value, self.name, answer.no)
         try:
@@ -173,7 +175,7 @@ class Majority(Strategy):
                     return Unsure(Reason(ReasonCode.DISK_FULL, node=self.name))
                 version = self.next_version(key, newest)
                 self.sight_if_overwriting(write, key, newest.version, version)
-                await self.tell(key, VersionedValue(version, state))
+                await self.store_at_majority(key, VersionedValue(version, state))
         except NoQuorum:
             return Unsure(Reason(ReasonCode.LOST_MAJORITY, node=self.name))
         return Ok(answer.value, self.name, answer.no)
@@ -186,8 +188,8 @@ class Majority(Strategy):
             sight(self, RareState.UPDATE_OVERWRITTEN, key)
         versions[key] = max(latest, version)
 
-    def state_of(self, told: VersionedValue) -> State:
-        return self.sequential.initial if told.version == ZERO_VERSION else told.value
+    def state_or_initial(self, versioned: VersionedValue) -> State:
+        return self.sequential.initial if versioned.version == ZERO_VERSION else versioned.value
 
     async def newest(self, key: str) -> VersionedValue:
         """Return the newest version held by a majority. Raise NoQuorum on a timeout."""
@@ -195,11 +197,11 @@ class Majority(Strategy):
         newest: VersionedValue = max(replies.values())
         return newest
 
-    async def tell(self, key: str, told: VersionedValue) -> None:
+    async def store_at_majority(self, key: str, versioned: VersionedValue) -> None:
         """Store a versioned value at a majority, including this node. Raise NoQuorum on a timeout."""
-        acks = await self.quorum(StoreRegister(key, told), need=self.majority, within=self.knob(TIMEOUT))
+        acks = await self.quorum(StoreRegister(key, versioned), need=self.majority, within=self.knob(TIMEOUT))
         if any_ack_predates_wipe(acks):  # that node may have recovered from peers that lacked this value
-            await self.tell(key, told)
+            await self.store_at_majority(key, versioned)
 
     def next_version(self, key: str, newest: VersionedValue) -> Version:
         """Return a version greater than both `newest` and the local one.

@@ -79,7 +79,7 @@ def promote(cluster: Cluster, target: str, epoch: int) -> str | None:
         return Reason(ReasonCode.FENCED, node=target)
     if reason := noop_reason(cluster, MoveKind.PROMOTE, (target,)):
         return reason
-    replica.take_office(epoch)
+    replica.become_primary(epoch)
     return None
 
 
@@ -98,14 +98,14 @@ def force_primary(cluster: Cluster, targets: tuple[str, ...], epoch: int) -> str
         return tr("strategies.pb-none-serves", targets=", ".join(targets))
     chosen = max(alive, key=lambda replica: (replica.log.entries.last_term, replica.log.entries.last))
     chosen.node.disk["only"] = (epoch, targets)
-    chosen.take_office(epoch)
+    chosen.become_primary(epoch)
     return None
 
 
 def serving_primary(cluster: Cluster) -> Primary | None:
     """Return the serving primary with the newest epoch, or None."""
     roles = [node.role for node in cluster.nodes if isinstance(node.role, Primary)]
-    return max((role for role in roles if role.serves), key=lambda role: role.copy.epoch, default=None)
+    return max((role for role in roles if role.can_serve), key=lambda role: role.replica.epoch, default=None)
 
 
 def repair(cluster: Cluster, target: str) -> str | None:
@@ -114,11 +114,11 @@ def repair(cluster: Cluster, target: str) -> str | None:
     if primary is None or not cluster.console_reaches(primary.node.name):
         return tr("strategies.pb-no-source")
     source = primary.node.name
-    if target not in primary.copy.others:
+    if target not in primary.replica.others:
         return tr("strategies.pb-no-backup", target=target, source=source)
     if any(cluster.network.links[pair].down for pair in ((source, target), (target, source))):
         return tr("strategies.no-contact", source=source, to=target)
-    primary.shipping.hurry(target)
+    primary.shipping.prioritize(target)
     return None
 
 
@@ -130,7 +130,7 @@ def reconcile(cluster: Cluster, key: str, way: str) -> str | None:
     if primary is None or not cluster.console_reaches(primary.node.name):
         return tr("strategies.pb-no-primary")
     for write in _writes_to_replay(cluster, primary, key):
-        primary.add(write)
+        primary.append(write)
     return None
 
 
@@ -148,7 +148,7 @@ def _writes_to_replay(cluster: Cluster, primary: Primary, key: str) -> list[Writ
     missed = [
         record.write
         for record in by_identity.values()
-        if key in (ALL_KEYS, record.write.key) and _should_replay(record, primary.copy)
+        if key in (ALL_KEYS, record.write.key) and _should_replay(record, primary.replica)
     ]
     return _drop_removed_adds(missed, primary.log.entries)
 
@@ -209,7 +209,7 @@ def count_missing_writes(cluster: Cluster) -> dict[str, int]:
     log = TermLog(cluster.machines[primary_name].disk.log("log"))
     replica = running_replicas(cluster).get(primary_name)
     role = replica.node.role if replica is not None else None
-    safe = role.safe if isinstance(role, Primary) else log.last
+    safe = role.safe_index if isinstance(role, Primary) else log.last
     return {name: _count_missing(TermLog(cluster.machines[name].disk.log("log")), log, safe) for name in cluster.copies}
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.i18n import Reason, ReasonCode, join_names, tr
 from capgame.sim.handlers import Role, on
 from capgame.sim.requests import Read, Refused, Reply, Unsure, Write
@@ -28,6 +29,7 @@ from capgame.values.log import LogEntry
 HEARTBEAT_US = 100_000
 
 
+@aliased
 class Primary(Role):
     """Appends writes to the log, ships them to the backups, and replies to clients."""
 
@@ -35,33 +37,33 @@ class Primary(Role):
 
     def __init__(self, copy: ReplicaState) -> None:
         super().__init__()
-        self.copy, self.node, self.log = copy, copy.node, copy.log
-        self.safe = 0  # highest index that is replicated enough to acknowledge
-        self.first = 0  # index of this epoch's first entry
-        self.acknowledged = Watermark(self.acknowledges)
+        self.replica, self.node, self.log = copy, copy.node, copy.log
+        self.safe_index = 0  # highest index that is replicated enough to acknowledge
+        self.first_index = 0  # index of this epoch's first entry
+        self.acknowledged = Watermark(self.acknowledgeable_index)
         self.shipping = LogShipping(copy, lambda: self.node.role is self)
-        self.fallback = AsyncFallback(copy, self.shipping, self.count)
+        self.fallback = AsyncFallback(copy, self.shipping, self.update_safe_index)
         self.lease = LeaseKeeper(copy)
 
     @property
-    def serves(self) -> bool:
+    def can_serve(self) -> bool:
         """Whether it can serve clients: it is running, is not fenced, and has a lease if it needs one."""
         machine = self.node.machine
         return machine.up and not machine.fenced and self.lease.valid
 
     async def main(self) -> None:
         node = self.node
-        node.take_lead(self.copy.epoch)
+        node.take_lead(self.replica.epoch)
         self.sight_missing_writes()
-        if self.log.entries.last_term < self.copy.epoch:
-            self.add(None)
-        self.first = self.log.entries.upto(self.log.entries.last, self.copy.epoch - 1) + 1
+        if self.log.entries.last_term < self.replica.epoch:
+            self.append(None)
+        self.first_index = self.log.entries.upto(self.log.entries.last, self.replica.epoch - 1) + 1
         while True:
             self.lease.beat()
-            self.fallback.beat(self.safe)
-            self.count()  # a knob change or a fence may release waiting writes
+            self.fallback.beat(self.safe_index)
+            self.update_safe_index()  # a knob change or a fence may release waiting writes
             self.shipping.beat()
-            self.beat_to_witnesses()
+            self.heartbeat_witnesses()
             await node.sleep(HEARTBEAT_US)
 
     def sight_missing_writes(self) -> None:
@@ -73,70 +75,70 @@ class Primary(Role):
                 sight(node, state, write.key, write.identity, acknowledger=by, at_us=at)
                 del acknowledged[index, epoch]
 
-    def beat_to_witnesses(self) -> None:
+    def heartbeat_witnesses(self) -> None:
         """Send a heartbeat to the witnesses, if the knobs give them a role."""
         node = self.node
         uses_witnesses = node.knob(WITNESS_VOTE) or node.knob(FALLBACK) == "witness"
         if uses_witnesses and not node.machine.fenced:
-            node.broadcast(WitnessHeartbeat(self.copy.epoch), node.cluster.geography.witnesses)
+            node.broadcast(WitnessHeartbeat(self.replica.epoch), node.cluster.geography.witnesses)
 
-    def add(self, command: Write | None) -> int:
+    def append(self, command: Write | None) -> int:
         """Append and persist a command, ship it to the backups that are up to date, and return its index."""
-        index = self.log.entries.append(LogEntry(self.copy.epoch, command))
+        index = self.log.entries.append(LogEntry(self.replica.epoch, command))
         self.log.persistence.after_append()
-        self.count()
-        self.shipping.added()
+        self.update_safe_index()
+        self.shipping.ship_new_entry()
         return index
 
     @on(ShipAck, ResyncAck)
-    def hear_held(self, source: str, answer: ShipAck | ResyncAck) -> None:
+    def on_ship_ack(self, source: str, answer: ShipAck | ResyncAck) -> None:
         epoch, upto = answer
-        if epoch == self.copy.epoch:
-            self.shipping.hear_held(source, upto)
-            self.count()
+        if epoch == self.replica.epoch:
+            self.shipping.record_ack(source, upto)
+            self.update_safe_index()
             self.shipping.ship(source)
 
     @on(ShipReject)
-    def hear_lack(self, source: str, answer: ShipReject) -> None:
+    def on_ship_reject(self, source: str, answer: ShipReject) -> None:
         """Rewind a backup that missed a message, lost its disk, or has entries from an older epoch."""
-        if answer.epoch == self.copy.epoch:
-            self.shipping.hear_lack(source, self.log.entries.upto(answer.upto, answer.upto_epoch))
+        if answer.epoch == self.replica.epoch:
+            self.shipping.rewind(source, self.log.entries.upto(answer.upto, answer.upto_epoch))
             self.shipping.ship(source)
 
     @on(WipedNotice)
-    def hear_blank(self, source: str, blank: WipedNotice) -> None:
-        if blank.epoch == self.copy.epoch:
+    def on_wiped_notice(self, source: str, blank: WipedNotice) -> None:
+        if blank.epoch == self.replica.epoch:
             self.node.send(source, RecoveryTarget(blank.epoch, blank.boot, self.log.entries.last))
 
-    def count(self) -> None:
+    def update_safe_index(self) -> None:
         """Recompute `safe`, apply the log up to it, and wake the waiting requests."""
-        self.safe = self.protected()
-        self.log.apply(self.safe)
+        self.safe_index = self.replicated_index()
+        self.log.apply(self.safe_index)
 
-    def protected(self) -> int:
+    def replicated_index(self) -> int:
         """Return the highest index that is on as many disks as the `replication` knob requires."""
-        backups = self.copy.backups
+        backups = self.replica.backups
         need = required_acks(self.node.cluster.knobs, len(backups))
         if self.fallback.alone or not need:
             return self.log.entries.last
         return sorted([self.shipping.held[name] for name in backups])[-need]
 
-    def acknowledges(self) -> int:
+    def acknowledgeable_index(self) -> int:
         """Return the index up to which writes can stop waiting: none without a lease, and all once fenced."""
         if self.node.machine.fenced:
             return self.log.entries.last
-        return self.safe if self.lease.valid else 0
+        return self.safe_index if self.lease.valid else 0
 
-    def waits_for(self) -> tuple[str, ...]:
+    def awaited_backups(self) -> tuple[str, ...]:
         """Return the lagging backups, if any write is waiting for acknowledgements."""
         last = self.log.entries.last
-        behind = tuple(name for name in self.copy.backups if self.shipping.held[name] < last)
-        return behind if self.safe < last else ()
+        behind = tuple(name for name in self.replica.backups if self.shipping.held[name] < last)
+        return behind if self.safe_index < last else ()
 
-    def enough(self) -> int:
+    def missing_acks(self) -> int:
         """Return how many of the lagging backups must catch up for all writes to be acknowledged."""
-        backups = len(self.copy.backups)
-        return required_acks(self.node.cluster.knobs, backups) - (backups - len(self.waits_for()))
+        backups = len(self.replica.backups)
+        return required_acks(self.node.cluster.knobs, backups) - (backups - len(self.awaited_backups()))
 
     def notes(self) -> tuple[str, ...]:
         behind = self.shipping.behind
@@ -153,33 +155,33 @@ class Primary(Role):
             return Refused(Reason(ReasonCode.LEASE_EXPIRED, node=node.name))
         if (wanted := node.knob(MIN_REPLICAS)) and self.shipping.count_responsive() < wanted:
             return Refused(Reason(ReasonCode.TOO_FEW_BACKUPS, node=node.name))
-        index = self.add(with_lease_terms(node, write))
+        index = self.append(with_lease_terms(node, write))
         await node.wait_for((self.acknowledged, index))
         if node.machine.fenced:
             return Unsure(Reason(ReasonCode.FENCED_BEFORE_REPLICATION, node=node.name))
-        node.cluster.evidence.acknowledged[index, self.copy.epoch] = write, node.name, node.cluster.timeline.now
+        node.cluster.evidence.acknowledged[index, self.replica.epoch] = write, node.name, node.cluster.timeline.now
         return self.log.state_machine.answer(write, node.name)
 
     @on(Read)
     async def read(self, source: str, read: Read) -> Reply:
         node = self.node
         if node.knob(READS) == "confirmed":
-            await self.be_confirmed()
+            await self.confirm_epoch()
         if node.machine.fenced or not self.lease.valid:
             return node.turned_away(Read) or Refused(Reason(ReasonCode.LEASE_EXPIRED, node=node.name))
-        sight_if_superseded(node, self.copy.epoch, read.key, read.identity)
+        sight_if_superseded(node, self.replica.epoch, read.key, read.identity)
         return self.log.state_machine.read(read, node.name)
 
-    async def be_confirmed(self) -> None:
+    async def confirm_epoch(self) -> None:
         """Wait for as many backups as a write needs to confirm the epoch. Raise NoQuorum if they do not."""
         node = self.node
-        await node.wait_until(lambda: self.safe >= self.first)
-        need = required_acks(node.cluster.knobs, len(self.copy.backups))
+        await node.wait_until(lambda: self.safe_index >= self.first_index)
+        need = required_acks(node.cluster.knobs, len(self.replica.backups))
         if need and not self.fallback.alone:
             await node.quorum(
-                ConfirmEpoch(self.copy.epoch),
+                ConfirmEpoch(self.replica.epoch),
                 need=need,
                 within=FORWARD_TIMEOUT_US,
-                accept=lambda answer: answer.epoch == self.copy.epoch,
-                to=self.copy.backups,
+                accept=lambda answer: answer.epoch == self.replica.epoch,
+                to=self.replica.backups,
             )

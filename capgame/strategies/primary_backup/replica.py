@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Write
 from capgame.strategies.primary_backup.knobs import FAILSAFE, FENCING, LEASE_LENGTH, OLD_PRIMARY, PRIMARY
@@ -30,6 +31,7 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.log import LogEntry, TermLog
 
 
+@aliased
 class ReplicaState(NodeComponent):
     """A replica's epoch and log, and the handlers that change them.
 
@@ -94,14 +96,14 @@ class ReplicaState(NodeComponent):
         else:
             self.enter(cluster.new_epoch(), self.node.name)
 
-    def take_office(self, epoch: int) -> None:
+    def become_primary(self, epoch: int) -> None:
         """Become the primary of `epoch`."""
         self._finish_recovery()  # its log is authoritative from now on
         self.enter(epoch, self.node.name)
         self.play(True)
 
     @on(Deposed)
-    def deposed(self, source: str, news: Deposed) -> None:
+    def on_deposed(self, source: str, news: Deposed) -> None:
         self.observe(news.epoch, news.primary)
 
     @on(FenceEpoch)
@@ -113,12 +115,12 @@ class ReplicaState(NodeComponent):
         return FenceEpochReply(self.epoch, self.log.entries.last_term, self.log.entries.last)
 
     @on(Promote)
-    def appoint(self, source: str, order: Promote) -> PromoteReply:
+    def on_promote(self, source: str, order: Promote) -> PromoteReply:
         """Accept a promotion, unless the epoch is taken or old, the node is fenced, or a failsafe promise holds."""
         available = order.epoch > self.epoch or (order.epoch == self.epoch and self.primary is None)
         if available and not self.node.machine.fenced and self.node.now >= self.vouches_until:
             self.node.reached("failover-by-monitor")
-            self.take_office(order.epoch)
+            self.become_primary(order.epoch)
         return PromoteReply(self.epoch == order.epoch and self.primary == self.node.name)
 
     @on(ConfirmEpoch)
@@ -128,7 +130,7 @@ class ReplicaState(NodeComponent):
         return ConfirmEpochReply(self.epoch)
 
     @on(FailsafeRequest)
-    def vouch(self, source: str, ask: FailsafeRequest) -> ConfirmEpochReply:
+    def on_failsafe_request(self, source: str, ask: FailsafeRequest) -> ConfirmEpochReply:
         """Reply with the current epoch. If it is the requester's, refuse promotion for the requested time."""
         self.observe(ask.epoch, source)
         if ask.epoch == self.epoch:
@@ -161,7 +163,7 @@ class ReplicaState(NodeComponent):
             self.node.disk.sync()
 
     @on(RecoveryTarget)
-    def hear_owed(self, source: str, owed: RecoveryTarget) -> None:
+    def on_recovery_target(self, source: str, owed: RecoveryTarget) -> None:
         if (owed.epoch, owed.boot) == (self.epoch, self.node.boot):
             self._recovery_target = owed
 

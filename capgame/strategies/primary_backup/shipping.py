@@ -17,6 +17,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Sequence
 from functools import partial
 
+from capgame.compat.members import aliased
 from capgame.strategies.primary_backup.knobs import RESYNC_SLOTS, required_acks
 from capgame.strategies.primary_backup.messages import ShipEntries
 from capgame.strategies.primary_backup.replica import ReplicaState
@@ -29,6 +30,7 @@ MAX_SILENCE_US = 2_500_000  # for `min-replicas`; about when Redis gives up with
 REREAD_COST = 2  # the primary's cost of one paced message, in operations
 
 
+@aliased
 class LogShipping:
     """The primary's view of its backups. `goes_on()` returns whether the node is still primary."""
 
@@ -50,13 +52,13 @@ class LogShipping:
         self.behind: list[str] = []  # backups that need a resync, in queue order
         self._urgent: set[str] = set()  # backups that the operator is repairing; never iterated
 
-    def added(self) -> None:
+    def ship_new_entry(self) -> None:
         """Ship a newly appended entry now where it is due, and schedule it for the lagged backups."""
         node = self._node
         self._append_times.append(node.now)
         self.ship(*self.next)
         lagged = [backup for backup in self.next if self.lag_us(backup)]
-        synchronous = self.at_once() if lagged else ()
+        synchronous = self.synchronous_backups() if lagged else ()
         for backup in lagged:
             if backup not in synchronous:
                 node.after(self.lag_us(backup), partial(self._ship_delayed, backup))
@@ -107,11 +109,11 @@ class LogShipping:
     def due(self, backup: str) -> int:
         """Return the highest index that may be sent to the backup now."""
         lag = self.lag_us(backup)
-        if not lag or backup in self._urgent or backup in self.at_once():
+        if not lag or backup in self._urgent or backup in self.synchronous_backups():
             return self._log.last
         return self._base + bisect_right(self._append_times, self._node.now - lag)
 
-    def at_once(self) -> Sequence[str]:
+    def synchronous_backups(self) -> Sequence[str]:
         """Return the backups that writes wait for, which are sent entries without delay."""
         backups = list(self.next)
         need = required_acks(self._node.cluster.knobs, len(backups))
@@ -131,7 +133,7 @@ class LogShipping:
             for name, replied_at in self._last_reply_at.items()
         )
 
-    def hear_held(self, backup: str, upto: int) -> None:
+    def record_ack(self, backup: str, upto: int) -> None:
         self._last_reply_at[backup] = self._node.now
         if upto > self.held[backup]:
             self.held[backup] = upto
@@ -150,7 +152,7 @@ class LogShipping:
             self.behind.remove(backup)
             self.ship(*self._active_resyncs())  # a resync slot is now free
 
-    def hear_lack(self, backup: str, agreed: int) -> None:
+    def rewind(self, backup: str, agreed: int) -> None:
         """Rewind a backup to `agreed`, the last index that may match, and queue a resync if it is far behind."""
         self._last_reply_at[backup] = self._node.now
         self.held[backup] = min(self.held[backup], agreed)  # a wiped disk must not count as holding the entries
@@ -169,7 +171,7 @@ class LogShipping:
         slots_full = len(active) >= self._node.knob(RESYNC_SLOTS)
         return tuple((name, slots_full and name not in active) for name in self.behind if self._has_capacity)
 
-    def hurry(self, backup: str) -> None:
+    def prioritize(self, backup: str) -> None:
         """Send the backup everything for a `repair`: ignore its lag, and move it to the front of the resync queue."""
         self._urgent.add(backup)
         if backup in self.behind:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
+from capgame.compat.members import aliased
 from capgame.i18n import tr, tr_lazy
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
@@ -67,6 +68,7 @@ from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec, State
 
 
+@aliased
 class PrimaryBackup(Strategy):
     """One replica, in the role of primary or backup. It can also act as a monitor site."""
 
@@ -127,31 +129,31 @@ class PrimaryBackup(Strategy):
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
-        self.copy = self.hold(ReplicaState(self, self.play))
-        self.log = self.copy.log
+        self.replica = self.hold(ReplicaState(self, self.play))
+        self.log = self.replica.log
         self.monitor_seat = self.hold(self.controller(self))
 
     async def main(self) -> None:
         if self.log.persistence.uses_snapshots:
             self.spawn(self.log.persistence.save_snapshots)
-            if self.boot > 1 and self.copy.primary == self.name:
-                self.copy.leave_lost_epoch()
+            if self.boot > 1 and self.replica.primary == self.name:
+                self.replica.leave_lost_epoch()
         self.log.apply(self.log.entries.last)
         watches = self.cluster.geography.monitor or self.knob(FAILOVER) == "auto"
         if watches and self.name in self.monitor_seat.seats:
             self.spawn(self.monitor_seat.patrol)
-        self.become(Primary(self.copy) if self.copy.primary == self.name else Backup(self.copy))
+        self.become(Primary(self.replica) if self.replica.primary == self.name else Backup(self.replica))
 
     def play(self, primary: bool) -> None:
         """Switch to the primary role, or to the backup role if `primary` is false."""
         if primary:
             others = [node.role for node in self.cluster.nodes if node is not self]
-            if any(isinstance(role, Primary) and role.serves for role in others):
+            if any(isinstance(role, Primary) and role.can_serve for role in others):
                 self.reached("duel")
-            self.become(Primary(self.copy))  # always a new role, which announces the epoch to the others
+            self.become(Primary(self.replica))  # always a new role, which announces the epoch to the others
         elif not isinstance(self.role, Backup):
-            self.note(f"steps down for {self.copy.primary or 'whoever comes'} in {self.copy.epoch}")
-            self.become(Backup(self.copy))
+            self.note(f"steps down for {self.replica.primary or 'whoever comes'} in {self.replica.epoch}")
+            self.become(Backup(self.replica))
 
     def copy_of(self, key: str) -> State:
         return self.log.state_machine.states.get(key, self.sequential.initial)
@@ -165,20 +167,20 @@ class PrimaryBackup(Strategy):
         waiting = self.log.entries.last - self.log.applied
         notes = (
             tr("strategies.pb-unacknowledged", count=waiting) if waiting else "",
-            tr("strategies.pb-revoked", epoch=self.copy.epoch) if revoked else "",
+            tr("strategies.pb-revoked", epoch=self.replica.epoch) if revoked else "",
             tr("strategies.pb-threw", thrown=self.log.thrown) if self.log.thrown else "",
             *(self.role.notes() if isinstance(self.role, Primary) else ()),
         )
         return NodeStatus(
             role="" if self.role is None else self.role.word,
             leads=primary and not revoked,
-            epoch=self.copy.epoch,
+            epoch=self.replica.epoch,
             newest=self.log.entries.last,
             log_from=self.log.entries.start,
             log_tail=self.log.entries.terms(),
-            leader=self.copy.primary,
-            waits_for=self.role.waits_for() if isinstance(self.role, Primary) else (),
-            enough=self.role.enough() if isinstance(self.role, Primary) else 0,
+            leader=self.replica.primary,
+            waits_for=self.role.awaited_backups() if isinstance(self.role, Primary) else (),
+            enough=self.role.missing_acks() if isinstance(self.role, Primary) else 0,
             notes=tuple(filter(None, notes)),
             resyncs=self.role.shipping.resyncs() if isinstance(self.role, Primary) else (),
         )

@@ -6,6 +6,7 @@ exchange the buckets that differ. A lost message ends the comparison, and the ne
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.strategies.quorum.messages import BucketExchange, MerkleDigests
 from capgame.strategies.quorum.placement import RingPlacement
@@ -15,6 +16,7 @@ from capgame.values.merkle import LEAF_LEVEL, MerkleTree
 from capgame.values.siblings import VersionSet
 
 
+@aliased
 class AntiEntropy(NodeComponent):
     def __init__(self, node: Strategy, placement: RingPlacement, store: VersionStore) -> None:
         self.node, self.placement, self.store = node, placement, store
@@ -36,14 +38,14 @@ class AntiEntropy(NodeComponent):
         return MerkleTree([(key, fingerprint(cell)) for key, cell in held if cell.versions])
 
     @on(MerkleDigests)
-    def hear_compare(self, source: str, told: MerkleDigests) -> None:
+    def on_digests(self, source: str, message: MerkleDigests) -> None:
         """Reply with the next level, or with the buckets' contents, wherever the peer's digests differ."""
         tree = self.tree(source)
-        differ = tree.differing(told.level, told.digests)
+        differ = tree.differing(message.level, message.digests)
         if not differ:
             return
-        if told.level < LEAF_LEVEL:
-            self.node.send(source, MerkleDigests(told.level + 1, tree.children(told.level, differ)))
+        if message.level < LEAF_LEVEL:
+            self.node.send(source, MerkleDigests(message.level + 1, tree.children(message.level, differ)))
         else:
             self.node.send(source, BucketExchange(differ, self._bucket_contents(tree, differ), True))
 

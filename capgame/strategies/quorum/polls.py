@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from capgame.compat.members import aliased
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.waiting import WaitQueue
 from capgame.strategies.knob import Count
@@ -35,6 +36,7 @@ class ReplicaPoll:
         self.room = WaitQueue()  # the coordinator's wait queue
 
 
+@aliased
 class PollTracker(NodeComponent):
     """Starts polls, collects their replies, and contacts stand-ins when the failure detector changes."""
 
@@ -119,8 +121,8 @@ class PollTracker(NodeComponent):
             self.node.signal(wait_queue)
 
     @on(ReplicaGetReply)
-    def hear_told(self, source: str, told: ReplicaGetReply) -> None:
-        self.hear(source, told.poll, told.cell)
+    def on_get_reply(self, source: str, reply: ReplicaGetReply) -> None:
+        self.hear(source, reply.poll, reply.cell)
 
     def hear(self, source: str, number: int, cell: VersionSet) -> None:
         """Record a reply, and end the poll if every target has replied."""

@@ -70,7 +70,7 @@ def reconfigure(cluster: Cluster, leader: Leader, voters: tuple[str, ...]) -> st
         return CHANGE_IN_PROGRESS
     if leader.successor is not None:
         return tr("strategies.raft-handing-over", name=node.name, successor=leader.successor)
-    if not log.commit >= leader.first > 0:
+    if not log.commit >= leader.noop_index > 0:
         # Ongaro 2015: until it commits an entry, a leader may not know of a change in progress.
         return tr("strategies.raft-just-begun", name=node.name)
     for name in voters:
@@ -85,7 +85,7 @@ def _why_cannot_vote(cluster: Cluster, origin: int, name: str) -> str:
     server = cluster.answering(RaftServer).get(name)
     if server is None:
         return tr("strategies.raft-cannot-catch-up", name=name)
-    if server.remembers and server.foreign(origin):
+    if server.remembers and server.is_foreign(origin):
         return tr("strategies.raft-other-cluster", name=name)
     return ""
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from operator import attrgetter
 
+from capgame.compat.members import aliased
 from capgame.sim.waiting import Watermark
 from capgame.strategies.raft.messages import ConfirmLeadership
 from capgame.strategies.raft.replication import LogReplication, PeerProgress
@@ -19,37 +20,38 @@ from capgame.strategies.raft.server import RaftRole
 
 CONFIRM_BATCH_US = 30_000  # minimum time between confirmation rounds while one is outstanding
 
-LAST_REPLY_TIME: Callable[[PeerProgress], int] = attrgetter("heard")
+LAST_REPLY_TIME: Callable[[PeerProgress], int] = attrgetter("replied_at")
 LAST_ACKED_SEND_TIME: Callable[[PeerProgress], int] = attrgetter("acknowledged")
 
 
+@aliased
 class LeaderAuthority:
     """Tracks the latest time at which a majority is known to have followed this leader."""
 
     def __init__(self, leader: RaftRole, replication: LogReplication) -> None:
         self.leader, self.replication, self.server, self.node = leader, replication, leader.server, leader.node
         self.clock = clock = leader.node.clock
-        self.sure = True  # false once a transfer has voided the lease
+        self.lease_allowed = True  # false once a transfer has voided the lease
         self.began = self.node.now  # start of this leadership, or the last knob change
         self.followed = -self.server.timeout  # latest send time that a majority has acknowledged
         self.following, self.time = Watermark(lambda: self.followed), Watermark(lambda: clock.teller.now)
         self.reading = -self.server.timeout  # arrival time of the latest read that needs confirmation
 
-    def deserted(self) -> bool:
+    def has_lost_quorum(self) -> bool:
         """Return whether no majority has replied for an election timeout (6.2)."""
         now = self.node.now
-        return now - max(self.began, self.replication.held(LAST_REPLY_TIME, now)) >= self.server.timeout
+        return now - max(self.began, self.replication.majority_value(LAST_REPLY_TIME, now)) >= self.server.timeout
 
-    def hear(self, peer: PeerProgress, sent: int) -> None:
+    def record_reply(self, peer: PeerProgress, sent: int) -> None:
         """Record a peer's reply to a request sent at time `sent`."""
         before, followed = peer.acknowledged, self.followed
-        peer.heard = self.clock.teller.now
+        peer.replied_at = self.clock.teller.now
         if sent > before:
             peer.acknowledged = sent
             if before <= followed < sent and followed < self.reading:  # this reply may complete a majority
-                self.count_followers(peer.heard)
+                self.count_followers(peer.replied_at)
 
-    async def confirmed(self) -> bool:
+    async def confirm_leadership(self) -> bool:
         """Wait for a majority to answer a request sent after this call. Return False after an election timeout.
 
         Reads that arrive during a round share the next one. If a reply is lost, the reply to the next heartbeat also
@@ -60,7 +62,7 @@ class LeaderAuthority:
         self.reading = arrived_at
         self.count_followers(arrived_at)
         if opens_round and self.replication.asked < arrived_at and self.followed < arrived_at:
-            node.after(self.replication.asked + CONFIRM_BATCH_US - arrived_at, self.ask)
+            node.after(self.replication.asked + CONFIRM_BATCH_US - arrived_at, self.start_round)
         await node.wait_for((self.following, arrived_at), (self.time, arrived_at + self.server.timeout))
         return self.followed >= arrived_at
 
@@ -69,12 +71,12 @@ class LeaderAuthority:
         if self.reading <= self.followed:
             return  # no read is waiting
         before = self.followed
-        self.followed = self.replication.held(LAST_ACKED_SEND_TIME, now)
-        self.ask()
+        self.followed = self.replication.majority_value(LAST_ACKED_SEND_TIME, now)
+        self.start_round()
         if self.followed > before:
             self.node.signal()
 
-    def ask(self, _: None = None) -> None:
+    def start_round(self, _: None = None) -> None:
         """Start a confirmation round if a read is waiting and the previous round is complete or old enough."""
         asked = self.replication.asked
         if self.reading <= asked or self.reading <= self.followed:
@@ -84,15 +86,15 @@ class LeaderAuthority:
             self.replication.asked = now
             node.broadcast(ConfirmLeadership(self.server.term, now, self.leader.log.origin))
 
-    def leased(self) -> bool:
+    def has_lease(self) -> bool:
         """Return whether recent replies from a majority guarantee that no other leader can be elected yet.
 
         A tenth of the timeout is reserved for clock drift. A transfer voids the lease for the rest of the term, because
         the successor may be paused and start its election much later.
         """
         now = self.node.now
-        since = self.replication.held(LAST_ACKED_SEND_TIME, now)
-        return self.sure and self.began <= since and now < since + self.lease_us()
+        since = self.replication.majority_value(LAST_ACKED_SEND_TIME, now)
+        return self.lease_allowed and self.began <= since and now < since + self.lease_us()
 
     def lease_us(self) -> int:
         """Return the length of a lease, counted from when the request was sent."""

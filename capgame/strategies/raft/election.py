@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.sim.call import NoQuorum
 from capgame.sim.handlers import on
 from capgame.strategies.raft.knobs import PRE_VOTE
@@ -16,13 +17,14 @@ class Follower(RaftRole):
 
     async def main(self) -> None:
         server = self.server
-        await server.alarm.ring()
-        while not server.counts or self.node.machine.fenced:
-            server.rest()
-            await server.alarm.ring()
+        await server.election_timer.ring()
+        while not server.is_voter or self.node.machine.fenced:
+            server.reset_election_timer()
+            await server.election_timer.ring()
         server.campaign()
 
 
+@aliased
 class Candidate(RaftRole):
     """Runs pre-votes and elections until it wins or finds a leader or a newer term.
 
@@ -34,28 +36,28 @@ class Candidate(RaftRole):
     def __init__(self, server: RaftServer, handed: bool = False) -> None:
         super().__init__(server)
         self.handed = handed
-        self.rivalled = False  # another candidate is running in the same term
+        self.has_rival = False  # another candidate is running in the same term
 
     async def main(self) -> None:
         server, node = self.server, self.node
         server.leader = None
         while not node.machine.fenced:
-            server.rest()
-            if self.handed or not node.knob(PRE_VOTE) or await self.poll(server.term + 1, pre=True):
+            server.reset_election_timer()
+            if self.handed or not node.knob(PRE_VOTE) or await self.request_votes(server.term + 1, pre=True):
                 self.campaign()
-                if await self.poll(server.term, pre=False):
+                if await self.request_votes(server.term, pre=False):
                     self.win()
                     return
             self.handed = False
-            await server.alarm.ring()
-            if self.rivalled:
+            await server.election_timer.ring()
+            if self.has_rival:
                 node.reached("split-vote")
         server.follow()
 
     def campaign(self) -> None:
         """Start a new term and vote for this node."""
-        self.rivalled = False
-        self.server.promise(self.server.term + 1, self.node.name)
+        self.has_rival = False
+        self.server.save_vote(self.server.term + 1, self.node.name)
         self.node.note(f"campaigns {self.server.term}")
 
     def win(self) -> None:
@@ -63,19 +65,21 @@ class Candidate(RaftRole):
             self.node.reached("handed-over")
         self.server.lead()
 
-    async def poll(self, term: int, *, pre: bool) -> bool:
+    async def request_votes(self, term: int, *, pre: bool) -> bool:
         """Request votes, and return whether a majority granted them. During a change, poll each voter set in turn."""
         server, log = self.server, self.log.entries
         request = RequestVote(term, log.last, log.last_term, pre, self.handed, self.log.origin)
         try:
             for voters in self.log.membership.quorums:
-                within = max(1, server.alarm.left)
-                await self.node.quorum(request, need=len(voters) // 2 + 1, within=within, accept=self.count, to=voters)
+                within = max(1, server.election_timer.left)
+                await self.node.quorum(
+                    request, need=len(voters) // 2 + 1, within=within, accept=self.count_vote, to=voters
+                )
         except NoQuorum:
             return False
         return True
 
-    def count(self, vote: RequestVoteReply) -> bool:
+    def count_vote(self, vote: RequestVoteReply) -> bool:
         """Return whether the vote was granted. A newer term in the reply ends this candidacy."""
         self.server.observe(vote.term)
         return vote.granted
@@ -84,5 +88,5 @@ class Candidate(RaftRole):
     def vote(self, source: str, ask: RequestVote) -> RequestVoteReply | None:
         """Handle a vote request as usual, and note whether it comes from a rival candidate."""
         if source != self.node.name and ask.term == self.server.term and not ask.pre:
-            self.rivalled = True
+            self.has_rival = True
         return self.server.vote(source, ask)

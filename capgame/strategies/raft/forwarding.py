@@ -23,7 +23,7 @@ class LeaderForwarding(NodeComponent):
             return self.server.log.state_machine.read(request, node.name)
         if source in node.cluster.members:
             return Refused(Reason(ReasonCode.NOT_LEADER, node=node.name))
-        if not self.server.counts:
+        if not self.server.is_voter:
             return await self.search(request)
         if leader in (None, node.name):
             return Refused(Reason(ReasonCode.HEARS_NO_LEADER, node=node.name))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from capgame.compat.members import aliased
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import on
@@ -34,6 +35,7 @@ class PendingRejoin:
         self.boot, self.proof = boot, 0
 
 
+@aliased
 class Leader(RaftRole):
     """Appends client requests to the log, replicates them, and replies."""
 
@@ -43,49 +45,49 @@ class Leader(RaftRole):
         super().__init__(server)
         self.replication = LogReplication(server, self._voters_committed)
         self.authority = LeaderAuthority(self, self.replication)
-        self.returning: dict[str, PendingRejoin] = {}
-        self.reconfiguration = Reconfiguration(self.replication, self.leave)
-        self.first = 0  # index of this term's no-op entry
-        self.beat = Alarm(self.node)
+        self.rejoining: dict[str, PendingRejoin] = {}
+        self.reconfiguration = Reconfiguration(self.replication, self.step_down)
+        self.noop_index = 0  # index of this term's no-op entry
+        self.heartbeat_timer = Alarm(self.node)
         self.successor: str | None = None
         server.status = ""
 
     def voters_changed(self) -> None:
-        self.replication.gather()
+        self.replication.update_targets()
 
     def _voters_committed(self) -> None:
-        self.reconfiguration.go_on()
+        self.reconfiguration.advance()
 
     async def main(self) -> None:
         node = self.node
-        self.first = self.replication.append(None)
-        while not (node.machine.fenced or (node.knob(CHECK_QUORUM) and self.authority.deserted())):
+        self.noop_index = self.replication.append(None)
+        while not (node.machine.fenced or (node.knob(CHECK_QUORUM) and self.authority.has_lost_quorum())):
             self.replication.replicate(beat=True)
             self.authority.count_followers(node.now)  # the set that forms a majority may have changed
             node.signal()  # let waiting reads time out
             sleep_started = node.now
-            self.beat.set(self.server.beat_us)
-            await self.beat.ring()
+            self.heartbeat_timer.set(self.server.heartbeat_us)
+            await self.heartbeat_timer.ring()
             if node.now - sleep_started > self.server.timeout and node.knob(READS) == "lease":
                 node.reached("lease-outlived-by-a-pause")
         if node.machine.fenced:
-            self.leave("is fenced")
+            self.step_down("is fenced")
             return
         node.reached("leader-stepped-down-by-check-quorum")
-        self.leave("hears no majority")
+        self.step_down("hears no majority")
 
-    def begin_anew(self) -> None:
+    def reset_lease(self) -> None:
         """Discard the lease and send a heartbeat now, because earlier replies were given under other knob values."""
         self.authority.began = self.node.now
-        self.beat.set(0)
+        self.heartbeat_timer.set(0)
 
-    def leave(self, why: str) -> None:
+    def step_down(self, why: str) -> None:
         """Step down to follower in the same term."""
         self.node.note(f"steps down: {why}")
         self.server.leader = None
         self.server.follow()
 
-    def peer(self, source: str, term: int) -> PeerProgress | None:
+    def progress_of(self, source: str, term: int) -> PeerProgress | None:
         """Return the replying peer's progress, or None unless the reply is for this term. A newer term deposes us."""
         server = self.server
         if term > server.term:
@@ -93,45 +95,45 @@ class Leader(RaftRole):
         return self.replication.progress.get(source) if term == server.term and self.node.role is self else None
 
     @on(ConfirmLeadershipReply)
-    def confirm(self, source: str, answer: ConfirmLeadershipReply) -> None:
+    def on_confirm_reply(self, source: str, answer: ConfirmLeadershipReply) -> None:
         term, sent = answer
-        if (peer := self.peer(source, term)) is not None:
-            self.authority.hear(peer, sent)
+        if (peer := self.progress_of(source, term)) is not None:
+            self.authority.record_reply(peer, sent)
 
     @on(AppendEntriesReply)
-    def appended(self, source: str, answer: AppendEntriesReply) -> None:
-        peer = self.peer(source, answer.term)
+    def on_append_reply(self, source: str, answer: AppendEntriesReply) -> None:
+        peer = self.progress_of(source, answer.term)
         if peer is None:
             return
         if source in self.replication.wiped:
-            self.invite(source)  # its ReadmitReply was lost, or this reply predates the wipe
+            self.readmit(source)  # its ReadmitReply was lost, or this reply predates the wipe
             return
-        self.authority.hear(peer, answer.sent)
-        self.learn(source, answer)
+        self.authority.record_reply(peer, answer.sent)
+        self.update_progress(source, answer)
 
-    def learn(self, source: str, answer: AppendEntriesReply) -> None:
+    def update_progress(self, source: str, answer: AppendEntriesReply) -> None:
         """Update a follower's progress from its reply, and send the entries that it lacks."""
         node, log, peer = self.node, self.log.entries, self.replication.progress[source]
         if answer.ok:
-            self.agree(source, answer.upto)
+            self.record_match(source, answer.upto)
         else:
-            if answer.upto < peer.match and answer.sent > peer.agreed:
+            if answer.upto < peer.match and answer.sent > peer.matched_at:
                 peer.match = 0  # it rejects entries that it acknowledged earlier, so its disk has lost them
-            if answer.upto < peer.match or answer.sent < peer.back:
+            if answer.upto < peer.match or answer.sent < peer.rewound_at:
                 # Ignore rejections of messages sent before the last step back. Otherwise one reordering makes the
                 # leader resend everything once per message in flight.
                 return
-            peer.next, peer.back = log.upto(answer.upto, answer.upto_term) + 1, node.now
+            peer.next, peer.rewound_at = log.upto(answer.upto, answer.upto_term) + 1, node.now
             peer.probing = True
         if node.role is self and peer.next <= log.last:
             self.replication.ship(peer.next, [source])
 
-    def agree(self, source: str, upto: int) -> None:
+    def record_match(self, source: str, upto: int) -> None:
         """Record that the log of `source` matches this one up to index `upto` (its matchIndex)."""
-        self.replication.agree(source, upto)
+        self.replication.record_match(source, upto)
         if source == self.successor:
             self.hand_over()
-        self.reconfiguration.hear(source, upto)
+        self.reconfiguration.record_match(source, upto)
 
     @on(Write)
     async def write(self, source: str, write: Write) -> Reply:
@@ -145,26 +147,26 @@ class Leader(RaftRole):
 
     @on(Read)
     async def read(self, source: str, read: Read) -> Reply:
-        """Serve a read using the method chosen by `way_to_read`."""
-        node, log, method = self.node, self.log, self.way_to_read()
+        """Serve a read using the method chosen by `read_method`."""
+        node, log, method = self.node, self.log, self.read_method()
         if method == "log":
             index = self.replication.append(read)
             self.replication.replicate()
             await node.wait_for((log.committed, index))
         elif method != "local":
-            if not self.is_settled():
-                await node.wait_until(self.is_settled)
-            if not (method == "lease" and self.authority.leased()) and not await self.authority.confirmed():
+            if not self.has_committed_in_term():
+                await node.wait_until(self.has_committed_in_term)
+            if not (method == "lease" and self.authority.has_lease()) and not await self.authority.confirm_leadership():
                 return Refused(Reason(ReasonCode.NO_MAJORITY, node=node.name))
         if method in ("lease", "local"):
             sight_if_superseded(node, self.server.term, read.key, read.identity)
         return log.state_machine.read(read, node.name)
 
-    def is_settled(self) -> bool:
+    def has_committed_in_term(self) -> bool:
         """Return whether an entry of this term is committed. Until then the commit index may be stale."""
-        return self.log.commit >= self.first > 0
+        return self.log.commit >= self.noop_index > 0
 
-    def way_to_read(self) -> str:
+    def read_method(self) -> str:
         """Return the read method, from the knob and any operator override: `log`, `index`, `lease` or `local`.
 
         During a transfer `index` replaces `log`, because the successor must not fall behind.
@@ -188,7 +190,7 @@ class Leader(RaftRole):
         assert self.successor is not None, "nobody to hand over to"
         match = self.replication.progress[self.successor].match
         if match == self.log.entries.last and self.node.role is self:
-            self.authority.sure = False
+            self.authority.lease_allowed = False
             self.node.send(self.successor, TimeoutNow(self.server.term, self.log.origin))
 
     async def _time_out_transfer(self, to: str) -> None:
@@ -207,13 +209,13 @@ class Leader(RaftRole):
         Such a node missed its own removal, and only an earlier leader knew that it still had to be sent that entry.
         """
         replication = self.replication
-        if source not in (self.node.name, *replication.audience) and ask.origin == self.log.origin:
+        if source not in (self.node.name, *replication.targets) and ask.origin == self.log.origin:
             replication.leaving = (*replication.leaving, source)
-            replication.gather()
+            replication.update_targets()
         return self.server.vote(source, ask)
 
     @on(WipedReply)
-    def blank(self, source: str, news: WipedReply) -> None:
+    def on_wiped_reply(self, source: str, news: WipedReply) -> None:
         """Handle a reply from a wiped node, which has forgotten its votes and the entries that it acknowledged.
 
         The node counts again once it holds an entry that was appended after this reply and committed by a majority
@@ -221,28 +223,28 @@ class Leader(RaftRole):
         another node, which would have reported the newer term. A candidate that could still use such a vote lacks the
         entry and cannot win.
         """
-        if self.peer(source, news.answer.term) is None:
+        if self.progress_of(source, news.answer.term) is None:
             return
-        replication, rejoin = self.replication, self.returning.get(source)
+        replication, rejoin = self.replication, self.rejoining.get(source)
         if rejoin is None or news.boot > rejoin.boot:
-            replication.meet(source)
-            rejoin = self.returning[source] = PendingRejoin(news.boot)
-            replication.distrust(tuple(dict.fromkeys((*replication.wiped, source))))
+            replication.reset_progress(source)
+            rejoin = self.rejoining[source] = PendingRejoin(news.boot)
+            replication.set_wiped(tuple(dict.fromkeys((*replication.wiped, source))))
             rejoin.proof = self.replication.append(None)  # a new entry, since older ones may have counted this node
             replication.replicate()
         if news.boot == rejoin.boot and source in replication.wiped:
-            self.learn(source, news.answer)
-            self.invite(source)
+            self.update_progress(source, news.answer)
+            self.readmit(source)
 
-    def invite(self, peer: str) -> None:
+    def readmit(self, peer: str) -> None:
         """Readmit a wiped peer once its proof entry is committed and it holds that entry."""
-        node, log, rejoin = self.node, self.log, self.returning[peer]
+        node, log, rejoin = self.node, self.log, self.rejoining[peer]
         if node.role is self and min(self.replication.progress[peer].match, log.commit) >= rejoin.proof:
             node.send(peer, Readmit(self.server.term, rejoin.boot, log.commit, log.memberships.at(log.commit)))
 
     @on(ReadmitReply)
-    def welcomed(self, source: str, news: ReadmitReply) -> None:
+    def on_readmit_reply(self, source: str, news: ReadmitReply) -> None:
         """Stop treating `source` as wiped, once it confirms that it has been readmitted."""
-        rejoin = self.returning.get(source)
-        if self.peer(source, news.term) is not None and rejoin is not None and rejoin.boot == news.boot:
-            self.replication.distrust(tuple(name for name in self.replication.wiped if name != source))
+        rejoin = self.rejoining.get(source)
+        if self.progress_of(source, news.term) is not None and rejoin is not None and rejoin.boot == news.boot:
+            self.replication.set_wiped(tuple(name for name in self.replication.wiped if name != source))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from capgame.compat.members import aliased
 from capgame.i18n import tr
 from capgame.strategies.raft.messages import TimeoutNow
 from capgame.strategies.raft.replication import MAX_BATCH_ENTRIES, LogReplication
@@ -11,6 +12,7 @@ from capgame.strategies.raft.replication import MAX_BATCH_ENTRIES, LogReplicatio
 CATCH_UP_TIMEOUT_US = 10_000_000
 
 
+@aliased
 class Reconfiguration:
     """Drives a membership change on the leader. `leave(reason)` makes the leader step down."""
 
@@ -29,8 +31,8 @@ class Reconfiguration:
         self.admitting = True
         replication.newcomers = tuple(name for name in voters if name not in self.log.members)
         for name in replication.newcomers:
-            replication.meet(name)  # discard any progress from an earlier membership
-        replication.gather()
+            replication.reset_progress(name)  # discard any progress from an earlier membership
+        replication.update_targets()
         self.node.spawn(self.admit, voters)
 
     async def admit(self, voters: tuple[str, ...]) -> None:
@@ -46,7 +48,7 @@ class Reconfiguration:
             server.status = tr("strategies.raft-gave-up-change", late=", ".join(late))
             node.note(f"gives up changing voters: {' '.join(late)} lag")
             node.tell_console(f"{node.name} {server.status}")
-            replication.gather()
+            replication.update_targets()
             return
         replication.append(self.log.membership.towards(voters))
         replication.newcomers = ()
@@ -57,16 +59,16 @@ class Reconfiguration:
         close_enough = self.replication.progress[peer].match >= max(1, self.log.entries.last - MAX_BATCH_ENTRIES)
         return close_enough and peer not in self.replication.wiped
 
-    def hear(self, source: str, upto: int) -> None:
+    def record_match(self, source: str, upto: int) -> None:
         """Handle a follower's progress: a new voter may have caught up, or an old one received its removal."""
         replication = self.replication
         if self.admitting:
             self.node.signal()
         if source in replication.leaving and upto >= self.log.memberships.index:
             replication.leaving = tuple(name for name in replication.leaving if name != source)
-            replication.gather()
+            replication.update_targets()
 
-    def go_on(self) -> None:
+    def advance(self) -> None:
         """Continue after a membership commits: leave the joint phase, or finish, stepping down if removed."""
         node, members, replication = self.node, self.log.membership, self.replication
         if members.old:

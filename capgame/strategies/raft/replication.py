@@ -6,25 +6,27 @@ from collections.abc import Callable, Sequence
 from operator import attrgetter
 from typing import Any
 
+from capgame.compat.members import aliased
 from capgame.strategies.raft.messages import AppendEntries, InstallSnapshot
 from capgame.strategies.raft.server import RaftServer
 from capgame.values.log import LogEntry
 from capgame.values.quorum import Membership
 
 
+@aliased
 class PeerProgress:
     """The leader's view of one peer. Times are in microseconds on the leader's clock."""
 
-    __slots__ = ("acknowledged", "agreed", "back", "heard", "match", "next", "probing", "told")
+    __slots__ = ("acknowledged", "match", "matched_at", "next", "probing", "replied_at", "rewound_at", "sent_at")
 
     def __init__(self, last: int, never: int) -> None:
         self.next = last + 1  # the paper's nextIndex; initially assumes that the peer is up to date
         self.match = 0  # the paper's matchIndex
         self.probing = False  # the match point is unknown, so send one message at a time
-        self.agreed = 0  # when `match` last increased
-        self.back = 0  # when `next` last decreased
-        self.told = never  # when entries or a heartbeat were last sent to it
-        self.heard = never  # when its last reply arrived
+        self.matched_at = 0  # when `match` last increased
+        self.rewound_at = 0  # when `next` last decreased
+        self.sent_at = never  # when entries or a heartbeat were last sent to it
+        self.replied_at = never  # when its last reply arrived
         self.acknowledged = never  # send time of the latest request that it answered
 
 
@@ -35,6 +37,7 @@ MAX_PROMPT_BACKLOG = 8  # with at most this many uncommitted entries, replies co
 MATCH_INDEX: Callable[[PeerProgress], int] = attrgetter("match")
 
 
+@aliased
 class LogReplication:
     """Tracks each peer's progress, sends entries, and advances the commit index.
 
@@ -49,13 +52,13 @@ class LogReplication:
         self.newcomers: tuple[str, ...] = ()  # future voters that are catching up
         self.leaving: tuple[str, ...] = ()  # removed voters that have yet to receive their removal
         self.asked = -server.timeout  # when a message that confirms leadership last went to all peers
-        self.gather()
+        self.update_targets()
 
-    def gather(self) -> None:
-        """Recompute `audience`, the replication targets: current, future and departing voters."""
+    def update_targets(self) -> None:
+        """Recompute `targets`, the replication targets: current, future and departing voters."""
         wanted = (*self.log.members, *self.newcomers, *self.leaving)
-        self.audience = tuple(name for name in dict.fromkeys(wanted) if name != self.node.name)
-        for peer in self.audience:
+        self.targets = tuple(name for name in dict.fromkeys(wanted) if name != self.node.name)
+        for peer in self.targets:
             if peer not in self.progress:
                 self.progress[peer] = self._new_progress()
         self._rebuild_quorums()
@@ -63,26 +66,26 @@ class LogReplication:
     def _new_progress(self) -> PeerProgress:
         return PeerProgress(self.log.entries.last, -self.server.timeout)
 
-    def meet(self, peer: str) -> None:
+    def reset_progress(self, peer: str) -> None:
         """Reset a peer's progress, discarding its earlier replies."""
         self.progress[peer] = self._new_progress()
         self._rebuild_quorums()
 
-    def distrust(self, wiped: tuple[str, ...]) -> None:
+    def set_wiped(self, wiped: tuple[str, ...]) -> None:
         """Set the wiped peers, which are excluded from quorums until they are readmitted."""
         self.wiped = wiped
         self._rebuild_quorums()
 
     def _rebuild_quorums(self) -> None:
         """Cache, for each voter set, the peers' progress and how many voters may lag behind a majority."""
-        counted = {name: self.progress[name] for name in self.audience}
+        counted = {name: self.progress[name] for name in self.targets}
         counted |= {name: self._new_progress() for name in self.wiped}
         self._quorums = [
             ([counted[name] for name in voters if name != self.node.name], (len(voters) - 1) // 2)
             for voters in self.log.membership.quorums
         ]
 
-    def held(self, far: Callable[[PeerProgress], int], own: int) -> int:
+    def majority_value(self, far: Callable[[PeerProgress], int], own: int) -> int:
         """Return the highest value of `far(peer)` that a majority of every voter set has reached.
 
         No peer is ahead of the leader, so the leader's value `own` matters only when it is the sole voter.
@@ -94,13 +97,13 @@ class LogReplication:
         now, last = self.node.now, self.log.entries.last
         batches: dict[tuple[int, int], list[str]] = {}  # (first index, maximum entries) -> peers
         all_contacted = True
-        for name in self.audience:
+        for name in self.targets:
             peer = self.progress[name]
             if peer.next <= last and not peer.probing:
                 batches.setdefault((peer.next, MAX_BATCH_ENTRIES), []).append(name)
             elif beat and self._needs_heartbeat(peer, now):
                 batches.setdefault((peer.next, 0), []).append(name)
-            elif peer.told != now:
+            elif peer.sent_at != now:
                 all_contacted = False
         for (index, limit), peers in batches.items():
             self.ship(index, peers, limit)
@@ -112,8 +115,8 @@ class LogReplication:
 
         On an overloaded peer, entries wait in the queue but heartbeats do not.
         """
-        beat_us = self.server.beat_us
-        return peer.told <= now - beat_us // 2 or peer.acknowledged < now - RESPONSIVE_HEARTBEATS * beat_us
+        beat_us = self.server.heartbeat_us
+        return peer.sent_at <= now - beat_us // 2 or peer.acknowledged < now - RESPONSIVE_HEARTBEATS * beat_us
 
     def ship(self, index: int, peers: Sequence[str], most: int = MAX_BATCH_ENTRIES) -> None:
         """Send up to `most` entries from `index` on, or the snapshot if they have been compacted.
@@ -133,7 +136,7 @@ class LogReplication:
             index += len(entries)
         for name in peers:
             peer = self.progress[name]
-            peer.told, peer.probing = now, peer.probing or needs_snapshot
+            peer.sent_at, peer.probing = now, peer.probing or needs_snapshot
             if not peer.probing:
                 peer.next = index
 
@@ -146,26 +149,26 @@ class LogReplication:
             log.count_voters()
         log.store()
         if log.members == (node.name,):
-            self.count()  # the sole voter gets no replies to trigger a commit
+            self.advance_commit()  # the sole voter gets no replies to trigger a commit
         return index
 
-    def agree(self, source: str, upto: int) -> None:
+    def record_match(self, source: str, upto: int) -> None:
         """Record that a follower's log matches up to `upto`, and commit if possible."""
         peer = self.progress[source]
         if upto > self.log.entries.last:
             upto = self.log.entries.last  # its snapshot has entries that this node lost to lying disks
         if upto > peer.match:
-            peer.match, peer.agreed = upto, self.node.now
+            peer.match, peer.matched_at = upto, self.node.now
         if peer.next <= upto:
             peer.next = upto + 1
         peer.probing = False
         if upto > self.log.commit:
-            self.count()
+            self.advance_commit()
 
-    def count(self) -> None:
+    def advance_commit(self) -> None:
         """Commit the highest index that a majority holds, if that entry is from this term (5.4.2)."""
         log = self.log
-        index = self.held(MATCH_INDEX, log.entries.last)
+        index = self.majority_value(MATCH_INDEX, log.entries.last)
         if index > log.commit and self.committable(index):
             changing = log.is_changing
             self.server.advance(index)

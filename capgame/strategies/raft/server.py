@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from capgame.compat.members import aliased
 from capgame.sim.alarm import Alarm
 from capgame.sim.handlers import NodeComponent, Role, on
 from capgame.strategies.raft.knobs import CHECK_QUORUM, ELECTION_TIMEOUT, LEADER, READS
@@ -50,13 +51,14 @@ class RoleFactories:
     leader: type[RaftRole]
 
 
+@aliased
 class RaftServer(NodeComponent):
     """A server's persistent state, election timer, and handlers for requests from leaders and candidates."""
 
     def __init__(self, node: Strategy, roles: RoleFactories) -> None:
         self.node, self.roles = node, roles
         disk = node.disk
-        self.heed_timeout()
+        self.reload_timeout()
         if node.boot == 1:
             self._initialize_disk(node.knob(LEADER))
         self.remembers: bool = disk.get("remembers", False)  # false after a wipe, until it is readmitted
@@ -66,8 +68,8 @@ class RaftServer(NodeComponent):
         self.log = ReplicatedLog(node, base, self._voters_changed)
         self.leader: str | None = None
         # When a leader was last heard. A restarted voter assumes just now, since it may have granted a lease.
-        self.heard = node.now if node.boot > 1 else -self.timeout
-        self.alarm = Alarm(node)
+        self.leader_heard_at = node.now if node.boot > 1 else -self.timeout
+        self.election_timer = Alarm(node)
         self.status = ""  # result of the last operator move on this leader, for display
 
     def _initialize_disk(self, leader: str) -> None:
@@ -81,13 +83,13 @@ class RaftServer(NodeComponent):
         if isinstance(self.node.role, RaftRole):
             self.node.role.voters_changed()
 
-    def heed_timeout(self) -> None:
+    def reload_timeout(self) -> None:
         """Cache the election timeout knob, which is needed for every message."""
         self.timeout = self.node.knob(ELECTION_TIMEOUT)  # the minimum, in microseconds
-        self.beat_us = self.timeout // 10  # heartbeat interval
+        self.heartbeat_us = self.timeout // 10  # heartbeat interval
 
     @property
-    def counts(self) -> bool:
+    def is_voter(self) -> bool:
         """Whether this server can vote: it is a member and is not recovering from a wipe."""
         return self.remembers and self.node.name in self.log.members
 
@@ -103,7 +105,7 @@ class RaftServer(NodeComponent):
         else:
             self.follow()
 
-    def promise(self, term: int, voted: str | None) -> None:
+    def save_vote(self, term: int, voted: str | None) -> None:
         """Set and sync the current term and vote."""
         assert term >= self.term, "a term never goes back"
         disk = self.node.disk
@@ -114,14 +116,14 @@ class RaftServer(NodeComponent):
     def observe(self, term: int) -> None:
         """Become a follower in `term` if it is newer than the current term."""
         if term > self.term:
-            self.promise(term, None)
+            self.save_vote(term, None)
             self.leader = None
             self.follow()
 
     def follow(self) -> None:
         """Become a follower. An existing one keeps its timer, or repeated newer terms could stop it campaigning."""
         if not isinstance(self.node.role, self.roles.follower):
-            self.rest()
+            self.reset_election_timer()
             self.node.become(self.roles.follower(self))
 
     def campaign(self, *, handed: bool = False) -> None:
@@ -133,12 +135,12 @@ class RaftServer(NodeComponent):
         self.node.take_lead(self.term)
         self.node.become(self.roles.leader(self))
 
-    def rest(self) -> None:
+    def reset_election_timer(self) -> None:
         """Reset the election timer to a new random timeout."""
         timeout = self.timeout
-        self.alarm.set(self.node.random_us(timeout, 2 * timeout))
+        self.election_timer.set(self.node.random_us(timeout, 2 * timeout))
 
-    def foreign(self, origin: int) -> bool:
+    def is_foreign(self, origin: int) -> bool:
         """Return whether `origin` is another cluster's. A wiped node instead adopts the first origin that it sees."""
         own_origin = self.log.origin
         if origin == own_origin:
@@ -153,33 +155,35 @@ class RaftServer(NodeComponent):
         self.remembers = self.node.disk["remembers"] = True
         self.log.secede(membership)
         self.node.note(f"secedes with {membership}")
-        self.leader, self.heard = None, -self.timeout  # the old leader has no lease on the new cluster
-        self.rest()
+        self.leader, self.leader_heard_at = None, -self.timeout  # the old leader has no lease on the new cluster
+        self.reset_election_timer()
         self.node.become(self.roles.follower(self))
 
     @on(RequestVote)
     def vote(self, source: str, ask: RequestVote) -> RequestVoteReply | None:
         """Grant one vote per term, to a candidate whose log is at least as up to date (5.4.1)."""
-        if not self.remembers or self.foreign(ask.origin):
+        if not self.remembers or self.is_foreign(ask.origin):
             return None  # a wiped node may already have voted in this term
         if ask.pre:
-            return RequestVoteReply(self.term, ask.term > self.term and self.electable(ask) and not self.led())
+            return RequestVoteReply(
+                self.term, ask.term > self.term and self.is_up_to_date(ask) and not self.has_recent_leader()
+            )
         if self.keeps_its_leader() and not ask.handed:
             return RequestVoteReply(self.term, False)
         self.observe(ask.term)
-        granted = ask.term == self.term and self.voted in (None, source) and self.electable(ask)
+        granted = ask.term == self.term and self.voted in (None, source) and self.is_up_to_date(ask)
         if granted:
-            self.promise(self.term, source)
-            self.rest()
+            self.save_vote(self.term, source)
+            self.reset_election_timer()
         return RequestVoteReply(self.term, granted)
 
-    def electable(self, ask: RequestVote) -> bool:
+    def is_up_to_date(self, ask: RequestVote) -> bool:
         """Return whether the candidate's log is at least as up to date as this one."""
         return self.log.entries.behind(ask.last, ask.last_term)
 
-    def led(self) -> bool:
+    def has_recent_leader(self) -> bool:
         """Return whether this server is leader or has heard from one within the minimum election timeout."""
-        return isinstance(self.node.role, self.roles.leader) or self.node.now - self.heard < self.timeout
+        return isinstance(self.node.role, self.roles.leader) or self.node.now - self.leader_heard_at < self.timeout
 
     def keeps_its_leader(self) -> bool:
         """Return whether to reject vote requests without even adopting their term (dissertation 4.2.3).
@@ -187,11 +191,11 @@ class RaftServer(NodeComponent):
         The leader may hold a lease, or the candidate may merely be cut off from a working leader. With `check-quorum`,
         a leader that has lost its majority steps down, so this cannot block an election for long.
         """
-        return (self.node.knob(CHECK_QUORUM) or self.node.knob(READS) == "lease") and self.led()
+        return (self.node.knob(CHECK_QUORUM) or self.node.knob(READS) == "lease") and self.has_recent_leader()
 
     @on(TimeoutNow)
     def campaign_now(self, source: str, ask: TimeoutNow) -> None:
-        if ask.term == self.term and self.counts and not self.foreign(ask.origin):
+        if ask.term == self.term and self.is_voter and not self.is_foreign(ask.origin):
             self.campaign(handed=True)
 
     @on(AppendEntries)
@@ -203,18 +207,18 @@ class RaftServer(NodeComponent):
         log = self.log.entries
         if not log.matches(prev, prev_term):
             upto = log.upto(prev, prev_term)
-            self.report(source, AppendEntriesReply(self.term, False, upto, log.term(upto), sent))
+            self.send_append_reply(source, AppendEntriesReply(self.term, False, upto, log.term(upto), sent))
             return
         index = self.log.merge(prev, entries) if entries else max(prev, log.start)
         self.advance(commit if commit < index else index)
-        self.report(source, AppendEntriesReply(self.term, True, index, log.term(index), sent))
+        self.send_append_reply(source, AppendEntriesReply(self.term, True, index, log.term(index), sent))
 
     def is_led_by(self, source: str, term: int, sent: int, origin: int) -> bool:
         """Return whether a request is from the current leader, and follow it if so. A stale leader is rejected."""
-        if self.foreign(origin):
+        if self.is_foreign(origin):
             return False
         if term < self.term:
-            self.report(source, AppendEntriesReply(self.term, False, 0, 0, sent))
+            self.send_append_reply(source, AppendEntriesReply(self.term, False, 0, 0, sent))
             return False
         self.hear_leader(source, term)
         return True
@@ -224,15 +228,15 @@ class RaftServer(NodeComponent):
         if term > self.term or not isinstance(self.node.role, self.roles.follower):
             self.observe(term)
             self.follow()
-        self.leader, self.heard = source, self.node.clock.teller.now
-        self.rest()
+        self.leader, self.leader_heard_at = source, self.node.clock.teller.now
+        self.reset_election_timer()
 
     def advance(self, index: int) -> None:
         """Raise the commit index to `index`, if that is higher."""
         if index > self.log.commit:
             self.log.advance(index, compact=self.remembers)
 
-    def report(self, leader: str, answer: AppendEntriesReply) -> None:
+    def send_append_reply(self, leader: str, answer: AppendEntriesReply) -> None:
         """Send an append reply, wrapped in `WipedReply` while this server is recovering."""
         self.node.send(leader, answer if self.remembers else WipedReply(self.node.boot, answer))
 
@@ -244,20 +248,20 @@ class RaftServer(NodeComponent):
             return
         if saved.last > self.log.commit:  # a delayed, older snapshot would undo commits
             self.log.install(saved)
-        self.report(source, AppendEntriesReply(self.term, True, saved.last, saved.term, sent))
+        self.send_append_reply(source, AppendEntriesReply(self.term, True, saved.last, saved.term, sent))
 
     @on(ConfirmLeadership)
     def confirm(self, source: str, ask: ConfirmLeadership) -> None:
         """Answer a leadership check with the current term."""
         term, sent, origin = ask
-        if not self.remembers or self.foreign(origin):
+        if not self.remembers or self.is_foreign(origin):
             return
         if term >= self.term:
             self.hear_leader(source, term)
         self.node.send(source, ConfirmLeadershipReply(self.term, sent))
 
     @on(Readmit)
-    def welcome(self, source: str, news: Readmit) -> None:
+    def on_readmit(self, source: str, news: Readmit) -> None:
         """Finish recovery from a wipe, so that this server counts towards quorums again."""
         if news.term != self.term or news.boot != self.node.boot:
             return

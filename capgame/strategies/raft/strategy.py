@@ -118,11 +118,11 @@ class Raft(Strategy):
 
     def turned(self, knob: str) -> None:
         """Apply a knob change now: a leader sends a heartbeat, and others restart their timer if it has changed."""
-        self.server.heed_timeout()
+        self.server.reload_timeout()
         if isinstance(self.role, Leader):
-            self.role.begin_anew()
+            self.role.reset_lease()
         elif knob == ELECTION_TIMEOUT.name:
-            self.server.rest()
+            self.server.reset_election_timer()
             if isinstance(self.role, Candidate):
                 self.server.follow()  # its current vote request still uses the old timeout
 
@@ -137,7 +137,7 @@ class Raft(Strategy):
         server, log = self.server, self.log
         role = "" if self.role is None else self.role.word
         return NodeStatus(
-            role=role if server.counts or isinstance(self.role, Leader) else "non-voter",
+            role=role if server.is_voter or isinstance(self.role, Leader) else "non-voter",
             leads=isinstance(self.role, Leader),
             epoch=server.term,
             newest=log.entries.last,

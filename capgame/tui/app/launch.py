@@ -150,7 +150,7 @@ def launch_real_playground(text: str, backend: str, *, saves: str | None = None,
     from capgame.tui.real.playground import start_playground
 
     def first_screen(_: GameContext) -> Screen[None]:
-        return start_playground(PlaygroundState(text).setting, backend)
+        return start_playground(PlaygroundState(text).config, backend)
 
     options, progress = default_options(ink=RenderMode(ink) if ink else None), Progress(saves_folder(saves))
     app = CapgameApp(find_level(FIRST_LEVEL_ID), progress, options=options, first_screen=first_screen)

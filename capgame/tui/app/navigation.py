@@ -247,7 +247,7 @@ class Navigator:
             level = screen.attempt.puzzle.level
             return ShareLink(puzzle=level.id) if self._is_linkable(level) else ShareLink()
         if type(screen) is ShiftScreen:
-            seed = screen.setting.seed
+            seed = screen.config.seed
         elif screen is self._briefing or isinstance(screen, PostmortemScreen):
             seed = campaign.current_night
         else:
@@ -315,8 +315,8 @@ class Navigator:
         if message.level is not None:
             self.campaign = self._single_level_campaign(message.level)
         elif message.borrowed:
-            self.campaign = self._campaign_for_recorded(past.setting.level)
-        shift = ShiftScreen(self.campaign.level, past.setting.offer.name, race=race, start=start)
+            self.campaign = self._campaign_for_recorded(past.config.level)
+        shift = ShiftScreen(self.campaign.level, past.config.offer.name, race=race, start=start)
         previous_screen, points = self._app.screen, rewind.points
 
         def restore_earlier_run(_: None) -> None:

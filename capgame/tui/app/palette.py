@@ -33,7 +33,7 @@ class PaletteProvider(Provider):
         screen = self.screen
         if isinstance(screen, ShiftScreen):
             input_state = screen.move_input.state
-            for move in enumerate_moves(input_state.board):
+            for move in enumerate_moves(input_state.legal_moves):
                 preview = input_state.preview(move.verb, move.args)
                 effect = preview.sentence if preview is not None and preview.sentence else as_sentence(move.row.help)
                 price = tr("game.costs", price="◆" * move.cost or tr("game.nothing"))

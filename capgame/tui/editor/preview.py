@@ -56,7 +56,7 @@ class LevelPreview:
     def set_level(self, level: Level) -> None:
         """Preview this level. The existing views are kept if its hash and offer are unchanged."""
         offer = self.offer(level)
-        current = self._run and (self._run.setting.level.hash, self._run.setting.offer.name)
+        current = self._run and (self._run.config.level.hash, self._run.config.offer.name)
         if current != (level.hash, offer):
             self._run = RewindableRun(configure_run(level, offer=offer), (), level.duration_us)
             self._outdated.set()
@@ -86,7 +86,7 @@ class LevelPreview:
 
     async def _view_at(self, run: RewindableRun, at: int) -> ShiftView | None:
         view: ShiftView | None = await self._keeper.ask(
-            run.setting, KeeperRequest((), at, shift_view_job(0), is_past=True)
+            run.config, KeeperRequest((), at, shift_view_job(0), is_past=True)
         )
         return view
 
@@ -95,12 +95,12 @@ class LevelPreview:
         chunk_us = PLAY_CHUNK_US if CAN_FORK else run.until  # without fork, each chunk would restart at 0:00
         while self._played_us < run.until:
             until = min(self._played_us + chunk_us, run.until)
-            view: ShiftView | None = await self._keeper.ask(run.setting, KeeperRequest((), until, shift_view_job(0)))
+            view: ShiftView | None = await self._keeper.ask(run.config, KeeperRequest((), until, shift_view_job(0)))
             if self._outdated.is_set():
                 return
             if until == run.until:
                 result: RunResult | None = await self._keeper.ask(
-                    run.setting, KeeperRequest((), until, finish_run, is_past=True)
+                    run.config, KeeperRequest((), until, finish_run, is_past=True)
                 )
                 if run is not self._run:
                     return
@@ -115,6 +115,6 @@ class LevelPreview:
 async def prepare_shift_from(game: GameContext, level: Level, offer: str, at: int) -> ResumeRun:
     """Play the level unattended up to `at` without blocking the screen. Return a message that resumes it there."""
     run = RewindableRun(configure_run(level, offer=offer), (), level.duration_us)
-    moment, rewind = run.moment(at), RewindHistory(run.setting, AutoPause(game.options))
+    moment, rewind = run.moment(at), RewindHistory(run.config, AutoPause(game.options))
     await replay_to(rewind, moment, ())
     return ResumeRun(PlayedRun(run, rewind, Race(), 0, ()), Takeover(moment), borrowed=True, level=level)

@@ -229,7 +229,7 @@ class ShiftAttempt:
     def past(self) -> RewindableRun:
         """The run so far, excluding the settling period after the shift."""
         session = self.live.session
-        return RewindableRun(session.setting, self._moves, min(session.now, session.duration))
+        return RewindableRun(session.config, self._moves, min(session.now, session.duration))
 
     async def _rewind_to_point(self, point: RewindPoint) -> str:
         later_records = self.live.session.operator.records[point.moment.move_count :]

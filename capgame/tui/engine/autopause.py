@@ -81,7 +81,7 @@ class AutoPause:
         if not self.options.stop_at_pages:
             return None
         pages = [page.at for page in session.pages_between(session.now, until)]
-        return min(pages + session.diagnosis.reports(session.now, until), default=None)
+        return min(pages + session.discovery.reports(session.now, until), default=None)
 
     def check_page(self, session: Session) -> PauseReason | None:
         """Return a pause for a page or finding due now. Ongoing and just-reported outages count as covered by it."""
@@ -158,7 +158,7 @@ class AutoPause:
         """Return whether a verb has become affordable since the last pause."""
         attention = session.operator.attention.at(session.now).have
         return attention > self._attention_at_pause and any(
-            self._attention_at_pause < verb.cost <= attention for verb in session.board.verbs
+            self._attention_at_pause < verb.cost <= attention for verb in session.legal_moves.verbs
         )
 
     def _record_pause(self, session: Session, reason: PauseReason) -> PauseReason:

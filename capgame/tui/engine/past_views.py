@@ -70,7 +70,7 @@ class PastViews:
     async def _run_job(self, moment: Moment, job: KeeperJob[T]) -> T | None:
         """Run a job on the session as it was at `moment`."""
         request = KeeperRequest(self.past.moves[: moment.move_count], moment.at, job, is_past=True)
-        result: T | None = await self._keeper.ask(self.past.setting, request)
+        result: T | None = await self._keeper.ask(self.past.config, request)
         return result
 
     async def _fetch_view(self, moment: Moment, *, is_past: bool) -> ShiftView | None:
@@ -78,5 +78,5 @@ class PastViews:
             self.shown, tuple(projection for projection in self._projections if projection.at <= moment.at)[-20:]
         )
         request = KeeperRequest(self.past.moves[: moment.move_count], moment.at, job, is_past=is_past)
-        view: ShiftView | None = await self._keeper.ask(self.past.setting, request)
+        view: ShiftView | None = await self._keeper.ask(self.past.config, request)
         return view

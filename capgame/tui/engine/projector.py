@@ -74,7 +74,7 @@ class Projector:
 
         A move made at a projection's own time does not affect it yet.
         """
-        if session.setting is self._config:
+        if session.config is self._config:
             current_moves = submitted_moves(session)
             for moves, projection in self._projections:
                 if projection.at >= since and _moves_before(moves, projection.at) == _moves_before(
@@ -84,8 +84,8 @@ class Projector:
 
     def poll(self, session: Session, *, running: bool, speed: float) -> bool:
         """Request a projection if one is due. Return whether the clock is paused and this moment's is complete."""
-        if session.setting is not self._config:
-            self._config, self._projections, self._last_request = session.setting, [], None
+        if session.config is not self._config:
+            self._config, self._projections, self._last_request = session.config, [], None
         now, moves = session.now, submitted_moves(session)
         exact = not running and (self._last_request == (moves, now) or self.is_current(session))
         if self._stopped or exact or (self._task is not None and not self._task.done()):
@@ -102,14 +102,14 @@ class Projector:
     async def _fetch(self, session: Session, request: KeeperRequest) -> None:
         started_at, moves, at = time.perf_counter(), request.moves, request.now + request.ahead_us
         try:
-            projection: RunProjection | None = await self._keeper.ask(session.setting, request)
+            projection: RunProjection | None = await self._keeper.ask(session.config, request)
         except KeeperUnavailable:
             self._stopped = True
             return
         took_s, late = time.perf_counter() - started_at, session.now > at
         self._next_request_at = time.perf_counter() + max(MIN_QUERY_GAP_S, took_s)  # use at most half a processor
         self._expected_duration_s = took_s * 2 if late else took_s  # if it was late, ask further ahead next time
-        if session.setting is not self._config:
+        if session.config is not self._config:
             return
         self._last_request = moves, at
         if projection is not None:

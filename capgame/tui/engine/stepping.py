@@ -36,7 +36,7 @@ def _has_visible_event(session: Session, since: int) -> bool:
 
 def _message_midpoints(session: Session, since: int) -> list[int]:
     """Return the time at which each message sent after `since` is halfway."""
-    visible = reversed(session.service.flights) if VisibilityFilter(session).shows_messages else ()
+    visible = reversed(session.service.recent_messages) if VisibilityFilter(session).shows_messages else ()
     flights = takewhile(lambda flight: flight[2] > since, visible)
     return [(sent + arrives) // 2 for _, _, sent, arrives, *_ in flights]
 

@@ -50,14 +50,14 @@ class TrialRunner:
             plan, move = missing
             job = partial(play_out, plan=plan, move=move)
             request = KeeperRequest(submitted_moves(session), session.now, job, trying=move)
-            self._task = asyncio.create_task(self._fetch(session.setting, request, outcomes, missing))
+            self._task = asyncio.create_task(self._fetch(session.config, request, outcomes, missing))
         if finished is not None:
             finished.result()  # an unexpected error must not pass unnoticed
         return finished is not None
 
     def _outcomes_at(self, session: Session) -> _Outcomes:
         """Return the outcomes for the session's moment. A late answer about an earlier one goes into the old dict."""
-        position = session.setting, submitted_moves(session), session.now
+        position = session.config, submitted_moves(session), session.now
         if position != self._position:
             self._position, self._outcomes = position, {}
         return self._outcomes

@@ -150,10 +150,10 @@ class AnalysisWorker:
         """Play `old` to its end and compare it with `result`."""
         from capgame.views.postmortem.comparison import compare_with_rerun
 
-        knob_values, moves = old.setting.told_knobs, tuple(replace(move, at=at).line for at, move in old.moves)
+        knob_values, moves = old.config.knob_texts, tuple(replace(move, at=at).line for at, move in old.moves)
         knobs = tuple((knob, knob_values[knob]) for knob in level.plan_knobs if knob in knob_values)
         return await self.run_on_level(
-            compare_with_rerun, level, result, RunChoices(old.setting.offer.name, result.seed, knobs, moves), name
+            compare_with_rerun, level, result, RunChoices(old.config.offer.name, result.seed, knobs, moves), name
         )
 
     def warm(self) -> None:

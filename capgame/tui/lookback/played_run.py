@@ -34,7 +34,7 @@ class PlayedRun(NamedTuple):
     def from_attempt(cls, game: GameContext, attempt: ShiftAttempt, live_view: LiveView) -> PlayedRun:
         session = attempt.live.session
         # A watched run has auto-pause turned off, but a run resumed from it needs it on.
-        rewind = RewindHistory(session.setting, AutoPause(game.options)) if attempt.watched else attempt.rewind
+        rewind = RewindHistory(session.config, AutoPause(game.options)) if attempt.watched else attempt.rewind
         return cls(attempt.past, rewind, live_view.race, session.shown, game.projector.all_projections(session))
 
     @classmethod
@@ -42,11 +42,11 @@ class PlayedRun(NamedTuple):
         """Return a run that was not played on this screen, such as a replay."""
         race = Race()
         race.samples = [] if result is None else samples_from_result(result)
-        return cls(past, RewindHistory(past.setting, AutoPause(options)), race, 0, ())
+        return cls(past, RewindHistory(past.config, AutoPause(options)), race, 0, ())
 
     def first_page_since(self, since: int) -> Moment:
         """Return the moment of the first page from `since` on; before it the player may be unable to act."""
-        page_times = (page.at for page in page_calls(self.past.setting.level) if page.at >= since)
+        page_times = (page.at for page in page_calls(self.past.config.level) if page.at >= since)
         return self.past.moment(min(page_times, default=since))
 
     def look_back_screen(

@@ -244,7 +244,7 @@ class LookBackScreen(PageScreen, inherit_bindings=False):
     @property
     def _can_resume(self) -> bool:
         """Whether any of the shift remains to be played from this moment."""
-        return self.moment.at < self._past_views.past.setting.level.duration_us
+        return self.moment.at < self._past_views.past.config.level.duration_us
 
     def action_take_over(self, key: str = "") -> None:
         if self._can_resume:

@@ -141,14 +141,14 @@ def next_fault_time(live: LiveRun) -> int:
 
 def fault_form(shift: ShiftScreen, text: str, focus: str, index: int | None = None) -> FaultForm:
     session = shift.live.session
-    strategy = session.service.setting.strategy
+    strategy = session.service.config.strategy
     leader_role = ""
     if not strategy.leaderless:
         leader_role = "primary" if strategy.has_primary() else "leader"
     locks = bool(session.level.cluster.resource)
     return FaultForm(
         text,
-        session.setting.topology,
+        session.config.topology,
         format_duration(next_fault_time(shift.live)),
         leader_role=leader_role,
         focus=focus,

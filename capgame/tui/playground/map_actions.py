@@ -87,7 +87,7 @@ class MapActions:
         self._shift.repaint()
 
     def toggle_partition(self) -> None:
-        if change := toggle_partition(self._shift.setting.topology, self._active):
+        if change := toggle_partition(self._shift.config.topology, self._active):
             self._apply(change)
         else:
             self._shift.move_input.set_note(tr("playground.nothing-to-cut"), refused=True)

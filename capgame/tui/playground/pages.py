@@ -23,7 +23,7 @@ def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> Sc
     from capgame.attack.puzzle import puzzle_forbidding_all
     from capgame.tui.playground.survivors import survivors_screen
 
-    level = stage.setting.level
+    level = stage.config.level
     return survivors_screen(game, puzzle_forbidding_all(level), level.faults)
 
 

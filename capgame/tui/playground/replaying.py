@@ -19,7 +19,7 @@ from capgame.values.units import TENTH_US
 def new_run_at(game: GameContext, state: PlaygroundState) -> ResumePoint:
     past = state.past
     return ResumePoint(
-        past, past.last, RewindHistory(past.setting, AutoPause(game.options.without_autopause)), is_new_run=True
+        past, past.last, RewindHistory(past.config, AutoPause(game.options.without_autopause)), is_new_run=True
     )
 
 
@@ -38,15 +38,15 @@ async def prepare_rewind(screen: ShiftScreen, past: RewindableRun) -> RewindHist
     """
     current = screen.attempt.past
     same_moves = past.moves == current.moves and past.until == current.until
-    only_adds_events = same_moves and only_adds_future_events(screen.setting, past.setting, past.until)
-    reusable = past.setting == screen.setting or (
-        only_adds_events and screen.live.session.obstacle(past.setting) is None
+    only_adds_events = same_moves and only_adds_future_events(screen.config, past.config, past.until)
+    reusable = past.config == screen.config or (
+        only_adds_events and screen.live.session.why_not_extendable(past.config) is None
     )
-    rewind = screen.attempt.rewind if reusable else RewindHistory(past.setting, screen.live.autopause.copy())
+    rewind = screen.attempt.rewind if reusable else RewindHistory(past.config, screen.live.autopause.copy())
     await replay_to(rewind, past.last, past.moves)
     return (
         _extend_rewind(rewind, past, screen.live.autopause.copy())
-        if reusable and past.setting != screen.setting
+        if reusable and past.config != screen.config
         else rewind
     )
 
@@ -54,8 +54,8 @@ async def prepare_rewind(screen: ShiftScreen, past: RewindableRun) -> RewindHist
 def _extend_rewind(rewind: RewindHistory, past: RewindableRun, autopause: AutoPause) -> RewindHistory:
     """Move the prepared session into a new history, for a configuration with more faults or requests."""
     session = rewind.take_session(rewind.point_at(past.last), past.moves)
-    session.expect(past.setting)
-    other = RewindHistory(past.setting, autopause)
+    session.extend(past.config)
+    other = RewindHistory(past.config, autopause)
     other.add_point(past.last, autopause, manual=True)
     other.points[-1].session = session
     return other

@@ -91,7 +91,7 @@ class PlaygroundScreen(ShiftScreen):
 
     def __init__(self, workshop: Workshop, start: ResumePoint) -> None:
         has_news = workshop.state.banner not in (None, WELCOME_BANNER)
-        super().__init__(start.past.setting.level, start=start, running=not (has_news or workshop.stays_paused))
+        super().__init__(start.past.config.level, start=start, running=not (has_news or workshop.stays_paused))
         self._manual_clock = True
         self.workshop, self.action_build = workshop, workshop.run_command
 

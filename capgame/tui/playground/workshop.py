@@ -90,7 +90,7 @@ class Workshop:
         self.state = replace(self.state, settling=False)
         self.stays_paused = False
         self.backdrop = Backdrop(screen, self.state)
-        self.state.script = timeline_faults(screen.setting.level, self.selected_fault)
+        self.state.script = timeline_faults(screen.config.level, self.selected_fault)
 
     async def run_queued_command(self) -> None:
         """Run the command, if any, that arrived while this screen was being prepared."""
@@ -217,7 +217,7 @@ class Workshop:
             screen.app.push_screen(playground_postmortem(screen.game, self._accepted_stage, result))
 
         async def add_partition() -> None:
-            if change := toggle_partition(screen.setting.topology, ()):
+            if change := toggle_partition(screen.config.topology, ()):
                 self._queued_command = partial(self.run_command, "compare")
                 await self.change_faults(change)
                 if not self._replaying and screen is self._screen:  # it was refused
@@ -292,7 +292,7 @@ class Workshop:
     @property
     def _level(self) -> Level:
         """The current level, with its faults resolved for this night."""
-        return self.stage.setting.level
+        return self.stage.config.level
 
     def _update_script(self) -> None:
         """Update the timeline's faults and the selected fault's banner."""
@@ -464,7 +464,7 @@ class Workshop:
         """Replay to `stage` and continue on a new screen, paused on the banner `banner` if there is one."""
         screen, past = self._screen, stage.past
         self._replaying = True
-        self.state.script = timeline_faults(past.setting.level, self.selected_fault)
+        self.state.script = timeline_faults(past.config.level, self.selected_fault)
         self.state.banner = banners.replaying_banner(past.until)
         screen.repaint()
         rewind = await prepare_rewind(screen, past)

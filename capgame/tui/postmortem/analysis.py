@@ -53,7 +53,7 @@ class PostmortemAnalysis:
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
-        self._achievements = tuple((achievement.name, achievement.told) for achievement in deeds)
+        self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
         self._went_back = went_back
         self._frontier: Frontier | None = None
         self.night_frontier = night_frontier(level, result, earlier)

@@ -83,13 +83,13 @@ class DebriefScreen(ScrollScreen):
         if result is None or session is None or stopped_us is None:
             return RunColumn(name, placeholder=placeholder)
         result = mark_if_unfinished(result, stopped_us, session.duration)
-        return RunColumn(name, postmortem_view(result, session.config.level, None, None))
+        return RunColumn(name, postmortem_view(result, session.simulated_config.level, None, None))
 
     async def _simulate(self, until_us: int) -> None:
         session = self._run.session
         assert session is not None
         moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
-        result = await self.game.analysis.run_cached(object(), simulate, session.config, moves, until_us)
+        result = await self.game.analysis.run_cached(object(), simulate, session.simulated_config, moves, until_us)
         self._columns[-1] = self._column(tr("servers.simulator"), result, tr("servers.unavailable"))
         self.repaint()
 

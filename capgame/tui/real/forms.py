@@ -57,7 +57,7 @@ class ClusterForm(SetupForm):
     def config(self, answers: Mapping[str, str]) -> RunConfig:
         """Return the run with these answers. Raises BadInput."""
         text = apply_form(self._text, self.initial_answers, {**self.initial_answers, **answers})
-        config = PlaygroundState(text).setting
+        config = PlaygroundState(text).config
         check_supported(config, self._backend.name)
         return config
 
@@ -105,12 +105,12 @@ class EventForm:
         """Return the run with the event added. Raises BadInput if the session cannot take it now."""
         session = self._session
         answers = self._complete(answers)
-        config = PlaygroundState(self._form.updated_text(answers)).setting
+        config = PlaygroundState(self._form.updated_text(answers)).config
         if session.timeline.closed or session.now >= session.duration:
             raise BadInput(Problem("at", "", tr("game.shift-over"), missing=True))
-        if not only_adds_future_events(session.config, config, session.now):
+        if not only_adds_future_events(session.simulated_config, config, session.now):
             raise BadInput(Problem("at", answers["at"], tr("requests.still-to-come", now=format_duration(session.now))))
-        if problem := session.obstacle(config):
+        if problem := session.why_not_extendable(config):
             raise BadInput(problem)
         return config
 

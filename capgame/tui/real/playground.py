@@ -111,7 +111,7 @@ class RealPlaygroundScreen(RealShiftScreen):
 
     def _add_event(self, config: RunConfig) -> None:
         is_request = config.level.requests != self.session.level.requests
-        self.session.expect(config)
+        self.session.extend(config)
         self._state.script = timeline_faults(self.session.level, None)
         if is_request:
             self._state.clear_focus()
@@ -142,7 +142,7 @@ class RealPlaygroundScreen(RealShiftScreen):
         session = self.session
         at = time_for_now(session)
         try:
-            config = PlaygroundState(apply_change(session.level.source, change, at)).setting
+            config = PlaygroundState(apply_change(session.level.source, change, at)).config
             if session.timeline.closed or at >= session.duration:
                 raise BadInput(Problem("at", "", tr("game.shift-over"), missing=True))
             self._add_event(config)

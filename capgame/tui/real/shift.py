@@ -56,7 +56,7 @@ class RealShiftScreen(ShiftScreen):
 
     @property
     def run_config(self) -> RunConfig:
-        return self.session.setting
+        return self.session.config
 
     def compose(self) -> ComposeResult:
         self._open_run = WallClock(self.server_run, AutoPause(self.game.options.without_autopause))

@@ -21,9 +21,9 @@ from capgame.values.units import SECOND_US
 class MoveSuggester(Suggester):
     """Suggests the first legal completion."""
 
-    def __init__(self, board: Callable[[], LegalMoves]) -> None:
+    def __init__(self, legal_moves: Callable[[], LegalMoves]) -> None:
         super().__init__(use_cache=False, case_sensitive=True)
-        self._board = board
+        self._board = legal_moves
 
     async def get_suggestion(self, value: str) -> str | None:
         return next(iter(complete_command(value, self._board())), None) if value else None
@@ -47,11 +47,13 @@ class MoveCommandLine(Input, inherit_bindings=True):
     ]
 
     def __init__(
-        self, board: LegalMoves, *, on_text: Callable[[str], None], on_run: Callable[[str], Awaitable[None]],
+        self, legal_moves: LegalMoves, *, on_text: Callable[[str], None], on_run: Callable[[str], Awaitable[None]],
         on_close: Callable[[], None],
     ) -> None:  # fmt: skip
-        super().__init__(id="line", compact=True, suggester=MoveSuggester(lambda: self.board), select_on_focus=False)
-        self.board = board
+        super().__init__(
+            id="line", compact=True, suggester=MoveSuggester(lambda: self.legal_moves), select_on_focus=False
+        )
+        self.legal_moves = legal_moves
         self._on_text, self._on_run, self._on_close = on_text, on_run, on_close
         self._history: list[str] = []
         self._history_index = 0
@@ -74,10 +76,10 @@ class MoveCommandLine(Input, inherit_bindings=True):
     @property
     def note(self) -> str:
         """The legal next words or, for a complete move, its cost."""
-        move = parse_legal_move(self.value, self.board)
+        move = parse_legal_move(self.value, self.legal_moves)
         if move is not None:
             return tr("game.price", price="◆" * move.cost or tr("game.nothing"), seconds=move.row.takes_us / SECOND_US)
-        return " · ".join(line.rpartition(" ")[2] for line in complete_command(self.value, self.board))
+        return " · ".join(line.rpartition(" ")[2] for line in complete_command(self.value, self.legal_moves))
 
     async def on_key(self, event: events.Key) -> None:
         """Handle keys in order, as GameScreen does, so that keys typed after Enter do not land in the closed line."""
@@ -113,7 +115,7 @@ class MoveCommandLine(Input, inherit_bindings=True):
 
     def action_complete(self) -> None:
         """Insert the first completion and a space."""
-        completions = complete_command(self.value, self.board)
+        completions = complete_command(self.value, self.legal_moves)
         if completions:
             self.value = completions[0] + " "
             self.cursor_position = len(self.value)

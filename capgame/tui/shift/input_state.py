@@ -41,7 +41,7 @@ class InputMode(Enum):
 class InputState:
     """The move being entered, its preview, and the note shown on the command row."""
 
-    board: LegalMoves
+    legal_moves: LegalMoves
     preview: PreviewProvider
     mode: InputMode = InputMode.IDLE
     draft: MoveDraft | None = None
@@ -73,11 +73,13 @@ class InputState:
         moves = [draft.move_on_enter]
         if draft.argument in (MoveArgument.NODE, MoveArgument.WAY):
             moves += [draft.move_with(name) for name in draft.candidates]
-        return [move for move in moves if move is not None and parse_legal_move(move.text, self.board) is not None]
+        return [
+            move for move in moves if move is not None and parse_legal_move(move.text, self.legal_moves) is not None
+        ]
 
     def describe_knob_range(self, move: Move) -> str:
         """Describe the range of the knob that a `tune` move sets; empty if its values are listed instead."""
-        if move.verb != MoveKind.TUNE or not move.args or self.board.knobs.get(move.args[0]):
+        if move.verb != MoveKind.TUNE or not move.args or self.legal_moves.knobs.get(move.args[0]):
             return ""
         preview = self._preview_or_none(move.verb, move.args[:1])
         return tr("help.takes", values=preview.allowed_values) if preview is not None and preview.allowed_values else ""
@@ -85,8 +87,14 @@ class InputState:
     def board_for(self, verb: str, args: Sequence[str]) -> LegalMoves:
         """Return the board with amounts that suit what the giver, the first of `args`, holds now."""
         counts = verb in VERBS and MoveArgument.COUNT in VERBS[verb].arguments
-        preview = self._preview_or_none(verb, (args[0],)) if counts and args and args[0] in self.board.nodes else None
-        return replace(self.board, amounts=preview.amounts) if preview is not None and preview.amounts else self.board
+        preview = (
+            self._preview_or_none(verb, (args[0],)) if counts and args and args[0] in self.legal_moves.nodes else None
+        )
+        return (
+            replace(self.legal_moves, amounts=preview.amounts)
+            if preview is not None and preview.amounts
+            else self.legal_moves
+        )
 
     def _preview_or_none(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
         try:
@@ -96,7 +104,9 @@ class InputState:
 
     def begin_move(self, name: str, view: ShiftView) -> Move | None:
         """Start picking a verb's arguments. Return the move if it is already complete."""
-        draft = replace(begin_draft(name, self.board, node_flags(view)), reserved=HINT_KEY if view.display else "")
+        draft = replace(
+            begin_draft(name, self.legal_moves, node_flags(view)), reserved=HINT_KEY if view.display else ""
+        )
         if not draft.is_complete and not draft.candidates and not draft.accepts_text:
             return None
         self.clear()
@@ -119,7 +129,7 @@ class InputState:
         """Ask the player to confirm a complete move, as if it had been picked with keys."""
         self.clear()
         self._set_draft(
-            replace(begin_draft(move.verb, self.board, node_flags(view)), args=move.args, ended=move.row.repeats)
+            replace(begin_draft(move.verb, self.legal_moves, node_flags(view)), args=move.args, ended=move.row.repeats)
         )
 
     def press(self, key: str, view: ShiftView, character: str = "") -> tuple[bool, Move | None]:
@@ -198,7 +208,7 @@ class InputState:
 
     def _set_draft(self, draft: MoveDraft) -> None:
         if draft.argument is MoveArgument.COUNT:
-            draft = replace(draft, board=self.board_for(draft.verb.name, draft.args))
+            draft = replace(draft, legal_moves=self.board_for(draft.verb.name, draft.args))
         self.mode, self.draft = InputMode.PICKING, draft
         self.set_note("")
         self.refresh_previews()
@@ -234,7 +244,11 @@ class InputState:
     def preview_link(self) -> RoutePreview | None:
         """The link over which a group would reach the marked node, for drawing on the map."""
         draft = self.draft
-        if draft is None or draft.argument is not MoveArgument.WAY or draft.marked_candidate not in self.board.nodes:
+        if (
+            draft is None
+            or draft.argument is not MoveArgument.WAY
+            or draft.marked_candidate not in self.legal_moves.nodes
+        ):
             return None
         preview = self._previews[draft.marked_candidate]
         return RoutePreview(draft.args[-1], draft.marked_candidate, preview.latency if preview else "")
@@ -245,11 +259,13 @@ class InputState:
 
     def update_text(self, text: str) -> None:
         """Parse the command line's current text and clear any earlier refusal."""
-        self.typed_move = parse_legal_move(text, self.board) if self.mode is InputMode.TYPING else None
+        self.typed_move = parse_legal_move(text, self.legal_moves) if self.mode is InputMode.TYPING else None
         self.typed_draft = (
-            _partial_draft(text, self.board) if self.mode is InputMode.TYPING and self.typed_move is None else None
+            _partial_draft(text, self.legal_moves)
+            if self.mode is InputMode.TYPING and self.typed_move is None
+            else None
         )
-        self.syntax_advice = _syntax_advice(text, self.board) if self.mode is InputMode.TYPING else ""
+        self.syntax_advice = _syntax_advice(text, self.legal_moves) if self.mode is InputMode.TYPING else ""
         if self.mode is not InputMode.PICKING:  # a line's last change events may arrive after it was run
             self.set_note("")
 
@@ -294,16 +310,16 @@ class InputState:
         self.note, self.refused, self.advice = note, refused, advice
 
 
-def _partial_draft(text: str, board: LegalMoves) -> MoveDraft | None:
+def _partial_draft(text: str, legal_moves: LegalMoves) -> MoveDraft | None:
     """Convert a half-typed move to a draft, but only if it takes a value or count.
 
     Completion explains the other verbs well enough, and for them the page stays visible.
     """
     name, args = split_command(text)
-    verb = next((verb for verb in board.verbs if verb.name == name), None)
+    verb = next((verb for verb in legal_moves.verbs if verb.name == name), None)
     if verb is None or not {MoveArgument.VALUE, MoveArgument.COUNT} & {*verb.arguments}:
         return None
-    draft = MoveDraft(verb, board)
+    draft = MoveDraft(verb, legal_moves)
     for word in args:
         if word not in draft.candidates:
             break
@@ -311,13 +327,13 @@ def _partial_draft(text: str, board: LegalMoves) -> MoveDraft | None:
     return None if draft.is_complete else draft
 
 
-def _syntax_advice(text: str, board: LegalMoves) -> str:
+def _syntax_advice(text: str, legal_moves: LegalMoves) -> str:
     """Say what to type instead, once a verb has all its arguments and they cannot be completed to a move."""
     name, args = split_command(text)
-    if name not in VERBS or len(args) < len(VERBS[name].arguments) or complete_command(text, board):
+    if name not in VERBS or len(args) < len(VERBS[name].arguments) or complete_command(text, legal_moves):
         return ""
     try:
-        validate_move(parse_move(text), board)
+        validate_move(parse_move(text), legal_moves)
     except BadInput as error:
         return error.problems[0].advice or str(error)
     return ""

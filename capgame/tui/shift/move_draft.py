@@ -10,7 +10,7 @@ Rules:
 6. In a list of nodes, each is added by its key or by Space, and Enter ends the list. Before any is added, Enter
    accepts the suggested list.
 
-Drafts are immutable. The board decides what is legal; this module only assigns keys.
+Drafts are immutable. `LegalMoves` decides what is legal; this module only assigns keys.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ class MoveDraft:
     """An incomplete move. `marked` is an index into `candidates`, the choices for the next argument."""
 
     verb: Verb
-    board: LegalMoves
+    legal_moves: LegalMoves
     args: tuple[str, ...] = ()
     marked: int = 0
     typed: str = ""  # the part of the next argument typed so far
@@ -64,11 +64,11 @@ class MoveDraft:
     @property
     def accepts_text(self) -> bool:
         """Whether the next argument may be typed."""
-        return not self.is_complete and is_free_form(self.verb, self.args, self.board)
+        return not self.is_complete and is_free_form(self.verb, self.args, self.legal_moves)
 
     @property
     def candidates(self) -> tuple[str, ...]:
-        return () if self.is_complete else suggest_arguments(self.verb, self.args, self.board)
+        return () if self.is_complete else suggest_arguments(self.verb, self.args, self.legal_moves)
 
     @property
     def shortcuts(self) -> dict[str, str]:
@@ -77,7 +77,7 @@ class MoveDraft:
             return dict.fromkeys(self.candidates, "")
         taken = self.reserved + (digits if self.accepts_text else "")
         if self.argument is not MoveArgument.WAY:
-            return assign_shortcuts(self.candidates, set(self.board.nodes), taken)
+            return assign_shortcuts(self.candidates, set(self.legal_moves.nodes), taken)
         nodes = [name for name in self.candidates if name != HOME]
         return assign_shortcuts(nodes, set(nodes), taken + HOME_KEY) | {HOME: HOME_KEY}
 
@@ -167,13 +167,13 @@ class MoveDraft:
         return next((name for name, shortcut in self.shortcuts.items() if key and shortcut == key), None)
 
 
-def begin_draft(name: str, board: LegalMoves, flags: Mapping[str, Sequence[str]]) -> MoveDraft:
+def begin_draft(name: str, legal_moves: LegalMoves, flags: Mapping[str, Sequence[str]]) -> MoveDraft:
     """Return a draft with no arguments. An inverse verb is offered only the nodes whose `flags` it would clear."""
     verb = VERBS[name]
     if verb.undoes:
-        flagged = tuple(node for node in board.nodes if verb.origin.sets in flags.get(node, ()))
-        board = replace(board, nodes=flagged)
-    return MoveDraft(verb, board, flags=flags)
+        flagged = tuple(node for node in legal_moves.nodes if verb.origin.sets in flags.get(node, ()))
+        legal_moves = replace(legal_moves, nodes=flagged)
+    return MoveDraft(verb, legal_moves, flags=flags)
 
 
 def effective_verb(verb: Verb, flags: Sequence[str]) -> Verb:

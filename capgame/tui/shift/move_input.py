@@ -53,10 +53,10 @@ class MoveInput:
         self._note_while_paused = False
         self._prompt_us = 0  # how long the prompt has been shown
         self._unconfirmed: Move | None = None  # awaiting confirmation when the command line was opened
-        board = attempt.live.session.board
-        self.state = InputState(board, self._preview)
+        legal_moves = attempt.live.session.legal_moves
+        self.state = InputState(legal_moves, self._preview)
         self.line = MoveCommandLine(
-            board, on_text=self.update_text, on_run=self.run_command, on_close=self.close_command_line
+            legal_moves, on_text=self.update_text, on_run=self.run_command, on_close=self.close_command_line
         )
 
     def _preview(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
@@ -78,7 +78,7 @@ class MoveInput:
 
     def has_verb(self, name: str) -> bool:
         """Return whether the level allows this verb."""
-        return name in [verb.name for verb in self.state.board.verbs]
+        return name in [verb.name for verb in self.state.legal_moves.verbs]
 
     async def begin_move(self, name: str) -> None:
         """Start picking a verb's arguments, or say why it cannot be used now."""
@@ -92,7 +92,7 @@ class MoveInput:
             self.set_note(reason, refused=True)
             self.update_hold()
             return
-        live.session.show_for(name)
+        live.session.show_service_for(name)
         self._on_change()  # the candidates depend on the product now shown
         await self._continue_with(self.state.begin_move(name, self._live_view.view))
 
@@ -162,9 +162,9 @@ class MoveInput:
         """Preview the text being typed, switching to the product that it applies to."""
         self.state.update_text(text)
         verb, args = split_command(text)
-        self.line.board = self.state.board_for(verb, args) if self.has_verb(verb) else self.state.board
+        self.line.legal_moves = self.state.board_for(verb, args) if self.has_verb(verb) else self.state.legal_moves
         if self.state.typed_move is not None:
-            self._attempt.live.session.show_for(self.state.typed_move.verb)
+            self._attempt.live.session.show_service_for(self.state.typed_move.verb)
         self._on_change()
 
     async def run_command(self, text: str) -> None:
@@ -175,7 +175,7 @@ class MoveInput:
         unconfirmed, self._unconfirmed = self._unconfirmed, None
         self.close_command_line()  # close first: keys typed while waiting belong to the next move
         self.line.add_to_history(text)
-        if unconfirmed is not None and self._would_starve(parse_legal_move(text, self.state.board), unconfirmed):
+        if unconfirmed is not None and self._would_starve(parse_legal_move(text, self.state.legal_moves), unconfirmed):
             self._ask_confirmation(unconfirmed, tr("game.answer-first", move=text))
             self.update_hold()
             return
@@ -219,7 +219,7 @@ class MoveInput:
 
     async def confirm_or_submit(self, move: Move) -> None:
         """Submit a typed or palette move. One whose preview is harmful needs confirmation first."""
-        is_legal = parse_legal_move(move.text, self.state.board) is not None and not _unaffordable_reason(
+        is_legal = parse_legal_move(move.text, self.state.legal_moves) is not None and not _unaffordable_reason(
             move.verb, self._live_view.view
         )
         preview = self._preview(move.verb, move.args) if is_legal else None
@@ -230,7 +230,7 @@ class MoveInput:
         self.update_hold()
 
     def _ask_confirmation(self, move: Move, note: str = "") -> None:
-        self._attempt.live.session.show_for(move.verb)  # an intervening move may have switched products
+        self._attempt.live.session.show_service_for(move.verb)  # an intervening move may have switched products
         self._on_change()
         self.state.ask_confirmation(move, self._live_view.view)
         self.set_note(note)

@@ -114,9 +114,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         start: ResumePoint | None = None, lesson: str = "",
     ) -> None:  # fmt: skip
         super().__init__()
-        self.setting = (
-            configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.setting
-        )
+        self.config = configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.config
         self._start, self._race = start, race or Race()
         self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one
         self._offer = offer
@@ -130,7 +128,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         if self._watch or self._manual_clock:
             options = options.without_autopause
         start = self._open_run or self._start
-        self.attempt = ShiftAttempt(self.game.runs, self.setting, options, watched=self._watch, start=start)
+        self.attempt = ShiftAttempt(self.game.runs, self.config, options, watched=self._watch, start=start)
         self._state.offers_help = not (self._watch or self._manual_clock)
         new = () if self._manual_clock else self.game.campaign.new_moves
         projector = self.game.projector
@@ -162,7 +160,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     @property
     def run_config(self) -> RunConfig:
-        return self.setting
+        return self.config
 
     @property
     def view(self) -> ShiftView:

@@ -146,28 +146,28 @@ def playground_help(*, desktop: bool) -> KeyHints:
     return tuple(row for row in PLAYGROUND_HELP if desktop or row[0] not in _DESKTOP_ONLY_KEYS)
 
 
-def _level_sections(setting: RunConfig, render_state: RenderState) -> list[HelpSection]:
+def _level_sections(config: RunConfig, render_state: RenderState) -> list[HelpSection]:
     from capgame.views.preview.help import describe_knobs, describe_verbs
 
     moves = [
         HelpEntry(
             f"{render_state.key_labels.get(verb.key, verb.key)}  {verb.name} {'◆' * verb.cost} ", description, "you"
         )
-        for verb, description in describe_verbs(setting)
+        for verb, description in describe_verbs(config)
     ]
-    knobs = [HelpEntry(f"{name} ", description, "you") for name, description in describe_knobs(setting)]
+    knobs = [HelpEntry(f"{name} ", description, "you") for name, description in describe_knobs(config)]
     sections = (tr("help.moves"), moves), (tr("help.knobs"), knobs)
     return [HelpSection(title, tuple(entries)) for title, entries in sections if entries]
 
 
-def help_screen(table: KeyHints = GAME_HELP, setting: RunConfig | None = None) -> ScrollingPageScreen:
-    """Return a help page for a key table. With a `setting`, it starts with that run's moves and knobs."""
+def help_screen(table: KeyHints = GAME_HELP, config: RunConfig | None = None) -> ScrollingPageScreen:
+    """Return a help page for a key table. With a `config`, it starts with that run's moves and knobs."""
 
     def page(width: int, render_state: RenderState) -> Canvas:
         keys = tuple(
             (" ".join("".join(split_keys(key, render_state.key_labels)) for key in str(labels).split()), label)
             for labels, label in table
         )
-        return draw_help_page(width, keys, render_state, _level_sections(setting, render_state) if setting else ())
+        return draw_help_page(width, keys, render_state, _level_sections(config, render_state) if config else ())
 
     return ScrollingPageScreen(HELP_SCREEN_NAME, tr_lazy("game.help"), page)

@@ -39,7 +39,7 @@ class RunEvidence:
         """Return the first of the strategy's mechanisms that applies to the anomaly, with its evidence."""
         if not anomaly.operations or (anomaly.kind is AnomalyKind.DIVERGED_WRITE and len(anomaly.nodes) > 1):
             return None  # no request is to blame for replicas that differ
-        for mechanism in self.service.setting.strategy.mechanisms:
+        for mechanism in self.service.config.strategy.mechanisms:
             if anomaly.kind not in mechanism.kinds:
                 continue
             sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)
@@ -49,11 +49,11 @@ class RunEvidence:
 
     def knobs_at(self, at: int) -> dict[str, KnobValue]:
         """Return the knob values at a time, with the player's `tune` moves applied."""
-        setting = self.service.setting
-        knobs = dict(setting.knobs)
+        config = self.service.config
+        knobs = dict(config.knobs)
         for name, text in filter(None, (record.move.knob_change for record in self._moves if record.due <= at)):
-            if name.startswith(setting.begins):
-                knob = setting.strategy.knobs[name.removeprefix(setting.begins)]
+            if name.startswith(config.begins):
+                knob = config.strategy.knobs[name.removeprefix(config.begins)]
                 knobs[knob.name] = knob.parse(text)
         return knobs
 
@@ -103,7 +103,7 @@ class RunEvidence:
 
     def promises_fresh_reads(self, at: int) -> bool:
         """Return whether lag alone cannot make a read stale."""
-        strategy, knobs = self.service.setting.strategy, self.knobs_at(at)
+        strategy, knobs = self.service.config.strategy, self.knobs_at(at)
         return strategy.claim(knobs, self.service.cluster.sequential) in ("linearizable", "regular")
 
 
@@ -160,13 +160,13 @@ def _disk_lost(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) ->
 def _was_lost_with(evidence: RunEvidence, write: Operation, loss: DiskLoss) -> bool:
     if not took_effect(write) or write.ended is None or write.ended < loss.since or write.at > loss.at:
         return False
-    return write.node == loss.node or not evidence.service.setting.strategy.acknowledges_alone
+    return write.node == loss.node or not evidence.service.config.strategy.acknowledges_alone
 
 
 def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     service = evidence.service
     charged = evidence.involved(anomaly)[0]
-    deduplicates = "retry" not in service.setting.strategy.voids(service.setting.knobs, service.cluster.sequential)
+    deduplicates = "retry" not in service.config.strategy.voids(service.config.knobs, service.cluster.sequential)
     suspects: Iterator[Operation]
     if anomaly.kind not in OLD_ANSWERS:
         is_lost_debit = anomaly.kind is AnomalyKind.MONEY_MADE and charged.f == WITHDRAW

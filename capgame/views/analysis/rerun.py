@@ -39,9 +39,9 @@ def replay_with_faults(level: Level, result: RunResult, faults: Collection[int],
     """
     night = freeze_night(draw_night(level, result.seed))  # frozen, or the remaining faults would be drawn again
     night = replace(night, faults=tuple(fault for index, fault in enumerate(night.faults) if index in faults))
-    setting = RunChoices.of_result(result, level).setting(night)
-    session = Session(setting, traced=False)
-    runner = ScriptRunner(session, build_move_script(setting, result.script))
+    config = RunChoices.of_result(result, level).config(night)
+    session = Session(config, traced=False)
+    runner = ScriptRunner(session, build_move_script(config, result.script))
     end_us = result.stopped_us or night.duration_us
 
     async def main() -> None:

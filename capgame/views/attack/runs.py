@@ -61,7 +61,7 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
     async def watch() -> None:
         while session.now < until:
             await session.advance(min(until, session.now + LANE_SAMPLE_US))
-            snapshots = session.service.snapshots()
+            snapshots = session.service.statuses()
             for name, machine in session.cluster.machines.items():
                 if name not in snapshots:
                     state = "down"

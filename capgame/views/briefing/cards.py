@@ -39,30 +39,30 @@ class StrategyCard:
 
 @dataclass(frozen=True, slots=True)
 class _OfferContext:
-    setting: RunConfig
+    config: RunConfig
     geography: Geography
     sequential: SequentialSpec
     label: CapLabel
 
     @property
     def knobs(self) -> Mapping[str, Any]:
-        return self.setting.knobs
+        return self.config.knobs
 
 
-def strategy_card(setting: RunConfig) -> StrategyCard:
+def strategy_card(config: RunConfig) -> StrategyCard:
     """Return the card for one product's configuration."""
-    geography = build_geography(setting.level)
-    sequential = build_workload(setting.level).sequential
-    label = offer_label(setting)
-    describe = DESCRIBERS.get(setting.strategy.id, _describe_from_declaration)
-    description = describe(_OfferContext(setting, geography, sequential, label))
-    return StrategyCard(str(setting.strategy.title), label, description, _describe_latency(setting, geography))
+    geography = build_geography(config.level)
+    sequential = build_workload(config.level).sequential
+    label = offer_label(config)
+    describe = DESCRIBERS.get(config.strategy.id, _describe_from_declaration)
+    description = describe(_OfferContext(config, geography, sequential, label))
+    return StrategyCard(str(config.strategy.title), label, description, _describe_latency(config, geography))
 
 
-def offer_label(setting: RunConfig) -> CapLabel:
+def offer_label(config: RunConfig) -> CapLabel:
     """Return the label of one product's configuration, at its knob values."""
-    level = setting.level
-    return cap_label(setting.strategy, build_geography(level), setting.knobs, build_workload(level).sequential)
+    level = config.level
+    return cap_label(config.strategy, build_geography(level), config.knobs, build_workload(level).sequential)
 
 
 def display_order(offers: Iterable[Offer]) -> list[Offer]:
@@ -80,14 +80,12 @@ def find_matching_offer(level: Level, picks: Mapping[str, str]) -> Offer:
     return next(offer for offer in level.offers if picks.items() <= offer_names_by_product(offer).items())
 
 
-def _describe_latency(setting: RunConfig, geography: Geography) -> str:
+def _describe_latency(config: RunConfig, geography: Geography) -> str:
     """Describe the fault-free read and write latency as a range over the customer groups; "" if undeclared."""
     spans = {}
     for f in ("read", "write"):
         try:
-            times = [
-                setting.strategy.good_day(geography, setting.knobs, group, f).total_us for group in geography.groups
-            ]
+            times = [config.strategy.good_day(geography, config.knobs, group, f).total_us for group in geography.groups]
         except NotImplementedError:
             return ""
         if not times:
@@ -97,7 +95,7 @@ def _describe_latency(setting: RunConfig, geography: Geography) -> str:
 
 
 def _describe_from_declaration(context: _OfferContext) -> StrategyDescription:
-    strategy = context.setting.strategy
+    strategy = context.config.strategy
     values = {name: knob.show(context.knobs[name]) for name, knob in strategy.knobs.items()}
     partition, healthy = (as_sentence(text) if text else "" for text in (strategy.fails, strategy.promised(values)))
     return StrategyDescription(partition, healthy, "")
@@ -160,7 +158,7 @@ def _describe_backup_reads(knobs: Mapping[str, Any]) -> str:
 
 
 def _describe_failover(context: _OfferContext) -> str:
-    strategy = context.setting.strategy
+    strategy = context.config.strategy
     knobs = context.knobs
     automatic = strategy.failover_scope(knobs)
     if strategy.failover_loses_writes(knobs):
@@ -228,7 +226,7 @@ def _describe_causal(context: _OfferContext) -> StrategyDescription:
         return StrategyDescription(tr("cards.causal-one-region"), healthy, systems)
     partition = tr("cards.causal-cut" if regions == len(geography.copies) else "cards.causal-sharded-cut")
     roaming = ""
-    if context.setting.level.workload.parameters.get("roaming"):
+    if context.config.level.workload.parameters.get("roaming"):
         roaming = tr("cards.roaming-waits" if context.knobs["dependency-wait"] else "cards.roaming-goes-back")
     return StrategyDescription(join_sentences(partition, roaming), healthy, systems)
 

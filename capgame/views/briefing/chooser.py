@@ -135,10 +135,10 @@ def _product_choice(
 ) -> ProductChoice:
     names = dict.fromkeys(offer_names_by_product(offer)[product] for offer in visible)
     settings = {name: config_for_product(level, {**picks, product: name}, product, experience) for name in names}
-    cards = {name: strategy_card(setting) for name, setting in settings.items()}
+    cards = {name: strategy_card(config) for name, config in settings.items()}
     lost = [offer_names_by_product(offer)[product] for offer in level.offers if offer.name in experience.lost_with]
     shown = []
-    for key, offer in enumerate(display_order(setting.offer for setting in settings.values()), 1):
+    for key, offer in enumerate(display_order(config.offer for config in settings.values()), 1):
         name = offer.name
         same_strategy = (other for other in settings.values() if other.strategy is settings[name].strategy)
         lookalikes = [
@@ -147,12 +147,12 @@ def _product_choice(
         no_known_win = name in lost and _has_no_known_win(level, product, name)
         differences = _describe_knob_differences(settings[name], lookalikes)
         shown.append(OfferCard(str(key), name, cards[name], differences, picks.get(product) == name, no_known_win))
-    setting = next(iter(settings.values()))
-    promised = contract_view(setting.level, setting.share_ppm)
+    config = next(iter(settings.values()))
+    promised = contract_view(config.level, config.share_ppm)
     return ProductChoice(
         product,
         _describe_uptime_promise(promised),
-        _describe_correctness_promise(setting.level, promised),
+        _describe_correctness_promise(config.level, promised),
         tuple(shown),
     )
 
@@ -175,12 +175,12 @@ def _has_no_known_win(level: Level, product: str, name: str) -> bool:
     return bool(winners) and name not in winners
 
 
-def _describe_knob_differences(setting: RunConfig, lookalikes: Sequence[RunConfig]) -> str:
+def _describe_knob_differences(config: RunConfig, lookalikes: Sequence[RunConfig]) -> str:
     differing = (
-        name for name, value in setting.knobs.items() if any(lookalike.knobs[name] != value for lookalike in lookalikes)
+        name for name, value in config.knobs.items() if any(lookalike.knobs[name] != value for lookalike in lookalikes)
     )
     return join_names(
-        [f"{name} {setting.strategy.knobs[name].show(setting.knobs[name])}".strip() for name in differing], ""
+        [f"{name} {config.strategy.knobs[name].show(config.knobs[name])}".strip() for name in differing], ""
     )
 
 

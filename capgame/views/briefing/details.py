@@ -114,10 +114,10 @@ def briefing_view(
     `new` lists the features that the level introduces. Unless `picked`, everything that depends on the offer is
     omitted. Unless `tried`, risks and forecasts are omitted.
     """
-    setting = configure_run(level, offer=offer, knobs=knobs, seed=night)
+    config = configure_run(level, offer=offer, knobs=knobs, seed=night)
     won = best is not None and best.stars > 0
     level = as_written(level)  # the same on every night
-    verbs = offered_moves(setting).allow if picked else level.moves.allow
+    verbs = offered_moves(config).allow if picked else level.moves.allow
     new = [feature for feature in new if feature.sort is not FeatureKind.MOVE or feature.name in verbs]
     return BriefingView(
         title=tr_prose(level.title),
@@ -132,7 +132,7 @@ def briefing_view(
             RegionPlan(region.name, region.nodes, _load_steps(level, region.name)) for region in level.cluster.regions
         ),
         distances=_distance_views(level),
-        leader=setting.first_leader if picked else "",
+        leader=config.first_leader if picked else "",
         duration=level.duration_us,
         commonest_operation=_commonest_operation(level),
         keys=level.workload.keys,
@@ -141,16 +141,16 @@ def briefing_view(
             tuple((verb, VERBS[verb].cost) for verb in verbs), level.moves.budget, level.moves.refill_us,
             level.moves.from_page,
         ),
-        presets=tuple(map(describe_presets, setting.parts)) if picked else (),
-        knobs=plan_knobs(setting, tried=tried) if picked else (),
-        baseline_latencies=_if_declared(baseline_latency_views, setting) if picked else (),
-        fault_forecasts=_if_declared(fault_forecasts, setting) if picked and tried else (),
+        presets=tuple(map(describe_presets, config.parts)) if picked else (),
+        knobs=plan_knobs(config, tried=tried) if picked else (),
+        baseline_latencies=_if_declared(baseline_latency_views, config) if picked else (),
+        fault_forecasts=_if_declared(fault_forecasts, config) if picked and tried else (),
         roles=(
             *((name, "witness") for name in level.cluster.witnesses),
             *((name, "resource") for name in level.cluster.resource),
         ),
         monitor=_describe_monitor(level),
-        products=tuple((part.product, contract_view(part.level, part.share_ppm)) for part in setting.products),
+        products=tuple((part.product, contract_view(part.level, part.share_ppm)) for part in config.products),
         par=par_moves(level) if won else None,
     )  # fmt: skip
 
@@ -164,10 +164,10 @@ def _load_steps(level: Level, group: str) -> tuple[LoadStep, ...]:
     return tuple(load)
 
 
-def _if_declared(section: Callable[[RunConfig], tuple[T, ...]], setting: RunConfig) -> tuple[T, ...]:
+def _if_declared(section: Callable[[RunConfig], tuple[T, ...]], config: RunConfig) -> tuple[T, ...]:
     """Return the section, or nothing for a third-party strategy that does not implement `asked` or `when_cut`."""
     try:
-        return section(setting)
+        return section(config)
     except NotImplementedError:
         return ()
 

@@ -28,66 +28,66 @@ class FaultForecast:
 FailureModesByGroup = Mapping[str, tuple[FailureMode, FailureMode]]  # group -> (reads, writes)
 
 
-def fault_forecasts(setting: RunConfig) -> tuple[FaultForecast, ...]:
+def fault_forecasts(config: RunConfig) -> tuple[FaultForecast, ...]:
     """Return a forecast for each region being cut off, then one for the leader being down.
 
     Two regions yield a single cut. Forecasts that are the same for all products are listed once.
     """
     by_product = [
         [FaultForecast(scenario, tuple(_describe_failure_modes(modes))) for scenario, modes in _scenarios(part).items()]
-        for part in setting.parts
+        for part in config.parts
     ]
     shared = [forecast for forecast in by_product[0] if all(forecast in others for others in by_product)]
     return (
         *shared,
         *(
             replace(forecast, scenario=f"{part.product} {forecast.scenario}")
-            for part, forecasts in zip(setting.parts, by_product, strict=True)
+            for part, forecasts in zip(config.parts, by_product, strict=True)
             for forecast in forecasts
             if forecast not in shared
         ),
     )
 
 
-def _scenarios(setting: RunConfig) -> dict[str, FailureModesByGroup]:
-    regions = [region.name for region in setting.level.cluster.regions if region.nodes]
+def _scenarios(config: RunConfig) -> dict[str, FailureModesByGroup]:
+    regions = [region.name for region in config.level.cluster.regions if region.nodes]
     if len(regions) == 2:  # cutting off either region is the same partition
-        scenarios = {tr("plan.cut-between", one=regions[0], other=regions[1]): forecast_region_cut(setting, regions[0])}
+        scenarios = {tr("plan.cut-between", one=regions[0], other=regions[1]): forecast_region_cut(config, regions[0])}
     else:
         scenarios = {
-            tr("plan.cut-off", region=region): forecast_region_cut(setting, region)
+            tr("plan.cut-off", region=region): forecast_region_cut(config, region)
             for region in regions
             if len(regions) > 1
         }
-    if leader := setting.first_leader:
-        scenarios[tr("plan.down", node=leader)] = forecast_node_down(setting, leader)
+    if leader := config.first_leader:
+        scenarios[tr("plan.down", node=leader)] = forecast_node_down(config, leader)
     return scenarios
 
 
-def forecast_region_cut(setting: RunConfig, region: str) -> FailureModesByGroup:
-    geography = build_geography(setting.level)
+def forecast_region_cut(config: RunConfig, region: str) -> FailureModesByGroup:
+    geography = build_geography(config.level)
     inside = tuple(node for node, node_region in geography.nodes.items() if node_region == region)
     outside = tuple(node for node in geography.nodes if node not in inside)
     return {
-        group: _failure_modes(setting, geography, inside if group == region else outside) for group in geography.groups
+        group: _failure_modes(config, geography, inside if group == region else outside) for group in geography.groups
     }
 
 
-def forecast_node_down(setting: RunConfig, node: str) -> FailureModesByGroup:
+def forecast_node_down(config: RunConfig, node: str) -> FailureModesByGroup:
     """Return each group's failure modes while the node is down. A group with no other local node gets no answers."""
-    geography = build_geography(setting.level)
+    geography = build_geography(config.level)
     left = tuple(other for other in geography.nodes if other != node)
     # A node that is down acknowledges nothing that the others could miss.
     reads, writes = (
-        FailureMode.NONE if mode is FailureMode.WRONG else mode for mode in _failure_modes(setting, geography, left)
+        FailureMode.NONE if mode is FailureMode.WRONG else mode for mode in _failure_modes(config, geography, left)
     )
     waits = FailureMode.UNANSWERED, FailureMode.UNANSWERED
     at_home = {geography.nodes[other] for other in left}
     return {group: (reads, writes) if group in at_home else waits for group in geography.groups}
 
 
-def _failure_modes(setting: RunConfig, geography: Geography, side: tuple[str, ...]) -> tuple[FailureMode, FailureMode]:
-    reads, writes = (setting.strategy.when_cut(geography, setting.knobs, side, f) for f in ("read", "write"))
+def _failure_modes(config: RunConfig, geography: Geography, side: tuple[str, ...]) -> tuple[FailureMode, FailureMode]:
+    reads, writes = (config.strategy.when_cut(geography, config.knobs, side, f) for f in ("read", "write"))
     return reads, writes
 
 

@@ -43,26 +43,26 @@ class BaselineLatencyView:
     deadline_us: int
 
 
-def describe_presets(setting: RunConfig) -> str:
+def describe_presets(config: RunConfig) -> str:
     """Return the offer with its preset knobs at their planned values: `raft: leader n1, reads lease`."""
-    preset = dict(setting.offer.presets)
-    knobs = setting.strategy.knobs.items()
-    values = join_names([f"{name} {knob.show(setting.knobs[name])}" for name, knob in knobs if name in preset], "")
-    name = f"{setting.product} {setting.offer.name}".strip()
+    preset = dict(config.offer.presets)
+    knobs = config.strategy.knobs.items()
+    values = join_names([f"{name} {knob.show(config.knobs[name])}" for name, knob in knobs if name in preset], "")
+    name = f"{config.product} {config.offer.name}".strip()
     return punctuate("{}: {}", name, values) if values else name
 
 
-def plan_knobs(setting: RunConfig, *, tried: bool = True) -> tuple[PlanKnob, ...]:
+def plan_knobs(config: RunConfig, *, tried: bool = True) -> tuple[PlanKnob, ...]:
     """Return the knobs that the level lets the player plan and that the chosen strategy has."""
     return tuple(
-        _plan_knob(setting, part, name, tried=tried)
-        for part in setting.parts
+        _plan_knob(config, part, name, tried=tried)
+        for part in config.parts
         for name in part.level.plan_knobs
         if name in part.strategy.knobs
     )
 
 
-def _plan_knob(setting: RunConfig, part: RunConfig, name: str, *, tried: bool) -> PlanKnob:
+def _plan_knob(config: RunConfig, part: RunConfig, name: str, *, tried: bool) -> PlanKnob:
     knob = part.strategy.knobs[name]
     value = part.knobs[name]
     full_name, text = part.begins + name, knob.show(value)
@@ -70,12 +70,12 @@ def _plan_knob(setting: RunConfig, part: RunConfig, name: str, *, tried: bool) -
     return PlanKnob(
         name=full_name,
         help=knob.help,
-        steps=knob_settings(setting, full_name),
+        steps=knob_settings(config, full_name),
         value=text,
         costs=_describe_latency_cost(part, knob),
         # a favourable note would give the answer away
         risk=risk if tried and risk and risk.sin is not FailureMode.NONE else None,
-        sentence=describe_setting(setting.level, full_name, text)
+        sentence=describe_setting(config.level, full_name, text)
         or punctuate("{}: {}", f"{full_name} {text}", knob.help),
     )
 
@@ -86,18 +86,18 @@ def describe_setting(level: Level, knob: str, value: str) -> str:
     return tr_prose(setting.say).replace(VALUE_PLACEHOLDER, value) if setting else ""
 
 
-def _describe_latency_cost(setting: RunConfig, knob: Knob) -> str:
+def _describe_latency_cost(config: RunConfig, knob: Knob) -> str:
     """Describe the latency that the value adds over the fastest value for the worst-hit group: `+80 ms a read`."""
     if isinstance(knob, NodeName):
         return ""  # a node that is far from some groups is near others; the latency bars show that
-    if not setting.strategy.implements("asked"):
+    if not config.strategy.implements("asked"):
         return ""
-    geography = build_geography(setting.level)
-    values = [knob.parse(step) for step in knob.steps(setting.level.cluster.nodes)]
+    geography = build_geography(config.level)
+    values = [knob.parse(step) for step in knob.steps(config.level.cluster.nodes)]
     costs = []
     for f in OPERATIONS:
         extra = max(
-            (_extra_latency_us(setting, geography, knob.name, values, group, f) for group in geography.groups),
+            (_extra_latency_us(config, geography, knob.name, values, group, f) for group in geography.groups),
             default=0,
         )
         if extra >= MILLISECOND_US // 2:
@@ -106,16 +106,16 @@ def _describe_latency_cost(setting: RunConfig, knob: Knob) -> str:
 
 
 def _extra_latency_us(
-    setting: RunConfig, geography: Geography, name: str, values: list[KnobValue], group: str, f: str
+    config: RunConfig, geography: Geography, name: str, values: list[KnobValue], group: str, f: str
 ) -> int:  # fmt: skip
     def latency_us(knobs: Mapping[str, KnobValue]) -> int:
-        return setting.strategy.good_day(geography, knobs, group, f).total_us
+        return config.strategy.good_day(geography, knobs, group, f).total_us
 
-    return latency_us(setting.knobs) - min(latency_us(setting.knobs | {name: value}) for value in values)
+    return latency_us(config.knobs) - min(latency_us(config.knobs | {name: value}) for value in values)
 
 
-def baseline_latency_views(setting: RunConfig) -> tuple[BaselineLatencyView, ...]:
-    geography = build_geography(setting.level)
+def baseline_latency_views(config: RunConfig) -> tuple[BaselineLatencyView, ...]:
+    geography = build_geography(config.level)
     return tuple(
         BaselineLatencyView(
             f"{part.product} {group}".strip(),
@@ -123,7 +123,7 @@ def baseline_latency_views(setting: RunConfig) -> tuple[BaselineLatencyView, ...
             part.strategy.good_day(geography, part.knobs, group, f),
             part.level.deadline_us[f],
         )
-        for part in setting.parts
+        for part in config.parts
         for group in geography.groups
         for f in OPERATIONS
         if f in part.level.deadline_us

@@ -69,7 +69,7 @@ def advice_for_impact(
 
     `replays` limits the trials.
     """
-    trials = Trials(run.setting.level, run.result, replays)
+    trials = Trials(run.config.level, run.result, replays)
     since = max([impact.decile_us(1), *(active.began for active in faults if active.began <= impact.decile_us(9))])
     span = TimeSpan(since, max(since, impact.decile_us(9)))
     if impact.is_wrong_answer:
@@ -143,7 +143,7 @@ def _unserved_advice(
 
 def _stale_read_advice(run: HeadlessRun, trials: Trials, impact: Impact) -> Iterator[str]:
     asked = Counter(op.asked for op in impact.operations if op.asked and op.f in READ_OPERATIONS)
-    if asked and MoveKind.READS in run.setting.level.moves.allow:
+    if asked and MoveKind.READS in run.config.level.moves.allow:
         node = asked.most_common(1)[0][0]
         stale = trials.with_move(earliest_move_time(run, impact.onset_us), f"reads {node} stale")
         yield from trials.confirm(tr("advice.own-copy", group=region_name(impact.kind), node=node), [stale])
@@ -151,7 +151,7 @@ def _stale_read_advice(run: HeadlessRun, trials: Trials, impact: Impact) -> Iter
 
 def _sheds(run: HeadlessRun, trials: Trials, group: str, percent: int, span: TimeSpan) -> list[RunChoices]:
     """Return the choice of shedding the group for as long as the span lasts, if the level allows that."""
-    if MoveKind.SHED not in run.setting.level.moves.allow:
+    if MoveKind.SHED not in run.config.level.moves.allow:
         return []
     at = earliest_move_time(run, span.start_us)
     until = at + span.end_us - span.start_us
@@ -175,7 +175,7 @@ def _shorter_sheds(run: HeadlessRun, trials: Trials, impact: Impact) -> list[Run
 
 def _routes(run: HeadlessRun, trials: Trials, impact: Impact, group: str, nodes: Iterable[str]) -> list[RunChoices]:
     """Return the choices of routing the group to the nearest of these nodes when the impact begins."""
-    if MoveKind.ROUTE not in run.service.setting.level.moves.allow:
+    if MoveKind.ROUTE not in run.service.config.level.moves.allow:
         return []
     nearest = sorted(nodes, key=lambda node: run.judged.round_trip_us(group, node))[:MAX_ALTERNATIVES]
     at = earliest_move_time(run, impact.onset_us)
@@ -193,7 +193,7 @@ def _other_nodes(run: HeadlessRun, impact: Impact, span: TimeSpan) -> list[str]:
 def _exhausted_share_advice(run: HeadlessRun, trials: Trials, impact: Impact) -> Iterator[str]:
     """Point out a replica that ran out of its escrow share while another still had some at the end."""
     service = run.service
-    if not service.setting.strategy.divides or MoveKind.REBALANCE not in run.setting.level.moves.allow:
+    if not service.config.strategy.divides or MoveKind.REBALANCE not in run.config.level.moves.allow:
         return
     left = {name: share for name in service.cluster.copies if (share := spare_share(service, name)) is not None}
     lacking = (op for op in impact.operations if reason_code(op.why) is ReasonCode.NO_SHARE)
@@ -284,7 +284,7 @@ def _overload_advice(run: HeadlessRun, trials: Trials, impact: Impact, span: Tim
     if reported_overload or (not faults and 2 * refused.total() <= impact.count and 3 * rate >= 2 * capacity):
         since, until = (format_clock(instant, tenths=False) for instant in span)
         load_text = tr("advice.overloaded", node=node, rate=round(rate), since=since, until=until)
-        if (cost := service.setting.strategy.request_cost(RunEvidence(run).knobs_at(at))) > 1:
+        if (cost := service.config.strategy.request_cost(RunEvidence(run).knobs_at(at))) > 1:
             capacity_text = tr("advice.each-cost", most=round(capacity), count=cost)
         elif (rest := round(capacity) - round(rate)) > 0:
             capacity_text = tr("advice.the-rest", most=round(capacity), rest=rest)
@@ -347,16 +347,16 @@ def _knob_risk_advice(run: HeadlessRun, trials: Trials, impact: Impact, mode: Fa
     If the player tuned the knob to that value, the advice names that move instead of suggesting a change.
     """
     service = run.service
-    setting = service.setting
-    for name in dict.fromkeys((*setting.level.plan_knobs, *setting.level.moves.knobs)):
-        knob = setting.strategy.knobs.get(name)
+    config = service.config
+    for name in dict.fromkeys((*config.level.plan_knobs, *config.level.moves.knobs)):
+        knob = config.strategy.knobs.get(name)
         risk = None if knob is None else knob.risk(service.cluster.knobs[name])
         if knob is None or risk is None or risk.sin is not mode or _knob_matches_winning_play(service, name):
             continue
         tunes = [
             played
             for played in run.result.moves_done
-            if played.move.knob_change and played.move.args[0] == setting.begins + name
+            if played.move.knob_change and played.move.args[0] == config.begins + name
         ]
         if not tunes:
             advice = tr("advice.knob", name=name, value=knob.show(service.cluster.knobs[name]), risk=risk.text)
@@ -373,17 +373,17 @@ def _other_knob_values(
 
     Values that don't risk the same failure mode come first.
     """
-    setting = run.service.setting
+    config = run.service.config
     current = knob.show(run.service.cluster.knobs[knob.name])
 
     def has_same_risk(value: str) -> bool:
         risk = knob.risk(knob.parse(value))
         return risk is not None and risk.sin is mode
 
-    others = (value for value in knob.steps(setting.level.cluster.nodes) if value != current)
+    others = (value for value in knob.steps(config.level.cluster.nodes) if value != current)
     values = sorted(others, key=has_same_risk)[:MAX_ALTERNATIVES]
-    name = setting.begins + knob.name
-    if knob.name in setting.level.plan_knobs:
+    name = config.begins + knob.name
+    if knob.name in config.level.plan_knobs:
         return [trials.with_knob(name, value) for value in values]
     at = earliest_move_time(run, impact.times_us[0])
     return [trials.with_move(at, f"tune {name} {value}") for value in values]
@@ -391,17 +391,17 @@ def _other_knob_values(
 
 def _knob_matches_winning_play(service: Service, name: str) -> bool:
     """Return whether a winning play for this night and offer has the knob at its current value throughout."""
-    setting = service.setting
-    level = setting.level
-    knob = setting.strategy.knobs[name]
-    if setting.product:
+    config = service.config
+    level = config.level
+    knob = config.strategy.knobs[name]
+    if config.product:
         return False  # plays name the whole level's offers, not a single product's
-    for play in winning_plays_tonight(level, setting.offer.name):
+    for play in winning_plays_tonight(level, config.offer.name):
         lines = moves_for_cause(play.written or play.moves, level.cause)
         changes = (parse_move(resolve_page_instant(line, None)).knob_change for line in lines)
         texts = [text for key, text in (*play.knobs, *filter(None, changes)) if key == name]
         values = [*map(knob.parse, texts)] or [
-            configure_run(level, offer=setting.offer.name, seed=setting.seed).knobs[name]
+            configure_run(level, offer=config.offer.name, seed=config.seed).knobs[name]
         ]
         if all(value == service.cluster.knobs[name] for value in values):
             return True

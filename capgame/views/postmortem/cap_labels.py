@@ -16,35 +16,35 @@ STRICT_MODELS = ("linearizable", "invariant")  # under these a stale read is a w
 REFUSING_MOVES = (MoveKind.FENCE, MoveKind.FREEZE)  # these make a live node refuse requests
 
 
-def run_label(setting: RunConfig, result: RunResult) -> CapLabel:
+def run_label(config: RunConfig, result: RunResult) -> CapLabel:
     """Return the label of one product's run. A run can lose its offer's label, but never gain another."""
-    label = offer_label(setting)
-    judged = next((entry for entry in result.products if entry.name == setting.product), result)
+    label = offer_label(config)
+    judged = next((entry for entry in result.products if entry.name == config.product), result)
     moves = [played.move for played in result.moves_done]
-    if any(offer_label(tuned) is not label for tuned in _tuned_settings(setting, moves)):
+    if any(offer_label(tuned) is not label for tuned in _tuned_settings(config, moves)):
         return CapLabel.NEITHER
-    if label is CapLabel.CP and not _stayed_linearizable(setting, judged, moves):
+    if label is CapLabel.CP and not _stayed_linearizable(config, judged, moves):
         return CapLabel.NEITHER
     if label is CapLabel.AP and not _stayed_available(judged, moves):
         return CapLabel.NEITHER
     return label
 
 
-def _tuned_settings(setting: RunConfig, moves: Sequence[Move]) -> Iterator[RunConfig]:
+def _tuned_settings(config: RunConfig, moves: Sequence[Move]) -> Iterator[RunConfig]:
     """Yield the configuration after each `tune` of this product."""
     for name, text in filter(None, (move.knob_change for move in moves)):
-        if name.startswith(setting.begins):
-            knob = setting.strategy.knobs[name.removeprefix(setting.begins)]
-            setting = replace(setting, knobs={**setting.knobs, knob.name: knob.parse(text)})
-            yield setting
+        if name.startswith(config.begins):
+            knob = config.strategy.knobs[name.removeprefix(config.begins)]
+            config = replace(config, knobs={**config.knobs, knob.name: knob.parse(text)})
+            yield config
 
 
-def _stayed_linearizable(setting: RunConfig, judged: RunResult | ProductResult, moves: Sequence[Move]) -> bool:
+def _stayed_linearizable(config: RunConfig, judged: RunResult | ProductResult, moves: Sequence[Move]) -> bool:
     """Under a weak model the checker does not report stale reads, so only the strategy's own guarantee counts."""
     reads_stale = any(move.verb == MoveKind.READS and move.args[1] == "stale" for move in moves)
-    if judged.anomalies or (reads_stale and MoveKind.READS in setting.strategy.verbs):
+    if judged.anomalies or (reads_stale and MoveKind.READS in config.strategy.verbs):
         return False
-    level = setting.level
+    level = config.level
     workload = build_workload(level)
     if workload.checked_as(level.score.model) in STRICT_MODELS:
         return True
@@ -54,7 +54,7 @@ def _stayed_linearizable(setting: RunConfig, judged: RunResult | ProductResult, 
         *(WIPE for fault in level.faults if fault.wipes_disk),
         *(["retry"] if level.workload.retry else []),
     ]
-    settings = (setting, *_tuned_settings(setting, moves))
+    settings = (config, *_tuned_settings(config, moves))
     return not any(word in events for each in settings for word in each.strategy.voids(each.knobs, workload.sequential))
 
 

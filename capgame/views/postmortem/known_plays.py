@@ -132,7 +132,7 @@ def run_known_play(level: Level, choices: RunChoices) -> KnownPlay | None:
 
 
 def _known_play(level: Level, result: RunResult, source: PlaySource) -> KnownPlay:
-    presets = configure_run(level, offer=result.offer).told_knobs
+    presets = configure_run(level, offer=result.offer).knob_texts
     knobs = tuple(item for item in RunChoices.of_result(result, level).knobs if item[1] != presets.get(item[0]))
     choices = RunChoices(result.offer, result.seed, knobs, tuple(move.line for move in result.moves_done))
     costs = {kind: (len(wrong), sum(answer.price for answer in wrong)) for kind, wrong in result.by_kind.items()}

@@ -118,7 +118,7 @@ def failed_customer(run: HeadlessRun) -> CustomerExample:
 
 
 def _stable_periods(run: HeadlessRun) -> list[_StablePeriod]:
-    end = run.result.stopped_us or run.setting.level.duration_us
+    end = run.result.stopped_us or run.config.level.duration_us
     changes = [change for change in run.judged.nemesis.changes if change.at < end]
     ends = [*(change.at for change in changes[1:]), end]
     return [
@@ -159,7 +159,7 @@ def _describe_partitioned_run(
     if weak and not unanswered:
         return tr("tradeoff.weak-and-available")
     if weak:
-        label = run_label(service.setting, run.result)
+        label = run_label(service.config, run.result)
         return tr("tradeoff.weak-and-unanswered" if label is CapLabel.CP else "tradeoff.weak-and-stale", **counts)
     if not unanswered:
         return tr("tradeoff.unreached" if failed else "tradeoff.unharmed")
@@ -167,7 +167,7 @@ def _describe_partitioned_run(
 
 
 def _sentence_subject(service: Service) -> str:
-    product = service.setting.product
+    product = service.config.product
     return tr("tradeoff.this-product", product=product) if product else tr("tradeoff.this-run")
 
 
@@ -227,14 +227,14 @@ def _describe_unpartitioned_run(run: HeadlessRun, periods: Sequence[_StablePerio
     if not run.judged.nemesis.begun:
         if late and _is_late_by_distance(service):
             return tr("tradeoff.paid-in-latency", late=tr("tradeoff.late", count=late))
-        if result.anomalies and service.setting.strategy.model(service.setting.knobs) != "linearizable":
+        if result.anomalies and service.config.strategy.model(service.config.knobs) != "linearizable":
             return tr("tradeoff.paid-in-consistency", wrong=tr("tradeoff.wrong", count=len(result.anomalies)))
     return tr("tradeoff.no-partition-and-cost", cost=cost) if cost else tr("tradeoff.no-partition")
 
 
 def _is_late_by_distance(service: Service) -> bool:
     """Return whether replica distances alone would make some late request miss its deadline."""
-    setting = service.setting
+    config = service.config
     geography = service.cluster.geography
     late = (op for op in service.judge.offered if response_status(op) is ResponseStatus.LATE)
     kinds = dict.fromkeys((op.group, "read" if op.f in READ_OPERATIONS else "write", op.deadline_us) for op in late)
@@ -242,7 +242,7 @@ def _is_late_by_distance(service: Service) -> bool:
         return any(
             geography.client_rtt_us[group, group]
             <= deadline_us
-            < setting.strategy.good_day(geography, setting.knobs, group, f).total_us
+            < config.strategy.good_day(geography, config.knobs, group, f).total_us
             for group, f, deadline_us in kinds
         )
     except NotImplementedError:

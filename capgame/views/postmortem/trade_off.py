@@ -161,9 +161,9 @@ def _has_other_moves(level: Level, result: RunResult) -> bool:
 
 def trade_off_point(level: Level, result: RunResult, product: str, played: PlaySource) -> TradeOffPoint:
     judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
-    setting = next(part for part in RunChoices.of_result(result, level).setting(level).parts if part.product == product)
-    label = offer_label(setting)
-    final_label = run_label(setting, result)
+    config = next(part for part in RunChoices.of_result(result, level).config(level).parts if part.product == product)
+    label = offer_label(config)
+    final_label = run_label(config, result)
     broken = tuple(name for name, state in judged.contracts.items() if state == "broken")
     uptime, correctness = (round(budget.value * WHOLE_PPM) for budget in (judged.uptime, judged.truth))
     moves = tuple(played.move.verb for played in result.moves_done)

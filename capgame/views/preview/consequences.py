@@ -62,7 +62,7 @@ class Comparison:
 
     @property
     def role(self) -> str:
-        return tr_term(self.service.setting.strategy.leader_word())
+        return tr_term(self.service.config.strategy.leader_word())
 
     def leaders(self, observation: Observation) -> WorkingLeaders:
         return WorkingLeaders(self.service.name, observation.leaders, observation.until)
@@ -110,7 +110,7 @@ def _two_leaders(comparison: Comparison) -> Iterator[Consequence]:
     count, nodes = len(seen.leaders), join_names(seen.leaders)
     if count > 2:
         sentence, tag = tr("preview.many-leaders", nodes=nodes, role=comparison.role), tr("preview.tag-split")
-    elif comparison.service.setting.strategy.has_primary():
+    elif comparison.service.config.strategy.has_primary():
         sentence, tag = tr("preview.two-primaries", nodes=nodes), tr("preview.tag-two-primaries")
     else:
         sentence, tag = tr("preview.two-clusters", nodes=nodes), tr("preview.tag-split")
@@ -156,12 +156,12 @@ def _stranded_after_healing(comparison: Comparison) -> Iterator[Consequence]:
 
 def _one_leader(comparison: Comparison) -> Iterator[Consequence]:
     seen, usual = comparison.outcome.with_faults, comparison.baseline.with_faults
-    if seen is None or usual is None or len(seen.leaders) > 1 or comparison.service.setting.strategy.leaderless:
+    if seen is None or usual is None or len(seen.leaders) > 1 or comparison.service.config.strategy.leaderless:
         return
     claims, role, move = comparison.claims(comparison.leaders(seen)), comparison.role, comparison.trial.move
     if seen.leaders == usual.leaders:
         appoints = move.verb in (MoveKind.PROMOTE, MoveKind.TRANSFER)
-        if appoints and seen.leaders and move.verb in comparison.service.setting.strategy.verbs:
+        if appoints and seen.leaders and move.verb in comparison.service.config.strategy.verbs:
             message_id = "preview.leads-anyway" if seen.leaders == move.args else "preview.leads-still"
             claims += comparison.claims(baseline=[comparison.leaders(usual)])
             yield Consequence(tr(message_id, node=seen.leaders[0], role=role), claims, Severity.COST)

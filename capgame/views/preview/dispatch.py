@@ -89,7 +89,7 @@ def preview_move(
 
     `confirming` means that the player is being asked whether to go ahead, so a warning comes first and in full.
     """
-    if not supports_verb(known.session.service.setting, move.verb):
+    if not supports_verb(known.session.service.config, move.verb):
         return _preview_for_other_product(known, move)
     preview = PREVIEWERS[move.verb](known, move.args)
     if preview is None:

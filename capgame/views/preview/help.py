@@ -21,15 +21,15 @@ EXTRA_VERB_HELP: dict[str, str] = {
 }
 
 
-def describe_verbs(setting: RunConfig) -> list[tuple[Verb, str]]:
+def describe_verbs(config: RunConfig) -> list[tuple[Verb, str]]:
     """Return each offered verb with its description, which also names the verb that undoes it."""
-    legal_moves = offered_moves(setting)
+    legal_moves = offered_moves(config)
     rows = []
     for verb in (verb for verb in legal_moves.verbs if not verb.undoes):
         sentences = [as_sentence(verb.help), str(EXTRA_VERB_HELP.get(verb.name, ""))]
         if verb.name == MoveKind.RECONCILE:
             sentences += [tr(f"help.merge-{policy}") for policy in legal_moves.merges]
-        if verb.name == MoveKind.RECONFIGURE and any(part.strategy.in_line for part in setting.parts):
+        if verb.name == MoveKind.RECONFIGURE and any(part.strategy.in_line for part in config.parts):
             sentences.append(tr("help.chain-order"))
         if verb.undone_by is not None:
             sentences.append(tr("help.undone-by", verb=verb.undone_by.name))
@@ -37,14 +37,14 @@ def describe_verbs(setting: RunConfig) -> list[tuple[Verb, str]]:
     return rows
 
 
-def describe_knobs(setting: RunConfig) -> list[tuple[str, str]]:
+def describe_knobs(config: RunConfig) -> list[tuple[str, str]]:
     """Return (label, text) rows for the knobs that can be planned, tuned or seen on screen.
 
     Each row says what the knob controls and where it is set. Indented rows below it explain its values.
     """
-    legal_moves = offered_moves(setting)
+    legal_moves = offered_moves(config)
     rows = []
-    for part in setting.parts:
+    for part in config.parts:
         for name, knob in part.strategy.knobs.items():
             full_name = part.begins + name
             tuned = MoveKind.TUNE in legal_moves.allow and full_name in legal_moves.knobs

@@ -22,7 +22,7 @@ class KnownState:
     def __init__(self, session: Session, nodes: tuple[NodeView, ...]) -> None:
         visibility = VisibilityFilter(session)
         self.session = session
-        self.strategy = session.service.setting.strategy
+        self.strategy = session.service.config.strategy
         self.nodes = {node.name: node for node in nodes}
         self.through_monitor = visibility.fog
         # True whenever another night could hide a fault now. Otherwise the kind of preview would give this one away.

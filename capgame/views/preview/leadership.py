@@ -41,7 +41,7 @@ def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
 
 def _describe_progress(known: KnownState, name: str) -> str:
     """Say whether a lagging replica's log is still growing; "" if the monitor has lost sight of it."""
-    rate = known.session.service.growth(name, 1)
+    rate = known.session.service.log_growth(name, 1)
     if rate is None:
         return ""
     time = format_duration(VERBS[MoveKind.PROMOTE].takes_us)
@@ -156,7 +156,7 @@ def _role_tag(known: KnownState, node: NodeView) -> str:
     """Return the node's role, or the other product that it leads, because stopping a machine affects all products."""
     if not node.leads and not known.hides_something:
         for service in known.session.services:
-            status = service.snapshots().get(node.name)
+            status = service.statuses().get(node.name)
             if service is not known.session.service and status is not None and status.leads:
                 return tr("preview.tag-leads-product", product=service.name)
     return tr_term(node.role)

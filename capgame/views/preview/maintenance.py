@@ -18,13 +18,13 @@ from capgame.views.shift.workload_state import spare_share
 
 def preview_tune(known: KnownState, args: MoveArgs) -> MovePreview | None:
     """Describe a knob's purpose, or a value's risk."""
-    service = next((service for service in known.session.services if args[0].startswith(service.setting.begins)), None)
+    service = next((service for service in known.session.services if args[0].startswith(service.config.begins)), None)
     if service is None:
         return None
-    name = args[0].removeprefix(service.setting.begins)
-    knob, current = service.setting.strategy.knobs[name], service.cluster.knobs[name]
+    name = args[0].removeprefix(service.config.begins)
+    knob, current = service.config.strategy.knobs[name], service.cluster.knobs[name]
     if len(args) == 1:
-        allowed = describe_knob_range(service.setting, name)
+        allowed = describe_knob_range(service.config, name)
         return MovePreview(knob.show(current), True, as_sentence(knob.help), allowed_values=allowed)
     value = knob.parse(args[1])
     risk = knob.risk(value)
@@ -37,7 +37,7 @@ def preview_tune(known: KnownState, args: MoveArgs) -> MovePreview | None:
 
 def _quorum_overlap(known: KnownState, service: Service, name: str, text: str) -> QuorumOverlap | None:
     """Return R, W and N after the pending moves and this one, or None if the strategy has no such knobs."""
-    knobs, prefix = service.setting.strategy.knobs, service.setting.begins
+    knobs, prefix = service.config.strategy.knobs, service.config.begins
     if not {"r", "w", "n"} <= knobs.keys():
         return None
     changes = dict(filter(None, (move.knob_change for move in known.pending_moves))) | {prefix + name: text}
@@ -100,7 +100,7 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
     if len(args) == 1:
         return None
     service = known.session.service
-    uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.setting.knobs, service.workload.sequential)
+    uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.config.knobs, service.workload.sequential)
     restamps = args[1] == "lww" and uses_wall_clock
     return MovePreview("", True, tr("preview.restamped" if restamps else MERGE_MESSAGE_IDS[args[1]]))
 

@@ -93,8 +93,8 @@ def _resuming_risk(known: KnownState, args: MoveArgs) -> str:
 
 def _tuning_risk(known: KnownState, args: MoveArgs) -> str:
     """Warn of a failover knob unless every node is seen to be well, in which case no failover is waiting."""
-    services = (service for service in known.session.services if service.setting.strategy.has_primary())
-    if not any(args[0] == service.setting.begins + knob for service in services for knob in FAILOVER_KNOBS):
+    services = (service for service in known.session.services if service.config.strategy.has_primary())
+    if not any(args[0] == service.config.begins + knob for service in services for knob in FAILOVER_KNOBS):
         return ""
     members = known.session.cluster.members
     is_whole = all(known.is_responsive(name) and len(known.side_of(name)) == len(members) for name in members)

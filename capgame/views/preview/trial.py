@@ -125,7 +125,7 @@ def run_trial(session: Session, move: Move) -> Trial:
 def _play_copy(session: Session, plan: TrialPlan, move: Move | None) -> Outcome:
     if isinstance(session.timeline, SteppedTimeline) and not session.timeline.closed and can_fork_now():
         return run_in_fork(partial(_play_stepped, session, plan, move))
-    copy = Session(session.setting, traced=False)
+    copy = Session(session.config, traced=False)
     try:
         for record in session.operator.records:
             run_stepped(copy.advance(record.at))
@@ -145,9 +145,9 @@ def _observe(service: Service, since: int) -> Observation | None:
     now, machines = service.timeline.now, service.cluster.machines
     if since >= now:
         return None
-    statuses = {machines[name]: status for name, status in service.snapshots().items() if machines[name].up}
+    statuses = {machines[name]: status for name, status in service.statuses().items() if machines[name].up}
     leading = [machine for machine, status in statuses.items() if status.leads]
-    in_role = [machine for machine, status in statuses.items() if status.role == service.setting.strategy.leader_word()]
+    in_role = [machine for machine, status in statuses.items() if status.role == service.config.strategy.leader_word()]
     decided = [op for op in service.judge.offered if _is_decided(op, since, now)]
     totals = Counter((op.group, op.f) for op in decided)
     served = Counter((op.group, op.f) for op in decided if op.in_time)

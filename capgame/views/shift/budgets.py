@@ -49,7 +49,7 @@ class BudgetStatus:
 def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus:
     is_delayed = not VisibilityFilter(session).shows_wrong_answers
     live = tuple(service.judge.meters.tally for service in session.services)
-    at, live = session.ledger.known(session.now) if is_delayed else (session.now, live)
+    at, live = session.delayed_tallies.known(session.now) if is_delayed else (session.now, live)
     projection = _stable_projection(session, projected, at)
     # A projection ends all faults, which can itself cause a loss. In fog the current projection can rule that out.
     if projection is None or (is_delayed and _has_losses(projection) and not _has_losses(projected(session.now))):
@@ -121,12 +121,12 @@ def product_views(session: Session, status: BudgetStatus) -> tuple[ProductView, 
     return tuple(
         ProductView(
             name=service.name,
-            offer=service.setting.offer.name,
+            offer=service.config.offer.name,
             uptime_left_ppm=tallies[index].uptime.left_ppm,
             truth_left_ppm=tallies[index].truth.left_ppm,
             score=tallies[index].score,
             shown=index == session.shown,
-            hurt=service.hurt,
+            hurt=service.has_failing_clients,
             spent=(not live[index].uptime.kept, not live[index].truth.kept),
         )
         for index, service in enumerate(session.services)

@@ -51,8 +51,8 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         level=level.id,
         title=tr_prose(level.title),
         place=position_label(level),
-        strategy=session.service.setting.offer.name,
-        seed=session.setting.seed,
+        strategy=session.service.config.offer.name,
+        seed=session.config.seed,
         now=now,
         duration=session.duration,
         outcome=tally.outcome(session.over).value,
@@ -153,7 +153,7 @@ class ShiftViewCache:
 def _cache_key(session: Session, projected: ProjectionLookup) -> tuple[object, ...]:
     """Return everything that a view depends on, except for pending moves."""
     progress = session.now, session.timeline.events, len(session.log.events), session.over
-    delayed = projected(session.ledger.known(session.now)[0])
+    delayed = projected(session.delayed_tallies.known(session.now)[0])
     return session, session.level, session.shown, progress, projected(session.now), delayed, current_language()
 
 

@@ -85,17 +85,17 @@ def _is_between_nodes(pair: tuple[str, str]) -> bool:
 
 def replica_links(session: Session) -> tuple[tuple[str, str], ...]:
     """Return the links to draw: all pairs of nodes, or only the neighbours in a chain."""
-    if session.service.setting.strategy.in_line:
+    if session.service.config.strategy.in_line:
         return tuple(pairwise(chain_order(session)))
     return tuple(pair for pair in session.cluster.network.links if pair[0] < pair[1] and _is_between_nodes(pair))
 
 
 def flight_views(session: Session, visibility: VisibilityFilter) -> tuple[FlightView, ...]:
-    kinds = session.service.setting.strategy.flights
+    kinds = session.service.config.strategy.flights
     oldest = session.now - FLIGHT_LINGER_US
     flights = (
         FlightView(source, target, kinds.get(type(body), "ack" if call_id < 0 else "data"), sent, arrives, lost)
-        for source, target, sent, arrives, lost, call_id, body in session.service.flights
+        for source, target, sent, arrives, lost, call_id, body in session.service.recent_messages
         if arrives >= oldest
     )
     return tuple(filter(visibility.shows_flight, flights) if visibility.hides_reasons else flights)

@@ -18,31 +18,31 @@ from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import spare_share
 
 
-def shown_knob_names(setting: RunConfig) -> list[str]:
+def shown_knob_names(config: RunConfig) -> list[str]:
     """Return the knobs that the player may change or that the offer sets; none if the level doesn't list `knobs`.
 
     The first leader is on the map, and a feature that is switched off for good needs no mention.
     """
-    level = setting.level
+    level = config.level
     if level.show is None or ScreenDetail.KNOBS not in level.show.details:
         return []
-    declared = setting.strategy.knobs
+    declared = config.strategy.knobs
     fixed = [
-        name for name in dict(setting.offer.presets) if not isinstance(declared[name], Switch) or setting.knobs[name]
+        name for name in dict(config.offer.presets) if not isinstance(declared[name], Switch) or config.knobs[name]
     ]
     named = {*level.moves.knobs, *level.plan_knobs, *fixed}
     return [name for name, knob in declared.items() if name in named and not isinstance(knob, NodeName)]
 
 
-def describe_knob_range(setting: RunConfig, name: str) -> str:
+def describe_knob_range(config: RunConfig, name: str) -> str:
     """Describe a knob's allowed values.
 
     A count of nodes is capped at the number of replicas of a key, unless its default is higher and means "no limit".
     """
-    knob = setting.strategy.knobs[name]
+    knob = config.strategy.knobs[name]
     if isinstance(knob, Count) and knob.counts == "nodes":
-        copies = len(build_geography(setting.level).copies)
-        n = setting.knobs.get("n")
+        copies = len(build_geography(config.level).copies)
+        n = config.knobs.get("n")
         limit = min(copies, n) if name != "n" and isinstance(n, int) else copies
         knob = replace(knob, high=max(knob.low, min(knob.high, limit), int(knob.default)))
     return knob.takes
@@ -65,7 +65,7 @@ def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView,
             brief=_short_help(session, verb),
             futile=verb.name == MoveKind.REBALANCE and not _can_give_share(session, nodes),
         )
-        for verb in session.board.verbs
+        for verb in session.legal_moves.verbs
         if not verb.undoes or verb.origin.sets in flags
     )
 
@@ -79,10 +79,10 @@ def _can_give_share(session: Session, nodes: tuple[NodeView, ...]) -> bool:
 
 
 def _short_help(session: Session, verb: Verb) -> str:
-    setting = session.service.setting
-    if verb.name == MoveKind.READS and setting.strategy.reads_laxly(session.cluster.knobs):
+    config = session.service.config
+    if verb.name == MoveKind.READS and config.strategy.reads_laxly(session.cluster.knobs):
         return tr("display.move-reads-strong")
-    knobs = [name for name in setting.level.moves.knobs if name in setting.strategy.knobs]
+    knobs = [name for name in config.level.moves.knobs if name in config.strategy.knobs]
     if verb.name == MoveKind.TUNE and 0 < len(knobs) <= 2:
         return tr("display.move-tune-named", knobs=join_names(knobs, "or"))
     return tr(f"display.move-{verb.name}")
@@ -90,7 +90,7 @@ def _short_help(session: Session, verb: Verb) -> str:
 
 def _sole_product_with_verb(session: Session, verb: Verb) -> str:
     """Return the only one of several products that supports the verb, or ""."""
-    able = [service.name for service in session.services if supports_verb(service.setting, verb.name)]
+    able = [service.name for service in session.services if supports_verb(service.config, verb.name)]
     return able[0] if len(able) == 1 < len(session.services) else ""
 
 
@@ -99,19 +99,19 @@ def knob_views(session: Session) -> tuple[KnobView, ...]:
 
     The playground can also change the others, such as a quorum's `n`, so it lists them all, as they are declared.
     """
-    setting = session.service.setting
-    declared = setting.strategy.knobs
-    live = setting.level.moves.knobs
+    config = session.service.config
+    declared = config.strategy.knobs
+    live = config.level.moves.knobs
     values = session.cluster.knobs
-    features = level_features(setting.level)
+    features = level_features(config.level)
     if session.cluster.directory is not None:
         features = (*features, DIRECTORY_REQUIREMENT)
-    shown = [name for name in setting.listed_knobs if declared[name].needs in ("", *features)]
+    shown = [name for name in config.listed_knobs if declared[name].needs in ("", *features)]
     if _is_playground(session):
         shown = [name for name in shown if not isinstance(declared[name], NodeName)]
     else:
         shown = [name for name in shown if declared[name].live]
-        shown.sort(key=lambda name: (name not in live, name not in setting.level.plan_knobs))
+        shown.sort(key=lambda name: (name not in live, name not in config.level.plan_knobs))
     return tuple(KnobView(name, declared[name].show(values[name]), name in live) for name in shown)
 
 
@@ -119,7 +119,7 @@ def changed_knob_views(session: Session) -> tuple[KnobView, ...]:
     """Return the playground's knobs that differ from their defaults; none in a level."""
     if not _is_playground(session):
         return ()
-    declared, values = session.service.setting.strategy.knobs, session.cluster.knobs
+    declared, values = session.service.config.strategy.knobs, session.cluster.knobs
     return tuple(
         knob
         for knob in knob_views(session)
@@ -134,10 +134,10 @@ def _is_playground(session: Session) -> bool:
 def shown_knob_views(session: Session) -> tuple[KnobView, ...]:
     if _is_playground(session):
         return knob_views(session)
-    setting = session.service.setting
-    declared = setting.strategy.knobs
-    live = setting.level.moves.knobs
+    config = session.service.config
+    declared = config.strategy.knobs
+    live = config.level.moves.knobs
     return tuple(
         KnobView(name, declared[name].show(session.cluster.knobs[name]), name in live)
-        for name in shown_knob_names(setting)
+        for name in shown_knob_names(config)
     )

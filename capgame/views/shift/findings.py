@@ -27,13 +27,13 @@ def current_findings(session: Session, lately_us: int) -> list[str]:
     A finding is omitted if a fault seen within the last `lately_us` has superseded it.
     """
     now = session.now
-    if not session.diagnosis.reports(now - 1, now):
+    if not session.discovery.reports(now - 1, now):
         return []
     reports = _probe_reports(session)
-    if not reports and not any(service.hurt for service in session.services):
+    if not reports and not any(service.has_failing_clients for service in session.services):
         return []  # a pager line is enough
-    due = session.diagnosis.by_monitoring(now - 1, now).get(now, ())
-    news = [active for active in due if not session.diagnosis.is_overtaken(active, now - lately_us)]
+    due = session.discovery.by_monitoring(now - 1, now).get(now, ())
+    news = [active for active in due if not session.discovery.is_overtaken(active, now - lately_us)]
     if not news:
         return reports
     return [
@@ -51,7 +51,7 @@ def _describe_unused_clock_nodes(session: Session, faults: Sequence[ActiveFault]
     Without a leader a node timestamps only its own customers' writes. The finding would otherwise be mistaken for the
     cause of the current trouble.
     """
-    if not session.service.setting.strategy.leaderless:
+    if not session.service.config.strategy.leaderless:
         return ""
     asked = {
         name for clients in session.clients.values() for name in ((clients.route,) if clients.route else clients.home)
@@ -69,7 +69,7 @@ def _probe_reports(session: Session) -> list[str]:
         load = tr("trouble.load-of", node=node.name, parts=node.load_parts) if node.load_parts else ""
         reports.append(
             join_sentences(
-                punctuate("{}.", session.service.findings[node.name]), load, describe_resyncs([node], pace=True)
+                punctuate("{}.", session.service.probe_reports[node.name]), load, describe_resyncs([node], pace=True)
             )
         )
     return reports

@@ -19,12 +19,12 @@ if TYPE_CHECKING:
 def describe_detour(session: Session, group: str, node: str) -> str:
     """Return `112 ms a read instead of 84`, or "" if the node is no slower than the group's home."""
     f = next((f for f in (READ, WRITE) if f in session.service.level.deadline_us), None)
-    setting = session.service.setting
-    if f is None or not setting.strategy.implements("asked"):
+    config = session.service.config
+    if f is None or not config.strategy.implements("asked"):
         return ""
     geography = session.cluster.geography
     routed_us = latency_at_node_us(session, group, node, f)
-    home_us = setting.strategy.good_day(geography, setting.knobs, group, f).total_us
+    home_us = config.strategy.good_day(geography, config.knobs, group, f).total_us
     if routed_us < home_us + MILLISECOND_US:
         return ""
     return tr("plan.detour", time=format_ms(routed_us), operation=tr_term(f), usual=format_bare_ms(home_us))
@@ -32,7 +32,7 @@ def describe_detour(session: Session, group: str, node: str) -> str:
 
 def describe_missed_deadline(session: Session, group: str, node: str) -> str:
     """Return `a write takes 180 ms, and 120 are promised`, or "" if every operation meets its deadline."""
-    leader = session.service.leader_named()
+    leader = session.service.leader_name()
     for f, deadline_us in session.service.level.deadline_us.items():
         takes_us = latency_at_node_us(session, group, node, f, leader)
         if takes_us > deadline_us:
@@ -47,10 +47,10 @@ def latency_at_node_us(session: Session, group: str, node: str, f: str, leader: 
 
     A caller that has looked up the current `leader` may pass it, which saves asking every node again.
     """
-    strategy = session.service.setting.strategy
+    strategy = session.service.config.strategy
     if not strategy.implements("asked"):
         return session.round_trip_us(group, node)  # a lower bound
-    leader = leader or session.service.leader_named()
+    leader = leader or session.service.leader_name()
     leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}
     baseline = strategy.asked(session.cluster.geography, {**session.cluster.knobs, **leads}, node, f)
     return session.round_trip_us(group, node) + baseline.total_us

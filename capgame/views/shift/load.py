@@ -46,8 +46,8 @@ def describe_rate_after_shed(session: Session, group: str, percent: int) -> str:
 
 def with_resync_pace(service: Service, name: str, resync: ResyncProgress) -> ResyncProgress:
     """Add the copy rate and the primary's write rate to the progress, if both have been measured."""
-    copied = service.growth(name)
-    added = None if copied is None else service.growth(service.leader_named())
+    copied = service.log_growth(name)
+    added = None if copied is None else service.log_growth(service.leader_name())
     return resync if copied is None or added is None else resync._replace(pace=(copied, added))
 
 
@@ -61,9 +61,9 @@ def describe_load_parts(session: Session, service: Service, name: str) -> str:
     limited = service.cluster.geography.capacity.service_us
     if session.now - probed_at >= PROBE_VISIBILITY_US or not limited or machine.queue is None or not machine.up:
         return ""
-    if not service.snapshots()[name].leads and not machine.queue.strained:
+    if not service.statuses()[name].leads and not machine.queue.strained:
         return ""
-    work = _count_arrivals(machine.queue, session.now - LOAD_WINDOW_S * SECOND_US, service.setting.strategy.resync_work)
+    work = _count_arrivals(machine.queue, session.now - LOAD_WINDOW_S * SECOND_US, service.config.strategy.resync_work)
     rates = {part: round(weight / LOAD_WINDOW_S) for part, weight in work.items()}
     # Use the rate that the probe reports, and only the jobs that began before the probe.
     jobs = (job for job in session.nemesis.active if name in job.loaded_nodes)

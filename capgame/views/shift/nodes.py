@@ -28,7 +28,7 @@ from capgame.views.shift.workload_state import count_unspread_updates, describe_
 def chain_order(session: Session) -> tuple[str, ...]:
     """Return the newest chain order, head first. Use the initial order in fog or when no node reports one."""
     cluster = session.cluster
-    statuses = session.service.snapshots().values() if VisibilityFilter(session).shows_protocol else ()
+    statuses = session.service.statuses().values() if VisibilityFilter(session).shows_protocol else ()
     newest = max((status for status in statuses if status.line), key=lambda status: status.epoch, default=None)
     return newest.line if newest is not None else cluster.geography.chain or cluster.members
 
@@ -40,7 +40,7 @@ def node_views(session: Session) -> tuple[NodeView, ...]:
     statuses = _comparable_snapshots(session)
     members = session.cluster.members
     reference = _reference_snapshot({name: statuses[name] for name in members if name in statuses})
-    line = chain_order(session) if session.service.setting.strategy.in_line else ()
+    line = chain_order(session) if session.service.config.strategy.in_line else ()
     nodes = (_node_view(session, name, statuses.get(name), reference) for name in session.cluster.machines)
     return tuple(replace(node, place=line.index(node.name) + 1) if node.name in line else node for node in nodes)
 
@@ -50,8 +50,8 @@ def _comparable_snapshots(session: Session) -> dict[str, NodeStatus]:
 
     Without a log, the number of updates that a replica has heard serves as its log length, unless its count is its own.
     """
-    statuses = session.service.snapshots()
-    if not session.service.setting.strategy.leaderless:
+    statuses = session.service.statuses()
+    if not session.service.config.strategy.leaderless:
         return statuses
     superseded = session.service.inspector.superseded_writes()
     return {name: _without_log(status, superseded.get(name, 0)) for name, status in statuses.items()}
@@ -74,7 +74,7 @@ def _machine_view(session: Session, machine: Machine, state: str, load: tuple[in
 
     Building a view and copying it with `replace` would cost twice as much, for each node in each frame.
     """
-    name, strategy = machine.name, session.service.setting.strategy
+    name, strategy = machine.name, session.service.config.strategy
     disk = "lies" if machine.disk.lies else ""
     if machine.disk.full:
         disk = "full"
@@ -114,7 +114,7 @@ def _node_view(session: Session, name: str, status: NodeStatus | None, reference
     is_unimpaired = state in ("ok", "slow") and machine.slowness == 1 and not machine.disk.full
     reference = reference or status
     is_witness = name in session.cluster.geography.witnesses  # it stores no data and so never lags
-    is_outside = bool(reference.voters) and name not in reference.voters and name in session.service.left_out()
+    is_outside = bool(reference.voters) and name not in reference.voters and name in session.service.removed_nodes()
     lag, forked = (0, False) if is_witness else _lag_and_fork(status, reference)
     newest = status.newest - lag if forked else status.newest
     meter = "" if holds and status.own_count else status.meter

@@ -97,7 +97,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
 
 def _design(session: Session) -> Design:
     service = session.service
-    strategy = service.setting.strategy
+    strategy = service.config.strategy
     return Design(
         members=session.cluster.members,
         leaderless=strategy.leaderless,
@@ -120,7 +120,7 @@ def _group_view(session: Session, name: str) -> GroupView:
     return GroupView(
         name=name,
         region=name,
-        per_second=round(offered_rate(session, name) * session.service.setting.share_ppm / WHOLE_PPM, 1),
+        per_second=round(offered_rate(session, name) * session.service.config.share_ppm / WHOLE_PPM, 1),
         asks=" ".join(asked),
         routed=clients.route is not None,
         ok=window.ok,
@@ -129,9 +129,9 @@ def _group_view(session: Session, name: str) -> GroupView:
         unanswered=window.unanswered,
         silence=window.silence,
         why=window.why,
-        cut_off=not any(session.service.network_brings(name, node) for node in asked),
+        cut_off=not any(session.service.is_connected(name, node) for node in asked),
         wrong=window.wrong,
-        old=window.wrong if window.wrong and session.service.bears(name) else 0,
+        old=window.wrong if window.wrong and session.service.tolerates_anomalies(name) else 0,
         shed=clients.shed_ppm * 100 // WHOLE_PPM,
         workers=len(workers),
         holding=sum(bool(worker.token) for worker in workers),
@@ -142,8 +142,8 @@ def _group_view(session: Session, name: str) -> GroupView:
 def _replicas(
     session: Session, nodes: Mapping[str, NodeView], groups: Mapping[str, GroupView], statuses: Mapping[str, NodeStatus]
 ) -> dict[str, Replica]:
-    strategy, members = session.service.setting.strategy, session.cluster.members
-    removed = session.service.left_out() if any(status.members for status in statuses.values()) else []
+    strategy, members = session.service.config.strategy, session.cluster.members
+    removed = session.service.removed_nodes() if any(status.members for status in statuses.values()) else []
     replaced = _replaced_leaders(session)
     asked = [name for group in groups.values() for name in group.asks.split()]
     awaited = [name for status in statuses.values() for name in status.waits_for]
@@ -177,7 +177,7 @@ def _replaced_leaders(session: Session) -> list[str]:
 
 def _accepts_writes(session: Session, nodes: Mapping[str, NodeView], primary: str) -> bool:
     """Return whether a primary can acknowledge writes with the peers that it is seen to be connected to."""
-    strategy, cluster = session.service.setting.strategy, session.cluster
+    strategy, cluster = session.service.config.strategy, session.cluster
     if not strategy.implements("when_cut"):
         return False
     peers = (nodes[name] for name in nodes[primary].hears)
@@ -198,7 +198,7 @@ def _route(
     leader = nodes[statuses[asked].leader or asked]
     if not too_far or not leader.leads or leader.region == group.region:
         return Route(detour, too_far)
-    role = tr_term(session.service.setting.strategy.leader_word())
+    role = tr_term(session.service.config.strategy.leader_word())
     far = tr("headline.far", role=role, region=region_name(leader.region), why=too_far)
     return Route(detour, far, leader.name)
 
@@ -223,12 +223,12 @@ def _known_faults(session: Session, visibility: VisibilityFilter, spans: Sequenc
             flapping=fault.flap is not None,
             delays_writes=fault.degrades_links and needs_peers,
             misorders_writes=fault.spec.shifts_clock
-            and FaultKind.CLOCK in service.setting.strategy.voids(service.setting.knobs, service.workload.sequential),
+            and FaultKind.CLOCK in service.config.strategy.voids(service.config.knobs, service.workload.sequential),
         )
 
 
 def _writes_need_peers(session: Session) -> bool:
-    strategy, cluster = session.service.setting.strategy, session.cluster
+    strategy, cluster = session.service.config.strategy, session.cluster
     outcomes = (strategy.when_cut(cluster.geography, cluster.knobs, (name,), WRITE) for name in cluster.members)
     return strategy.implements("when_cut") and all(outcome is FailureMode.UNANSWERED for outcome in outcomes)
 
@@ -254,7 +254,9 @@ def _describe_fault(session: Session, active: ActiveFault, label: str) -> tuple[
 
 def _absent_holder(session: Session, visibility: VisibilityFilter) -> NodeDown | None:
     """Return the lock worker that a known fault stopped most recently, until its lock passes to another worker."""
-    workers = {worker.name: worker.owner for crew in session.service.crews for worker in crew.everybody.values()}
+    workers = {
+        worker.name: worker.owner for crew in session.service.worker_groups for worker in crew.everybody.values()
+    }
     if not workers:
         return None
     knobs = session.cluster.knobs

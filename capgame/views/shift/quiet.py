@@ -38,7 +38,7 @@ def timing_matters(session: Session) -> bool:
     if show is None or ScreenDetail.CLOCK not in show.details:
         return False
     attention = session.operator.attention.at(session.now).have
-    return any(0 < verb.cost <= attention for verb in session.board.verbs)
+    return any(0 < verb.cost <= attention for verb in session.legal_moves.verbs)
 
 
 def _is_in_trouble(traffic: Traffic) -> bool:

@@ -93,7 +93,7 @@ def describe_overbooking(session: Session) -> Statement | None:
     tickets = service.workload.sequential
     if (
         not isinstance(tickets, Tickets)
-        or service.setting.strategy.divides
+        or service.config.strategy.divides
         or not VisibilityFilter(session).shows_protocol
     ):
         return None
@@ -161,7 +161,7 @@ def _legend_wordings(service: Service, key: str) -> tuple[str, ...]:
     subject = value_subject(service)
     if not key and subject not in ("order", "payment"):
         return (tr("display.legend-newest"),)
-    if service.setting.strategy.divides:
+    if service.config.strategy.divides:
         subject = "share"
     legend = tr(f"display.legend-{subject}")
     short = tr("display.legend", subject=legend)

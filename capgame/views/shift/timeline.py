@@ -31,7 +31,7 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
             label,
             active.fault.spec.drawn_as,
             active.began,
-            session.set_right_at(active, active.machines) or active.ended,  # resetting a clock ends its fault
+            session.clock_reset_at(active, active.machines) or active.ended,  # resetting a clock ends its fault
             fault_tag(active.fault),
             (fault_claim(active, session.now),),
         )

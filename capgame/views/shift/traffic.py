@@ -31,7 +31,7 @@ def observe_traffic(session: Session, visibility: VisibilityFilter) -> tuple[Tra
 
 def _product_traffic(service: Service, visibility: VisibilityFilter) -> Iterable[Traffic]:
     now, meters = service.timeline.now, service.judge.meters
-    meters.look(now)
+    meters.update(now)
     # The meters are enough while every request is served, which saves reading the history in most frames.
     has_misses = any(at > now - GROUP_WINDOW_US for at in meters.missed_at.values())
     decided = _decided_requests(service) if has_misses else {}
@@ -97,7 +97,7 @@ def _usual_nodes(service: Service, names: Iterable[str | None]) -> tuple[str, ..
 
 
 def _anomalies(service: Service, group: str) -> Anomalies:
-    anomalies = [charge.anomaly for charge in service.charged(group)]
+    anomalies = [charge.anomaly for charge in service.recent_charges(group)]
     if not anomalies:
         return Anomalies()
     operations, routed_at = service.judge.history.operations, service.clients[group].routed_at
@@ -110,7 +110,7 @@ def _anomalies(service: Service, group: str) -> Anomalies:
         kind=kind,
         meaning_id=ANOMALY_MESSAGES[kind].ongoing,
         only_stale=kinds.keys() <= {*STALE_KINDS},
-        costly=not service.bears(group),
+        costly=not service.tolerates_anomalies(group),
         answered_by=_usual_nodes(service, (anomaly.nodes[0] for anomaly in current if anomaly.nodes)),
         example=max(sorted(pair for pair in pairs if len({*pair}) == 2), key=pairs.__getitem__, default=()),
         predate_route=not current,

@@ -47,7 +47,7 @@ class VisibilityFilter:
     def __init__(self, session: Session) -> None:
         self._session = session
         self.fog = session.level.cluster.fog
-        self.unseen_faults = session.diagnosis.unseen(session.now)
+        self.unseen_faults = session.discovery.unseen(session.now)
         self._hidden_cut_links = {
             pair for active in self.unseen_faults for pair in active.pairs
         }  # membership tests only
@@ -80,7 +80,9 @@ class VisibilityFilter:
 
     def shows_fault(self, fault: ActiveFault) -> bool:
         return (
-            not self.fog and self._session.is_news(fault) and all(fault is not hidden for hidden in self.unseen_faults)
+            not self.fog
+            and self._session.should_report(fault)
+            and all(fault is not hidden for hidden in self.unseen_faults)
         )
 
     def shows_flight(self, flight: FlightView) -> bool:
@@ -109,7 +111,7 @@ class VisibilityFilter:
         if self.fog:
             return {}
         silent = [name for active in self.unseen_faults for name in active.stopped_nodes]
-        return {name: status for name, status in self._session.service.snapshots().items() if name not in silent}
+        return {name: status for name, status in self._session.service.statuses().items() if name not in silent}
 
     def visible_workload_panel(self) -> WorkloadPanel | None:
         """Return the workload panel. In fog it has only shares, as last reported to the monitor or just probed."""
@@ -221,7 +223,7 @@ class VisibilityFilter:
         return [
             active
             for active in labelled
-            if active.fault.causes and session.diagnosis.was_found(active, session.now + 1)
+            if active.fault.causes and session.discovery.was_found(active, session.now + 1)
         ]
 
     def _with_symptoms_only(self, node: NodeView) -> NodeView:

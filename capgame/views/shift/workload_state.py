@@ -135,8 +135,8 @@ def _amount_in_state(state: Any) -> int:
 
 def _lock_rows(service: Service) -> Iterable[WorkloadRow]:
     """Yield a row per lock: its holder according to the leader, and any other workers that believe they hold it."""
-    workers = [worker for crew in service.crews for worker in crew.everybody.values()]
-    node = service.cluster.machines[service.leader_named()].node
+    workers = [worker for crew in service.worker_groups for worker in crew.everybody.values()]
+    node = service.cluster.machines[service.leader_name()].node
     for index in range(service.workload.demand.parameters[service.workload.words.keys]):
         key = f"{service.workload.letter}{index}"
         lock = node.copy_of(key) if isinstance(node, Strategy) else None
