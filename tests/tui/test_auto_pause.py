@@ -34,8 +34,8 @@ class Shift:
         self.services = [SimpleNamespace(name="", clients=fallen, judge=SimpleNamespace(meters=meters))]
         self.nemesis = SimpleNamespace(begun=[], topology=SimpleNamespace(regions={}))
         self.operator = SimpleNamespace(records=[], attention=Attention.full(3, 20 * S), too_soon=lambda _: "")
-        self.diagnosis = SimpleNamespace(reports=lambda *_: [])
-        self.board = SimpleNamespace(verbs=[SimpleNamespace(name="route", cost=1)])
+        self.discovery = SimpleNamespace(reports=lambda *_: [])
+        self.legal_moves = SimpleNamespace(verbs=[SimpleNamespace(name="route", cost=1)])
 
     def pages_between(self, since: int, until: int) -> tuple[PageCall, ...]:
         return tuple(page for page in self.pages if since < page.at <= until)
