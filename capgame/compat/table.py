@@ -366,11 +366,10 @@ MOVED: dict[str, dict[str, str]] = {
         ),
     },
     "capgame.game.service": {
-        "game.service": (
-            "BEARABLE=TOLERABLE_TRUTH_SHARE CHAIN=MEMBERS_KEY Explain=ExplainAnomaly FLIGHTS=MAX_TRACKED_MESSAGES "
-            "FollowUp=MoveTracker LONG_S=SLOW_MOVE_S PACE_S=LOG_GROWTH_WINDOW_S found_at=describe_probe "
-            "tokens_at=describe_tokens"
-        ),
+        "game.log_growth": "PACE_S=LOG_GROWTH_WINDOW_S",
+        "game.move_tracker": "CHAIN=MEMBERS_KEY FollowUp=MoveTracker LONG_S=SLOW_MOVE_S MEMBERS_KEY SLOW_MOVE_S",
+        "game.probes": "describe_probe describe_tokens found_at=describe_probe tokens_at=describe_tokens",
+        "game.service": "BEARABLE=TOLERABLE_TRUTH_SHARE Explain=ExplainAnomaly FLIGHTS=MAX_TRACKED_MESSAGES",
     },
     "capgame.game.session": {
         "game.fog": (

@@ -11,7 +11,7 @@ from previews import instant_preview
 from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
-from capgame.game.service import describe_probe
+from capgame.game.probes import describe_probe
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition
 from capgame.levels.loader import load_text

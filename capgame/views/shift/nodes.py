@@ -12,7 +12,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from capgame.game.service import describe_tokens
+from capgame.game.probes import describe_tokens
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.sim.machine import Machine
