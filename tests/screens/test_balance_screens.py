@@ -20,7 +20,6 @@ from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.values.units import SECOND_US
 from capgame.views.postmortem.known_plays import night_frontier, recorded_choices, run_known_play
-from capgame.views.shift.quiet import is_quiet
 
 pytestmark = pytest.mark.slow
 
@@ -80,14 +79,6 @@ async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_com
         assert await player.until_it_stops() == 4 * SECOND_US
         await player.press("right", "right", "right")
         assert await player.until_it_stops() == 7 * SECOND_US
-
-
-def test_a_level_about_timing_is_not_fast_forwarded_while_a_move_is_affordable():
-    def quiet_at_17s(level):
-        return is_quiet(run_level(level, strategy="crdt", until_us=17 * SECOND_US).session)
-
-    assert not quiet_at_17s(OVERBOOKED)
-    assert quiet_at_17s(replace(OVERBOOKED, show=replace(OVERBOOKED.show, details=())))
 
 
 def test_the_verdict_counts_what_a_run_gave_away_on_its_side_of_the_best_play():

@@ -10,7 +10,7 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.paging import PageCall
-from capgame.moves import Attention
+from capgame.moves import VERBS, Attention
 from capgame.moves.parser import parse_immediate_move
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.preferences.options import PlayerOptions
@@ -35,7 +35,8 @@ class Shift:
         self.nemesis = SimpleNamespace(begun=[], topology=SimpleNamespace(regions={}))
         self.operator = SimpleNamespace(records=[], attention=Attention.full(3, 20 * S), too_soon=lambda _: "")
         self.discovery = SimpleNamespace(reports=lambda *_: [])
-        self.legal_moves = SimpleNamespace(verbs=[SimpleNamespace(name="route", cost=1)])
+        self.legal_moves = SimpleNamespace(verbs=[VERBS["route"]])
+        self.duration = 90 * S
 
     def pages_between(self, since: int, until: int) -> tuple[PageCall, ...]:
         return tuple(page for page in self.pages if since < page.at <= until)

@@ -16,6 +16,13 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Draw the attention and the verbs: on separate rows if they fit that way, otherwise in one flow."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.surface)
+    skip_key = state.key_labels.get("j", "j")
+    if state.no_decision_left:
+        title = Span(tr("display.no-decision") + "  ", palette.you, bold=True)
+        canvas.put_spans(
+            1, 0, title, *_action_spans(palette, skip_key, tr("display.skip-to-result")), bg=palette.surface
+        )
+        return
     canvas.put_spans(1, 0, *_attention_spans(palette, view), bg=palette.surface)
     if view.attention.most and not view.verbs:
         canvas.put_right(
@@ -25,10 +32,15 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
             bg=palette.surface,
         )
     verb_layout = _layout_verbs(view, canvas.width, wide=canvas.width >= 100 and canvas.height >= 2)
+    end = 0
     for verb, (x, y) in zip(view.verbs, verb_layout.positions, strict=True):
         verb = verb._replace(key=state.key_labels.get(verb.key, verb.key))
         if y < canvas.height:
-            canvas.put_spans(x, y, *_verb_spans(palette, _simplify_verb(verb, view), with_help=verb_layout.with_help))
+            spans = _verb_spans(palette, _simplify_verb(verb, view), with_help=verb_layout.with_help)
+            end = max(end, canvas.put_spans(x, y, *spans))
+    skip = _action_spans(palette, skip_key, tr("display.skip-ahead"))
+    if state.offers_skip and not state.targets and end + spans_width(skip) < canvas.width:
+        canvas.put_right(canvas.width - 1, 0, *skip, bg=palette.surface)
 
 
 def move_bar_height(view: ShiftView, width: int, *, wide: bool) -> int:

@@ -56,7 +56,7 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         top_rows += 1  # a row for the budgets' counts
     top_rows += bool(view.products)  # a row for the products
     has_side = has_side_panel(width, view)
-    full_move_rows = move_bar_height(view, width, wide=wide and tall)
+    full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
     move_rows = 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
     headline_rows = reserved_headline_height(view, state, width, min_headline_rows)

@@ -117,7 +117,7 @@ class ShiftAttempt:
         `loss` describes what is lost if the run ends now, and `split` the split brain; each is empty if there is none.
         `loss` is None while it is unknown. A loss that becomes known during a split-brain pause updates that pause.
         """
-        if not self.live.running and not self.live.paused_for("split"):
+        if self.live.skips_to_result or not (self.live.running or self.live.paused_for("split")):
             return False
         conditions = {"split": split} if loss is None else {"split": split, "loss": loss}  # the last entry wins
         reasons = [

@@ -10,7 +10,9 @@ Rules:
    pending move plus 3 s, because the group's window still counts failures that the move has fixed.
 3. The same outage does not pause again until something new can be done about it. A small group may dip every few
    seconds; that is one outage until a page, fault or move changes the situation, or a verb becomes affordable. An
-   outage that outlasts such a change by 8 s pauses again. No outage pauses while moves are not yet allowed.
+   outage that outlasts such a change by 8 s pauses again. No outage pauses while moves are not yet allowed, or once
+   no decision is left. In a level with `show`, where refusing is often the answer, none pauses after the player has
+   changed how nodes answer, until the next page or fault.
 4. A loss (the run would not win if it ended now) and a split brain each pause when they begin, and again if they recur.
    A loss caused by a split brain becomes known slightly later and belongs to the same pause.
 """
@@ -22,7 +24,10 @@ from dataclasses import dataclass, field, replace
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, tr
 from capgame.levels.paging import may_hide_fault
+from capgame.moves import MoveKind
+from capgame.moves.verbs import NodeDuty
 from capgame.tui.preferences.options import PlayerOptions
+from capgame.views.shift.decisions import no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
@@ -130,7 +135,7 @@ class AutoPause:
             or self._verb_became_affordable(session)
             or (since_pause_us >= PERSISTENT_OUTAGE_US and self._reported[group] != events)
         ]
-        if not to_report:
+        if not to_report or no_decision_left(session) or _refuses_by_choice(session):
             return None
         self._reported.update(dict.fromkeys(down, events))
         return self._record_pause(session, PauseReason("fall", session.now, to_report[0], fallen[to_report[0]]))
@@ -191,6 +196,17 @@ def _move_may_still_help(session: Session) -> bool:
         record for record in session.operator.records if record.accepted and not record.move.row.in_fog
     )  # probes fix nothing
     return any(session.now < record.due + SAME_INCIDENT_US for record in moves)
+
+
+def _refuses_by_choice(session: Session) -> bool:
+    """Return whether the latest event of a level with `show` is a move that changed what the nodes answer."""
+    if session.level.show is None:
+        return False
+    last = next((record for record in reversed(session.operator.records) if record.done), None)
+    if last is None or (last.move.row.duty is not NodeDuty.ANSWERS and last.move.verb != MoveKind.TUNE):
+        return False
+    has_new_fault = any(active.began > last.at for active in session.nemesis.begun)
+    return not has_new_fault and not session.pages_between(last.at, session.now)
 
 
 def _event_count(session: Session) -> int:

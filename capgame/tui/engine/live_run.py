@@ -114,6 +114,7 @@ class LiveRun:
         self.over = False  # settled and checked, or crashed
         self.holds: set[str] = set()
         self.stop_at_us: int | None = None  # a moment that the player chose; any earlier pause cancels it
+        self.skipping = False  # until the next pause
         self._paused_us = MIN_READING_US  # real time since the last message appeared
         self._paused_unexpectedly = False  # paused automatically, with no pause key since
         self._absorbed_after: int | None = None  # how many moves had been made when the pause key was absorbed
@@ -180,13 +181,27 @@ class LiveRun:
     def set_running(self, running: bool) -> None:
         self.paused = not running
         self.pause_reason = self.stop_at_us = None
+        self._end_skip()
         self._paused_us = MIN_READING_US
         self._paused_unexpectedly = False
         self._absorbed_after = None
 
+    def skip(self, until: int | None) -> None:
+        """Skip to the time `until` or an earlier pause. With None, skip to the end without pausing."""
+        self.skipping, self.stop_at_us = True, until
+
+    @property
+    def skips_to_result(self) -> bool:
+        return self.skipping and self.stop_at_us is None
+
+    def _end_skip(self) -> None:
+        if self.skipping:
+            self.skipping, self._carried_us = False, 0
+
     def pause_with(self, reason: PauseReason) -> None:
         """Pause automatically, and show the affected product if the reason names one."""
         self.pause_reason, self.stop_at_us = reason, None
+        self._end_skip()
         self.paused = self._paused_unexpectedly = True
         self.mark_unread()
         if reason.product is not None:
@@ -238,12 +253,14 @@ class LiveRun:
     async def _advance(self, until: int, deadline: float) -> None:
         """Advance to `until`, stopping early at a page or when the real-time `deadline` passes."""
         session, since = self.session, self.session.now
-        page_us = self.autopause.next_page_time(session, until)
+        page_us = None if self.skips_to_result else self.autopause.next_page_time(session, until)
         until = until if page_us is None else page_us
         while session.now < until:
             await session.advance(min(session.now + ADVANCE_SLICE_US, until))
             if time.perf_counter() > deadline:
                 break
+        if self.skips_to_result:
+            return
         reason = self.autopause.check_page(session) if session.now == page_us else None
         reason = self.autopause.check_outage(session) or reason
         reason = reason or self.autopause.check_failed_move(session, since)

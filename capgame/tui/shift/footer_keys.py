@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from capgame.i18n import tr_lazy
-from capgame.tui.preferences.keys import HELP_KEY
+from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
+from capgame.views.shift.view import ShiftView
 
 REWIND_KEY, AGAIN_KEY, SHOW_HINT_KEY = (
     ("backspace", tr_lazy("keys.rewind")),
@@ -12,6 +13,7 @@ REWIND_KEY, AGAIN_KEY, SHOW_HINT_KEY = (
     ("h", tr_lazy("keys.hint")),
 )
 LOOK_BACK_KEY = ("←", tr_lazy("keys.go-back"))
+SKIP_KEY, ALERT_KEY = ("j", tr_lazy("display.skip")), ("!", tr_lazy("display.stop-alert"))
 TRAILING_KEYS = (HELP_KEY, ("esc", tr_lazy("keys.leave")))
 # The footer shows as many as fit; the rest are in the help.
 IDLE_KEYS = (
@@ -23,6 +25,7 @@ IDLE_KEYS = (
     LOOK_BACK_KEY,
     AGAIN_KEY,
     *TRAILING_KEYS,
+    SKIP_KEY,
     (".", tr_lazy("keys.step")),
 )
 NARROW_KEYS = (
@@ -34,8 +37,6 @@ NARROW_KEYS = (
     ("g", tr_lazy("keys.pager")),
     *TRAILING_KEYS,
 )
-SIMPLE_KEYS = (("-+", tr_lazy("keys.speed")), ("←", tr_lazy("keys.rewind")))
-TIMING_KEYS = (("→", tr_lazy("balance.second-key")), SIMPLE_KEYS[1])
 LOST_KEYS = (
     ("space", tr_lazy("keys.pause")),
     REWIND_KEY,
@@ -85,6 +86,20 @@ WATCHING_KEYS = (
     HELP_KEY,
     ("esc", tr_lazy("keys.plan")),
 )
+
+
+def simple_keys(view: ShiftView, *, decided: bool, timing: bool, has_alert: bool, narrow: bool) -> KeyHints:
+    """Return the hints of a level with `show` that follow the pause key. Once `decided`, the move bar has `j`."""
+    keys: list[tuple[str, str]] = []
+    if decided or not narrow:
+        keys.append(("-+", tr_lazy("keys.speed")))
+    if not decided:
+        keys.append(("→", tr_lazy("balance.second-key")) if timing else SKIP_KEY)
+    keys.append(("←", tr_lazy("keys.rewind")))
+    if has_alert and not decided:
+        keys.append(ALERT_KEY)
+    details = ("*", tr_lazy("display.show-all" if view.is_simple else "display.show-less"))
+    return (*keys, details, *TRAILING_KEYS)
 
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from capgame.game.session import Session
 from capgame.i18n import as_sentence, join_names, join_sentences, tr, tr_lazy, tr_prose
 from capgame.levels.paging import may_hide_fault
 from capgame.moves import VERBS, Move
@@ -22,7 +23,9 @@ from capgame.tui.engine.live_view import describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.introduction import introduction_headline
 from capgame.tui.shift.move_draft import MoveDraft
+from capgame.values.units import format_clock
 from capgame.views.shift.alert_moves import moves_for_alert
+from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 BACK_SUGGESTION, AGAIN_SUGGESTION, HINT_SUGGESTION = (
@@ -108,6 +111,14 @@ def add_move_suggestions(alert: Headline, view: ShiftView, run: LiveRun, width: 
     layouts += [(*named, *rest), *((*named[:count], rest[-1]) for count in range(len(named), 0, -1))]
     suggestions = next((layout for layout in layouts if suggestions_fit(layout, width)), layouts[-1])
     return alert._replace(suggestions=suggestions, offers_moves=True)
+
+
+def recalled_alert_headline(session: Session, number: int) -> Headline:
+    """Return the alert with this number, counted from 1, under its time."""
+    page = session.pages[number - 1]
+    tag = f"{tr('display.alert')} {format_clock(page.at, tenths=False)}"
+    earlier = (KeySuggestion("!", tr("display.earlier-alert")),) if number > 1 else ()
+    return Headline(tag, "you", join_sentences(*read_page(session, page)), earlier, makes_room=True)
 
 
 def _leave_headline(view: ShiftView) -> Headline:

@@ -31,6 +31,7 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import LiveView, describe_loss
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.footer_keys import (
+    ALERT_KEY,
     IDLE_KEYS,
     LEAVING_KEYS,
     LOST_KEYS,
@@ -38,20 +39,19 @@ from capgame.tui.shift.footer_keys import (
     NARROW_PLAYGROUND_KEYS,
     PLAYGROUND_KEYS,
     SHOW_HINT_KEY,
-    SIMPLE_KEYS,
-    TIMING_KEYS,
-    TRAILING_KEYS,
     TYPING_KEYS,
     WATCHING_KEYS,
     picking_keys,
+    simple_keys,
 )
-from capgame.tui.shift.headlines import add_move_suggestions, choose_headline, loss_headline
+from capgame.tui.shift.headlines import add_move_suggestions, choose_headline, loss_headline, recalled_alert_headline
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
+from capgame.views.shift.decisions import no_decision_left, timing_matters
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 PART_NAMES = ("top", "map", "side", "headline", "timeline", "action_bar", "moves", "command", "keys", "small")
@@ -186,6 +186,8 @@ class ShiftPicture:
             script=state.script,
             actions=state.actions,
             scored=state.scored,
+            no_decision_left=state.offers_help and no_decision_left(live.session),
+            offers_skip=state.offers_help and view.is_simple and bool(view.moves) and not timing_matters(live.session),
             targets=input_state.targets,
             route_preview=input_state.preview_link,
             command=_command_row(move_input, view, state.tip or ("" if self.size[1] >= TALL_ROWS else at_risk)),
@@ -199,12 +201,23 @@ class ShiftPicture:
         if input_state.mode is InputMode.IDLE and state.idle_keys:
             return state.idle_keys
         keys = self._keys(view, input_state, state, running=live.running)
+        session = live.session
+        has_alert = state.offers_help and bool(session.pages_between(-1, session.now))
+        if input_state.mode is InputMode.PICKING and has_alert:
+            return (*keys[:-1], ALERT_KEY, keys[-1])
         if input_state.mode is not InputMode.IDLE or not state.offers_help:
             return keys
         if view.display is not None and not describe_loss(view):
-            details = ("*", tr("display.show-all" if view.is_simple else "display.show-less"))
-            clock = TIMING_KEYS if ScreenDetail.CLOCK in view.display.details else SIMPLE_KEYS
-            keys = (keys[0], *clock, details, *TRAILING_KEYS)
+            keys = (
+                keys[0],
+                *simple_keys(
+                    view,
+                    decided=no_decision_left(session),
+                    timing=timing_matters(session),
+                    has_alert=has_alert,
+                    narrow=self.is_narrow,
+                ),
+            )
         keys = tuple(key for key in keys if key != SHOW_HINT_KEY and (view.verbs or key[0] != ":"))
         if not live.session.level.hints:
             return keys
@@ -250,6 +263,8 @@ def _headline_override(
 ) -> Headline | None:
     """Return the headline that replaces the shift's own, if any. Move input takes priority over other banners."""
     width, brief = size[0], size[1] < TALL_ROWS
+    if state.recalled_alert:
+        return recalled_alert_headline(live.session, state.recalled_alert)
     if input_state.mode is InputMode.IDLE and not state.settling:
         if state.banner is not None:
             return state.banner
@@ -264,7 +279,7 @@ def _headline_override(
                 sentence=join_sentences(first_sentences(broken) if brief else broken, banner.sentence)
             )
             return add_move_suggestions(banner, view, live, width) if view.is_simple and view.savable else banner
-        if state.fast_forwarding and live.running:
+        if state.fast_forwarding and live.running and not live.skipping:
             return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-told"))
         if (
             state.lesson

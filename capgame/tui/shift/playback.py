@@ -1,8 +1,9 @@
-"""The player's control of the clock: pause, speed, single steps and rewinding.
+"""The player's control of the clock: pause, speed, single steps, skipping and rewinding.
 
 The speed is remembered between shifts, but a shift never starts faster than 1×, or its first seconds would be missed.
-After the first page, quiet stretches are fast-forwarded until a key is pressed. While a probe's result is on screen,
-which lasts a few seconds, the speed is limited to 1×.
+After the first page, quiet stretches are fast-forwarded until a key is pressed. Once no decision is left, the rest of
+the shift is, until the player slows it down. While a probe's result is on screen, which lasts a few seconds, the speed
+is limited to 1×.
 """
 
 from __future__ import annotations
@@ -19,14 +20,17 @@ from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US, format_clock
+from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
 from capgame.views.shift.findings import has_active_probe
-from capgame.views.shift.quiet import DECISION_WINDOW_US, is_quiet
+from capgame.views.shift.quiet import DECISION_WINDOW_US, has_just_changed, is_quiet
 
 SPEEDS = (("¼×", 0.25), ("½×", 0.5), ("1×", 1.0), ("2×", 2.0), ("4×", 4.0))
 NORMAL_SPEED_INDEX = 2
 SPEED_SAVE_KEY = "speed"
 FAST_FORWARD_SPEED = 12.0
 FAST_FORWARD_SPEED_BEFORE_PAGE = 4.0
+WATCHING_SPEED, WATCHING_SPEED_AFTER_CHANGE = 4.0, 2.0  # with no decision left: half a minute takes about ten seconds
+SKIP_TO_RESULT_SPEED = 30.0
 
 
 class PlaybackControls:
@@ -54,6 +58,8 @@ class PlaybackControls:
         self._speed_index = len(SPEEDS) - 1 if attempt.watched else min(saved_index, max_index)
         self._suspended_race = live_view.race  # the comparison to restore if a tentative rewind is cancelled
         self._fast_forward_cancelled = False  # a key was pressed during this quiet stretch
+        self._only_watching = False  # no decision is left
+        self._slowed_down = False  # the player wants to watch the rest at their own speed
         self._set_speed()
 
     async def start(self) -> str:
@@ -67,16 +73,31 @@ class PlaybackControls:
             return ""  # the banner says why
         self._attempt.set_running(self._attempt.live.paused)
         self._state.banner, self._state.stepping = None, False
+        self._set_speed()  # a pause ends a skip
         return ""
 
     async def run_one_more_second(self) -> str:
         """Run to the next whole second and pause there. Each further press on the way adds a second."""
         live = self._attempt.live
-        stop_at_us = (live.stop_at_us or live.session.now // SECOND_US * SECOND_US) + SECOND_US
+        chosen_us = None if live.skipping else live.stop_at_us
+        stop_at_us = (chosen_us or live.session.now // SECOND_US * SECOND_US) + SECOND_US
         self._attempt.set_running(True)
         live.stop_at_us = stop_at_us
+        self._set_speed()
         self._state.banner, self._state.stepping = None, False
         return tr("balance.runs-to", at=format_clock(min(stop_at_us, live.session.duration), tenths=False))
+
+    async def skip(self) -> str:
+        """Run to the result if no decision is left, and otherwise to the next event that may call for a move."""
+        live = self._attempt.live
+        await live.wait_idle()
+        if timing_matters(live.session):
+            return tr("display.no-skipping")
+        self._attempt.set_running(True)
+        live.skip(None if no_decision_left(live.session) else next_decision_time(live.session))
+        self._state.banner, self._state.stepping = None, False
+        self._set_speed()
+        return ""
 
     async def step(self) -> str:
         """Pause, advance to the next visible event and describe it."""
@@ -113,16 +134,23 @@ class PlaybackControls:
         if now < abandoned.until:
             self._live_view.race = self._live_view.race.branch(abandoned, now)
         self._state.banner, self._state.stepping = None, False
+        self._only_watching = False  # until the next frame has looked again
+        self._set_speed()
         return note
 
     async def change_speed(self, delta: int) -> str:
-        self._speed_index = max(0, min(len(SPEEDS) - 1, self._speed_index + delta))
+        if delta < 0 and self._hurries:
+            self._slowed_down = True
+        else:
+            self._speed_index = max(0, min(len(SPEEDS) - 1, self._speed_index + delta))
         self._set_speed()
         return ""
 
     def update_fast_forward(self) -> None:
-        """Fast-forward while the night is quiet."""
-        calm = self._is_calm(self._attempt.live.session) and not has_active_probe(self._attempt.live.session)
+        """Fast-forward while the night is quiet, or no decision is left."""
+        session = self._attempt.live.session
+        self._only_watching = self._state.offers_help and no_decision_left(session)
+        calm = self._is_calm(session) and not has_active_probe(session)
         self._fast_forward_cancelled = self._fast_forward_cancelled and calm
         self._state.fast_forwarding = calm and not self._fast_forward_cancelled
         self._set_speed()
@@ -136,20 +164,34 @@ class PlaybackControls:
             self._state.fast_forwarding, self._fast_forward_cancelled = False, True
             self._set_speed()
 
+    @property
+    def _hurries(self) -> bool:
+        """Whether the clock runs faster than the player has set it, because no decision is left."""
+        is_slow = NORMAL_SPEED_INDEX <= self._speed_index < len(SPEEDS) - 1  # below 1×, slowness is deliberate
+        return self._only_watching and is_slow and not self._slowed_down
+
     def _set_speed(self) -> None:
-        if RunAbility.SPEED not in self._attempt.live.abilities:
+        live = self._attempt.live
+        if RunAbility.SPEED not in live.abilities:
             return
-        session, (name, factor) = self._attempt.live.session, SPEEDS[self._speed_index]
-        if self._state.fast_forwarding:
-            factor = (
-                FAST_FORWARD_SPEED_BEFORE_PAGE
-                if session.pages_between(session.now, session.duration)
-                else FAST_FORWARD_SPEED
-            )
-            name = f"▸▸ {factor:g}×"
-        if factor > 1 and has_active_probe(session):
+        name, factor = SPEEDS[self._speed_index]
+        if automatic := self._automatic_speed():
+            name, factor = f"▸▸ {automatic:g}×", automatic
+        if factor > 1 and has_active_probe(live.session) and not live.skipping:
             name, factor = SPEEDS[NORMAL_SPEED_INDEX]
-        self._attempt.live.speed, self._state.speed_name = factor, name
+        live.speed, self._state.speed_name = factor, name
+
+    def _automatic_speed(self) -> float | None:
+        live = self._attempt.live
+        session = live.session
+        if live.skipping:
+            return SKIP_TO_RESULT_SPEED if live.skips_to_result else FAST_FORWARD_SPEED
+        if self._state.fast_forwarding:
+            has_page_ahead = session.pages_between(session.now, session.duration)
+            return FAST_FORWARD_SPEED_BEFORE_PAGE if has_page_ahead else FAST_FORWARD_SPEED
+        if self._hurries:
+            return WATCHING_SPEED_AFTER_CHANGE if has_just_changed(session) else WATCHING_SPEED
+        return None
 
     def save_speed(self) -> None:
         """Save the speed for later screens and shifts."""

@@ -59,6 +59,7 @@ _CLOCK_ACTIONS: dict[str, Callable[[PlaybackControls], Awaitable[str]]] = {
     "faster": lambda playback: playback.change_speed(1),
     "step": PlaybackControls.step,
     "second": PlaybackControls.run_one_more_second,
+    "skip": PlaybackControls.skip,
     "take_back": PlaybackControls.undo,
 }
 _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
@@ -70,7 +71,8 @@ _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
     "take_back": RunAbility.REWIND,
     "past": RunAbility.REWIND,
 }
-_NON_TARGET_KEYS = frozenset({"escape", "question_mark"})
+_ALERT_KEY = "exclamation_mark"
+_NON_TARGET_KEYS = frozenset({"escape", "question_mark", _ALERT_KEY})
 _BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)
 _MOVE_KEYS = frozenset({"colon", *(verb.key for verb in _BOUND_VERBS)})
 
@@ -88,12 +90,14 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("plus,equals_sign", "clock('faster')", tr_lazy("keys.faster"), id="shift.faster"),
         Binding("full_stop", "clock('step')", tr_lazy("keys.step"), id="shift.step"),
         Binding("right", "clock('second')", tr_lazy("balance.second-key"), id="shift.second"),
+        Binding("j", "clock('skip')", tr_lazy("display.skip-ahead"), id="shift.skip"),
         Binding("backspace", "clock('take_back')", tr_lazy("keys.back-to-the-last-stop"), id="shift.take_back"),
         Binding("left", "look('past')", tr_lazy("keys.look-back"), id="shift.look_back"),
         Binding("tab", "look('next')", tr_lazy("keys.focus"), id="shift.next"),
         Binding("shift+tab", "look('previous')", tr_lazy("keys.previous-focus"), id="shift.previous"),
         Binding("i", "look('node')", tr_lazy("keys.inspect"), id="shift.inspect"),
         Binding("g", "look('pager')", tr_lazy("keys.pager"), id="shift.pager"),
+        Binding(_ALERT_KEY, "alert", tr_lazy("display.alert-key"), id="shift.alert"),
         Binding("asterisk", "details", tr_lazy("display.show-all"), id="shift.details"),
         Binding("colon", "move", tr_lazy("keys.command"), id="shift.command"),
         *(Binding(verb.key, f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}") for verb in _BOUND_VERBS),
@@ -206,7 +210,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         if self.live.busy:
             return
         self.move_input.tick(real_us)
-        scope = self.renderer.frame(real_us, was_running=was_running, due=self.live.session.now == due)
+        is_due = self.live.session.now == due or self.live.skipping  # a skip covers seconds in each frame
+        scope = self.renderer.frame(real_us, was_running=was_running, due=is_due)
         if scope is RepaintScope.ALL:
             if not self._manual_clock:
                 self.playback.update_fast_forward()
@@ -236,6 +241,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Route keys to argument picking first, and forward characters typed before the command line has focus."""
         self.playback.cancel_fast_forward()
         input_state, key = self.move_input.state, self.resolve_key(event.key)
+        self._hide_alert(key)
         if input_state.mode is InputMode.LEAVING:
             await self.action_back()
             if key == _CONFIRM_LEAVE_KEY and not self.view.now:
@@ -283,6 +289,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         required = (_REQUIRED_ABILITIES.get(parameter, RunAbility.NONE) for parameter in parameters)
         if not starts_clock and any(ability not in self.live.abilities for ability in required):
             return False
+        if action == "alert" or parameters == ("skip",):
+            return self._state.offers_help
         if action == "details":
             return self.view.display is not None
         if action == "product":
@@ -337,6 +345,24 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self._live_view.shows_everything = not self._live_view.shows_everything
         self.repaint()
 
+    def action_alert(self) -> None:
+        """Pause and show the latest alert again, until the next key. Each further press goes one alert back."""
+        session = self.live.session
+        count = len(session.pages_between(-1, session.now))
+        if count:
+            if not self.live.paused:
+                self.attempt.set_running(False)
+            shown = self._state.recalled_alert
+            self._state.recalled_alert = shown - 1 if shown > 1 else count
+        else:
+            self.move_input.set_note(tr("display.no-alert-yet"), refused=True)
+        self.repaint()
+
+    def _hide_alert(self, key: str = "") -> None:
+        if self._state.recalled_alert and key != _ALERT_KEY:
+            self._state.recalled_alert = 0
+            self.repaint()
+
     def action_hint(self) -> None:
         """Pause and show the next hint as the headline."""
         self.attempt.set_running(False)
@@ -383,6 +409,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Pick a move's verb or argument, focus a node (a double click inspects it), or look back at a second."""
 
         async def click() -> None:
+            self._hide_alert()
             if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
                 return
             is_past = target[0] == "second" and int(target[1]) * SECOND_US < self.view.now

@@ -32,6 +32,7 @@ class ShiftScreenState:
     # Written by the screen:
     settling: bool = False
     banner: Headline | None = None  # replaces the headline until the clock resumes
+    recalled_alert: int = 0  # the number, from 1, of an alert that is being read again
 
     def change_focus(self, at: str, view: ShiftView) -> None:
         """Focus the "next" or "previous" node, or toggle the "node" inspector or the "pager"."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from capgame.game.session import Session
-from capgame.levels.sections.display import ScreenDetail
 from capgame.views.shift.state import Traffic
 from capgame.views.shift.traffic import observe_traffic
 from capgame.views.shift.visibility import VisibilityFilter
@@ -18,7 +17,7 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
     now = session.now
     if session.pages and now < session.pages[0].at:  # let the player see the healthy cluster first
         return False
-    if timing_matters(session):
+    if session.level.show is not None:  # its player waits for a moment or a later event, and skips ahead by hand
         return False
     event_times = [fault.at + offset_us for fault in session.level.faults for offset_us in (0, fault.for_us or 0)]
     event_times += [step.at for region in session.level.cluster.regions for step in region.clients if step.at]
@@ -32,13 +31,13 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
     return not visibility.unseen_faults and not any(map(_is_in_trouble, observe_traffic(session, visibility)))
 
 
-def timing_matters(session: Session) -> bool:
-    """Return whether the level is about a move's timing, and the player can still afford one."""
-    show = session.level.show
-    if show is None or ScreenDetail.CLOCK not in show.details:
-        return False
-    attention = session.operator.attention.at(session.now).have
-    return any(0 < verb.cost <= attention for verb in session.legal_moves.verbs)
+def has_just_changed(session: Session) -> bool:
+    """Return whether a fault that the player can see has just begun or ended, or a move has just taken effect."""
+    unseen = VisibilityFilter(session).unseen_faults
+    faults = (active for active in session.nemesis.begun if active not in unseen and not session.level.cluster.fog)
+    times = [active.began if active.ended is None else active.ended for active in faults]
+    times += [record.due for record in session.operator.records if record.done]
+    return any(session.now - at < QUIET_AFTER_MOVE_US for at in times)
 
 
 def _is_in_trouble(traffic: Traffic) -> bool:

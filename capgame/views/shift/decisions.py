@@ -1,0 +1,59 @@
+"""Whether the player still has something to decide, and how far the clock may skip while they do.
+
+Only the player's own means count: the level's verbs, the attention and what can be undone. The faults still to come
+don't, so the answer gives none of them away.
+"""
+
+from __future__ import annotations
+
+from capgame.game.session import Session
+from capgame.levels.paging import PAGE_DELAY_US
+from capgame.levels.sections.display import ScreenDetail
+from capgame.moves import Verb
+
+
+def no_decision_left(session: Session) -> bool:
+    """Return whether no move can take effect before the shift ends, not even a free undo."""
+    if any(record.pending for record in session.operator.records):  # it may fail, and be refunded
+        return False
+    return not any(_can_still_use(session, verb) for verb in session.legal_moves.verbs)
+
+
+def timing_matters(session: Session) -> bool:
+    """Return whether the level is about a move's timing, and the player could pay for one now."""
+    show = session.level.show
+    if show is None or ScreenDetail.CLOCK not in show.details or session.operator.too_soon(session.now):
+        return False
+    attention = session.operator.attention.at(session.now).have
+    return any(0 < verb.cost <= attention and _can_still_use(session, verb) for verb in session.legal_moves.verbs)
+
+
+def next_decision_time(session: Session) -> int:
+    """Return when something next happens that may call for a move, or the end of the shift.
+
+    That is a page, or the start or end of a fault that the map shows. A start is left to a page that follows at once.
+    """
+    pages = [page.at for page in session.pages]
+    times = list(pages)
+    for fault in () if session.level.cluster.fog else session.level.faults:
+        if fault.unseen_us:
+            continue
+        if not any(0 <= at - fault.at <= (fault.page_us or PAGE_DELAY_US) for at in pages):
+            times.append(fault.at)
+        if fault.for_us:
+            times.append(fault.at + fault.for_us)
+    ahead = (at for at in times if at > session.now and not session.operator.too_soon(at))
+    return min([*ahead, session.duration])
+
+
+def _can_still_use(session: Session, verb: Verb) -> bool:
+    last_chance = session.duration - verb.takes_us
+    if session.now > last_chance:
+        return False
+    if verb.undoes:
+        machines = (machine for service in session.services for machine in service.cluster.machines.values())
+        return any(getattr(machine, verb.origin.sets) for machine in machines)
+    if verb.free_reset and any(clients.shed_ppm for clients in session.clients.values()):
+        return True
+    affordable_at = session.operator.attention.affords_at(verb.cost, session.now)
+    return affordable_at is not None and affordable_at <= last_chance

@@ -1,0 +1,185 @@
+"""No dead time: what counts as a decision, the speed once none is left, skipping ahead and reading an alert again."""
+
+from dataclasses import replace
+
+import pytest
+from players import playing
+
+from capgame.game.config import configure_run
+from capgame.game.headless import run_level
+from capgame.game.session import Session
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.moves import parse_move
+from capgame.sim.stepped import run_stepped
+from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.shift.screen import ShiftScreen
+from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
+from capgame.views.shift.quiet import is_quiet
+
+S = 1_000_000
+FRAME_US = 250_000
+
+
+def session_at(level, offer, seconds, moves=()):
+    session = Session(
+        configure_run(find_level(level) if isinstance(level, str) else level, offer=offer), kernel="stepped"
+    )
+    for at, move in moves:
+        run_stepped(session.advance(round(at * S)))
+        assert session.submit(move).accepted
+    run_stepped(session.advance(round(seconds * S)))
+    return session
+
+
+async def begin(player, name, offer):
+    await player.app.switch_screen(ShiftScreen(find_level(name), offer))
+    await player.look()
+    return player.shift
+
+
+async def run_until_paused(player):
+    """Return the real microseconds until the clock pauses or the shift ends."""
+    live, real_us = player.shift.live, 0
+    while live.running and live.session.now < live.session.duration:
+        await player.clock.tick(FRAME_US)
+        real_us += FRAME_US
+    await player.look()
+    return real_us
+
+
+@pytest.mark.parametrize(
+    ("level", "offer", "seconds", "moves", "expected"),
+    [
+        ("sold-out", "raft", 0, (), True),
+        ("not-for-the-boss", "causal", 0, (), True),  # only raft can use the level's move
+        ("just-looking", "raft", 0, (), False),  # the console opens later
+        ("just-looking", "raft", 5.4, [(5, "reads n3 stale")], False),  # it may still fail and be refunded
+        ("just-looking", "raft", 5.5, [(5, "reads n3 stale")], True),
+        ("just-looking", "crdt", 6, [(5, "freeze n3")], False),  # thawing is free
+        ("just-looking", "crdt", 8, [(5, "freeze n3"), (7, "thaw n3")], True),
+        ("opening-bell", "raft", 5, [(3, "reads n3 stale")], False),
+        ("just-looking", "raft", 31.5, (), False),  # the last instant at which a move can finish
+        ("just-looking", "raft", 31.500001, (), True),
+    ],
+)
+def test_no_decision_is_left_only_if_no_move_can_take_effect(level, offer, seconds, moves, expected):
+    assert no_decision_left(session_at(level, offer, seconds, moves)) is expected
+
+
+def test_attention_that_returns_in_time_is_a_decision():
+    level = find_level("just-looking")
+    level = replace(level, moves=replace(level.moves, refill_us=20 * S))
+    assert not no_decision_left(session_at(level, "raft", 6, [(5, "reads n3 stale")]))
+    assert no_decision_left(session_at(level, "raft", 13, [(12, "reads n3 stale")]))
+
+
+@pytest.mark.parametrize(("seconds", "matters"), [(4, True), (35.5, True), (35.500001, False)])
+def test_timing_matters_exactly_while_a_paid_move_can_take_effect(seconds, matters):
+    session = session_at("overbooked", "crdt", seconds)
+    assert (timing_matters(session), no_decision_left(session)) == (matters, not matters)
+    assert not is_quiet(session)
+
+
+def test_faults_still_to_come_change_neither_the_message_nor_the_speed():
+    level = find_level("man-overboard")
+    without_roadworks = replace(level, faults=level.faults[:2])
+    for night in (level, without_roadworks):
+        session = session_at(night, "crdt", 17.5, [(13, "route ferry n3")])
+        assert not no_decision_left(session)
+        assert not is_quiet(session, decision_window_us=S)
+
+
+def test_a_skip_stops_at_pages_and_at_faults_that_have_none():
+    stops = [next_decision_time(session_at("home-crowd", "escrow", seconds)) // S for seconds in (0, 3, 13, 31)]
+    assert stops == [3, 13, 31, 32]
+
+
+def test_a_skip_does_not_stop_for_a_hidden_fault():
+    level = find_level("home-crowd")
+    hidden = replace(level, faults=tuple(replace(fault, unseen_us=30 * S) for fault in level.faults))
+    assert next_decision_time(session_at(hidden, "escrow", 3)) == level.duration_us
+
+
+@pytest.mark.slow
+async def test_a_level_without_moves_takes_about_ten_seconds_and_stops_only_for_its_alert(tmp_path):
+    async with playing(tmp_path, size=(80, 24)) as player:
+        shift = await begin(player, "sold-out", "raft")
+        assert tr("display.no-decision") in player.text
+        await player.press("space")
+        real_us = await run_until_paused(player)
+        assert shift.live.paused_for("page")
+        shift.live.set_running(True)
+        real_us += await run_until_paused(player)
+        assert shift.live.session.now == 30 * S
+        assert 8 * S < real_us < 12 * S
+
+
+async def test_the_slower_key_returns_to_normal_speed(tmp_path):
+    async with playing(tmp_path) as player:
+        shift = await begin(player, "sold-out", "raft")
+        await player.press("space")
+        await player.frames(3)
+        assert shift.live.speed == 4
+        await player.press("minus")
+        await player.frames(4)
+        assert shift.live.speed == 1
+
+
+@pytest.mark.slow
+async def test_one_key_skips_an_alert_and_a_loss_to_the_same_result(tmp_path):
+    async with playing(tmp_path, level=find_level("sold-out")) as player:
+        shift = await begin(player, "sold-out", "crdt")
+        await player.press("j")
+        await run_until_paused(player)
+        assert shift.live.session.now == 30 * S
+        await player.until_it_is_over()
+        assert isinstance(player.app.screen, PostmortemScreen)
+        assert player.app.screen._result.digests == run_level(find_level("sold-out"), strategy="crdt").result.digests
+
+
+@pytest.mark.slow
+async def test_skipping_is_refused_while_timing_is_the_decision_and_then_stops_when_the_cut_heals(tmp_path):
+    async with playing(tmp_path, size=(80, 24)) as player:
+        shift = await begin(player, "overbooked", "crdt")
+        await player.press("j")
+        await run_until_paused(player)
+        await player.press("j")
+        assert (shift.live.session.now, shift.live.running) == (4 * S, False)
+        assert tr("display.no-skipping") in player.text
+        await shift.move_input.submit(parse_move("freeze n3"))
+        await player.press("j")
+        await run_until_paused(player)  # and not at the refusals that freezing is meant to cause
+        assert shift.live.session.now == 35 * S
+        assert tr("display.no-decision") not in player.text
+
+
+@pytest.mark.slow
+async def test_the_clock_does_not_stop_for_the_failures_of_the_winning_move(tmp_path):
+    async with playing(tmp_path) as player:
+        shift = await begin(player, "scan-now-ask-later", "loose")
+        await player.press("j")
+        await run_until_paused(player)
+        await shift.move_input.submit(parse_move("tune r 2"))
+        shift.live.set_running(True)
+        await run_until_paused(player)
+        assert shift.live.session.now == shift.live.session.duration
+
+
+@pytest.mark.slow
+async def test_alerts_can_be_read_again_while_a_move_is_entered(tmp_path):
+    async with playing(tmp_path, size=(80, 24)) as player:
+        shift = await begin(player, "payday", "crdt")
+        await player.press("exclamation_mark")
+        assert tr("display.no-alert-yet") in player.text
+        shift = await begin(player, "payday", "escrow")
+        while shift.live.session.now < 25 * S:
+            await player.press("j")
+            await run_until_paused(player)
+        await player.press("t", "exclamation_mark")
+        assert "Salaries are in" in player.text
+        await player.press("exclamation_mark")
+        assert "Europe is cut off until 0:37" in player.text
+        await player.press("tab")
+        assert "Europe is cut off" not in player.text
+        assert shift.move_input.state.draft is not None
