@@ -6,17 +6,18 @@ import warnings
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from os import PathLike, fspath
-from typing import TYPE_CHECKING, TypeAlias, TypeVar, Unpack
+from typing import TYPE_CHECKING, TypeAlias, TypeVar
 
 from capgame.api.argument_types import require_type
 from capgame.api.durations import TimeSpan, to_microseconds
 from capgame.api.faults import FaultSource, add_faults
 from capgame.api.game import Game
+from capgame.api.headless import play
 from capgame.api.levels import LevelSource, load_level, with_user_strategies
-from capgame.api.policy import PolicySource, load_policy, play_policy
+from capgame.api.policy import PolicySource
 from capgame.api.result import Result
 from capgame.api.simulation import Simulation
-from capgame.game.headless import HeadlessRun, RunChoices, SessionOptions, build_move_script
+from capgame.game.headless import RunChoices, build_move_script
 from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.real import SIMULATOR, choose_offer
@@ -97,30 +98,6 @@ def verify(replay: str | PathLike[str]) -> Result:
     sessions: list[Session] = []
     verified = verification.verify(read_replay_or_code(text, name), sessions.append)
     return Result.of(verified.result, sessions[0])
-
-
-def play(
-    level: Level,
-    choices: RunChoices,
-    *,
-    policy: PolicySource | None = None,
-    until_us: int | None = None,
-    **options: Unpack[SessionOptions],
-) -> HeadlessRun:
-    """Play a level with a script and perhaps a policy. `capgame.run` and the commands `run` and `sweep` call this."""
-    if policy is None:
-        return choices.run(level, until_us=until_us, **options)
-    callbacks = load_policy(policy)
-    if until_us is None or until_us >= level.duration_us:
-        simulation = Simulation(level, choices, **options)
-        play_policy(simulation, callbacks, level.duration_us)
-        return simulation.finish()
-    # Scoring a stopped run takes a second session, so the policy's moves are first turned into a script.
-    simulation = Simulation(level, choices, traced=False)
-    play_policy(simulation, callbacks, until_us)
-    simulation.advance(until_us)
-    simulation.session.close()
-    return simulation.choices.run(level, until_us=until_us, **options)
 
 
 def _prepare(

@@ -204,9 +204,11 @@ def _answer_completion() -> int:
 
 
 def load_command(name: str) -> arguments.CliCommand:
-    with gc.gc_paused():
-        module = import_module(f"capgame.cli.commands.{COMMAND_MODULES.get(name, name)}")
-    command: arguments.CliCommand = getattr(module, f"{name.upper()}_COMMAND")
+    module = f"capgame.cli.commands.{COMMAND_MODULES.get(name, name)}"
+    if module not in sys.modules:
+        with gc.loading_code():
+            import_module(module)
+    command: arguments.CliCommand = getattr(sys.modules[module], f"{name.upper()}_COMMAND")
     return command
 
 

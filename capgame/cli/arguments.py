@@ -11,6 +11,7 @@ import os
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 from typing import NoReturn, TypeVar
 
 from capgame.errors import BadInput, CapgameError, Problem, suggest_name
@@ -73,6 +74,11 @@ def parse_count(flag: str, text: str | None, default: T, maximum: int, advice: s
     if number is None:
         raise BadInput(Problem(flag, text, tr("cli.a-count", most=maximum), advice))
     return number
+
+
+def level_folders(options: argparse.Namespace) -> tuple[Path, ...]:
+    """Return the folders that `--levels` adds to the shipped levels."""
+    return tuple(Path(folder) for folder in options.levels or () if folder)
 
 
 def parse_jobs(text: str | None) -> int:

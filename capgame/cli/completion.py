@@ -68,7 +68,7 @@ def _make_completer(argument: CliArgument) -> Callable[..., Iterable[str]]:
 
 
 def _level_names(options: argparse.Namespace) -> Iterable[str]:
-    from capgame.cli.run_options import level_folders
+    from capgame.cli.arguments import level_folders
     from capgame.levels.discovery import PUZZLE_FOLDER, level_files, shipped_folder
 
     extra_folders = level_folders(options) if getattr(options, "levels", None) else ()

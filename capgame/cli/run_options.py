@@ -11,13 +11,12 @@ import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from capgame.api.faults import add_faults
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
-from capgame.cli.arguments import CliArgument
+from capgame.cli.arguments import CliArgument, level_folders
 from capgame.cli.output import print_error
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.expectations import ExpectationChecker
@@ -54,11 +53,6 @@ class RunRequest:
 
     def claims(self) -> ExpectationChecker:
         return ExpectationChecker(self.expect, page_times(draw_night(self.level, self.choices.seed)))
-
-
-def level_folders(options: argparse.Namespace) -> tuple[Path, ...]:
-    """Return the folders that `--levels` adds to the shipped levels."""
-    return tuple(Path(folder) for folder in options.levels or () if folder)
 
 
 def real_backend(options: argparse.Namespace) -> str:

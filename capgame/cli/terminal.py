@@ -8,9 +8,9 @@ from collections.abc import Callable
 from functools import partial
 from typing import TextIO
 
+from capgame.cli.arguments import level_folders
 from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import print_error
-from capgame.cli.run_options import level_folders
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy

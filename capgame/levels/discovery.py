@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from importlib import resources
 from pathlib import Path
 
 from capgame.errors import BadInput, Problem
@@ -22,7 +21,7 @@ def shipped_folder() -> Path:
 
     The checkout comes first because an editable install copies the levels once, and the copies go stale.
     """
-    package = Path(str(resources.files("capgame")))
+    package = Path(__file__).parents[1]
     root = package.parent
     in_checkout = root / "levels"
     # In site-packages, `levels` would belong to another package. Only a checkout also has pyproject.toml.
@@ -51,7 +50,12 @@ def visible_paths(folder: Path) -> list[Path]:
 
 def level_files(folder: Path) -> list[Path]:
     """Return the level files under a folder, without playtests and puzzles. The suffix may be in any case."""
-    yaml_files = (path for path in visible_paths(folder) if path.suffix.lower() == LEVEL_SUFFIX)
+    return select_level_files(folder, visible_paths(folder))
+
+
+def select_level_files(folder: Path, files: Sequence[Path]) -> list[Path]:
+    """Return the level files among `files`, which are under `folder`."""
+    yaml_files = (path for path in files if path.suffix.lower() == LEVEL_SUFFIX)
     paths = (path for path in yaml_files if not path.name.lower().endswith(PLAYTEST_SUFFIX))
     return [path for path in paths if PUZZLE_FOLDER not in path.relative_to(folder).parent.parts]
 

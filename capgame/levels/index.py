@@ -18,7 +18,7 @@ from capgame.levels.discovery import (
     LEVEL_SUFFIX,
     check_folders,
     is_shipped,
-    level_files,
+    select_level_files,
     shipped_folder,
     visible_paths,
 )
@@ -127,7 +127,7 @@ def _add_folder(index: LevelIndex, folder: Path, paths: Sequence[Path], *, shipp
         pack = _with_unique_id(read_pack(manifest.parent, shipped=shipped), index.packs)
         packs[pack.folder] = index.packs[pack.id] = pack
     added: dict[str, LevelFile] = {}
-    for path in filter({*paths}.__contains__, level_files(folder)):
+    for path in select_level_files(folder, paths):
         file = LevelFile(path, next((packs[parent] for parent in path.parents if parent in packs), None))
         if (first := added.setdefault(file.key, file)) is not file:
             expected = tr("packs.a-unique-level", other=sanitize(str(first.path)))

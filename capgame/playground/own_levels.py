@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from capgame.errors import BadInput
 from capgame.levels.loader import load_file
-from capgame.playground.cleanup import describe_first_problem
 from capgame.records.progress import Progress
 
 OWN_LEVELS_KEY = "own"  # in the save: titles by path; an empty title hides the file
@@ -58,6 +57,8 @@ def _load_own_level(progress: Progress, file: Path, title: str) -> OwnLevel:
     try:
         level = load_file(file)
     except BadInput as error:
+        from capgame.playground.cleanup import describe_first_problem  # imported late: the home screen needs no YAML
+
         return OwnLevel(file, title, error=describe_first_problem(error))
     best = progress.best(level.id)
     offers = tuple(offer.name for offer in level.offers)

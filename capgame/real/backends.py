@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
-import subprocess
 import sys
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -15,16 +13,12 @@ from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import MoveRules
 from capgame.nemesis.kinds import FaultKind
-from capgame.real.processes import server_environment
-from capgame.runtime.installation import install_command
 from capgame.strategies.knob import Choice, Knob
 from capgame.values.move_kind import MoveKind
 
 SIMULATOR = "sim"  # the default value of `--backend`
 ANY: tuple[str, ...] = ()  # in `Backend.knobs`: every value is supported
 COMMON_VERBS = ("route", "shed", "drain", "undrain", "reads", "restart", "probe", "mend")
-VERSION_PATTERN = re.compile(r"(?:Version: |v=)((\d+)\.(\d+)[\w.-]*)")  # `etcd Version: 3.4.16`, `Redis server v=6.2.6`
-VERSION_TIMEOUT_S = 20
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,6 +128,8 @@ def find_program(backend: str) -> str:
         complaint = tr("real.no-program", programs=join_names(spec.programs, "or"))
         problems.append(Problem("backend", backend, complaint, spec.install_advice, missing=True))
     if find_spec(spec.library) is None:
+        from capgame.runtime.installation import install_command  # imported late: `importlib.metadata` is slow
+
         complaint = tr("real.no-library", library=spec.library)
         advice = tr("real.install-extra", command=install_command("real"))
         problems.append(Problem("backend", backend, complaint, advice, missing=True))
@@ -141,23 +137,6 @@ def find_program(backend: str) -> str:
         raise BadInput(*problems)
     # Symbolic links stay: Debian's `redis-server` is one, and the program's name selects what it does.
     return os.path.abspath(program)  # noqa: PTH100
-
-
-def check_version(spec: Backend, program: str) -> None:
-    """Raise BadInput if the server program is too old. One that doesn't state its version is given a try."""
-    try:
-        output = subprocess.run(
-            [program, "--version"],
-            stdin=subprocess.DEVNULL, capture_output=True, env=server_environment(), timeout=VERSION_TIMEOUT_S,
-            check=False,
-        ).stdout  # fmt: skip
-    except (OSError, subprocess.TimeoutExpired):
-        return  # starting the server will say what is wrong
-    version = VERSION_PATTERN.search(output.decode(errors="replace"))
-    if version and (int(version[2]), int(version[3])) < spec.oldest_version:
-        oldest = ".".join(map(str, spec.oldest_version))
-        complaint = tr("real.too-old", program=program, version=version[1], oldest=oldest)
-        raise BadInput(Problem("backend", spec.name, complaint, tr("real.too-old-advice"), missing=True))
 
 
 def installed(backend: str) -> bool:

@@ -26,12 +26,13 @@ from capgame.game.results.builder import build_result
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.real.backends import Backend, check_version, find_backend, find_program
+from capgame.real.backends import Backend, find_backend, find_program
 from capgame.real.lag import LagReport
 from capgame.real.node import real_strategy
 from capgame.real.processes import ServerFailure, ServerProcesses
 from capgame.real.servers import ServerCluster
 from capgame.real.support import check_supported
+from capgame.real.version import check_version
 from capgame.strategies.strategy import Strategy
 
 SETTLE_TIMEOUT_S = 60

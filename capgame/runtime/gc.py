@@ -25,6 +25,17 @@ def gc_paused() -> Iterator[None]:
             gc.enable()
 
 
+@contextmanager
+def loading_code() -> Iterator[None]:
+    """Disable the collector inside the block, and exempt what exists at its end from all later collections.
+
+    Modules live as long as the process. Otherwise each full collection, and the one at exit, would walk through them.
+    """
+    with gc_paused():
+        yield
+        gc.freeze()
+
+
 def collect_less_often() -> None:
     """Raise the thresholds and exempt all existing objects from collection, which shortens every frame."""
     gc.freeze()

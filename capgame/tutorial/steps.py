@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from capgame.game.requests import RequestReport
 from capgame.i18n import tr
-from capgame.levels.loader import load_text
+from capgame.levels.loader import load_bytes
 from capgame.tutorial.animation import (
     animate,
     format_price,
@@ -66,7 +66,7 @@ class Tutorial:
     """Both runs of the level, and the player's current step."""
 
     def __init__(self, level_text: str = LEVEL_TEXT) -> None:
-        self._level = load_text(level_text, LEVEL_NAME)
+        self._level = load_bytes(level_text.encode(), LEVEL_NAME, shipped=True)
         self._runs = {offer: record_run(self._level, offer) for offer in CHOICE_KEYS}
         self._first_choice = REFUSE_OFFER
         self.index = 0

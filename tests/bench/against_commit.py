@@ -10,6 +10,8 @@ import argparse
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
 
@@ -37,6 +39,16 @@ print(time.process_time() - started_at)
 """
 
 
+@contextmanager
+def export_commit(commit: str) -> Iterator[Path]:
+    """Yield a temporary folder that holds the commit's files."""
+    with tempfile.TemporaryDirectory() as folder:
+        archive = Path(folder, "tree.tar")
+        subprocess.run(["git", "-C", ROOT, "archive", "-o", archive, commit], check=True)
+        subprocess.run(["tar", "-x", "-f", archive, "-C", folder], check=True)
+        yield Path(folder)
+
+
 def measure_cpu_s(tree: Path, case: str) -> float:
     program = PROGRAM.format(tree=str(tree), case=CASES[case])
     return float(subprocess.run([sys.executable, "-c", program], stdout=subprocess.PIPE, text=True, check=True).stdout)
@@ -50,10 +62,7 @@ def main() -> None:
     options = parser.parse_intermixed_args()
     if unknown := [case for case in options.cases if case not in CASES]:
         parser.error(f"unknown case {unknown[0]!r}; choose from {', '.join(CASES)}")
-    with tempfile.TemporaryDirectory() as folder:
-        baseline, archive = Path(folder), Path(folder, "tree.tar")
-        subprocess.run(["git", "-C", ROOT, "archive", "-o", archive, options.commit], check=True)
-        subprocess.run(["tar", "-x", "-f", archive, "-C", baseline], check=True)
+    with export_commit(options.commit) as baseline:
         for case in options.cases or CASES:
             ratios = [measure_cpu_s(baseline, case) / measure_cpu_s(ROOT, case) for _ in range(options.rounds)]
             print(f"{case}: {median(ratios):.2f} times as fast ({min(ratios):.2f} to {max(ratios):.2f})", flush=True)

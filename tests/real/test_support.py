@@ -14,6 +14,7 @@ import capgame
 from capgame.game.config import configure_run
 from capgame.levels.catalogue import find_level
 from capgame.real import BACKENDS, backends, choose_offer, installed, is_supported
+from capgame.real.version import check_version
 from capgame.strategies import STRATEGIES
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="real servers need Unix")
@@ -161,4 +162,4 @@ def test_a_server_that_is_too_old_is_refused(program, output, is_refused, tmp_pa
     path.chmod(0o755)
     spec = next(spec for spec in BACKENDS.values() if program in spec.programs)
     with refusal("real.too-old") if is_refused else nullcontext():
-        backends.check_version(spec, str(path))
+        check_version(spec, str(path))

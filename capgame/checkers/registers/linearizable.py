@@ -25,9 +25,7 @@ from capgame.checkers.events import NEVER, group_by_key
 from capgame.checkers.messages import phrases, register_anomalies
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers.pruning import prune_key
-from capgame.checkers.registers.search_spec import SEARCHABLE_REGISTER
 from capgame.checkers.registers.zones import KeyZones, ValueZone, build_offline_zones
-from capgame.checkers.search import linearizability
 from capgame.checkers.verdict import CheckResult, Verdict
 from capgame.errors import Undecided
 from capgame.history.operation import FAIL, OK, Operation
@@ -141,6 +139,9 @@ def check_register(
     recorded: RecordedHistory, budget: CheckBudget, context: phrases.NodeContext = phrases.no_context
 ) -> CheckResult:
     """Check a recorded history: by zones where possible, and by search on keys with a cas or a repeated value."""
+    from capgame.checkers.registers.search_spec import SEARCHABLE_REGISTER  # imported late: a run needs no search
+    from capgame.checkers.search import linearizability
+
     keys, initial = group_by_key(recorded.operations), recorded.initial
     verdicts = {
         key: zones.verdict()

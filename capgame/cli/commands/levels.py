@@ -7,10 +7,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from capgame.cli import arguments
-from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import print_json, print_table
-from capgame.cli.run_options import level_folders
 from capgame.errors import BadInput, Problem
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
 from capgame.levels.campaign import Act, act_for_level, levels_in_campaign, position_label

@@ -8,8 +8,8 @@ from functools import partial
 
 from capgame.api.levels import with_user_strategies
 from capgame.cli import arguments
-from capgame.cli.arguments import CliCommand
-from capgame.cli.run_options import level_folders, load_level, parse_seed, real_backend
+from capgame.cli.arguments import CliCommand, level_folders
+from capgame.cli.run_options import load_level, parse_seed, real_backend
 from capgame.cli.terminal import has_terminal, open_game
 from capgame.errors import BadInput, Problem
 from capgame.game.config import configure_run, find_offer

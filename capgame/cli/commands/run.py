@@ -1,4 +1,8 @@
-"""`capgame run`: run a level without a screen, print its postmortem, and save its replay, history or trace."""
+"""`capgame run`: run a level without a screen, print its postmortem, and save its replay, history or trace.
+
+Scripts call it in loops, and a short level takes less time to play than to import. So each kind of output imports its
+modules only when it is asked for.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +14,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from capgame.api.history_export import history_writer, product_histories, write_histories
-from capgame.api.runs import play
+from capgame.api.headless import play
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json, print_notice
@@ -24,8 +27,6 @@ from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.validation.claims import claim_warnings
 from capgame.real import SIMULATOR
-from capgame.records import replay_file
-from capgame.report.text import text_report
 from capgame.runtime.named_files import write_text
 from capgame.values.units import format_seconds, parse_instant
 
@@ -56,6 +57,8 @@ RUN_EXAMPLES = ('capgame run first-cut --move "16s route eu n1"', 'capgame run f
 def run_headless(options: argparse.Namespace) -> int:
     until_us = None if options.until is None else parse_instant(options.until, "--until")
     if options.history is not None:
+        from capgame.api.history_export import history_writer
+
         history_writer(options.history, "--history")  # rejects an unusable path before the run
     if options.backend not in (None, SIMULATOR):
         from capgame.cli.real_run import run_on_real_servers  # imports trio
@@ -75,9 +78,7 @@ def run_headless(options: argparse.Namespace) -> int:
         edition = resolved.edition_document()
         print_json({**as_json(run.result), **({"edition": edition} if edition else {}), "wall_s": wall_s})
     else:
-        with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-            report = text_report(run)
-        print(report)
+        print(_postmortem_text(run))
         if options.save is not None:
             print_notice(tr("cli.saved", path=Path(options.save).absolute()))
     for at, node in sorted(abort for service in run.session.services for abort in service.cluster.aborts):
@@ -114,10 +115,21 @@ def _meets_expectations(request: RunRequest, until_us: int | None) -> bool:
     )
 
 
+def _postmortem_text(run: HeadlessRun) -> str:
+    from capgame.report.text import text_report
+
+    with DelayedProgressBar(tr("cli.tracing"), lambda: None):
+        return text_report(run)
+
+
 def _write_outputs(options: argparse.Namespace, run: HeadlessRun) -> None:
     if options.save is not None:
-        write_text(options.save, "--save", [replay_file.format_replay(run.result, run.config.level)])
+        from capgame.records.replay_file import format_replay
+
+        write_text(options.save, "--save", [format_replay(run.result, run.config.level)])
     if options.history is not None:
+        from capgame.api.history_export import product_histories, write_histories
+
         write_histories(product_histories(run.session), options.history, "--history")
     if options.trace is not None:
         records = (json.dumps({"index": index, "text": text}) for index, text in enumerate(run.trace))

@@ -11,9 +11,8 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from capgame.cli import arguments
-from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
-from capgame.cli.run_options import level_folders
 from capgame.errors import BadInput, CapgameError, Problem
 from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy

@@ -11,10 +11,9 @@ from pathlib import Path
 from platformdirs import user_cache_path
 
 from capgame.cli import arguments
-from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.arguments import CliArgument, CliCommand, level_folders
 from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import print_error
-from capgame.cli.run_options import level_folders
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level, is_earlier_edition, load_puzzles

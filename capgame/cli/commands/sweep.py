@@ -14,7 +14,7 @@ from capgame.api.levels import with_user_strategies
 from capgame.api.policy import load_policy
 from capgame.api.runs import play
 from capgame.cli import arguments
-from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
+from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand, level_folders
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import (
@@ -23,7 +23,6 @@ from capgame.cli.run_options import (
     POLICY,
     allow_partial_results,
     find_play,
-    level_folders,
     make_pool,
     parse_knobs,
     warn_about_unused_keys,

@@ -24,7 +24,6 @@ from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.index import full_name, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, Level
 from capgame.rewind.race import Opponent
-from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import (
     CodePasted,
@@ -40,11 +39,11 @@ from capgame.tui.messages import (
 )
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import record_tutorial
-from capgame.tui.shift.screen import ShiftScreen
 
 if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
+    from capgame.tui.shift.screen import ShiftScreen
 
 LINK_ERROR_S = 20  # how long a bad link's error stays; the player may not be looking yet
 BROKEN_FILES_SHOWN = 4
@@ -75,6 +74,8 @@ class Navigator:
     @property
     def running_shift(self) -> ShiftScreen | None:
         """The shift that has started and is not over, even if another screen covers it."""
+        from capgame.tui.shift.screen import ShiftScreen
+
         shift = next((screen for screen in self._app.screen_stack if isinstance(screen, ShiftScreen)), None)
         is_running = shift is not None and shift.is_mounted and shift.live.session.now > 0 and not shift.live.over
         return shift if is_running else None
@@ -128,7 +129,7 @@ class Navigator:
         """Load all levels, then open the home screen where the player left off and verify `code`, if any."""
         await asyncio.to_thread(self.campaign.preload)
         self.campaign.select_where_left_off()
-        await self.go_home()
+        await self._open_home()
         self._report_broken_files()
         if code:
             self._app.post_message(CodePasted(code, autoplay=True))
@@ -162,6 +163,8 @@ class Navigator:
         return self._briefing
 
     def _make_shift(self, *, night: str = "", watch: bool = False, lesson: str = "") -> ShiftScreen:
+        from capgame.tui.shift.screen import ShiftScreen
+
         campaign = self.campaign
         self._watching, self._borrowed = watch, False
         seed = campaign.next_night(night, watch=watch)
@@ -236,6 +239,7 @@ class Navigator:
         from capgame.records.links import ShareLink
         from capgame.tui.attack.screens import PuzzleScreen
         from capgame.tui.postmortem.screen import PostmortemScreen
+        from capgame.tui.shift.screen import ShiftScreen
         from capgame.tui.week.screens import DayScreen, NightScreen
 
         screen, campaign = self._app.screen_stack[1], self.campaign
@@ -301,7 +305,9 @@ class Navigator:
 
     async def resume_run(self, message: ResumeRun) -> None:
         """Start a shift from a moment of an earlier run, with that run's night and plan."""
+        from capgame.tui.engine.attempt import ResumePoint
         from capgame.tui.postmortem.screen import PostmortemScreen
+        from capgame.tui.shift.screen import ShiftScreen
 
         if message.borrowed and self.has_unsaved_shift:
             self._app.notify(SHIFT_RUNNING_TEXT, markup=False)
@@ -382,14 +388,19 @@ class Navigator:
     async def go_home(self) -> None:
         """Open the home screen. After a postmortem or an ending, select the level to continue with."""
         from capgame.tui.home.ending_screen import EndingScreen
-        from capgame.tui.home.screen import HomeScreen
         from capgame.tui.postmortem.screen import PostmortemScreen
+
+        is_finished = isinstance(self._app.screen, PostmortemScreen | EndingScreen)
+        if is_finished and self.home_screen is None and self.campaign is self._player_campaign:
+            self.campaign.select_where_left_off(self.campaign.level.campaign)
+        await self._open_home()
+
+    async def _open_home(self) -> None:
+        from capgame.tui.home.screen import HomeScreen
 
         if self.home_screen is not None:
             await self._switch_to(self.home_screen)
             return
-        if self.campaign is self._player_campaign and isinstance(self._app.screen, PostmortemScreen | EndingScreen):
-            self.campaign.select_where_left_off(self.campaign.level.campaign)
         self.campaign = self._player_campaign
         await self._switch_to(HomeScreen(self.campaign))
 

@@ -11,7 +11,6 @@ from textual.command import DiscoveryHit, Hit, Hits, Provider
 from capgame.i18n import as_sentence, join_sentences, tr
 from capgame.moves.validation import enumerate_moves
 from capgame.tui.preferences.keys import FIXED_KEYS, key_label
-from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.game_screen import GameScreen
 
 UNLISTED_ACTIONS = ("move('", "app.quit")  # already listed under another name
@@ -30,6 +29,8 @@ class PaletteProvider(Provider):
     """
 
     def _commands(self) -> Iterator[PaletteCommand]:
+        from capgame.tui.shift.screen import ShiftScreen
+
         screen = self.screen
         if isinstance(screen, ShiftScreen):
             input_state = screen.move_input.state

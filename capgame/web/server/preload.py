@@ -16,6 +16,7 @@ PRELOADED_MODULES = (
     "capgame.tui.home.screen",
     "capgame.tui.lookback.screen",
     "capgame.tui.postmortem.screen",
+    "capgame.tui.shift.screen",
     "capgame.web.server.game_process",
 )
 

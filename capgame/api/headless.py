@@ -1,0 +1,38 @@
+"""Plays a level to its end, with a script and perhaps a policy."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Unpack
+
+from capgame.game.headless import HeadlessRun, RunChoices, SessionOptions
+from capgame.levels.level import Level
+
+if TYPE_CHECKING:
+    from capgame.api.policy import PolicySource
+
+
+def play(
+    level: Level,
+    choices: RunChoices,
+    *,
+    policy: PolicySource | None = None,
+    until_us: int | None = None,
+    **options: Unpack[SessionOptions],
+) -> HeadlessRun:
+    """Return the finished run. `capgame.run` and the commands `run` and `sweep` call this."""
+    if policy is None:
+        return choices.run(level, until_us=until_us, **options)
+    from capgame.api.policy import load_policy, play_policy  # imported late: most runs have no policy
+    from capgame.api.simulation import Simulation
+
+    callbacks = load_policy(policy)
+    if until_us is None or until_us >= level.duration_us:
+        simulation = Simulation(level, choices, **options)
+        play_policy(simulation, callbacks, level.duration_us)
+        return simulation.finish()
+    # Scoring a stopped run takes a second session, so the policy's moves are first turned into a script.
+    simulation = Simulation(level, choices, traced=False)
+    play_policy(simulation, callbacks, until_us)
+    simulation.advance(until_us)
+    simulation.session.close()
+    return simulation.choices.run(level, until_us=until_us, **options)
