@@ -12,6 +12,7 @@ import pytest
 from command import capgame
 
 from capgame.cli.app import COMMANDS, load_command
+from capgame.errors import BadInput
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.runtime.user_files import match_loaded_files
 from capgame.strategies import STRATEGIES
@@ -71,6 +72,23 @@ def test_a_file_that_does_not_run_is_reported_with_its_line(tmp_path: Path, line
     result = capgame("strategies", "--load", str(path))
     assert result.returncode == 2
     assert f"{path}:2: " in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("source", "where"),
+    [
+        pytest.param("def fail():\n    1 / 0\n\nfail()\n", "{path}:2", id="the innermost line"),
+        pytest.param("import json\njson.loads('')\n", "{path}:2", id="not a library's line"),
+        pytest.param("\n\nexec('(')\n", "{path}:3", id="not the line of another text"),
+        pytest.param("\0", "", id="no line in a binary file"),
+    ],
+)
+def test_a_failure_while_loading_points_into_the_users_file(tmp_path: Path, source: str, where: str) -> None:
+    path = tmp_path / "mine.py"
+    path.write_text(source)
+    with pytest.raises(BadInput) as refused:
+        load_strategies(str(path))
+    assert refused.value.problems[0].where == where.format(path=path)
 
 
 def test_every_command_that_takes_a_level_or_a_replay_takes_load() -> None:

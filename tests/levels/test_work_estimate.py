@@ -62,3 +62,18 @@ def test_the_estimate_is_within_three_times_of_a_run(strategy):
     level = shift(nodes=5, rate=40, strategy=strategy, duration="5s")
     events = run_level(level).result.events
     assert events / 3 < estimate_events(level) < events * 3
+
+
+@pytest.mark.parametrize(("flap", "transitions"), [("", 2), (", for: 6s, flap: {down: 1s, every: 2s}", 6)])
+def test_the_estimate_follows_the_manuals_formula(flap, transitions):
+    level = shift(nodes=5, rate=40, duration="10s", flap=flap)
+    assert estimate_events(level) == 400 * (8 + 2 * 5) + 10 * 5 * 5**2 + transitions * (20 + 5**2)
+
+
+def test_a_level_of_exactly_fifty_million_events_is_the_largest_allowed():
+    def with_load(rate, seconds):
+        return shift(nodes=10, rate=1966, flap=f"}}\n  - {{at: 2s, load: n1, rate: {rate}/s, for: {seconds}s")
+
+    assert estimate_events(with_load(1580, 4)) == 50_000_000
+    with refusal("loader.too-much-work"):
+        with_load(903, 7)  # one operation more
