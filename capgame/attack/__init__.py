@@ -1,4 +1,4 @@
-"""Attack mode ("The Other Chair"): find the cheapest faults that make a cluster's claim false. There is no UI here.
+"""Puzzles: find the cheapest faults that make a cluster's claim false. There is no UI here.
 
 `puzzle` builds the target from any level, and `claims` defines which anomalies violate a claim; the soak tests use the
 same definitions. `runner` plays one fault script. `attempt` is the player's script being edited, and `search` finds the

@@ -126,7 +126,7 @@ def describe_attack(attacked: Level, result: RunResult) -> tuple[str, str]:
     if cost is None:
         summary = tr("chair.attack-unpriced", puzzle=attacked.title)
     else:
-        summary = tr("chair.attack-told", puzzle=attacked.title, price=cost)
+        summary = tr("chair.attack-summary", puzzle=attacked.title, price=cost)
     return summary, tr("chair.attack-broke", sentence=violation.sentence) if violation else tr("chair.attack-held")
 
 

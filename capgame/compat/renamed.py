@@ -56,6 +56,7 @@ RENAMED: dict[str, str] = {
     "moves.suggest_arguments": "(board=legal_moves)",
     "moves.validate_move": "(board=legal_moves)",
     "nemesis.DegradedLinks": "said=clause __new__(said=clause) _replace(said=clause)",
+    "nemesis.FaultSpec": "bears=explains_anomalies __init__(bears=explains_anomalies)",
     "records.Achievement": "told=description",
     "records.Recording": "said=sender __init__(said=sender)",
     "sim.Machine": "fill=set_disk_full forget_syncs=set_disk_lies tend=update_receiver",

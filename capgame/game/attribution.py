@@ -90,7 +90,7 @@ def _attributions(
 def _effect_on_node(active: ActiveFault, node: str, members: tuple[str, ...], leader: str) -> str:
     """Return how a fault affects `node`, as the stem of a `faults.*-cause` message id; empty if it does not."""
     if node in active.machines:
-        return active.fault.word if active.fault.spec.bears else ""
+        return active.fault.word if active.fault.spec.explains_anomalies else ""
     if active.fault.degrades_links:  # one degraded link matters only if it leads to the leader
         peers = [peer for peer in members if peer != node and is_link_affected(active.pairs, node, peer)]
         return "link" if leader in peers or 2 * len(peers) >= len(members) else ""

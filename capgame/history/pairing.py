@@ -289,7 +289,7 @@ class EntryPairer:
         self._lines = array("q", [self._lines[op.id - 1] for op in self._operations])
         for op_id, op in enumerate(self._operations, 1):
             op.id = op_id
-        return [tr("formats.sorted", told=field)]
+        return [tr("formats.sorted", field=field)]
 
     def _to_remark(self, entry: HistoryEntry) -> RecordedRemark:
         at = entry.at if self._timed and entry.at is not None else entry.number

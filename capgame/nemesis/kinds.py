@@ -20,6 +20,7 @@ from enum import Enum
 from math import prod
 from typing import TYPE_CHECKING, Protocol
 
+from capgame.compat.members import aliased
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.sim.clock import MIN_DRIFT_PPM
 from capgame.values.keyword import Keyword
@@ -91,6 +92,7 @@ class FaultOption:
     range: tuple[int, int, int] | None = None  # (low, high, step): random scripts draw low..high and multiply by step
 
 
+@aliased
 @dataclass(frozen=True, slots=True)
 class FaultSpec:
     """One row of `FAULTS`: how a kind of fault is written, displayed and applied."""
@@ -109,7 +111,7 @@ class FaultSpec:
     lasts: bool = True  # it has a duration, so `for` is allowed
     workers: bool = False  # `holder` is a valid target
     defies: str = ""  # the assumption that it violates, as text; see rule 4
-    bears: bool = False  # it can explain a wrong answer from its machine: "n3 had been paused"
+    explains_anomalies: bool = False  # those of its machine: "n3 had been paused"
     weigh: ApplyFaults | None = None  # sets a machine's state from all active faults of this kind; see `ApplyFaults`
     stops: bool = False  # its machines do not run while it lasts; a restart ends it
     crashes: bool = False  # its machines also lose their memory
@@ -223,7 +225,7 @@ FAULTS: dict[str, FaultSpec] = {
             drawn_as="pause",
             stops=True,
             workers=True,
-            bears=True,
+            explains_anomalies=True,
         ),
         FaultSpec(
             FaultKind.SLOW,
@@ -243,7 +245,7 @@ FAULTS: dict[str, FaultSpec] = {
                 ),
             ),
             needs_one=True,
-            bears=True,
+            explains_anomalies=True,
             weigh=lambda machine, faults: machine.slow(prod(fault.amount("factor") or 1 for fault in faults)),
         ),
         FaultSpec(
@@ -278,7 +280,7 @@ FAULTS: dict[str, FaultSpec] = {
             ),
             needs_one=True,
             defies=tr_lazy("faults.clock-defies"),
-            bears=True,
+            explains_anomalies=True,
             weigh=_apply_clock_faults,
         ),
         FaultSpec(
@@ -290,7 +292,7 @@ FAULTS: dict[str, FaultSpec] = {
             symptom=tr_lazy("faults.disk-full-symptom"),
             drawn_as="disk",
             harms_disk=True,
-            bears=True,
+            explains_anomalies=True,
             weigh=lambda machine, faults: machine.set_disk_full(bool(faults)),
         ),
         FaultSpec(
@@ -317,7 +319,7 @@ FAULTS: dict[str, FaultSpec] = {
             loads=True,
             options=(FaultOption("rate", OptionKind.RATE, tr_lazy("faults.load-rate"), range=(5, 200, 1_000)),),
             needs_one=True,
-            bears=True,
+            explains_anomalies=True,
         ),
         FaultSpec(
             FaultKind.TRANSFER,

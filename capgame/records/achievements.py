@@ -110,7 +110,7 @@ class Achievement:
     @property
     def description(self) -> str:
         """The description. It follows the word "You", and must fit on one row of a small terminal with the name."""
-        return tr(f"deeds.{self.id}.told")
+        return tr(f"deeds.{self.id}.description")
 
     @property
     def hint(self) -> str:

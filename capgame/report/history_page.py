@@ -34,14 +34,14 @@ def history_page(
     fields = {
         "title": name,
         "verdict": result.verdict.value,
-        "verdict_said": tr(f"pages.verdict-{result.verdict.value}"),
+        "verdict_label": tr(f"pages.verdict-{result.verdict.value}"),
         "about": join_sentences(_VERDICT_TEXTS[result.verdict], punctuate("{}: {}.", model.title, model.definition)),
         "count": tr("pages.operations", count=len(recorded.operations))
         + (tr("pages.history-shown", count=len(shown)) if left_out else ""),
         "text": "\n".join(output_lines),
     }
     data = _page_data(recorded, result, shown)
-    return interactive_page(f"{fields['verdict_said']}: {name} · capgame", "history.html", fields, SCRIPTS, data)
+    return interactive_page(f"{fields['verdict_label']}: {name} · capgame", "history.html", fields, SCRIPTS, data)
 
 
 def _operations_to_show(operations: Sequence[Operation], result: CheckResult) -> Sequence[Operation]:
@@ -61,7 +61,7 @@ def _page_data(recorded: RecordedHistory, result: CheckResult, shown: Sequence[O
             "at": anomaly.at,
             "kind": anomaly.kind.value,
             "key": anomaly.key,
-            "told": anomaly.sentence,
+            "sentence": anomaly.sentence,
             "proof": list(anomaly.operations),
         }
         for anomaly in result.anomalies[:MAX_ANOMALIES]

@@ -102,7 +102,7 @@ def _budget_table(result: RunResult) -> list[str]:
 def _impact_lines(captured: CapturedRun) -> Iterable[str]:
     impacts = ranked_impacts(captured.run)
     lines = [
-        tr("pages.from-on", said=impact.description, began=format_clock(impact.onset_us, tenths=False))
+        tr("pages.from-on", clause=impact.description, began=format_clock(impact.onset_us, tenths=False))
         for impact in impacts
     ]
     return _bullets(lines) if lines else [tr("pages.unnoticed")]

@@ -96,7 +96,7 @@ def _wrong_answer_data(service: Service, charge: Charge) -> dict[str, Any]:
         "at": answered_at(service, charge),
         "kind": anomaly.kind.value,
         "price": float(charge.price),
-        "told": describe_anomaly(service, anomaly),
+        "sentence": describe_anomaly(service, anomaly),
         "why": anomaly.sentence,
         "nodes": list(anomaly.nodes),
         "proof": [_operation_data(operations[number - 1]) for number in anomaly.operations],
@@ -134,7 +134,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         "fog": tr("pages.fog") if level.cluster.fog else "",
         "score": str(result.score),
         "stars": format_stars(result.stars) if counted else "",
-        "stars_said": tr("pages.stars", count=result.stars) if counted else tr("pages.no-stars-yet"),
+        "stars_label": tr("pages.stars", count=result.stars) if counted else tr("pages.no-stars-yet"),
         "came": tr(
             "pages.came",
             offer=result.offer,

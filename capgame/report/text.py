@@ -157,7 +157,7 @@ def _who_could_serve_lines(causes: Iterable[RefusalCause]) -> list[str]:
     for cause in causes:
         counts[cause.ceiling] = counts.get(cause.ceiling, 0) + cause.count
     parts = [f"{label} {counts[bound]:,}" for bound, label in WHO_COULD_SERVE.items() if bound in counts]
-    return _list_item(f"{'':8}", tr("pages.who-could", told=" · ".join(parts)))
+    return _list_item(f"{'':8}", tr("pages.who-could", offers=" · ".join(parts)))
 
 
 def _anomaly_lines(result: RunResult, fewest: str, max_count: int) -> list[str]:

@@ -93,7 +93,7 @@ def rerun_lines(case: Level, violation: str) -> list[str]:
         tr("soak.claims", title=title, model=claim.model) if claim.model else tr("soak.claims-nothing", title=title)
     )
     sentence = tr("errors.of-thing", thing=claims, problem=claim.why) if claim.why else claims
-    return [tr("soak.sentence", said=sentence), violation or tr("soak.nothing-wrong")]
+    return [tr("soak.sentence", clause=sentence), violation or tr("soak.nothing-wrong")]
 
 
 def summary_lines(totals: SoakTotals, failures: Sequence[FailingCase], commands: Sequence[str]) -> Iterator[str]:

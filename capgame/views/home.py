@@ -241,7 +241,7 @@ def achievement_views(done: Mapping[str, str]) -> tuple[AchievementView, ...]:
     views = []
     for achievement in ACHIEVEMENTS:
         if achievement.id in done:
-            description = tr("home.deed-done", told=achievement.description)
+            description = tr("home.deed-done", description=achievement.description)
             views.append(AchievementView(achievement.name, description, done=True, level_title=done[achievement.id]))
         elif achievement.hint:
             views.append(AchievementView(achievement.name, f"{achievement.hint} …", done=False))

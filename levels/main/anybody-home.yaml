@@ -66,7 +66,7 @@ lesson: {choice: on}
 hints:
   - An election takes round trips too. What happens if the candidates give up before the votes arrive?
   - Allow a few round trips and no more. And a new leader doesn't help the bidders who still ask n1.
-  - "Pick raft with a timeout of 1s. At the alert, `route us n2`."
+  - "Pick raft with a timeout of 1s. At the page, `route us n2`."
 
 debrief:
   frontier: on

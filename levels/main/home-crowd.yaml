@@ -53,7 +53,7 @@ lesson: {choice: on, without: [rebalance]}
 hints:
   - Which strategy gives each replica its own seats to sell? And will Europe's have enough when the cable goes?
   - With escrow, a replica that is cut off can sell only its share. Seats can move only while the cable works.
-  - Pick escrow. At the alert, `rebalance n1 n3 180` moves most of the seats to Europe.
+  - Pick escrow. At the page, `rebalance n1 n3 180` moves most of the seats to Europe.
 
 debrief:
   aha: >

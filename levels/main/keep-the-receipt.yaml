@@ -28,7 +28,7 @@ duration: 32s
 seed: TOAST
 
 faults:
-  - {at: 4s..5s, cut: n1 | n2 n3, page: never}  # one alert, at the crash, reports both
+  - {at: 4s..5s, cut: n1 | n2 n3, page: never}  # one page, at the crash, reports both
   - at: fault 1 + 2s
     crash: n1
     disk: wipe

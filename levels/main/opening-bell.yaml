@@ -59,7 +59,7 @@ lesson: {choice: on}
 hints:
   - An old copy is right until somebody changes the price. When will most of Europe's prices be wrong?
   - At two refusals for an old price, answering pays until about half are old. After the bell that takes only a second or two.
-  - "Pick raft. At the first alert, `reads n3 stale`. At 0:23, `reads n3 strong`."
+  - "Pick raft. At the first page, `reads n3 stale`. At 0:23, `reads n3 strong`."
 
 debrief:
   frontier: on

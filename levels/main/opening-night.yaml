@@ -94,7 +94,7 @@ hints:
     Which products can merge changes, and which have a limit to keep? In the partition, which requests could n3 answer
     alone?
   - Carts merge. Seats can be split in advance. Payments need a majority, but looking at a balance doesn't.
-  - Pick crdt for the cart, escrow for the seats and raft for the wallet. At the alert, type `reads n3 stale`.
+  - Pick crdt for the cart, escrow for the seats and raft for the wallet. At the page, type `reads n3 stale`.
 
 debrief:
   aha: >

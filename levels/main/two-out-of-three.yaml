@@ -57,7 +57,7 @@ lesson: {choice: on, without: [route]}
 hints:
   - Which strategy shows the latest bid even with a replica missing? And where can that replica's bidders go?
   - Only the replica is cut off. Its customers can still reach the other two.
-  - Pick majority. When the alert comes, `route asia n1` sends Asia's bidders to the side that has one.
+  - Pick majority. When the page comes, `route asia n1` sends Asia's bidders to the side that has one.
 
 debrief:
   aha: >

@@ -99,7 +99,7 @@ def test_a_script_that_was_tampered_with_is_refused(old, new, error):
 def test_replay_says_what_an_attack_cost_and_what_it_broke(capsys):
     assert run(["replay", code(PAR)]) == 0
     said = capsys.readouterr()
-    assert quote("chair.attack-told", puzzle="The Slow Watch", price=5) + " " + quote(
+    assert quote("chair.attack-summary", puzzle="The Slow Watch", price=5) + " " + quote(
         "chair.attack-broke"
     ) in QuotableText(said.out)
     assert said.err == ""

@@ -223,7 +223,7 @@ def test_a_lost_write_report_names_process_key_offset_value_and_line(tmp_path) -
     who, when = tr("judge.process", number=0), tr("judge.event", number=1)
     where = tr("checkers.log-key", key="x") + tr("checkers.log-offset", offset=0)
     assert said.returncode == 1
-    assert tr("check.line", line=1) + quote("checkers.log-lost", said=f"{who}…1 ({where})…{when}") in said.stdout
+    assert tr("check.line", line=1) + quote("checkers.log-lost", clause=f"{who}…1 ({where})…{when}") in said.stdout
     assert (
         tr("check.line", line=3)
         + tr("judge.process", number=1)

@@ -107,7 +107,7 @@ def test_unearned_achievements_are_hinted_or_hidden() -> None:
     """Earned ones come first, with their level."""
     views = achievement_views({"by-a-hair": "Two Rooms"})
     assert (views[0].name, views[0].description, views[0].level_title) == (
-        tr("deeds.by-a-hair.name"), tr("home.deed-done", told=tr("deeds.by-a-hair.told")), "Two Rooms",
+        tr("deeds.by-a-hair.name"), tr("home.deed-done", description=tr("deeds.by-a-hair.description")), "Two Rooms",
     )  # fmt: skip
     hidden = [deed for deed in ACHIEVEMENTS if not deed.hint]
     assert [view.name for view in views[-len(hidden) :]] == [""] * len(hidden)

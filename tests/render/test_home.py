@@ -40,7 +40,7 @@ def test_every_achievement_fits_and_unearned_ones_hide_their_text(size: tuple[in
     text = draw_achievements_page(size, deeds, RenderState(mode=RenderMode.LINE)).text()
     for deed in ACHIEVEMENTS:
         assert deed.name in text
-        assert tr("home.deed-done", told=deed.description) in text
+        assert tr("home.deed-done", description=deed.description) in text
     assert "You " not in draw_achievements_page(size, achievement_views({}), RenderState(mode=RenderMode.LINE)).text()
 
 

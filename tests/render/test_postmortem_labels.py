@@ -74,7 +74,7 @@ def test_space_time_keeps_many_long_node_names_distinct() -> None:
 
 
 def test_long_title_leaves_room_for_the_seed() -> None:
-    shown = replace(view_of(won()), title="The King Who Did Not Know", level_number="2·3", seed="SATIN")
+    shown = replace(view_of(won()), title="The King Who Did Not Know Yet", level_number="2·3", seed="SATIN")
     title = QuotableText(words(draw_postmortem_details((80, 24), shown, LOOK)).splitlines()[0])
     assert " raft · " + quote("screens.night", night="SATIN") + " " in title
 

@@ -63,7 +63,7 @@ def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
 def test_unserved_requests_are_grouped_by_what_could_have_served_them(level: Level) -> None:
     page = QuotableText(postmortem_text(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level))
     assert (
-        quote("pages.who-could", told=quote("pages.could-majority") + " 10 · " + quote("pages.could-any-copy") + "…")
+        quote("pages.who-could", offers=quote("pages.could-majority") + " 10 · " + quote("pages.could-any-copy") + "…")
         in page
     )
 

@@ -44,7 +44,7 @@ def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int =
     async def play() -> None:
         async with playing(folder, won=True, **how) as player:
             await player.press("o")
-            await player.until(lambda: quote("chair.told") in player.text or "It holds." in player.text)
+            await player.until(lambda: quote("chair.introduction") in player.text or "It holds." in player.text)
             await player.press(*["down"] * place, "enter")
             await player.until(lambda: quote("chair.quiet") in player.text)
             await then(player)

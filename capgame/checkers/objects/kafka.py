@@ -192,7 +192,7 @@ def _contradiction(kind: LogAnomalyKind, reports: list[LogMessage]) -> Anomaly:
     """Build the anomaly for conflicting reports, blaming the second to complete."""
     first, second, *_ = sorted(reports, key=_return_index)
     return _message_anomaly(
-        kind, tr("checkers.although", said=_describe_message(second), why=_describe_message(first)), second, first.op
+        kind, tr("checkers.although", clause=_describe_message(second), why=_describe_message(first)), second, first.op
     )
 
 
@@ -202,12 +202,12 @@ def _unsent_messages(log: KafkaLog) -> Iterator[Anomaly]:
         sends = [message for message in log.sends.get(value, ()) if message.op.called < _return_index(polled)]
         if not sends:
             yield _message_anomaly(
-                AnomalyKind.PHANTOM_READ, tr("checkers.log-unsent", said=_describe_message(polled)), polled
+                AnomalyKind.PHANTOM_READ, tr("checkers.log-unsent", clause=_describe_message(polled)), polled
             )
         elif all(message.op.completion is FAIL for message in sends):
             yield _message_anomaly(
                 IsolationAnomalyKind.G1A,
-                tr("checkers.although", said=_describe_message(polled), why=_describe_message(sends[0])),
+                tr("checkers.although", clause=_describe_message(polled), why=_describe_message(sends[0])),
                 polled,
                 sends[0].op,
             )
@@ -220,11 +220,11 @@ def _unpolled_messages(log: KafkaLog, final: Operation | None) -> Iterator[Anoma
     ]
     bound, latest = max(bounds, key=itemgetter(0), default=(-1, None))
     for sent in (message for value, message in log.certain_sends.items() if value not in log.polls):
-        text = tr("checkers.log-lost", said=_describe_message(sent))
+        text = tr("checkers.log-lost", clause=_describe_message(sent))
         if latest is not None and log.offsets_by_value.get(sent.value, [bound])[-1] < bound:
             yield _message_anomaly(
                 AnomalyKind.LOST_WRITE,
-                tr("checkers.although", said=text, why=_describe_message(latest)),
+                tr("checkers.although", clause=text, why=_describe_message(latest)),
                 sent,
                 latest.op,
             )
@@ -258,7 +258,7 @@ def _precommitted_reads(history: OperationMessages) -> Iterator[Anomaly]:
             else None
         )
         if polled is not None:
-            text = tr("checkers.log-uncommitted", said=_describe_message(polled))
+            text = tr("checkers.log-uncommitted", clause=_describe_message(polled))
             yield _message_anomaly(LogAnomalyKind.PRECOMMITTED_READ, text, polled)
 
 
@@ -319,7 +319,7 @@ def _describe_succession(previous: LogMessage, first: int, current: LogMessage, 
     when = tr("checkers.log-same-operation") if previous.op is current.op else from_node(previous.op)
     return tr(
         "checkers.log-next-after",
-        said=_describe_message(current._replace(offset=second)),
+        clause=_describe_message(current._replace(offset=second)),
         value=format_unambiguous(previous.value),
         first=first,
         when=when,

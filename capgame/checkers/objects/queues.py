@@ -91,7 +91,7 @@ def _unexpected_element_anomaly(op: Operation, element: Any, *, again: bool = Fa
     why = tr("checkers.came-out-enough") if again else tr("checkers.never-sent-in")
     kind = AnomalyKind.DOUBLE_ADD if again else AnomalyKind.PHANTOM_READ
     which = tr("checkers.among-it", element=format_value(element)) if op.f == DRAIN else ""
-    return make_anomaly(kind, tr("checkers.although", why=why, said=describe_operation(op) + which), op)
+    return make_anomaly(kind, tr("checkers.although", why=why, clause=describe_operation(op) + which), op)
 
 
 QUEUE_TYPE = ObjectType("queue", {"enqueue": ANY_TYPE, "dequeue": ANY_TYPE, "drain": ANY_TYPE})

@@ -113,7 +113,7 @@ def _check_by_search(
         evidence = () if other is None else (other,)
         return make_anomaly(
             AnomalyKind.DOUBLE_EXECUTION,
-            tr("checkers.although", why=why, said=describe_operation(by_id[op.id])),
+            tr("checkers.although", why=why, clause=describe_operation(by_id[op.id])),
             by_id[op.id],
             *evidence,
         )

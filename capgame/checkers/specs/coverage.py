@@ -94,7 +94,7 @@ def untested_reason(recorded: RecordedHistory, wanted: CheckedOperations) -> str
         return (
             message
             if any_succeeded
-            else tr("checkers.nor-succeeded", said=message, look=_describe_failure(recorded.operations[0], recorded))
+            else tr("checkers.nor-succeeded", clause=message, look=_describe_failure(recorded.operations[0], recorded))
         )
     names = {op.f for op in relevant}
     name = wanted.name if TXN in names else join_names(sorted(names), "or")

@@ -48,7 +48,7 @@ class ExplainedCycle:
         clauses = [reason.message for reason in self._reasons[:MAX_STEPS_DESCRIBED]]
         more = len(self._reasons) - len(clauses)
         text = tr("words.semicolon").join(clauses) + (tr("txn.more-steps", more=more) if more else "")
-        return tr("txn.cycle", told=text, first=self.names[0])
+        return tr("txn.cycle", steps=text, first=self.names[0])
 
     def drawing(self) -> Iterator[str]:
         """Yield the lines of a drawing that lists each transaction with the reason why it precedes the next."""

@@ -145,7 +145,7 @@ class AtomicVisibilityChecker:
             read = constraints[before, after].read
             readers.append(read.reader)
             steps.append(tr("txn.seen-overwritten", read=self._read(read), before=name(before), after=name(after)))
-        sentence = tr("txn.cycle", told=_join_steps(steps), first=name(cycle[0]))
+        sentence = tr("txn.cycle", steps=_join_steps(steps), first=name(cycle[0]))
         return NonCycleAnomaly(kind, sentence, (*readers, *cycle[:-1]))
 
     def _read(self, read: ExternalRead) -> str:

@@ -191,12 +191,12 @@ def _witness_heading(witness: Witness) -> str:
     if not witness.complete and count > MAX_WITNESS_OPERATIONS:
         return tr("check.witness-large", count=count)
     if witness.base is not None:
-        text = tr("check.witness-base", base=witness.base, said=text)
+        text = tr("check.witness-base", base=witness.base, clause=text)
     if witness.complete and count > 1:
-        text = tr("check.witness-minimal", said=text)
+        text = tr("check.witness-minimal", clause=text)
     if not witness.complete:
-        text = tr("check.witness-unsure", said=text)
-    return tr("check.witness-cut", said=text) if witness.cut else text
+        text = tr("check.witness-unsure", clause=text)
+    return tr("check.witness-cut", clause=text) if witness.cut else text
 
 
 def _necessity_note(op: Operation, witness: Witness) -> str:

@@ -185,7 +185,7 @@ def _read_shares(
         notes.note(
             node.mark,
             Problem(
-                "", format_share(total), tr("loader.whole-shares"), tr("loader.share-out", said=", ".join(written))
+                "", format_share(total), tr("loader.whole-shares"), tr("loader.share-out", shares=", ".join(written))
             ),
         )
     return shares

@@ -1,4 +1,4 @@
-"""The attack screen ("The Other Chair"): a claim to break, faults to buy, and the resulting run, node by node.
+"""The puzzle screen: a claim to break, faults to buy, and the resulting run, node by node.
 
  CLAIM  Every answer is up to date.
  Raft with leader=n1, reads=lease.

@@ -16,7 +16,7 @@ from capgame.views.attack.view import PuzzleView
 def draw_survivors_page(width: int, trials: Sequence[StrategyTrial], state: RenderState, *, more: bool) -> Canvas:
     """Draw a row per strategy with its result under the script. Set `more` while further trials are running."""
     rows = list(_survivor_rows(width, trials))
-    introduction = wrap(tr("chair.table-told"), width - 4)
+    introduction = wrap(tr("chair.table-introduction"), width - 4)
     canvas = state.canvas(width, len(introduction) + len(rows) + 3)
     palette = canvas.palette
     for y, line in enumerate(introduction, start=1):

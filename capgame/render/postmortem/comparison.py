@@ -26,7 +26,7 @@ def draw_cause_outcomes_page(
     max_width = max(1, width - 24)
     rows = [(outcome, wrap(outcome.cause, max_width), wrap(outcome.cost, max_width)) for outcome in outcomes or ()]
     placeholder = tr("verdict.causes-waiting") if outcomes is None else tr("verdict.causes-failed")
-    intro = wrap(tr("verdict.causes-told") if outcomes else placeholder, width - 4)
+    intro = wrap(tr("verdict.causes-introduction") if outcomes else placeholder, width - 4)
     canvas = state.canvas(
         width,
         len(intro) + 2 + sum(max(2, len(cause_lines) + len(cost_lines)) + 1 for _, cause_lines, cost_lines in rows),

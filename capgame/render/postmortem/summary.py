@@ -192,7 +192,7 @@ def _points_to_next_star(report: PostmortemView) -> str:
 def _achievements_text(achievements: Sequence[tuple[str, str]]) -> str:
     """Describe the first two achievements and list the rest by name."""
     described = [
-        tr("report.deed-told", name=name, what=description)
+        tr("report.achievement", name=name, what=description)
         for name, description in achievements[:_MAX_DESCRIBED_ACHIEVEMENTS]
     ]
     more = join_names([name for name, _ in achievements[_MAX_DESCRIBED_ACHIEVEMENTS:]], "")

@@ -17,7 +17,7 @@ function drawCourse(width, film, product) {
     drawBudget(product, 0, "unanswered", across, budgets), drawBudget(product, 1, "wrong", across, budgets),
     s("text", { x: LEFT, y: budgets.top - 8, fill: "var(--muted)", "font-size": 11 }, say("browser.budgets-left"),
       s("tspan", { fill: "var(--unanswered)" }, say("cli.head-uptime")), say("browser.and"), s("tspan", { fill: "var(--wrong)" }, say("cli.head-truth"))),
-    product.wrongs.map((wrong) => s("path", { d: `M${across(wrong.at)} ${moves - 9}l3.5 6h-7z`, fill: "var(--wrong)", "data-tip": `≠ ${tenths(wrong.at)} ${wrong.told}` })),
+    product.wrongs.map((wrong) => s("path", { d: `M${across(wrong.at)} ${moves - 9}l3.5 6h-7z`, fill: "var(--wrong)", "data-tip": `≠ ${tenths(wrong.at)} ${wrong.sentence}` })),
     drawMoves(film.moves, across, moves, width),
     drawAxis(span, across, moves + 44, width),
   ];

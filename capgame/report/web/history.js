@@ -57,7 +57,7 @@ function show() {
   ].flat(4).filter(Boolean));
   showWhole(width);
   const anomaly = data.anomalies[chosen];
-  $("told").textContent = anomaly ? anomaly.told : "";
+  $("sentence").textContent = anomaly ? anomaly.sentence : "";
   $("which").textContent = anomaly ? say("browser.nth-anomaly", { kind: anomaly.kind, place: chosen + 1, all: data.anomalies.length }) : data.lanes.length ? "" : say("browser.no-operations");
   $("next").disabled = $("before").disabled = !data.anomalies.length;
   $("span").textContent = say("browser.span", { from: when(from), until: when(until) }) + (thinned > 1 ? say("browser.thinned", { thinned }) : "");

@@ -227,7 +227,7 @@ function drawCustomers(where, group) {
   const tip = [
     say(group.routed ? "browser.group-routed" : "browser.group", { region: group.region, rate: group.per_second, asks: group.asks }),
     say("browser.lately", { fates: words.join(say("words.comma")) || say("browser.nothing-yet") }),
-    group.why && say("browser.told", { why: group.why }),
+    group.why && say("browser.refusal-reason", { why: group.why }),
   ].filter(Boolean).join("\n");
   return s("g", { "data-tip": tip, tabindex: 0, id: `group-${group.name}`, role: "img", "aria-label": tip },
     s("rect", { x: at.x - 4, y: at.y, width: at.width + 8, height: 54, fill: "transparent" }),

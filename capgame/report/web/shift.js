@@ -97,8 +97,8 @@ function came() {
 
 function showBudget(name, half, left) {
   const lost = (1e6 - left) / 1e6 * half.budget;
-  const said = left < 0 ? say("browser.overspent", { share: percent(1 - left / 1e6) }) : say("browser.left", { share: percent(left / 1e6) });
-  $(`${name}-left`).textContent = said;
+  const label = left < 0 ? say("browser.overspent", { share: percent(1 - left / 1e6) }) : say("browser.left", { share: percent(left / 1e6) });
+  $(`${name}-left`).textContent = label;
   $(`${name}-came`).hidden = now < film.until; // what the whole shift came to
   $(`${name}-bar`).style.width = `${Math.max(0, left) / 1e4}%`;
   $(name).dataset.tip = say("browser.budget", { name: say(name === "uptime" ? "cli.head-uptime" : "cli.head-truth"), slo: percent(half.slo), budget: half.budget, spent: +lost.toFixed(1) });
@@ -118,7 +118,7 @@ function showProof() {
   const past = product.wrongs.filter((wrong) => wrong.at <= now || now >= film.until), wrong = past.at(-1);
   $("wrong-count").textContent = say("browser.in-hindsight", { past: past.length, all: product.wrongs.length });
   if (!wrong) return void $("proof").replaceChildren(h("p", { class: "empty" }, product.wrongs.length ? say("browser.none-yet") : say("pages.none-wrong")));
-  $("proof").replaceChildren(h("p", {}, wrong.told), h("p", {}, say("browser.why-wrong", { at: tenths(wrong.at), kind: wrong.kind, why: wrong.why })), proofBars(wrong));
+  $("proof").replaceChildren(h("p", {}, wrong.sentence), h("p", {}, say("browser.why-wrong", { at: tenths(wrong.at), kind: wrong.kind, why: wrong.why })), proofBars(wrong));
 }
 
 function proofBars({ proof }) {

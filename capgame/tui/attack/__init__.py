@@ -1,1 +1,1 @@
-"""Screens for attack puzzles (The Other Chair)."""
+"""Screens for puzzles."""

@@ -1,4 +1,4 @@
-"""Attack puzzles (The Other Chair): the player looks for the cheapest faults that break a cluster's claim.
+"""Puzzles: the player looks for the cheapest faults that break a cluster's claim.
 
 After each change the analysis worker replays the night; results for outdated scripts are dropped. The verdict arrives
 first, followed by the leadership timeline and the results on other nights.
@@ -484,7 +484,7 @@ class PuzzleListScreen(ListScreen):
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
-        self._introduction.update(tr("chair.told"))
+        self._introduction.update(tr("chair.introduction"))
         if self._levels:
             puzzle = self._puzzle_views[self.rows.index]
             self._story.update(puzzle.unlock_hint or puzzle.story)

@@ -57,7 +57,7 @@ def describe_event(event: events.Event, regions: Sequence[str] = ()) -> PagerLin
             return PagerLine(at, "you", punctuate("{}.", tr_reason(text)))
         case events.RequestFailed(group=group, error=error):
             received = ErrorReceived(product, group, at - 1, at, error)
-            text = tr("refusals.group-told", group=region_name(received.group), why=describe_error(received.error))
+            text = tr("refusals.group-reason", group=region_name(received.group), why=describe_error(received.error))
             return PagerLine(at, "late", _prefix(product, text), product=product, why=error, claims=(received,))
         case events.AnomalyCharged(anomaly=anomaly):
             return PagerLine(at, "wrong", _prefix(product, punctuate("{}.", anomaly.sentence)), anomaly, product)

@@ -39,7 +39,7 @@ def test_the_smallest_cycle_is_drawn_with_a_reason_for_every_step() -> None:
     found = MODELS["list-append"].check(read_history(io.BytesIO(STALE.encode()), "h"), CheckBudget())
     assert "\n".join(found.lines) == TOLD
     reasons = [step["sentence"] for step in found.facts["cycle"]["steps"]]
-    assert found.anomalies[0].sentence == tr("txn.cycle", told="; ".join(reasons), first="T5")
+    assert found.anomalies[0].sentence == tr("txn.cycle", steps="; ".join(reasons), first="T5")
     assert found.anomalies[0].operations == (3, 2)  # the stale read is charged, not the write that it missed
     assert [op["line"] for op in found.facts["cycle"]["transactions"]] == [5, 3]
 

@@ -17,8 +17,8 @@ export async function openTerminal(element, files, game) {
   await speedUp(terminal);
   terminal.onData(game.typed);
   terminal.attachCustomKeyEventHandler((event) => !isTheBrowsers(event, terminal));
-  terminal.parser.registerOscHandler(52, (said) => {
-    const bytes = Uint8Array.from(atob(said.split(";")[1]), (letter) => letter.charCodeAt(0));
+  terminal.parser.registerOscHandler(52, (payload) => {
+    const bytes = Uint8Array.from(atob(payload.split(";")[1]), (letter) => letter.charCodeAt(0));
     game.copied(new TextDecoder().decode(bytes));
     return true;
   });
