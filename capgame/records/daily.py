@@ -19,7 +19,6 @@ from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
-from capgame.records.share_text import format_stars
 from capgame.values.seed import pronounceable_seed
 from capgame.values.wire import wire, wire_dict, wire_fields
 
@@ -189,6 +188,8 @@ def daily_best(progress: Progress, day: date) -> DailyBest | None:
 
 def format_daily_share(day: date, best: DailyBest) -> str:
     """Return a line to share. It has no spoilers, and a shell treats it as a comment."""
+    from capgame.records.share_text import format_stars
+
     tries = tr("records.tries", count=best.tries)
     moves = tr("soak.moves", count=best.moves) if best.moves else tr("records.no-moves")
     score = tr("pages.of-1000", score=best.score)

@@ -17,63 +17,102 @@ the old ones, starting on a future Monday, with its own `dates-N.txt`. `capgame 
 suitable seeds under `fit`.
 """
 
-from capgame.week.codes import (
-    describe_outcome,
-    encode_week,
-    is_week_code,
-    share_lines,
-    share_text,
-    verify_pasted_week,
-    verify_week_code,
-)
-from capgame.week.counterfactuals import ImprovementEffect, measure_improvement, runbook_costs
-from capgame.week.debts import Debt
-from capgame.week.desk import Desk
-from capgame.week.editions import KIT_FIELDS, LATEST_EDITION, PAY_DEBTS, nights_it_may_help, strip_edition
-from capgame.week.json_report import week_as_json
-from capgame.week.lifecycle import USE_KIT_PREFIX, NightCost, NightResult, Week
-from capgame.week.measurement import measurement_tasks, run_measurement, summarize_measurements
-from capgame.week.names import (
-    canonical_name,
-    dated_weeks,
-    day_name,
-    edition_number,
-    is_dated,
-    name_with_edition,
-    parse_week_name,
-    this_week,
-    week_seed,
-    week_title,
-)
-from capgame.week.narration import (
-    describe_called_debt,
-    describe_causes,
-    describe_cost,
-    describe_improvement,
-    describe_night_moves,
-    improvement_name,
-)
-from capgame.week.night import BORROW
-from capgame.week.night_view import as_night_view, label_boots_as_restarts, last_night_view
-from capgame.week.policy import SHIPPED_POLICIES, load_policy, play_week
-from capgame.week.record import (
-    PENDING,
-    SPLIT_BRAIN_MARK,
-    WON_MARK,
-    WeekRecord,
-    count_open_nights,
-    describe_unreadable_records,
-    find_record_to_resume,
-    first_difference,
-    is_same_week,
-    load_record,
-    load_records,
-    night_mark,
-    resume_week,
-    save_record,
-)
-from capgame.week.session import WeekSession
-from capgame.week.troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, NodeRoles
+from typing import TYPE_CHECKING
+
+from capgame.compat import lazy
+
+if TYPE_CHECKING:
+    from capgame.week.codes import (
+        describe_outcome,
+        encode_week,
+        is_week_code,
+        share_lines,
+        share_text,
+        verify_pasted_week,
+        verify_week_code,
+    )
+    from capgame.week.counterfactuals import ImprovementEffect, measure_improvement, runbook_costs
+    from capgame.week.debts import Debt
+    from capgame.week.desk import Desk
+    from capgame.week.editions import KIT_FIELDS, LATEST_EDITION, PAY_DEBTS, nights_it_may_help, strip_edition
+    from capgame.week.json_report import week_as_json
+    from capgame.week.lifecycle import USE_KIT_PREFIX, NightCost, NightResult, Week
+    from capgame.week.measurement import measurement_tasks, run_measurement, summarize_measurements
+    from capgame.week.names import (
+        canonical_name,
+        dated_weeks,
+        day_name,
+        edition_number,
+        is_dated,
+        name_with_edition,
+        parse_week_name,
+        this_week,
+        week_seed,
+        week_title,
+    )
+    from capgame.week.narration import (
+        describe_called_debt,
+        describe_causes,
+        describe_cost,
+        describe_improvement,
+        describe_night_moves,
+        improvement_name,
+    )
+    from capgame.week.night import BORROW
+    from capgame.week.night_view import as_night_view, label_boots_as_restarts, last_night_view
+    from capgame.week.policy import SHIPPED_POLICIES, load_policy, play_week
+    from capgame.week.record import (
+        PENDING,
+        SPLIT_BRAIN_MARK,
+        WON_MARK,
+        WeekRecord,
+        count_open_nights,
+        describe_unreadable_records,
+        find_record_to_resume,
+        first_difference,
+        is_same_week,
+        load_record,
+        load_records,
+        night_mark,
+        resume_week,
+        save_record,
+    )
+    from capgame.week.session import WeekSession
+    from capgame.week.troubles import NIGHTS, ORDERS, PROFILES, SUNDAY, NodeRoles
+else:  # the home screen needs only the saved weeks
+    __getattr__, __dir__ = lazy.lazy_exports(
+        __name__,
+        {
+            "capgame.week.codes": (
+                "describe_outcome encode_week is_week_code share_lines share_text verify_pasted_week verify_week_code"
+            ),
+            "capgame.week.counterfactuals": "ImprovementEffect measure_improvement runbook_costs",
+            "capgame.week.debts": "Debt",
+            "capgame.week.desk": "Desk",
+            "capgame.week.editions": "KIT_FIELDS LATEST_EDITION PAY_DEBTS nights_it_may_help strip_edition",
+            "capgame.week.json_report": "week_as_json",
+            "capgame.week.lifecycle": "USE_KIT_PREFIX NightCost NightResult Week",
+            "capgame.week.measurement": "measurement_tasks run_measurement summarize_measurements",
+            "capgame.week.names": (
+                "canonical_name dated_weeks day_name edition_number is_dated name_with_edition parse_week_name "
+                "this_week week_seed week_title"
+            ),
+            "capgame.week.narration": (
+                "describe_called_debt describe_causes describe_cost describe_improvement describe_night_moves "
+                "improvement_name"
+            ),
+            "capgame.week.night": "BORROW",
+            "capgame.week.night_view": "as_night_view label_boots_as_restarts last_night_view",
+            "capgame.week.policy": "SHIPPED_POLICIES load_policy play_week",
+            "capgame.week.record": (
+                "PENDING SPLIT_BRAIN_MARK WON_MARK WeekRecord count_open_nights describe_unreadable_records "
+                "find_record_to_resume first_difference is_same_week load_record load_records night_mark "
+                "resume_week save_record"
+            ),
+            "capgame.week.session": "WeekSession",
+            "capgame.week.troubles": "NIGHTS ORDERS PROFILES SUNDAY NodeRoles",
+        },
+    )
 
 __all__ = [
     "BORROW",

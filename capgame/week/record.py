@@ -13,7 +13,7 @@ import re
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from textwrap import shorten
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from capgame.errors import BadInput
 from capgame.i18n import join_names, tr
@@ -21,7 +21,6 @@ from capgame.records import daily
 from capgame.records.progress import Progress
 from capgame.runtime import gc
 from capgame.week.editions import EDITIONS, strip_edition
-from capgame.week.lifecycle import MAX_MOVES_PER_NIGHT, NightResult, Week
 from capgame.week.names import (
     canonical_name,
     edition_number,
@@ -32,8 +31,11 @@ from capgame.week.names import (
     this_week,
     week_seed,
 )
-from capgame.week.night import NightMoves
 from capgame.week.troubles import NIGHT_US, NIGHTS
+
+if TYPE_CHECKING:
+    from capgame.week.lifecycle import NightResult, Week
+    from capgame.week.night import NightMoves
 
 FIRST_TRY_SAVE_KEY = "weeks"
 PRACTICE_SAVE_KEY = "weeks-practised"
@@ -109,6 +111,8 @@ def week_outcome(week: Week) -> str:
 @gc.gc_paused()
 def resume_week(record: WeekRecord, *, watched: bool = False) -> tuple[Week, WeekRecord]:
     """Replay a record, and return the week as it was left together with the recomputed record."""
+    from capgame.week.lifecycle import Week
+
     week = Week(week_seed(record.name), watched=watched)
     for night in record.nights:
         if not week.over:
@@ -162,6 +166,8 @@ def parse_record(text: object) -> WeekRecord | None:
 
 
 def _parse_night(stored: Any) -> RecordedNight:
+    from capgame.week.lifecycle import MAX_MOVES_PER_NIGHT
+
     pick, moves = stored
     if (
         type(pick) is not str

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 
 from textual.app import App
 
-from capgame.tui.engine.live_run import RunHost
+from capgame.tui.engine.run_host import RunHost
 
 
 class Host(App[None]):
@@ -21,9 +21,6 @@ class Host(App[None]):
 
     def record_death(self, error: BaseException | None) -> None:
         self.deaths.append(error)
-
-    async def on_mount(self) -> None:
-        await self.bridge.start()
 
     async def on_unmount(self) -> None:
         await self.bridge.stop()

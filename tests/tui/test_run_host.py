@@ -19,7 +19,8 @@ from capgame.game.session import Session
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.engine.live_run import LiveRun, RunHost
+from capgame.tui.engine.live_run import LiveRun
+from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions
 from tests.tui.hosts import Host, in_textual
 

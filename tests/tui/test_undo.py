@@ -15,7 +15,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
 from capgame.tui.engine.attempt import ShiftAttempt
-from capgame.tui.engine.live_run import RunHost
+from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions
 from tests.tui.hosts import in_textual
 

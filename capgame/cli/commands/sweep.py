@@ -10,9 +10,9 @@ from itertools import islice
 from pathlib import Path
 
 from capgame.api.faults import add_faults
+from capgame.api.headless import play
 from capgame.api.levels import with_user_strategies
 from capgame.api.policy import load_policy
-from capgame.api.runs import play
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand, level_folders
 from capgame.cli.output import column_headings, print_error, print_json, print_table

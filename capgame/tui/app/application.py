@@ -9,8 +9,10 @@ import asyncio
 import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
+from functools import cached_property
+from importlib import import_module
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from textual import events
 from textual.app import SystemCommand
@@ -21,7 +23,6 @@ from textual.screen import Screen
 from textual.theme import Theme
 
 from capgame.errors import Crashed, sanitize
-from capgame.game.crashes import RunCrash
 from capgame.i18n import ENGLISH, current_language, set_language, tr, tr_lazy
 from capgame.levels.catalogue import Catalogue, load_catalogue
 from capgame.levels.level import Level
@@ -33,8 +34,7 @@ from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
 from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver
 from capgame.tui.engine.frame_clock import FrameClock
-from capgame.tui.engine.live_run import RunHost, describe_guest_error
-from capgame.tui.engine.projector import Projector
+from capgame.tui.engine.run_host import RunHost, describe_guest_error
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
 from capgame.tui.messages import (
     CodePasted,
@@ -70,6 +70,10 @@ from capgame.tui.widgets.appearance import (
     key_label_overrides,
 )
 from capgame.tui.widgets.game_screen import GameContext, GameScreen
+
+if TYPE_CHECKING:
+    from capgame.game.crashes import RunCrash
+    from capgame.tui.engine.projector import Projector
 
 RUN_CRASH_NOTICE_S = 20
 _COLOUR_COUNTS = {None: 2, "standard": 16, "windows": 16, "256": 256, "truecolor": 1 << 24}
@@ -131,10 +135,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.settings = PreferenceStore(progress, self.options, overrides or {})
         self.clock = clock or FrameClock(self.options.map_fps)
         self.failure = CrashRecord()
-        self.runs = RunHost(on_guest_died, self.options.kernel)
+        self.runs = RunHost(on_guest_died)
         self.analysis = AnalysisWorker(on_analysis_error, self.platform.worker(), on_run_crash)
         self.keeper = KeeperProcess(self.platform.worker(), on_run_crash)
-        self.projector = Projector(self.keeper)
         campaign = Campaign(level, progress, self._load_catalogue, offer=offer, seed=seed)
         self._navigation = Navigator(
             self, campaign, self.analysis, folders, skip_home=skip_home, home_screen=home_screen
@@ -178,6 +181,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
                 return
             event = key
         await super().on_event(event)
+
+    @cached_property
+    def projector(self) -> Projector:
+        from capgame.tui.engine.projector import Projector
+
+        return Projector(self.keeper)
 
     @property
     def campaign(self) -> Campaign:
@@ -247,7 +256,6 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
         self._check_glyph_width()
         self.theme_changed_signal.subscribe(self, save_theme)
-        await self.runs.start()
         first = None if self._first_screen is None else self._first_screen(self)
         await self._navigation.open_first_screen(first, self._tonight, self._link, tutorial=self._tutorial)
 
@@ -267,9 +275,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         )
 
     def warm_up(self) -> None:
-        """Start the analysis process and load all levels, so that the first postmortem opens quickly."""
+        """Load what the first screen did without, so that the first shift and its postmortem open quickly."""
         self.analysis.warm()
-        asyncio.get_running_loop().run_in_executor(None, self.campaign.preload)
+        loop = asyncio.get_running_loop()
+        loop.run_in_executor(None, self.campaign.preload)
+        if self.options.kernel == "live":
+            loop.run_in_executor(None, import_module, "capgame.tui.engine.trio_guest")
 
     async def on_start_shift(self, message: StartShift) -> None:
         await self._navigation.start_shift(message)

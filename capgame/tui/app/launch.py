@@ -12,13 +12,11 @@ from typing import TYPE_CHECKING
 from textual.screen import Screen
 
 from capgame.game.config import configure_run
-from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import find_level
 from capgame.levels.index import with_pack_of
 from capgame.levels.level import Level
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
-from capgame.rewind.race import Opponent
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import default_options, external_overrides
@@ -29,6 +27,7 @@ from capgame.tui.terminal.signals import handle_exit_signals, schedule_exit
 from capgame.tui.widgets.game_screen import GameContext
 
 if TYPE_CHECKING:
+    from capgame.game.results.schema import RunResult
     from capgame.levels.editing.open_file import OpenFile
 
 WARM_UP_DELAY_S = 5.0  # after the first screen is shown, but before any shift can be over
@@ -48,7 +47,8 @@ def launch_game(
     With a `backend`, which must support it, `level` is played on real servers.
     """
     chosen = level if isinstance(level, Level) else _find_opening_level(level, folders)
-    configure_run(chosen, offer=offer, seed=seed)  # reject bad arguments before taking over the terminal
+    if level or offer or seed:
+        configure_run(chosen, offer=offer, seed=seed)  # reject bad arguments before taking over the terminal
     if chosen.is_puzzle:
         from capgame.attack.attempt import check_scored
 
@@ -71,7 +71,10 @@ def launch_game(
         platform=Platform(site=configured_site_url(), offers_servers=True),
         first_screen=partial(_puzzle_screen, chosen) if chosen.is_puzzle else first_screen,
     )
-    app.campaign.opponent = None if against is None else Opponent(chosen, against)
+    if against is not None:
+        from capgame.rewind.race import Opponent
+
+        app.campaign.opponent = Opponent(chosen, against)
     if backend:
         from capgame.tui.real.campaign import RealCampaign
 

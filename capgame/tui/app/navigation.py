@@ -23,7 +23,6 @@ from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.catalogue import find_level, load_puzzles
 from capgame.levels.index import full_name, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, Level
-from capgame.rewind.race import Opponent
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import (
     CodePasted,
@@ -356,6 +355,8 @@ class Navigator:
         await self._switch_to(self._make_briefing(DailyCampaign(message.day, self._progress)))
 
     async def open_level(self, message: OpenLevel) -> None:
+        from capgame.rewind.race import Opponent
+
         if message.level.is_puzzle:
             from capgame.attack.attempt import check_scored
             from capgame.tui.attack.screens import PuzzleScreen

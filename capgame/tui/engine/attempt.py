@@ -19,8 +19,9 @@ from capgame.rewind.past import Moment, RewindableRun, submitted_moves
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.engine.live_run import LiveRun, RunHost
+from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.rewind_history import RewindHistory, RewindPoint, current_moment
+from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import format_clock
 

@@ -6,7 +6,6 @@ Rules:
 2. Nothing may touch a session while it advances; await `LiveRun.wait_idle()` first.
 3. Each frame advances by its duration times the speed, in slices, until its real-time budget is spent. The remainder is
    dropped, not queued: a slow machine plays the same run more slowly.
-4. If the trio guest dies, the app exits with a crash report.
 
 The timeline does not record where an advance stopped, so pauses and speed changes never affect a run's digest.
 """
@@ -15,88 +14,24 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
 from capgame.errors import SimulationError
 from capgame.game.session import Session
-from capgame.sim.stepped import SteppedTimeline, run_stepped
+from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.stepping import step_to_next_event
 
 if TYPE_CHECKING:
-    from capgame.tui.engine.trio_guest import SessionHost, SessionJob, SessionTask, TrioGuest
+    from capgame.tui.engine.trio_guest import SessionJob, SessionTask
 
 
 ADVANCE_SLICE_US = 25_000  # simulated time; about three slices per frame at 1×, which limits a frame's overrun
 SIMULATION_FRAME_SHARE = 0.6  # share of a frame's real time available for simulating
 MIN_READING_US = 400_000  # a key counts as a response only once the message has been visible this long
 REACTION_TIME_US = 1_000_000  # time to notice trouble on the map and press the pause key
-
-
-class RunHost:
-    """Owns all open runs and, for the "live" `kernel`, the trio guest.
-
-    `on_death` is called with the guest's error if the guest ends unexpectedly.
-    """
-
-    def __init__(self, on_death: Callable[[BaseException | None], None], kernel: str = "live") -> None:
-        self._on_death = on_death
-        self._runs: list[LiveRun] = []
-        self._guest: TrioGuest | None = None
-        self._error: BaseException | None = None
-        self.alive = False
-        if kernel == "live":
-            from capgame.tui.engine import trio_guest  # deferred: trio is unavailable in the browser
-
-            self._guest = trio_guest.TrioGuest(self._on_guest_end)
-
-    async def start(self) -> None:
-        self.alive = True
-        if self._guest is not None:
-            await self._guest.start()
-
-    def _on_guest_end(self, error: BaseException | None) -> None:
-        died = self.alive
-        self.alive = False
-        self._error = error
-        for run in self._runs:
-            run.abandon()
-        if died:
-            self._on_death(error)
-
-    def open(self, session: Session, autopause: AutoPause) -> LiveRun:
-        run = LiveRun(session, autopause)
-        self._runs.append(run)
-        if not self.alive:
-            run.abandon()
-        elif isinstance(session.timeline, SteppedTimeline):
-            run.begin(None)
-        else:
-            assert self._guest is not None, "a live run needs the guest"
-            run.begin(self._guest.host_session(session.timeline, run.abandon))
-        return run
-
-    def start_task(self, host: SessionHost, on_end: Callable[[], None]) -> SessionTask:
-        """Run a session that brings its own host in the guest. `stop` cancels it at the latest."""
-        assert self._guest is not None, "only the live kernel has a guest"
-        return self._guest.start_task(host, on_end)
-
-    def close(self, run: LiveRun) -> None:
-        if run in self._runs:
-            self._runs.remove(run)
-            run.end()
-
-    async def stop(self) -> BaseException | None:
-        """Close all runs and stop the guest. Return the guest's error, if any."""
-        self.alive = False
-        for run in list(self._runs):
-            self.close(run)
-        if self._guest is not None:
-            await self._guest.stop()
-        return self._error
 
 
 class LiveRun:
@@ -288,10 +223,3 @@ class LiveRun:
         """Mark the run as ended and wake everything that waits for it."""
         self._ended = True
         self._idle.set()
-
-
-def describe_guest_error(error: BaseException | None) -> str:
-    """Describe in one line why the trio guest ended."""
-    if isinstance(error, BaseExceptionGroup):
-        error = error.exceptions[0]
-    return "the simulation ended on its own" if error is None else f"{type(error).__name__}: {error}"

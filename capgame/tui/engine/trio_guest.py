@@ -9,6 +9,7 @@ Rules:
 from __future__ import annotations
 
 import asyncio
+import math
 from collections.abc import Awaitable, Callable
 from functools import partial
 
@@ -23,32 +24,34 @@ SessionHost = Callable[[SessionJob], Awaitable[None]]  # sets a session up, runs
 
 
 class TrioGuest:
-    """The guest run. However it ends, `on_end` is called with its error or None."""
+    """The guest run, which starts at once in the running asyncio loop.
+
+    However it ends, `on_end` is called with its error or None.
+    """
 
     def __init__(self, on_end: Callable[[BaseException | None], None]) -> None:
         self._on_end = on_end
-        self._nursery: trio.Nursery | None = None
-        self._ready, self._finished = asyncio.Event(), asyncio.Event()
-
-    async def start(self) -> None:
+        self._finished = asyncio.Event()
+        self._scope = trio.CancelScope()
+        self._new_tasks, new_tasks = trio.open_memory_channel[SessionJob](math.inf)
         loop = asyncio.get_running_loop()
         trio.lowlevel.start_guest_run(
             self._main,
+            new_tasks,
             run_sync_soon_threadsafe=loop.call_soon_threadsafe,
             run_sync_soon_not_threadsafe=loop.call_soon,
             done_callback=self._on_done,
             host_uses_signal_set_wakeup_fd=True,
             restrict_keyboard_interrupt_to_checkpoints=True,
         )
-        await self._ready.wait()
 
-    async def _main(self) -> None:
-        async with trio.open_nursery() as self._nursery:
-            self._ready.set()
-            await trio.sleep_forever()
+    async def _main(self, new_tasks: trio.MemoryReceiveChannel[SessionJob]) -> None:
+        with self._scope:
+            async with trio.open_nursery() as nursery:
+                async for task in new_tasks:
+                    nursery.start_soon(task)
 
     def _on_done(self, result: outcome.Outcome[None]) -> None:
-        self._ready.set()
         self._finished.set()
         self._on_end(result.error if isinstance(result, outcome.Error) else None)
 
@@ -57,14 +60,13 @@ class TrioGuest:
         return self.start_task(partial(host_timeline, timeline), on_end)
 
     def start_task(self, host: SessionHost, on_end: Callable[[], None]) -> SessionTask:
-        assert self._nursery is not None, "it was started"
         task = SessionTask()
-        self._nursery.start_soon(task.serve, host, on_end)
+        self._new_tasks.send_nowait(partial(task.serve, host, on_end))
         return task
 
     async def stop(self) -> None:
-        if self._nursery is not None and not self._finished.is_set():
-            self._nursery.cancel_scope.cancel()
+        if not self._finished.is_set():
+            self._scope.cancel()
             await self._finished.wait()
 
 

@@ -15,19 +15,18 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
-from capgame.game.crashes import RunCrash, find_crash
-from capgame.game.frontier import Frontier, compute_frontier
-from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.i18n import current_language
 from capgame.levels.level import Level
 from capgame.levels.loader import call_with_level
-from capgame.rewind.keeper import KeeperRequest, handle_request
-from capgame.rewind.past import RewindableRun
 from capgame.runtime.pools.base import Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool
 
 if TYPE_CHECKING:
+    from capgame.game.crashes import RunCrash
+    from capgame.game.frontier import Frontier
+    from capgame.rewind.keeper import KeeperRequest
+    from capgame.rewind.past import RewindableRun
     from capgame.views.postmortem.comparison import ComparisonView
     from capgame.views.postmortem.trade_off import TradeOffExplanation, TradeOffPoint
     from capgame.views.postmortem.view import PostmortemSummary
@@ -37,7 +36,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-CrashListener = Callable[[RunCrash], None]
+CrashListener = Callable[["RunCrash"], None]
 
 
 def ignore_crash(_: RunCrash) -> None:
@@ -64,6 +63,9 @@ class KeeperProcess:
 
     async def ask(self, config: RunConfig, request: KeeperRequest) -> Any:
         """Return the keeper's answer, or None if the run crashed. Raises KeeperUnavailable."""
+        from capgame.game.crashes import RunCrash
+        from capgame.rewind.keeper import handle_request
+
         try:
             answer = await asyncio.wrap_future(self._process.submit(partial(handle_request, config, request)))
         except (WorkerLost, OSError, RuntimeError) as error:  # a closed pool raises RuntimeError
@@ -103,6 +105,8 @@ class AnalysisWorker:
 
     async def frontier(self, level: Level, seed: str) -> Frontier | None:
         """Run every offer of the level unattended on this seed."""
+        from capgame.game.frontier import compute_frontier
+
         frontier = await self.run_on_level(compute_frontier, level, seed)
         for crash in frontier.crashes if frontier else ():
             self._on_crash(crash)
@@ -148,6 +152,7 @@ class AnalysisWorker:
         self, level: Level, result: RunResult, old: RewindableRun, name: str
     ) -> ComparisonView | None:
         """Play `old` to its end and compare it with `result`."""
+        from capgame.game.headless import RunChoices
         from capgame.views.postmortem.comparison import compare_with_rerun
 
         knob_values, moves = old.config.knob_texts, tuple(replace(move, at=at).line for at, move in old.moves)
@@ -190,6 +195,8 @@ class AnalysisWorker:
 
         `level` is the one that the job plays, for the command that repeats a crashed run.
         """
+        from capgame.game.crashes import find_crash
+
         key = current_language(), job, key
         if key not in self._results:
             try:

@@ -22,8 +22,6 @@ from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.records.progress import Progress
-from capgame.rewind.race import BEST_RUN_NAME, LOST_RUN_NAME, Race, ScoreSample
-from capgame.rewind.storage import format_samples, parse_samples, parse_saved_moves
 from capgame.tui.progress.nights import NightPicker
 from capgame.values.seed import canonical_seed
 
@@ -31,7 +29,7 @@ if TYPE_CHECKING:
     from capgame.levels.campaign import CampaignRecord
     from capgame.levels.features import LevelFeature
     from capgame.records.achievements import Achievement
-    from capgame.rewind.race import Opponent
+    from capgame.rewind.race import Opponent, Race, ScoreSample
     from capgame.rewind.storage import SavedRun
     from capgame.views.briefing.chooser import ChooserView, LevelExperience
     from capgame.views.briefing.details import BriefingView
@@ -165,6 +163,9 @@ class Campaign:
 
     def race(self, night: str) -> Race:
         """Return the rival for the next run: the opponent on their night, otherwise the best run."""
+        from capgame.rewind.race import Race
+        from capgame.rewind.storage import parse_samples, parse_saved_moves
+
         if self.opponent is not None and self.opponent.played_same_night(self.level, night):
             plan = {"night": night, "offer": self.opponent.result.offer, "knobs": self.opponent.knobs}
             return self.opponent.race(alike=self._matches_plan(plan, night))
@@ -193,6 +194,8 @@ class Campaign:
 
     def save_course(self, result: RunResult, course: Sequence[ScoreSample]) -> None:
         """Save the run's score over time if it is the level's best run."""
+        from capgame.rewind.storage import format_samples
+
         best_score, run = self._best_course().get("score"), self.progress.best_run(self.key)
         if not isinstance(best_score, int) or (
             (run.night, run.score) == (result.seed, result.score) if run else result.score >= best_score
@@ -431,6 +434,8 @@ def _rival_name(level: Level, best: Mapping[str, Any], night: str) -> str:
     was won. It is also unusable if the third star depends on the cause: comparing only matching nights would reveal
     tonight's cause.
     """
+    from capgame.rewind.race import BEST_RUN_NAME, LOST_RUN_NAME
+
     try:
         saved_night, won = best["run"]["night"], best["score"] > MAX_LOSING_SCORE
         if canonical_seed(saved_night) == canonical_seed(night):

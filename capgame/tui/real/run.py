@@ -12,7 +12,8 @@ from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.engine.live_run import LiveRun, RunHost
+from capgame.tui.engine.live_run import LiveRun
+from capgame.tui.engine.run_host import RunHost
 
 if TYPE_CHECKING:
     from capgame.real.session import RealSession

@@ -7,14 +7,17 @@ import tempfile
 import traceback
 from contextlib import suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from capgame import __version__
 from capgame.errors import Crashed, shorten
-from capgame.game.crashes import RunCrash
-from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.runtime.files import write_atomically
 from capgame.runtime.user_errors import as_user_error
+
+if TYPE_CHECKING:
+    from capgame.game.crashes import RunCrash
+    from capgame.game.session import Session
 
 CRASH_REPORT_FILE = "crash.txt"  # each crash overwrites it
 REPORTED_LIBRARIES = ("textual", "rich", "trio")

@@ -13,9 +13,9 @@ from capgame.moves import VERBS, Move, MoveKind
 from capgame.render.week.top_bar import NightStatus
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.engine.live_run import RunHost
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.projector import Projector
+from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.input_state import InputMode, InputState

@@ -7,7 +7,7 @@ the next key, so `r e 1` typed quickly would lose its `e`. Each screen therefore
 from __future__ import annotations
 
 import time
-from typing import Protocol, cast
+from typing import TYPE_CHECKING, Protocol, cast
 
 from textual import events
 from textual.screen import Screen
@@ -17,8 +17,7 @@ from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.frame_clock import FrameClock
-from capgame.tui.engine.live_run import RunHost
-from capgame.tui.engine.projector import Projector
+from capgame.tui.engine.run_host import RunHost
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
 from capgame.tui.preferences.keys import KeyHints, key_for_label
 from capgame.tui.preferences.options import PlayerOptions
@@ -27,6 +26,9 @@ from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.keyboard_layouts import is_unmapped
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import click_target
+
+if TYPE_CHECKING:
+    from capgame.tui.engine.projector import Projector
 
 
 class GameContext(Protocol):
@@ -38,8 +40,10 @@ class GameContext(Protocol):
     clock: FrameClock
     runs: RunHost
     keeper: KeeperProcess  # the process that answers queries about other moments of a run
-    projector: Projector
     analysis: AnalysisWorker
+
+    @property
+    def projector(self) -> Projector: ...
 
     @property
     def campaign(self) -> Campaign: ...
