@@ -54,7 +54,10 @@ def tr(id_: str, /, **named: Any) -> str:
 
 
 def _english(id_: str, named: dict[str, Any]) -> str:
-    forms = catalogue(id_.partition(".")[0])[id_]
+    name = id_.partition(".")[0]
+    forms = catalogue(name).get(id_)
+    if forms is None:
+        raise KeyError(f"there is no message {id_}; add it to capgame/i18n/{name}.po and its translations")
     return forms[len(forms) > 1 and named["count"] != 1].format_map(named)
 
 

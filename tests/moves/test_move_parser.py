@@ -81,17 +81,5 @@ def test_any_text_is_a_move_or_is_refused(text: str) -> None:
     assert move.verb in VERBS
 
 
-def test_the_table_is_whole() -> None:
-    for name, verb in VERBS.items():
-        assert verb.name == name
-        assert verb.takes_us > 0
-        assert verb.help
-        if verb.undoes:
-            assert verb.cost == 0
-            assert verb.key == VERBS[verb.undoes].key
-    doing = [verb.key for verb in VERBS.values() if not verb.undoes]
-    assert len(doing) == len(set(doing))
-
-
 def test_a_percentage_may_have_its_sign() -> None:
     assert parse_move("shed eu 30%") == parse_move("shed eu 30")

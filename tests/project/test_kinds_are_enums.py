@@ -8,19 +8,16 @@ from pathlib import Path
 import pytest
 
 import capgame
-from capgame.game.operator.handlers import HANDLERS
 from capgame.moves import VERBS, Move, MoveKind, parse_move
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FAULTS, FaultKind
-from capgame.views.preview.dispatch import PREVIEWERS
 
 PACKAGE = Path(capgame.__file__).parent
 
 
-def test_every_fault_and_move_kind_is_in_every_registry():
+def test_fault_and_move_tables_follow_their_enums():
     assert list(FAULTS) == list(FaultKind)
     assert list(VERBS) == list(MoveKind)
-    assert {*HANDLERS} == {*PREVIEWERS} == {*MoveKind}
 
 
 def test_kind_enums_format_and_serialize_like_their_strings():

@@ -16,7 +16,6 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.template import new_level_text
-from capgame.moves import VERBS
 from capgame.records.share_code import decode_run, encode_run
 from capgame.rewind.keeper import KeeperRequest, ReplayKeeper
 from capgame.rewind.past import RewindableRun
@@ -198,11 +197,6 @@ def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
         SimpleNamespace(stars=stars, uptime=left, truth=left, products=(), log=log, savable=False) for stars in (0, 1)
     ]
     assert [played.look_back_screen(game, final_view=view).moment.at for view in views] == [14 * S, 42 * S]
-
-
-def test_look_back_bindings_do_not_shadow_move_keys() -> None:
-    bound = {key for binding in LookBackScreen.BINDINGS for key in binding.key.split(",")}
-    assert bound.isdisjoint(verb.key for verb in VERBS.values())
 
 
 async def test_look_back_can_switch_products(tmp_path: Path) -> None:

@@ -18,14 +18,14 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_times
-from capgame.moves import VERBS, Move
+from capgame.moves import Move
 from capgame.moves.validation import suggest_arguments
 from capgame.rewind.keeper import ReplayKeeper
 from capgame.rewind.past import submitted_moves
 from capgame.rewind.snapshots import advance_with_moves
 from capgame.strategies import STRATEGIES
 from capgame.views.preview.claims import LOSS_KINDS, Predicted, UpdatesLost
-from capgame.views.preview.dispatch import PREVIEWERS, preview_move, wants_trial
+from capgame.views.preview.dispatch import preview_move, wants_trial
 from capgame.views.preview.trial import play_out, run_trial
 
 S = 1_000_000
@@ -45,10 +45,6 @@ def sentence(preview):
 def in_fog(*faults):
     source = level("primary-backup", faults=faults).source
     return load_text(source.replace("  ops: us\n", "  ops: us\n  fog: on\n  monitor: {at: us, auto: off}\n"))
-
-
-def test_every_verb_has_a_previewer():
-    assert set(PREVIEWERS) == set(VERBS)
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)

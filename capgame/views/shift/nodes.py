@@ -15,6 +15,7 @@ from functools import partial
 from capgame.game.probes import describe_tokens
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.moves import VERBS
 from capgame.sim.machine import Machine
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.log import first_divergence
@@ -23,6 +24,8 @@ from capgame.views.shift.load import describe_load_parts, with_resync_pace
 from capgame.views.shift.view import NodeView, ResyncProgress
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import count_unspread_updates, describe_holdings
+
+_MACHINE_FLAGS = tuple(verb.sets for verb in VERBS.values() if verb.sets)
 
 
 def chain_order(session: Session) -> tuple[str, ...]:
@@ -165,8 +168,7 @@ def _machine_state(machine: Machine) -> str:
 
 def _operator_flags(machine: Machine) -> tuple[str, ...]:
     """Return the settings that the operator has applied to the machine and can undo."""
-    marks = {"frozen": machine.frozen, "fenced": machine.fenced, "drained": machine.drained}
-    return (*(mark for mark, on in marks.items() if on), *((machine.reads,) if machine.reads else ()))
+    return (*(flag for flag in _MACHINE_FLAGS if getattr(machine, flag)), *((machine.reads,) if machine.reads else ()))
 
 
 def _hears(session: Session, name: str, peer: str) -> bool:
