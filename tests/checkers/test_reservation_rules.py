@@ -5,8 +5,10 @@ from __future__ import annotations
 import pytest
 from quotes import QuotableText, quote
 
+from capgame.checkers.final_state import FinalState
 from capgame.checkers.reservations.lock import LockChecker
 from capgame.checkers.reservations.tickets import TicketsChecker, format_seats
+from capgame.checkers.reservations.tickets_final_state import tickets_final_anomalies
 from tests.checkers.recording import Recording
 
 FREE_TICKET, TAKEN_TICKET = 9, 1
@@ -98,3 +100,16 @@ def test_a_failed_release_makes_the_next_holder_a_second_one_unless_jobs_decide(
     shift.fail(release)
     assert shift.kinds == kinds
     assert all((charge.operations, charge.at) == ((second.id, release.id), release.ended) for charge in shift.charges)
+
+
+@pytest.mark.parametrize(
+    ("seats", "oversold"), [(5, []), (4, []), (3, ["late"]), (2, ["late", "early"]), (1, ["late", "early", "second"])]
+)
+def test_an_oversold_final_list_blames_the_latest_acknowledged_reservations_first(seats: int, oversold: list) -> None:
+    shift = Recording()
+    names = {shift.begin("reserve", 1).id: "first", shift.begin("reserve", 2).id: "second"}
+    for name, ticket in (("early", 3), ("late", 4)):
+        names[shift.did("reserve", ticket).id] = name
+        shift.begin("cancel", ticket)  # so that no reservation is oversold during the run
+    final_state = FinalState(shift.operations, {"k2": {"n1": (1, 2, 3, 4)}})
+    assert [names[anomaly.operations[0]] for anomaly in tickets_final_anomalies(final_state, seats)] == oversold

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from decimal import Context, Decimal
 
 import pytest
@@ -36,3 +37,17 @@ def test_chances_and_bounds_hold() -> None:
     assert sum(chance(draw, 250_000) for _ in range(20_000)) == pytest.approx(5_000, rel=0.05)
     assert {random_below(draw, 3) for _ in range(100)} == {0, 1, 2}
     assert not any(chance(draw, 0) for _ in range(100))
+
+
+@pytest.mark.parametrize("quantile", [0.0, 0.0003, 0.25, 0.50049, 0.9])
+def test_an_exponential_gap_is_the_inverse_of_the_distribution_at_its_draw(quantile: float) -> None:
+    assert exponential_us(lambda: quantile, 1_000_000) == pytest.approx(-math.log(1 - quantile) * 1e6, abs=20)
+
+
+def test_a_draw_in_the_last_bucket_adds_a_second_gap_to_the_start_of_the_tail() -> None:
+    draw = iter([1023 / 1024, 0.5]).__next__
+    assert exponential_us(draw, 1_000_000) == pytest.approx((math.log(1024) + math.log(2)) * 1e6, abs=1)
+
+
+def test_a_chance_excludes_the_draw_that_equals_it() -> None:
+    assert [chance(lambda: 0.5, ppm) for ppm in (499_999, 500_000, 500_001)] == [False, False, True]

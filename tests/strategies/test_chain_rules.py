@@ -40,7 +40,7 @@ def in_epoch_two() -> Lab:
 def test_only_the_sender_of_an_older_epoch_is_sent_the_current_configuration(epoch: int, informed: bool) -> None:
     node = in_epoch_two().node("n2")
     outbox = Outbox(node)
-    node.propagation.committed("n3", CommitAck(epoch, 0))
+    node.propagation.on_commit_ack("n3", CommitAck(epoch, 0))
     assert outbox.take(BallotValue) == [("n3", node.register.decided)] * informed
     assert node.cluster.reached["old-epoch-refused"] == informed
 
@@ -53,9 +53,9 @@ def test_only_the_sender_of_an_older_epoch_is_sent_the_current_configuration(epo
 def test_a_member_takes_data_only_from_its_predecessor_in_its_epoch(whole_state, source, epoch, accepted) -> None:
     node = in_epoch_two().node("n3")
     if whole_state:
-        node.extension.take_state(source, StateTransfer(epoch, 1, 2, node.log.state_machine.image()))
+        node.extension.on_state_transfer(source, StateTransfer(epoch, 1, 2, node.log.state_machine.image()))
     else:
-        node.propagation.update(source, ChainUpdate(epoch, 0, 0, (ENTRY,), 0, False))
+        node.propagation.on_update(source, ChainUpdate(epoch, 0, 0, (ENTRY,), 0, False))
     assert node.log.commit == accepted
 
 
@@ -65,17 +65,17 @@ def test_a_member_takes_data_only_from_its_predecessor_in_its_epoch(whole_state,
 def test_a_member_commits_only_on_its_successors_word_in_its_epoch(source: str, epoch: int, committed: int) -> None:
     node = in_epoch_two().node("n2")
     node.log.append(ENTRY)
-    node.propagation.committed(source, CommitAck(epoch, 5))
+    node.propagation.on_commit_ack(source, CommitAck(epoch, 5))
     assert node.log.commit == committed
 
 
 def test_an_update_after_a_gap_is_answered_with_a_request_to_catch_up() -> None:
     node = in_epoch_two().node("n2")
     outbox = Outbox(node)
-    node.propagation.update("n1", ChainUpdate(2, 1, 2, (ENTRY,), 0, False))
+    node.propagation.on_update("n1", ChainUpdate(2, 1, 2, (ENTRY,), 0, False))
     assert outbox.take() == [("n1", CatchUpRequest(2, 0))]
     for _ in range(2):
-        node.propagation.update("n1", ChainUpdate(2, 0, 0, (ENTRY,), 0, False))
+        node.propagation.on_update("n1", ChainUpdate(2, 0, 0, (ENTRY,), 0, False))
     assert (node.log.entries.last, len(outbox.take(StreamSegment))) == (1, 1)
 
 

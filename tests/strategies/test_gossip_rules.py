@@ -87,8 +87,8 @@ def test_a_peers_position_goes_back_only_when_the_peer_has_a_newer_name(by, acto
 @pytest.mark.parametrize(("since", "position", "repeats"), [(1, 5, 1), (2, 5, 0), (3, 2, 0)])
 def test_a_batch_is_merged_unless_it_leaves_a_gap(since: int, position: int, repeats: int) -> None:
     lab, outbox = with_updates(0)
-    lab.node("n1").gossip.hear("n2", DeltaBatch("n2.1", 0, 2, ()))
-    lab.node("n1").gossip.hear("n2", DeltaBatch("n2.1", since, 5, ()))
+    lab.node("n1").gossip.on_batch("n2", DeltaBatch("n2.1", 0, 2, ()))
+    lab.node("n1").gossip.on_batch("n2", DeltaBatch("n2.1", since, 5, ()))
     assert outbox.take()[1:] == [("n2", GossipAck("n1.1", "n2.1", position))]
     assert lab.cluster.reached["heard-twice"] == repeats
 
@@ -186,6 +186,6 @@ def test_a_causal_node_distrusts_clocks_more_than_the_bound_ahead_of_the_median(
 @pytest.mark.parametrize(("round_trip_us", "offsets"), [(500 * MS, {"n2": 7 * S + 250 * MS}), (500 * MS + 1, {})])
 def test_a_clock_reading_counts_from_the_middle_of_its_round_trip_unless_that_was_too_slow(round_trip_us, offsets):
     clocks = Lab("causal").node("n1").clocks
-    clocks.learn_time("n2", TimeReply(-round_trip_us, 7 * S))
+    clocks.on_time_reply("n2", TimeReply(-round_trip_us, 7 * S))
     assert clocks.walls == offsets
     assert clocks.time_of_day() == 0, "of two clocks, the earlier is the reference"

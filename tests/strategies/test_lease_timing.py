@@ -85,6 +85,6 @@ def test_a_raft_lease_lasts_nine_tenths_of_the_election_timeout_from_the_acknowl
     lab.advance(100 * MS)
     leader = lab.node("n1").role
     peer = leader.replication.progress["n2"]
-    assert peer.heard - peer.acknowledged == 80 * MS, "the reply came a round trip after the heartbeat"
+    assert peer.replied_at - peer.acknowledged == 80 * MS, "the reply came a round trip after the heartbeat"
     lab.advance(peer.acknowledged + 900 * MS + offset_us - lab.timeline.now)
-    assert leader.authority.leased() is leased
+    assert leader.authority.has_lease() is leased

@@ -6,6 +6,7 @@ import pytest
 from harness import MS, Lab, S
 
 from capgame.i18n import Reason, ReasonCode
+from capgame.sim.call import NoQuorum
 from capgame.sim.geography import MonitorConfig
 from capgame.sim.requests import Ok, Write
 from capgame.strategies.primary_backup.messages import (
@@ -38,7 +39,7 @@ def isolated_primary(writes: int, **options):
     node = started(**options).node("n1")
     outbox = Outbox(node)
     for number in range(writes):
-        node.role.add(Write("k0", number, 100 + number))
+        node.role.append(Write("k0", number, 100 + number))
     outbox.take()
     return node.role, outbox
 
@@ -51,22 +52,22 @@ def witness(**knobs):
 @pytest.mark.parametrize(("acknowledged", "resent_after"), [(1, 2), (2, 2), (3, 3), (5, 5)])
 def test_an_acknowledgement_after_a_rewind_skips_exactly_what_it_covers(acknowledged: int, resent_after: int) -> None:
     primary, outbox = isolated_primary(writes=9)
-    primary.shipping.hear_lack("n2", 2)
-    primary.hear_held("n2", ShipAck(1, acknowledged))
+    primary.shipping.rewind("n2", 2)
+    primary.on_ship_ack("n2", ShipAck(1, acknowledged))
     assert [(sent.prev, len(sent.entries)) for _, sent in outbox.take()] == [(resent_after, 10 - resent_after)]
 
 
 @pytest.mark.parametrize(("epoch", "held"), [(0, 1), (1, 3), (2, 1)])
 def test_only_acknowledgements_of_the_current_epoch_count(epoch: int, held: int) -> None:
     primary, _ = isolated_primary(writes=2)
-    primary.hear_held("n2", ShipAck(epoch, 3))
+    primary.on_ship_ack("n2", ShipAck(epoch, 3))
     assert primary.shipping.held["n2"] == held
 
 
 @pytest.mark.parametrize(("lacking", "behind"), [(64, []), (65, ["n2"])])
 def test_a_backup_needs_a_resync_when_it_lacks_more_than_one_batch(lacking: int, behind: list[str]) -> None:
     primary, outbox = isolated_primary(writes=lacking)
-    primary.shipping.hear_lack("n2", 1)
+    primary.shipping.rewind("n2", 1)
     primary.shipping.ship("n2")
     assert primary.shipping.behind == behind
     assert [len(sent.entries) for _, sent in outbox.take()] == [64]
@@ -75,13 +76,13 @@ def test_a_backup_needs_a_resync_when_it_lacks_more_than_one_batch(lacking: int,
 def test_resyncs_take_turns_and_a_repair_goes_first() -> None:
     primary, outbox = isolated_primary(writes=200, resync_slots="1")
     for name in ("n2", "n3", "n4"):
-        primary.shipping.hear_lack(name, 1)
+        primary.shipping.rewind(name, 1)
     primary.shipping.ship("n2", "n3", "n4")
     assert [to for to, _ in outbox.take()] == ["n2"]
     assert primary.node.cluster.reached["resync-queued"] == 2
-    primary.shipping.hurry("n4")
+    primary.shipping.prioritize("n4")
     assert [to for to, _ in outbox.take()] == ["n4"]
-    primary.shipping.hear_held("n4", 201)
+    primary.shipping.record_ack("n4", 201)
     assert [to for to, _ in outbox.take()] == ["n2"]
     assert primary.shipping.behind == ["n2", "n3"]
 
@@ -103,7 +104,7 @@ def test_when_a_silent_backup_stops_counting(silence_us: int, connected: bool, r
     lab = started()
     shipping = lab.node("n1").role.shipping
     lab.crash("n2")
-    shipping.hear_held("n2", 1)
+    shipping.record_ack("n2", 1)
     lab.advance(silence_us)
     assert (shipping.connected("n2"), shipping.count_responsive()) == (connected, responsive)
 
@@ -132,11 +133,18 @@ def test_strict_fencing_needs_all_replicas_but_those_that_a_write_waits_for(knob
     results = []
 
     async def fence() -> None:
-        results.append(await controller.leave_surely(lab.cluster.new_epoch()))
+        try:
+            results.append(len(await controller.leave_surely(lab.cluster.new_epoch())))
+        except NoQuorum as error:
+            results.append(error.reason)
 
     controller.begin(fence)
     lab.advance(100 * MS)
-    assert [len(positions) for positions in results] == [need]
+    lab.cut("m:cloud", " ".join(list(FOUR)[need - 1 :]))
+    lab.advance(1100 * MS)
+    controller.begin(fence)
+    lab.advance(100 * MS)
+    assert results == [need, Reason(ReasonCode.TOO_FEW_TO_FENCE, need=need)]
 
 
 def test_a_failover_that_cannot_fence_enough_replicas_fences_none() -> None:
@@ -186,17 +194,17 @@ def test_a_failsafe_promise_blocks_promotion_for_its_whole_length(restarted, wai
         lab.crash("n2")
         lab.boot("n2")
     else:
-        lab.node("n2").copy.vouch("n1", FailsafeRequest(1, 2 * S))
+        lab.node("n2").replica.on_failsafe_request("n1", FailsafeRequest(1, 2 * S))
     lab.advance(waited_us)
-    assert lab.node("n2").copy.appoint("m", Promote(2)).done is promoted
+    assert lab.node("n2").replica.on_promote("m", Promote(2)).done is promoted
 
 
 @pytest.mark.parametrize(("epoch", "promoted"), [(2, False), (3, True), (4, True)])
 def test_a_fenced_replica_accepts_promotion_from_that_epoch_on(epoch: int, promoted: bool) -> None:
-    replica = started().node("n2").copy
+    replica = started().node("n2").replica
     replica.leave_epoch("m", FenceEpoch(3))
-    replica.vouch("n1", FailsafeRequest(1, 9 * S))
-    assert replica.appoint("m", Promote(epoch)).done is promoted
+    replica.on_failsafe_request("n1", FailsafeRequest(1, 9 * S))
+    assert replica.on_promote("m", Promote(epoch)).done is promoted
 
 
 @pytest.mark.parametrize(
@@ -207,9 +215,9 @@ def test_a_wiped_replica_recovers_at_the_target_for_its_epoch_and_boot(target: t
     lab = started(fencing="must")
     lab.crash("n2", "wipe")
     lab.boot("n2")
-    replica = lab.node("n2").copy
+    replica = lab.node("n2").replica
     replica.ship("n1", ShipEntries(1, 0, 0, (LogEntry(1, None),) * 2))
-    replica.hear_owed("n1", RecoveryTarget(*target))
+    replica.on_recovery_target("n1", RecoveryTarget(*target))
     replica.ship("n1", ShipEntries(1, 2, 1, ()))
     assert replica.is_blank is not recovered
 

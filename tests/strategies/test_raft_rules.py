@@ -60,8 +60,8 @@ def test_members_of_a_forced_cluster_do_not_protect_their_old_leader() -> None:
 def test_election_timeouts_spread_between_one_and_two_minimums() -> None:
     server, drawn = led().node("n2").server, []
     for _ in range(200):
-        server.rest()
-        drawn.append(server.alarm.left)
+        server.reset_election_timer()
+        drawn.append(server.election_timer.left)
     assert 1 * S <= min(drawn) < 1050 * MS
     assert 1950 * MS < max(drawn) < 2 * S
 
@@ -84,7 +84,7 @@ def test_a_heartbeat_is_skipped_only_for_a_responsive_peer_that_just_got_entries
 ) -> None:
     node = led().node("n1")
     peer, outbox = node.role.replication.progress["n2"], Outbox(node)
-    peer.told, peer.acknowledged = node.now - sent_ago_us, node.now - answered_ago_us
+    peer.sent_at, peer.acknowledged = node.now - sent_ago_us, node.now - answered_ago_us
     node.role.replication.replicate(beat=True)
     assert ("n2" in dict(outbox.take())) is needed
 
@@ -119,15 +119,17 @@ def test_unanswered_leadership_checks_for_reads_are_thirty_milliseconds_apart() 
     assert sent_at == [1010 * MS, 1040 * MS, 1070 * MS]
 
 
-@pytest.mark.parametrize(("silence_us", "deserted"), [(1 * S - 1, False), (1 * S, True)])
-def test_a_leader_is_deserted_after_one_election_timeout_without_a_majority(silence_us: int, deserted: bool) -> None:
+@pytest.mark.parametrize(("silence_us", "lost"), [(1 * S - 1, False), (1 * S, True)])
+def test_a_leader_has_lost_its_quorum_after_one_election_timeout_without_a_majority(
+    silence_us: int, lost: bool
+) -> None:
     lab = led(check_quorum="off")
     lab.cut("n1", "n2 n3")
     lab.advance(100 * MS)
     leader = lab.node("n1").role
-    last_reply_at = max(peer.heard for peer in leader.replication.progress.values())
+    last_reply_at = max(peer.replied_at for peer in leader.replication.progress.values())
     lab.advance(last_reply_at + silence_us - lab.timeline.now)
-    assert leader.authority.deserted() is deserted
+    assert leader.authority.has_lost_quorum() is lost
 
 
 @pytest.mark.parametrize(("lacking", "caught_up"), [(0, True), (64, True), (65, False)])
@@ -135,7 +137,7 @@ def test_a_new_voter_has_caught_up_when_it_lacks_at_most_one_batch(lacking: int,
     leader = led().node("n1").role
     append(leader, lacking)
     assert leader.reconfiguration.caught_up("n2") is caught_up
-    leader.replication.meet("n2")
+    leader.replication.reset_progress("n2")
     assert not leader.reconfiguration.caught_up("n2")
 
 
@@ -145,11 +147,11 @@ def test_a_removed_voter_is_sent_entries_until_it_has_its_removal() -> None:
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(500 * MS)
     leader = lab.node("n1").role
-    assert leader.replication.audience == ("n2", "n3", "n5")
-    leader.agree("n5", leader.log.memberships.index - 1)
-    assert leader.replication.audience == ("n2", "n3", "n5")
-    leader.agree("n5", leader.log.memberships.index)
-    assert leader.replication.audience == ("n2", "n3")
+    assert leader.replication.targets == ("n2", "n3", "n5")
+    leader.record_match("n5", leader.log.memberships.index - 1)
+    assert leader.replication.targets == ("n2", "n3", "n5")
+    leader.record_match("n5", leader.log.memberships.index)
+    assert leader.replication.targets == ("n2", "n3")
 
 
 def test_a_membership_change_is_given_up_after_ten_seconds_without_the_newcomer() -> None:
@@ -160,7 +162,7 @@ def test_a_membership_change_is_given_up_after_ten_seconds_without_the_newcomer(
     lab.operate("reconfigure", "n1", "n2", "n3")
     lab.advance(11 * S)
     assert [at for at, _ in lab.cluster.news] == [12 * S]
-    assert lab.node("n1").role.replication.audience == ("n2",)
+    assert lab.node("n1").role.replication.targets == ("n2",)
 
 
 def test_a_late_acknowledgement_moves_next_index_just_past_it_and_never_back() -> None:
@@ -168,7 +170,7 @@ def test_a_late_acknowledgement_moves_next_index_just_past_it_and_never_back() -
     append(leader, 5)
     peer, positions = leader.replication.progress["n2"], []
     for upto in (2, 5, 3, 99):
-        leader.replication.agree("n2", upto)
+        leader.replication.record_match("n2", upto)
         positions.append((peer.match, peer.next))
     assert positions == [(2, 3), (5, 6), (5, 6), (6, 7)]
 
@@ -204,8 +206,8 @@ def test_a_wiped_node_accepts_readmission_only_for_its_term_and_boot(term: int, 
     lab.boot("n2")
     server = lab.node("n2").server
     server.observe(3)
-    server.welcome("n1", Readmit(term, boot, 0, Membership(("n1", "n2", "n3"))))
-    assert server.counts is readmitted
+    server.on_readmit("n1", Readmit(term, boot, 0, Membership(("n1", "n2", "n3"))))
+    assert server.is_voter is readmitted
 
 
 def test_membership_history_at_the_index_of_each_change() -> None:
