@@ -24,7 +24,7 @@ def strings(path):
 @pytest.mark.slow
 def test_every_glyph_in_screen_code_has_an_ascii_substitute():
     top = Path(capgame.__file__).parent
-    paths = [path for folder in ("draw", "tui", "moves", "play/views") for path in (top / folder).rglob("*.py")]
+    paths = [path for folder in ("render", "tui", "moves", "views") for path in (top / folder).rglob("*.py")]
     not_drawn = ("keyboard_layouts.py", "narrow_glyphs.py", "ambiguous_width.py")  # keys, and a terminal's glyphs
     paths = [path for path in paths if path.name not in not_drawn]
     signs = {sign for path in paths for text in strings(path) if isinstance(text, str) for sign in text}
