@@ -22,11 +22,14 @@ def soak_size(full: int, short: int) -> int:
 
 
 def seeds(plain: int, soak: int) -> list[Any]:
-    """Two ranges for `parametrize`: [0, plain), and [plain, soak) for the soak."""
-    soak = soak_size(soak, min(soak, 2 * plain))
+    """Two ranges for `parametrize`: [0, plain), and [plain, soak) for the soak.
+
+    A short soak runs [0, 3 * plain), because tests that count how often each case occurs need more than `plain` seeds.
+    """
+    extra = range(soak_size(plain, 0), soak_size(soak, min(soak, 3 * plain)))
     return [
         pytest.param(range(plain), id=f"{plain} seeds"),
-        pytest.param(range(plain, soak), id=f"{soak} seeds", marks=pytest.mark.soak),
+        pytest.param(extra, id=f"{extra.stop} seeds", marks=pytest.mark.soak),
     ]
 
 

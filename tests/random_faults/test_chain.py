@@ -77,7 +77,7 @@ def test_nobody_gets_a_wrong_answer() -> None:
 @pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
 def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Scenario) -> None:
     """The same over 500 seeds, and every rare state that honest disks allow is reached."""
-    reached = hold(ground, range(soak_size(500, 5)))
+    reached = hold(ground, range(soak_size(500, 32)))
     assert set(Chain.probes) - set(reached) <= {"new-life-voted-in"}
 
 

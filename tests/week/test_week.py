@@ -13,6 +13,7 @@ from types import SimpleNamespace
 
 import pytest
 from quotes import QuotableText, is_not, quote, refusal
+from sampling import SHORT_SOAKS
 
 from capgame import week as weeks
 from capgame.cli.app import run
@@ -574,19 +575,23 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
 
 @pytest.mark.soak
 def test_the_weeks_of_dates_are_fit():
-    for on in (4, 5, 40):
+    for on in (4,) if SHORT_SOAKS else (4, 5, 40):
         assert is_fit_for_date(
             weeks.run_measurement("check", weeks.week_seed(str(date(2026, 11, 30) + timedelta(weeks=on))))
         )
 
 
 @pytest.mark.soak
-def test_measuring_goes_on_where_it_was_ended(tmp_path, capsys):
+def test_measuring_goes_on_where_it_was_ended(tmp_path, capsys, monkeypatch):
+    if SHORT_SOAKS:  # these two measurements take minutes
+        monkeypatch.setattr("capgame.week.measurement.POLICY_WEEKS", 0)
+        monkeypatch.setattr("capgame.week.measurement.IMPROVEMENT_WEEKS", 0)
     path = tmp_path / "weeks.jsonl"
-    assert run(["week", "--measure", str(path), "--weeks", "1", "--json"]) == 0
+    command = ["week", "--measure", str(path), "--weeks", "2" if SHORT_SOAKS else "1", "--json"]
+    assert run(command) == 0
     whole, found = path.read_text(), capsys.readouterr().out
     path.write_text(whole.splitlines(keepends=True)[0])
-    assert run(["week", "--measure", str(path), "--weeks", "1", "--json"]) == 0
+    assert run(command) == 0
     assert (path.read_text(), capsys.readouterr().out) == (whole, found)
 
 
