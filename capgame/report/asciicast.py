@@ -47,13 +47,17 @@ def asciicast(captured: CapturedRun, size: tuple[int, int] = DEFAULT_SIZE) -> st
     return "".join(f"{json.dumps(line, ensure_ascii=False)}\n" for line in (header, *_output_events(captured, size)))
 
 
-def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, str, str]]:
-    views = captured.views[captured.run.judged.services.index(captured.run.service)]
+def draw_frames(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, Canvas]]:
+    """Yield the shift screen at each recorded frame, with its time in seconds."""
     animator = Animator()
-    previous = Canvas(0, 0, RenderState().palette)
-    for view in views:
+    for view in captured.views[captured.run.judged.services.index(captured.run.service)]:
         at = view.now / SECOND_US
-        canvas = draw_shift(size, view, animator.frame(view, _render_state(view), at, 1.0))
+        yield at, draw_shift(size, view, animator.frame(view, _render_state(view), at, 1.0))
+
+
+def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tuple[float, str, str]]:
+    previous = Canvas(0, 0, RenderState().palette)
+    for at, canvas in draw_frames(captured, size):
         output = "".join(_row_update(canvas, previous, y) for y in range(canvas.height))
         if output:
             yield round(at, 3), "o", output if previous.height else CLEAR + output

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import runpy
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -26,7 +27,8 @@ from capgame.views.shift.builder import build_shift_view
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
-PICTURE = Path(__file__).parents[2] / "shift.svg"
+PICTURE = Path(__file__).parents[2] / ".github" / "pictures" / "shift.svg"
+ANIMATE = PICTURE.with_name("animate.py")
 AT = 19_400_000
 LEVEL = find_level("first-cut")
 
@@ -53,6 +55,38 @@ async def test_chooser_picture_is_up_to_date(tmp_path) -> None:
     check_golden(
         PICTURE.with_name("choice.svg"), canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
     )
+
+
+def test_animation_shows_exactly_each_frame_in_its_turn() -> None:
+    frames = []
+    for text in ("cut", "cut off", "healed", "cut"):
+        canvas = Canvas(20, 2, DARK_PALETTE)
+        canvas.put(0, 0, "title")
+        canvas.put(0, 1, text)
+        frames.append(canvas_to_svg(canvas, "#ffffff", "#000000"))
+    animation = ElementTree.fromstring(runpy.run_path(str(ANIMATE))["combine_frames"](frames))
+    assert [visible_texts(animation, share) for share in (0, 0.25, 0.5, 0.99)] == [
+        {"title", "cut"}, {"title", "cutoff"}, {"title", "healed"}, {"title", "cut"},
+    ]  # fmt: skip
+
+
+def visible_texts(element: ElementTree.Element, share: float) -> set[str]:
+    """Return the texts that show when this share of the animation has passed."""
+    for animate in element.findall("{*}animate"):
+        changes = zip(animate.attrib["keyTimes"].split(";"), animate.attrib["values"].split(";"), strict=True)
+        if [value for time, value in changes if float(time) <= share][-1] == "none":
+            return set()
+    own = {element.text} if element.tag.endswith("text") else set()
+    return own.union(*(visible_texts(child, share) for child in element))
+
+
+@pytest.mark.slow
+def test_animation_script_draws_the_partition_of_its_replay() -> None:
+    script = runpy.run_path(str(ANIMATE))
+    animation = ElementTree.fromstring(script["combine_frames"](script["draw_replay"](str(script["REPLAY"]))))
+    before, during = ("".join(visible_texts(animation, share)) for share in (0.05, 0.4))
+    assert "cutoff" not in before
+    assert "cutoff" in during
 
 
 def test_svg_is_well_formed_and_self_contained() -> None:
