@@ -8,6 +8,7 @@ import tomllib
 from pathlib import Path
 
 import pytest
+from packaging.requirements import Requirement
 
 import capgame
 from capgame.game.results.schema import RULES_VERSION
@@ -78,6 +79,21 @@ def test_pyproject_reads_the_version_from_the_package() -> None:
     assert project["project"]["dynamic"] == ["version"]
     assert project["tool"]["hatch"]["version"]["path"] == "capgame/__init__.py"
     assert re.fullmatch(r"\d+\.\d+\.\d+", capgame.__version__)
+
+
+def test_changelog_begins_with_the_current_version() -> None:
+    versions = re.findall(r"^## (\S+)", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"), re.MULTILINE)
+    assert versions[0] == capgame.__version__
+
+
+def test_every_development_tool_is_pinned_within_its_supported_range() -> None:
+    lines = (ROOT / ".ci" / "constraints.txt").read_text(encoding="utf-8").splitlines()
+    pins = dict(line.split("==") for line in lines if not line.startswith("#"))
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
+    extras = project["project"]["optional-dependencies"]
+    tools = map(Requirement, (*project["build-system"]["requires"], *extras["test"], *extras["browser"]))
+    for tool in (tool for tool in tools if tool.name != "capgame"):
+        assert pins[tool.name] in tool.specifier, tool
 
 
 def test_package_version_rises_with_the_rules_version() -> None:
