@@ -6,7 +6,6 @@ so a method that the simulator calls for each message changes its keywords only 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from functools import wraps
 from importlib import import_module
@@ -18,8 +17,6 @@ if TYPE_CHECKING:
     from inspect import Signature
 
 _Released = TypeVar("_Released", bound=Callable[..., Any])
-
-_ENTRY = re.compile(r"(\w*)(?:=(\w+))?(?:\((\S+)\))?")
 
 
 def aliased(released: _Released) -> _Released:
@@ -50,9 +47,8 @@ def parse_entries(row: str) -> list[tuple[str, str, dict[str, str]]]:
     """Return the old name, the new name and the renamed keywords of each entry in a row of `RENAMED`."""
     entries = []
     for entry in row.split():
-        match = _ENTRY.fullmatch(entry)
-        assert match is not None, f"{entry} is not OLD=NEW(OLD=NEW,...)"
-        old, new, keywords = match.groups("")
+        names, _, keywords = entry.removesuffix(")").partition("(")
+        old, _, new = names.partition("=")
         entries.append((old, new or old, dict(pair.split("=") for pair in keywords.split(",") if pair)))
     return entries
 

@@ -1,4 +1,7 @@
-"""Where released Python names are now. When you move or rename a promised name, add it here."""
+"""Where released Python names are now. When you move or rename a promised name, add it here.
+
+The members of classes are in `renamed.py`.
+"""
 
 # Released module -> current module (without `capgame.`) -> its names there. `old=new` marks a renamed one.
 MOVED: dict[str, dict[str, str]] = {

@@ -44,7 +44,7 @@ def check_row(verb: Verb) -> Iterator[str]:
 
 
 def check_key(verb: Verb) -> Iterator[str]:
-    taken = other_bindings() | {row.key: row.name for row in VERBS.values() if row.origin.name != verb.origin.name}
+    taken = {row.key: row.name for row in VERBS.values() if row.origin.name != verb.origin.name} | other_bindings()
     if verb.key in taken:
         free = " ".join(letter for letter in ascii_letters if letter not in taken)
         yield f"a key of its own: {verb.key!r} is taken by {taken[verb.key]}; the free letters are {free}"
