@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
+import random
+from collections import Counter
+
 import pytest
 
 from capgame.checkers.budget import BudgetExhausted, CheckBudget, unlimited_budget
 from capgame.checkers.registers.diagnosis import diagnose_operation, find_obvious_anomalies
+from capgame.checkers.registers.interleaving import InterleavingSearch
 from capgame.checkers.registers.pruning import prune_history
 from capgame.checkers.registers.saturation import ForcedOrder
+from capgame.checkers.registers.sequential import find_interleaving
 from capgame.checkers.registers.steps import to_register_steps
+from capgame.checkers.verdict import Verdict
+from capgame.history.operation import Completion, Operation
 from tests.checkers.recording import Recording
 
 
@@ -141,3 +148,46 @@ def test_the_default_budget_grows_with_a_long_history() -> None:
     assert CheckBudget.of(10) == CheckBudget(5_000_000, 2_000_000)
     assert CheckBudget.of(2_000_000) == CheckBudget(200_000_000, 4_000_000)
     assert CheckBudget.of(2_000_000, steps=7) == CheckBudget(7, 2_000_000)
+
+
+def random_sessions(rng: random.Random) -> Recording:
+    """Return up to seven operations of three sessions on two keys, with arbitrary responses."""
+    shift, crashed = Recording(), set()
+    for _ in range(7):
+        process, key, f = rng.randrange(3), rng.choice("xy"), rng.choice(["read", "write", "write", "cas"])
+        value = (rng.randrange(3), rng.randrange(3)) if f == "cas" else rng.randrange(3)
+        if process in crashed:
+            continue
+        if f != "read" and rng.random() < 0.2:
+            crashed.add(process)
+            shift.info(shift.begin(f, value, key=key, process=process))
+        else:
+            shift.did(f, value, key=key, process=process, no="differs" if f == "cas" and rng.random() < 0.4 else "")
+    return shift
+
+
+def has_interleaving(sessions: list[list[Operation]], values: dict[str, int]) -> bool:
+    """Try every interleaving. An indeterminate update, always a session's last, may be left out."""
+    if all(op.completion is Completion.INFO for session in sessions for op in session):
+        return True
+    for index, (op, *rest) in ((index, session) for index, session in enumerate(sessions) if session):
+        current = values.get(op.key, 0)
+        expected, new = {"read": (op.value, current), "write": (current, op.value), "cas": op.value}[op.f]
+        if (expected == current) is bool(op.no):
+            continue
+        after = values if op.no else values | {op.key: new}
+        if has_interleaving([*sessions[:index], rest, *sessions[index + 1 :]], after):
+            return True
+    return False
+
+
+def test_the_interleaving_search_agrees_with_brute_force_with_and_without_the_forced_order() -> None:
+    """Only histories that are too long for the forced order are searched without it, and no other test has one."""
+    verdicts = Counter()
+    for seed in range(400):
+        operations = random_sessions(random.Random(seed)).operations
+        expected = has_interleaving([[op for op in operations if op.process == number] for number in range(3)], {})
+        assert InterleavingSearch(to_register_steps(operations, 0), None).search(unlimited_budget()) is expected, seed
+        assert (find_interleaving(operations, 0, unlimited_budget()) is Verdict.VALID) is expected, seed
+        verdicts[expected] += 1
+    assert min(verdicts[True], verdicts[False]) > 100

@@ -7,8 +7,9 @@ from decimal import Decimal
 import pytest
 
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
-from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, UNANSWERED, ResponseStatus
+from capgame.game.scoring.refusals import IN_TIME, LATE, REFUSED, UNANSWERED, ResponseStatus, measure_lateness
 from capgame.game.scoring.windows import BurnRate, GroupWindow, SlidingWindow, WindowEntry
+from capgame.history.operation import Completion, Operation
 from capgame.sim.group import SHED_REASON
 
 S = 1_000_000
@@ -99,3 +100,11 @@ def test_exhaustion_is_predicted_up_to_fifteen_seconds_ahead() -> None:
     assert burn.gone_in_us(Decimal("15.000001"), 0) is None
     assert burn.gone_in_us(Decimal(1), 3 * S - 1) == 1 * S
     assert burn.gone_in_us(Decimal(1), 3 * S) is None
+
+
+def test_lateness_is_the_median_of_the_operations_with_the_most_common_deadline() -> None:
+    def answered(took_us: int, deadline_us: int) -> Operation:
+        return Operation(1, 1, "us", "read", "k0", None, S, 0, deadline_us, Completion.OK, S + took_us)
+
+    late = [answered(seconds * S + 999, 4 * S) for seconds in (9, 5, 7, 6, 8)]
+    assert measure_lateness([answered(20 * S, 1 * S), *late]) == (7000, 4000, late)

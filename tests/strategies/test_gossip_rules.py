@@ -10,8 +10,9 @@ from capgame.strategies.causal.messages import StoredVersion, TimeReply
 from capgame.strategies.escrow.holdings import RightsRequest
 from capgame.strategies.escrow.stocks import TicketIndex
 from capgame.strategies.gossip.messages import Delta, DeltaBatch, FullState, FullStateRequest, GossipAck
+from capgame.strategies.mechanisms import RareState
 from capgame.values.crdt import ORSet
-from capgame.values.sequential import Bank, Counter, Tickets
+from capgame.values.sequential import Bank, Counter, Register, Tickets
 from capgame.values.version import MIN_TIMESTAMP
 from tests.strategies.outbox import Outbox
 
@@ -189,3 +190,39 @@ def test_a_clock_reading_counts_from_the_middle_of_its_round_trip_unless_that_wa
     clocks.on_time_reply("n2", TimeReply(-round_trip_us, 7 * S))
     assert clocks.walls == offsets
     assert clocks.time_of_day() == 0, "of two clocks, the earlier is the reference"
+
+
+@pytest.mark.parametrize(
+    ("concurrent", "data_type", "overwritten"), [(True, Counter(), 2), (True, Register(), 0), (False, Counter(), 0)]
+)
+def test_causal_replicas_report_concurrent_updates_that_replace_each_other(concurrent, data_type, overwritten) -> None:
+    lab = Lab("causal", nodes={"n1": "us", "n2": "eu"}, sequential=data_type)
+    for value, name in enumerate(("n1", "n2"), 1):
+        lab.update(name, "add" if isinstance(data_type, Counter) else "write", value)
+        lab.advance(5 * MS if concurrent else 1 * S)
+    lab.advance(1 * S)
+    assert lab.cluster.reached["concurrent-write-dropped"] == 2 * concurrent
+    assert [sighting.state for sighting in lab.cluster.evidence.sightings] == [
+        RareState.UPDATE_OVERWRITTEN
+    ] * overwritten
+
+
+def test_crdt_timestamps_increase_even_if_the_clock_goes_back() -> None:
+    lab = Lab("crdt")
+    lab.advance(2 * S)
+    node = lab.node("n1")
+    first = node.stamp()
+    node.clock.jump(-1 * S)
+    assert (first, node.stamp(), node.stamp()) == (2 * S, 2 * S + 1, 2 * S + 2)
+
+
+def test_only_a_wiped_replicas_share_is_stranded() -> None:
+    lab = Lab("escrow", sequential=Tickets(9))
+    lab.update("n2", "reserve", 1)
+    lab.advance(2 * S)
+    inspector = lab.strategy.inspector_class(lab.cluster)
+    assert (inspector.stranded_stock(), inspector.refilled_replicas()) == ({}, [])
+    assert (inspector.share_of("n2", "k0"), inspector.shares("n1"), inspector.unspread_updates("n2")) == (2, [3], 0)
+    lab.crash("n2", "wipe")
+    assert (inspector.stranded_stock(), inspector.refilled_replicas()) == ({"n2": 2}, ["n2"])
+    assert inspector.share_of("n2", "k0") is inspector.shares("n2") is None

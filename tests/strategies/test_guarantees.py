@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import product
 from typing import Any
 
 import pytest
-from harness import Lab, S
+from harness import MS, Lab, S
 
 from capgame.i18n import tr
 from capgame.strategies import STRATEGIES
@@ -302,3 +303,32 @@ def test_a_strategy_that_overrides_no_hook_gets_cautious_defaults() -> None:
     assert not bare.reads_laxly({"reads": "local"})
     assert not bare.has_use_for("monitor")
     assert cluster.nodes[0].keeps_every_key
+
+
+@pytest.mark.parametrize(
+    ("name", "changes"),
+    [
+        ("raft", "leader=n1 reads=log"),
+        ("raft", "leader=n3 reads=index"),
+        ("raft", "leader=n3 reads=lease"),
+        ("majority", ""),
+        ("majority", "write-back=off"),
+        ("chain", ""),
+        ("chain", "reads=clean"),
+        ("primary-backup", "replication=sync reads=nearest"),
+        ("primary-backup", "replication=semi-sync reads=confirmed"),
+        ("primary-backup", "replication=sync reads=confirmed"),
+        ("primary-backup", "replication=sync persistence=snapshot"),
+        ("quorum", "r=3 w=2"),
+        ("quorum", "r=2 w=3 conflict=siblings"),
+        ("crdt", ""),
+    ],
+)
+def test_without_jitter_the_latency_forecast_is_exact_at_every_node(name: str, changes: str) -> None:
+    lab = Lab(name, jitter_ppm=0, **dict(change.split("=") for change in changes.split()))
+    lab.advance(1050 * MS)
+    for value, (node, f) in enumerate(product(lab.cluster.members, ("write", "read")), 1):
+        request = lab.write(node, value) if f == "write" else lab.read(node)
+        lab.advance(400 * MS)
+        forecast = lab.strategy.asked(lab.cluster.geography, lab.cluster.knobs, node, f)
+        assert request.replied - request.at - 2 * MS == forecast.total_us, (node, f)
