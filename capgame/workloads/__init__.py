@@ -4,8 +4,9 @@
 feeds. Every other module is one workload.
 
 To add a workload, write a module with a `Workload` subclass, register it here, and add its text to the `workloads.po`
-catalogues. Then add it to `test_every_pair.py`, which plays it on every strategy, and regenerate the level schema
-(`test_editor_schema.py` says how). For `capgame check --workload`, also name it at its model in `capgame.checkers`.
+catalogues. Then add it to `test_strategy_workload_pairs.py`, which plays it on every strategy, and regenerate the level
+schema (`test_editor_schema.py` says how). For `capgame check --workload`, also name it at its model in
+`capgame.checkers`.
 
 The shipped workloads keep their sequential objects in `capgame.values`, because strategies import them, and their
 checkers in `capgame.checkers`, because `capgame check` uses them without a simulator.

@@ -1,4 +1,4 @@
-"""One script on one night, up to the first wrong answer that breaks the claim."""
+"""Running one attack script, up to the first anomaly that breaks the claim."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from tests.attack.clusters import ASKS, ASYNC, LEASE, puzzle, script
 WATCH, CUT = "{at: 3s, clock: n1, drift: -80%}", "{at: 4s, cut: n1 | *}"
 
 
-def test_a_lease_is_as_good_as_the_leaders_clock() -> None:
-    """A slow clock alone changes nothing, nor does a cut; together they do, unless a majority is asked."""
+def test_lease_reads_break_only_with_both_a_slow_clock_and_a_cut() -> None:
+    """Reads through the log survive both."""
     both = script(f"[{WATCH}, {CUT}]")
     assert run_attack(puzzle(LEASE), both[:1]).violation is None
     assert run_attack(puzzle(LEASE), both[1:]).violation is None
@@ -30,7 +30,7 @@ def test_a_lease_is_as_good_as_the_leaders_clock() -> None:
     assert quote("judge.although", answer="…n1…") in QuotableText(wrong.sentence)
 
 
-def test_it_stops_at_the_answer_that_a_whole_run_charges_first() -> None:
+def test_attack_stops_at_the_first_anomaly_of_the_full_run() -> None:
     lies = script(f"[{WATCH}, {CUT}]")
     found = run_attack(puzzle(LEASE), lies)
     whole = run_level(replace(load_text(LEASE), faults=lies))
@@ -40,23 +40,22 @@ def test_it_stops_at_the_answer_that_a_whole_run_charges_first() -> None:
     assert found.answered < whole.service.judge.answered
 
 
-def test_what_was_lost_shows_after_the_shift() -> None:
-    """And no stale read is taken for it."""
+def test_lost_write_is_found_after_the_shift() -> None:
     wrong = run_attack(puzzle(ASYNC), script("[{at: 3s, cut: n1 | *}, {at: 4s, for: 6s, pause: n1}]")).violation
     assert wrong is not None
     assert wrong.kind == "lost-write"
     assert wrong.at >= 14_000_000
 
 
-def test_a_script_is_kept_as_a_level_that_plays_it() -> None:
+def test_attack_script_is_saved_as_a_playable_level() -> None:
     text = script_to_level_text(puzzle(LEASE), script(f"[{WATCH}, {CUT}]"), "kept")
     level = load_text(text)
     assert (level.id, level.chair) == ("kept", None)
     assert run_level(level).result.counts["stale-read"]
 
 
-def test_any_level_may_be_attacked_with_any_strategy() -> None:
-    """Its own script is not played; of several products each has its own knobs."""
+def test_any_level_can_be_attacked_with_any_strategy() -> None:
+    """The level's own faults are dropped. With several products, each has its own knobs."""
     level = find_level("first-cut")
     other = build_puzzle(level, strategy="quorum", knobs={"r": "1", "w": "1"}, claims=["stale-read"])
     assert other.level.offers[0].presets == (("r", "1"), ("w", "1"))
@@ -71,7 +70,7 @@ def test_any_level_may_be_attacked_with_any_strategy() -> None:
     assert night.level.products[1].offers[0].presets == (("leader", "n1"), ("reads", "lease"))
 
 
-def test_a_strategy_is_held_to_what_it_claims_by_faults_that_this_survives() -> None:
+def test_default_puzzle_uses_the_claim_of_the_strategy_and_only_faults_it_tolerates() -> None:
     found = build_puzzle(find_level("first-cut"))
     assert found.claim.model == "linearizable"
     assert not {"lying-disk", "wipe"} & dict(found.menu).keys()
@@ -114,7 +113,7 @@ def test_a_strategy_is_held_to_what_it_claims_by_faults_that_this_survives() -> 
         ),
     ],
 )
-def test_what_makes_no_sense_is_refused(level: str, asked: dict[str, object], says: str) -> None:
+def test_invalid_puzzle_options_are_rejected(level: str, asked: dict[str, object], says: str) -> None:
     with pytest.raises(BadInput) as refused:
         build_puzzle(find_level(level), **asked)  # type: ignore[arg-type]  # by name
     assert says in QuotableText(refused.value)

@@ -1,4 +1,4 @@
-"""What a player puts on the timeline, moves about and pays for."""
+"""A player's attempt at a puzzle: placing, moving and paying for faults."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ PAUSE, CUT, SLOW = 0, 1, 2  # its words
 EMPTY = AttackAttempt(PUZZLE)
 
 
-def test_a_fault_is_aimed_moved_and_stretched() -> None:
-    """As long as its word says at most; what lasts may end sooner."""
+def test_fault_can_be_aimed_moved_and_shortened() -> None:
+    """It lasts at most as long as the puzzle allows."""
     cut = EMPTY.add_fault(CUT).aim_at("n1").start_at(5 * SECOND_US)
     assert [(fault.target, fault.at, fault.for_us) for fault in cut.script] == [("n1 | *", 5 * SECOND_US, None)]
     assert cut.end_at(7 * SECOND_US).script[0].for_us == 2 * SECOND_US
@@ -27,21 +27,21 @@ def test_a_fault_is_aimed_moved_and_stretched() -> None:
     assert EMPTY.add_fault(PAUSE).end_at(14 * SECOND_US).script[0].for_us == 6 * SECOND_US
 
 
-def test_every_machine_is_reached_by_turning() -> None:
+def test_cycling_the_target_visits_every_machine() -> None:
     cut = EMPTY.add_fault(CUT)
     assert {cut.cycle_target(by).script[0].target for by in range(3)} == {"n1 | *", "n2 | *", "n3 | *"}
     assert cut.cycle_target(3) == cut
 
 
-def test_the_purse_holds_a_little_more_than_par() -> None:
-    """What it cannot pay for is not put there; what is taken out is paid back."""
+def test_fault_budget_is_slightly_above_par() -> None:
+    """An unaffordable fault isn't added, and a removed one is refunded."""
     spent = EMPTY.add_fault(SLOW).add_fault(CUT).add_fault(CUT)
     assert (spent.price, spent.budget_left) == (7, 0)
     assert spent.add_fault(PAUSE) is spent
     assert spent.remove_selected().add_fault(PAUSE).price == 6
 
 
-def test_stars_go_by_price_and_by_nights() -> None:
+def test_attack_stars_depend_on_price_and_on_seeds_broken() -> None:
     chair = EMPTY.spec
     assert [stars_for_attack(chair, *found) for found in ((6, 5), (5, 2), (5, 3), (4, 3))] == [1, 2, 3, 3]
 
@@ -57,8 +57,7 @@ VERBS = st.one_of(
 
 @settings(max_examples=60)
 @given(st.lists(VERBS, max_size=25))
-def test_whatever_is_done_its_words_allow_it_and_a_save_brings_it_back(verbs: list[tuple[str, int]]) -> None:
-    """The level's own reader of scripts asks the same price, which the purse can pay."""
+def test_any_edits_give_a_legal_affordable_script_that_round_trips(verbs: list[tuple[str, int]]) -> None:
     attempt = EMPTY
     for verb, *given_ in verbs:
         attempt = getattr(attempt, verb)(*given_)
@@ -70,15 +69,14 @@ def test_whatever_is_done_its_words_allow_it_and_a_save_brings_it_back(verbs: li
     assert restore_attempt(PUZZLE, serialize_attempt(attempt)).placed == attempt.placed
 
 
-def test_what_a_save_has_beside_that_is_passed_over() -> None:
-    """Another puzzle stood there, or somebody wrote into the file."""
+def test_invalid_saved_faults_are_skipped() -> None:
+    """The puzzle may have changed, or the save may have been edited."""
     strange = [None, [9, "n1 | *", 0, 1], [CUT, "n9", 10**400, -1], ["1", 2], [-1, "", 0, 0], [PAUSE]]
     assert [one.menu_index for one in restore_attempt(PUZZLE, strange).placed] == [CUT]
     assert restore_attempt(PUZZLE, {"a": 1}) == restore_attempt(PUZZLE, None) == EMPTY
 
 
-def test_par_of_every_puzzle_can_be_placed_by_hand() -> None:
-    """Fault by fault, at its machine and its time, by what is in the purse."""
+def test_par_script_of_every_puzzle_can_be_built_with_player_actions() -> None:
     for level in load_all_puzzles():
         attempt = AttackAttempt(build_puzzle(level))
         for fault in level.chair.script if level.chair else ():

@@ -1,4 +1,4 @@
-"""An attack is a code, and a night for somebody else to defend; a ranking knows both sides."""
+"""An attack is shared as a code and defended as a level. Rankings cover both sides."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def code(faults, *moves):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("puzzle", [one for one in load_all_puzzles() if one.chair.par], ids=lambda one: one.id)
-def test_left_alone_the_night_has_the_lie_that_its_attacker_saw(puzzle):
+def test_undefended_attack_gives_the_anomaly_that_the_attacker_saw(puzzle):
     level = build_defence_level(puzzle, puzzle.chair.script)
     result = run_level(level).result
     seen = run_attack(build_puzzle(puzzle), puzzle.chair.script).violation
@@ -52,7 +52,7 @@ def test_left_alone_the_night_has_the_lie_that_its_attacker_saw(puzzle):
     assert seen.sentence in [wrong.sentence for wrong in result.anomalies]
 
 
-def test_a_defender_who_turns_the_knob_that_is_to_blame_wins():
+def test_defender_wins_by_tuning_the_responsible_knob():
     level = build_defence_level(WATCH, PAR)
     result = run_level(level, moves=["page 1 + 2s tune reads log"]).result
     assert result.won
@@ -66,13 +66,13 @@ def test_the_code_of_an_attack_on_a_shipped_puzzle_is_short_and_verifies():
     assert original_puzzle(verify(replay).level) == WATCH
 
 
-def test_a_puzzle_of_ones_own_travels_whole():
+def test_attack_code_embeds_a_custom_puzzle():
     level = build_defence_level(load_text(f"{LEASE}  par: 5\n"), PAR)
     again = verify(decode_run(encode_run(run_level(level).result, level))).level
     assert (again.hash, attack_price(again), original_puzzle(again)) == (level.hash, 5, None)
 
 
-def test_whoever_lowers_a_price_has_attacked_a_puzzle_of_their_own():
+def test_puzzle_with_a_changed_price_is_not_taken_for_the_shipped_one():
     cheap = load_text(WATCH.source.replace("price: 3", "price: 1").replace("par: 5", "par: 3"))
     assert original_puzzle(build_defence_level(cheap, PAR)) is None
 
@@ -88,7 +88,7 @@ def test_whoever_lowers_a_price_has_attacked_a_puzzle_of_their_own():
         ("[", "", BadInput),
     ],
 )
-def test_a_script_that_was_tampered_with_is_refused(old, new, error):
+def test_tampered_attack_script_is_rejected(old, new, error):
     replay = decode_run(code(PAR))
     assert replay.source.startswith(SHORT_FORM_PREFIX)
     assert old in replay.source

@@ -1,4 +1,4 @@
-"""Shipped puzzles: par breaks the claim, what one tries first does not, and what is blamed is to blame."""
+"""Shipped puzzles: par breaks the claim, the obvious ideas don't, and the remedy works."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ def test_puzzles_are_no_part_of_the_campaign() -> None:
 
 
 @pytest.mark.parametrize("name", PUZZLES)
-def test_par_breaks_the_claim_and_what_one_tries_first_does_not(name: str) -> None:
-    """Where the claim holds there is no par, and each first thought fails."""
+def test_par_script_breaks_the_claim_and_obvious_scripts_do_not(name: str) -> None:
+    """A puzzle whose claim holds has no par."""
     puzzle, chair = chair_of(name)
     assert bool(chair.par) != bool(chair.holds)
     assert bool(broken(puzzle, chair.script)) == bool(chair.par)
@@ -43,7 +43,7 @@ def test_par_breaks_the_claim_and_what_one_tries_first_does_not(name: str) -> No
 
 
 def set_right(puzzle: Puzzle, chair: PuzzleSpec) -> tuple[Puzzle, FaultScript]:
-    """The offer that is the remedy; without one, retries that say that they are, or disks that do not lie."""
+    """Apply the remedy offer. Without one, give retries an identity and remove lying disks."""
     level = puzzle.level
     if chair.remedy:
         offers = tuple(offer for offer in level.offers if offer.name == chair.remedy)
@@ -53,8 +53,7 @@ def set_right(puzzle: Puzzle, chair: PuzzleSpec) -> tuple[Puzzle, FaultScript]:
 
 
 @pytest.mark.parametrize("name", [name for name in PUZZLES if chair_of(name)[1].par])
-def test_what_the_last_sentence_blames_is_to_blame(name: str) -> None:
-    """Set right, it stands the very script that broke it."""
+def test_remedy_survives_the_par_script(name: str) -> None:
     puzzle, chair = chair_of(name)
     assert chair.afterwards
     right, script = set_right(puzzle, chair)
@@ -68,8 +67,8 @@ LONG = ("ask-first", "one-weak-link", "the-kind-stranger", "the-slow-watch", "th
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.soak] * (name in LONG)) for name in PUZZLES])
-def test_nothing_cheaper_breaks_it(name: str) -> None:
-    """All scripts of its words that cost less than par; up to the price that is told, where the claim holds."""
+def test_no_script_cheaper_than_par_breaks_the_puzzle(name: str) -> None:
+    """If the claim holds, all scripts up to the stated price are tried."""
     puzzle, chair = chair_of(name)
     found = AttackSearch(puzzle, chair.holds or chair.par - 1).run()
     assert (found.violation, found.safe_up_to) == (None, chair.holds or chair.par - 1)

@@ -1,4 +1,4 @@
-"""The cheapest script that breaks a claim, and that none is cheaper."""
+"""The search for the cheapest script that breaks a claim."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ def cheapest() -> AttackSearchResult:
     return AttackSearch(puzzle(SMALL), 6).run()
 
 
-def test_every_script_of_a_price_comes_once() -> None:
-    """Each fault once in it, at the same time as the last, soon or late after it."""
+def test_every_script_of_a_price_is_enumerated_once() -> None:
+    """Each fault starts together with the previous one, or 1 s or 4 s later."""
     offered = candidate_faults(puzzle(LEASE))
     assert [one.price for one in offered] == [1, 1, 1, 2, 2, 2, 3, 3, 3]
     assert list(enumerate_scripts(offered, 0, 14_000_000)) == [()]
@@ -32,16 +32,15 @@ def test_every_script_of_a_price_comes_once() -> None:
 
 
 @pytest.mark.slow
-def test_par_is_what_no_cheaper_script_does() -> None:
-    """The lease needs a slow clock and a cut; what rests on a clock is tried before all that does not."""
+def test_search_finds_the_cheapest_breaking_script() -> None:
+    """Breaking the lease needs a slow clock and a cut."""
     found = cheapest()
     assert (found.price, found.safe_up_to) == (5, 4)
     assert sorted(fault.word for fault in found.script) == ["clock", "cut"]
     assert found.violation is not None
 
 
-def test_the_levels_own_script_is_the_first_guess() -> None:
-    """Whoever certifies a hard puzzle need not find it again."""
+def test_search_tries_the_par_script_first() -> None:
     known = "  par: 5\n  script: [{at: 3s, clock: n1, drift: -80%}, {at: 4s, cut: n1 | *}]\n"
     found = AttackSearch(puzzle(SMALL + known), 5, runs_max=1).run()
     assert (found.price, found.tried) == (5, 1)
@@ -49,21 +48,20 @@ def test_the_levels_own_script_is_the_first_guess() -> None:
 
 
 @pytest.mark.slow
-def test_a_claim_holds_up_to_a_price() -> None:
+def test_search_certifies_a_safe_claim_up_to_a_price() -> None:
     found = AttackSearch(puzzle(SMALL.replace("reads: lease", "reads: log")), 4).run()
     assert (found.violation, found.safe_up_to) == (None, 4)
 
 
 @pytest.mark.slow
-def test_it_is_the_same_whoever_plays() -> None:
-    """Two processes find what one does, with as many runs."""
+def test_search_result_does_not_depend_on_the_number_of_processes() -> None:
     with ProcessPool(2) as pool:
         assert AttackSearch(puzzle(SMALL), 6, pool).run() == cheapest()
 
 
 @pytest.mark.slow
-def test_a_search_goes_on_where_it_was_broken_off() -> None:
-    """With no runs left nothing is said of a price that was not done: here pairs of cuts, which cost 4."""
+def test_interrupted_search_resumes_from_its_position() -> None:
+    """A price that wasn't finished isn't certified: here pairs of cuts, which cost 4."""
     holds = puzzle(SMALL.replace("reads: lease", "reads: log"))
     broken_off = AttackSearch(holds, 4, runs_max=12).run()
     assert (broken_off.violation, broken_off.tried, broken_off.safe_up_to) == (None, 12, 3)
@@ -73,7 +71,7 @@ def test_a_search_goes_on_where_it_was_broken_off() -> None:
 
 
 @pytest.mark.soak
-def test_a_lease_is_certified_with_every_word() -> None:
-    """511 scripts and more, none of which breaks it for less."""
+def test_lease_puzzle_is_certified_with_the_full_fault_menu() -> None:
+    """This takes over 500 scripts."""
     found: AttackSearchResult = AttackSearch(puzzle(LEASE), 5).run()
     assert (found.price, found.safe_up_to) == (5, 4)

@@ -1,4 +1,4 @@
-"""What random faults bring out, the soak's own shrinker brings down to a short script with the same wrong answer."""
+"""The fuzzer's shrinker reduces the random faults that expose a broken variant to a short script."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.broken_variants.variant import Twin
 
 @pytest.mark.soak
 @pytest.mark.parametrize("twin", TWINS.values(), ids=TWINS)
-def test_at_most_four_faults_are_needed(twin: Twin) -> None:
+def test_shrinker_exposes_the_broken_variant_with_at_most_four_faults(twin: Twin) -> None:
     nights = (twin.night(seed, twin.storm(seed)) for seed in (f"TW{number}" for number in range(SEEDS)))
     night, found = next((night, found) for night in nights if (found := twin.missed(night)))
 

@@ -1,4 +1,4 @@
-"""A resource that does not look at tokens, although it was told to: two holders of one lock both do their job."""
+"""If a resource ignores fencing tokens, two holders of one lock both do their job."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ LEVEL: Level = load_text(NIGHT)
 
 
 class TakesEveryToken(ProtectedResource):
-    """Does whatever it is told to, and looks at nothing."""
+    """Accepts every job without checking its token."""
 
     @on(Write)
     def work(self, source: str, write: Write) -> Reply:
@@ -59,18 +59,17 @@ def doubles(offer: str, seed: str) -> int:
     return counts.get(AnomalyKind.DOUBLE_EXECUTION, 0)
 
 
-def test_a_resource_without_the_check_is_caught(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_resource_that_ignores_tokens_causes_a_double_execution(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(capgame.game.service, "ProtectedResource", TakesEveryToken)
     assert any(doubles("fenced", f"T{seed}") for seed in range(SEEDS))
 
 
 @pytest.mark.slow
-def test_the_sound_original_is_not() -> None:
+def test_resource_that_checks_tokens_causes_no_double_execution() -> None:
     assert not any(doubles("fenced", f"T{seed}") for seed in range(10))
 
 
-def test_one_nap_is_enough(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The shortest script that shows it has one fault."""
+def test_one_pause_is_enough_to_expose_unchecked_tokens(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(capgame.game.service, "ProtectedResource", TakesEveryToken)
     for fault in LEVEL.faults:
         lone = run_level(replace(LEVEL, faults=(fault,)), strategy="fenced").result.counts
@@ -79,15 +78,14 @@ def test_one_nap_is_enough(monkeypatch: pytest.MonkeyPatch) -> None:
     raise AssertionError("no single nap brings it out")
 
 
-def test_a_lock_without_tokens_executes_twice_as_recorded() -> None:
-    """From the nap on: who was given the lock, whose job was done, and what the judge says."""
+def test_double_execution_without_tokens_matches_its_golden_trace() -> None:
     check_golden_with_messages(
         Path(GOLDEN) / "lock-without-tokens.txt", lambda: transcript(run("careless", keep_trace=True))
     )
 
 
 def transcript(played: HeadlessRun) -> str:
-    """Steps at the lock that was slept on and faults, in the seconds around the first charge: a line each."""
+    """Return the trace lines of the affected lock and of the faults, in the seconds around the first anomaly."""
     (charge, *_) = played.result.anomalies
     wrong = played.session.judge.history.operations[charge.operations[0] - 1]
     lines = []

@@ -1,7 +1,7 @@
-"""Fence before you promote: without the fence, the old primary goes on answering those who still reach it.
+"""Without a fence before the promotion, the old primary keeps answering the clients that reach it.
 
-The sound operator cuts the old primary's right to serve, then promotes a copy that has everything (`sync`), then lets
-it go on without the one that is cut off. The twin presses the same buttons, but for the fence.
+The correct operator fences the old primary, promotes an up-to-date replica (`sync`), and lets that continue without the
+isolated node. The broken variant makes the same moves except the fence.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ GO_ON = (9 * SECOND, "tune replication semi-sync")
 
 
 def run(seed: str, *moves: tuple[int, str]) -> Outcome:
-    """The primary is cut off from the other replicas, never from its customers, at some instant before the moves."""
+    """Cut the primary off from its replicas, but not from its clients, at a random time before the moves."""
     draw = RandomStreams(seed).draw("cut")
     at = 3 * SECOND + random_below(draw, 3 * SECOND)
     cut = Fault(at, "cut", "n1 | n2 n3", 12 * SECOND + random_below(draw, 6 * SECOND))
@@ -34,7 +34,7 @@ def test_promoting_without_a_fence_is_caught() -> None:
 
 
 @pytest.mark.slow
-def test_fencing_first_is_sound_on_the_same_ground() -> None:
+def test_fencing_before_promoting_causes_no_anomalies() -> None:
     for number in range(10):
         outcome = run(f"PF{number}", FENCE, PROMOTE, GO_ON)
         assert not outcome.charges, outcome

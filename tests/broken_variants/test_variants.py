@@ -1,4 +1,4 @@
-"""Each safety argument is needed: without it, the judge finds a wrong answer, of the kind that it must be."""
+"""Each safety rule is needed: without it, the checker finds the expected kind of anomaly."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ each_twin = pytest.mark.parametrize("twin", TWINS.values(), ids=TWINS)
 
 @pytest.mark.slow
 @each_twin
-def test_a_twin_is_caught_by_a_short_script(twin: Twin) -> None:
+def test_broken_variant_is_caught_with_a_short_script(twin: Twin) -> None:
     assert len(twin.script) <= MOST
     caught = next((number for number in range(SEEDS) if twin.missed(twin.night(f"TW{number}"))), None)
     print(f"{twin.kind} at seed {caught}, {len(twin.script)} faults")
@@ -44,16 +44,15 @@ def test_a_twin_is_caught_by_a_short_script(twin: Twin) -> None:
 
 @pytest.mark.parametrize("numbers", seeds(1, 10))
 @pytest.mark.parametrize("name", sample_cases(TWINS, 10))
-def test_its_original_is_right(name: str, numbers: range) -> None:
-    """In the weather of the hunts; a twin is caught only where its original is right under the same script."""
+def test_unbroken_original_passes_the_same_random_faults(name: str, numbers: range) -> None:
+    """A variant counts as caught only if its original passes the same script."""
     twin = TWINS[name]
     for number in numbers:
         wrongs = twin.wrongs_of_original(twin.night(f"TW{number}", twin.storm(f"TW{number}")))
         assert wrongs <= ({AnomalyKind.STALE_READ} if twin.late else set())
 
 
-def test_without_write_back_nothing_acknowledged_is_lost() -> None:
-    """A later reader hears less than an earlier one, and that is all."""
+def test_reads_without_write_back_cause_inversions_but_no_lost_writes() -> None:
     twin = TWINS["reads without write-back"]
     outcomes = [run_case(twin.strategy, twin.night(f"TW{number}")) for number in range(8)]
     kinds = {charge.anomaly.kind for outcome in outcomes for charge in outcome.charges}
@@ -61,7 +60,6 @@ def test_without_write_back_nothing_acknowledged_is_lost() -> None:
     assert kinds <= {AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.STALE_READ}
 
 
-def test_what_the_twin_claims_is_more_than_quorum_does() -> None:
-    """By its claim it is judged as linearizable; the original claims that replicas agree in the end."""
+def test_broken_quorum_variant_claims_more_than_the_original() -> None:
     knobs = {name: knob.parse(knob.default) for name, knob in Quorum.knobs.items()}
     assert (CalledLinearizable.model(knobs), Quorum.model(knobs)) == ("linearizable", "eventual")

@@ -1,4 +1,4 @@
-"""Live counters: sums that add up, windows that forget, budgets that only drain."""
+"""Live counters: totals add up, windows expire, and budgets only drain."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def end(board: Meters, op: Operation, after: int, completion: Completion = Compl
     board.completed(op)
 
 
-def test_an_operation_has_one_of_four_fates() -> None:
+def test_operation_is_in_time_late_refused_or_unanswered() -> None:
     board = meters()
     ops = [ask(board, number, 0) for number in range(6)]
     end(board, ops[0], DEADLINE)
@@ -55,7 +55,7 @@ def test_an_operation_has_one_of_four_fates() -> None:
     assert board.totals().unanswered == 3
 
 
-def test_a_second_counts_by_first_send() -> None:
+def test_operation_counts_in_the_second_it_was_sent() -> None:
     board = meters()
     op = ask(board, 1, 12 * S + 900 * MS)
     end(board, op, 300 * MS)
@@ -72,7 +72,7 @@ def test_an_answer_exactly_at_its_deadline_is_in_time() -> None:
     assert board.totals().in_time == 1
 
 
-def test_a_deadline_spends_without_waiting_for_the_client_to_give_up() -> None:
+def test_missed_deadline_is_charged_before_the_client_gives_up() -> None:
     board = meters()
     op = ask(board, 1, 0)
     assert board.group_window("eu", DEADLINE).decided == 0
@@ -83,14 +83,14 @@ def test_a_deadline_spends_without_waiting_for_the_client_to_give_up() -> None:
     assert (window.unanswered, window.late, board.tally.uptime.spent) == (0, 1, 1)
 
 
-def test_a_late_answer_does_not_come_back_into_a_window_it_has_left() -> None:
+def test_late_answer_does_not_reenter_an_expired_window() -> None:
     board = meters()
     op = ask(board, 1, 0)
     end(board, op, 3 * S)
     assert board.group_window("eu", 3 * S).decided == 0
 
 
-def test_a_wrong_answer_leaves_the_good_part_of_the_bar_and_stays_served() -> None:
+def test_wrong_answer_counts_as_served_but_not_as_ok() -> None:
     board = meters()
     op = ask(board, 1, 0)
     end(board, op, 100 * MS)
@@ -110,13 +110,13 @@ def test_an_operation_is_charged_at_most_once() -> None:
         board.charged(op, Decimal(2))
 
 
-def test_weights_say_what_an_operation_is_worth() -> None:
+def test_operation_weight_scales_the_uptime_charge() -> None:
     board = meters(weights=(("write", "2.5"),))
     end(board, ask(board, 1, 0, f="write"), 5, Completion.FAIL, "frozen")
     assert board.tally.uptime.spent == Decimal("2.5")
 
 
-def test_what_is_under_way_at_the_end_was_missed() -> None:
+def test_operations_pending_at_the_end_count_as_missed() -> None:
     board = meters()
     ask(board, 1, 0)
     assert (board.totals().unanswered, board.totals().missed) == (1, 0)
@@ -129,8 +129,8 @@ def fallen(board, now, group="eu"):
     return board.group_window(group, now).fallen
 
 
-def test_a_group_has_fallen_until_it_recovers() -> None:
-    """Four of four are refused, then it heals, then they are refused again."""
+def test_group_is_marked_fallen_until_it_recovers() -> None:
+    """Four of four requests are refused, then the group recovers, then they are refused again."""
     board = meters()
     for number in range(3):
         end(board, ask(board, number, number * 100 * MS), 5 * MS, Completion.FAIL, "no leader")
@@ -145,7 +145,7 @@ def test_a_group_has_fallen_until_it_recovers() -> None:
     assert fallen(board, 700 * MS)
 
 
-def test_exactly_half_served_is_no_fall() -> None:
+def test_group_with_exactly_half_served_has_not_fallen() -> None:
     board = meters()
     for number in range(4):
         completion, why = (Completion.OK, "") if number % 2 else (Completion.FAIL, "no leader")
@@ -153,15 +153,15 @@ def test_exactly_half_served_is_no_fall() -> None:
     assert not fallen(board, 1 * S)
 
 
-def test_a_group_that_was_left_without_any_answer_falls_too() -> None:
+def test_group_without_any_answer_has_fallen() -> None:
     board = meters()
     for number in range(4):
         ask(board, number, number * MS, "us")
     assert fallen(board, DEADLINE + 4 * MS, "us")
 
 
-def test_burning_extrapolates_three_seconds_and_only_what_is_near() -> None:
-    """6 spent in 3 s and 10 left: gone in 5 s. With 100 left it is 50 s, which nobody needs to hear."""
+def test_burn_rate_extrapolates_three_seconds_and_ignores_distant_exhaustion() -> None:
+    """With 6 spent in 3 s, 10 are gone in 5 s. 100 would take 50 s, which is too far off to report."""
     burn = BurnRate(3 * S)
     for second in range(4):
         burn.put(second * S, Decimal(2))
@@ -171,7 +171,7 @@ def test_burning_extrapolates_three_seconds_and_only_what_is_near() -> None:
     assert burn.gone_in_us(Decimal(10), 9 * S) is None
 
 
-def test_both_budgets_say_when_they_are_gone() -> None:
+def test_both_budgets_estimate_their_time_to_exhaustion() -> None:
     board = meters(offered=100)
     op = ask(board, 1, 0)
     end(board, op, 0, Completion.FAIL, "no leader")
@@ -180,7 +180,7 @@ def test_both_budgets_say_when_they_are_gone() -> None:
     assert board.truth_gone_in_us(1 * S, board.tally.truth.left) == 4_500 * MS
 
 
-def test_time_never_goes_back() -> None:
+def test_meters_reject_an_earlier_timestamp() -> None:
     board = meters()
     ask(board, 1, 2 * S)
     with pytest.raises(AssertionError, match="are at 2000000"):
@@ -198,10 +198,10 @@ stories = st.lists(st.tuples(st.integers(0, 20 * S), st.sampled_from(["eu", "us"
 
 @settings(deadline=None)  # a busy machine is no failure
 @given(stories, st.lists(st.integers(0, 22 * S), max_size=10))
-def test_sums_always_add_up(
+def test_meter_totals_add_up_for_random_operations(
     story: list[tuple[int, str, tuple[int, Completion | None, str, bool]]], looks: list[int]
 ) -> None:
-    """Whatever happens, and whenever somebody looks: rows add to totals, and fates to what was offered."""
+    """At any time, the rows add up to the totals, and the outcomes to what was offered."""
     board = meters(offered=len(story))
     steps: list[tuple[int, int, int]] = [(now, 0, -1) for now in looks]
     for number, (at, _, (took, completion, _, _)) in enumerate(story):

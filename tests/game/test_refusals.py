@@ -1,4 +1,4 @@
-"""What was not answered, told as causes."""
+"""Unserved operations, grouped by cause."""
 
 from __future__ import annotations
 
@@ -34,8 +34,10 @@ def op(
     )
 
 
-def test_a_cause_is_who_how_why_and_whose() -> None:
-    """Three refusals of the same kind, one that nobody could have served, one that was late; the served say nothing."""
+def test_unserved_operations_are_grouped_by_reason_group_and_bound() -> None:
+    """Three similar refusals, one that no system could have served, and one late answer. Served operations
+    are omitted.
+    """
     ops = [
         op(1, 20 * S, Completion.FAIL, f="write", why="no lock in time"),
         op(2, 21 * S, Completion.OK),
@@ -76,8 +78,8 @@ def test_a_cause_is_who_how_why_and_whose() -> None:
     )
 
 
-def test_what_is_late_is_measured_by_what_was_promised_alike() -> None:
-    """Reads and writes may have deadlines of their own: half of all would be measured against neither."""
+def test_late_operations_are_compared_with_their_own_deadline() -> None:
+    """Reads and writes may have different deadlines, so a median over both would be meaningless."""
     reads = [op(number, 0, Completion.OK, took=500 * MS) for number in range(3)]
     writes = [op(9, 0, Completion.OK, took=2_000 * MS, f="write")]
     writes[0].deadline_us = 1_000 * MS
@@ -85,7 +87,7 @@ def test_what_is_late_is_measured_by_what_was_promised_alike() -> None:
     assert cause.sentence == tr("refusals.late", subject="reads", took=500, promised=400)
 
 
-def test_silence_names_whom_was_asked() -> None:
+def test_unanswered_cause_names_the_nodes_asked() -> None:
     silent = [op(1, 0, Completion.INFO, f="write"), op(2, 1, Completion.FAIL), op(3, 2, None, asked="n2")]
     (cause,) = group_refusals(silent, [AvailabilityBound.MAJORITY] * 3)
     assert (cause.cause, cause.count) == ("unanswered", 3)
@@ -96,7 +98,7 @@ def test_silence_names_whom_was_asked() -> None:
     )
 
 
-def test_what_may_have_happened_says_why_nobody_knows() -> None:
+def test_indeterminate_operation_gives_its_reason() -> None:
     (cause,) = group_refusals(
         [op(1, 0, Completion.INFO, f="write", why="n2 has not answered in time")], [AvailabilityBound.MAJORITY]
     )
@@ -106,12 +108,12 @@ def test_what_may_have_happened_says_why_nobody_knows() -> None:
     )
 
 
-def test_a_refusal_that_is_no_lack_is_quoted() -> None:
+def test_other_refusal_reason_is_quoted() -> None:
     (cause,) = group_refusals([op(1, 0, Completion.FAIL, f="write", why="n1 is fenced")], [AvailabilityBound.MAJORITY])
     assert cause.sentence == tr("refusals.refused", subject="writes", why="n1 is fenced")
 
 
-def test_the_largest_comes_first_and_ties_go_by_name() -> None:
+def test_causes_are_sorted_by_count_then_by_name() -> None:
     ops = [
         op(1, 0, Completion.FAIL, why="b"),
         op(2, 1, Completion.FAIL, why="a", group="west"),
@@ -141,7 +143,7 @@ def test_the_largest_comes_first_and_ties_go_by_name() -> None:
         ("lock", ("work",), plurals("jobs")),
     ],
 )
-def test_every_workload_has_a_word_for_many_of_what_is_asked(
+def test_every_workload_has_plural_nouns_for_its_operations(
     workload: str, asked: tuple[str, ...], subject: str
 ) -> None:
     refused = [op(number, 0, Completion.FAIL, f=f, why="n1 is fenced") for number, f in enumerate(asked, 1)]

@@ -1,4 +1,4 @@
-"""The score: two budgets, one number, the same everywhere."""
+"""The score: two budgets combined into one deterministic number."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def tally(uptime_ppm: int = 930_000, offered: int = 1_800, contracts: tuple[str,
     return Tally.begin(rules, Decimal(offered))
 
 
-def test_nothing_spent_is_a_thousand_and_three_stars() -> None:
+def test_nothing_spent_scores_1000_and_three_stars() -> None:
     shift = tally()
     assert (shift.score, shift.stars, shift.uptime.points, shift.truth.points) == (1000, 3, 1000, 1000)
 
@@ -46,7 +46,7 @@ def test_budgets_are_counts_fixed_at_the_start() -> None:
     assert tally(uptime_ppm=933_333, offered=7).uptime.size == Decimal("0.466669")
 
 
-def test_both_budgets_just_spent_are_half_the_score_and_still_a_win() -> None:
+def test_exactly_spent_budgets_score_500_and_win() -> None:
     shift = tally()
     shift.uptime.spend(Decimal(126))
     shift.truth.spend(Decimal(18))
@@ -54,8 +54,8 @@ def test_both_budgets_just_spent_are_half_the_score_and_still_a_win() -> None:
     assert shift.uptime.left_ppm == shift.truth.left_ppm == 0
 
 
-def test_one_more_loses_and_shows_at_most_499() -> None:
-    """Truth is perfect and uptime overspent by a hair: the mean would say 664."""
+def test_overspent_budget_loses_and_caps_the_score_at_499() -> None:
+    """Correctness is perfect and uptime is just overspent, so the mean alone would give 664."""
     shift = tally()
     shift.uptime.spend(Decimal(127))
     assert compute_score(Decimal(127), Decimal(126), Decimal(0), Decimal(18)) == 664
@@ -63,7 +63,7 @@ def test_one_more_loses_and_shows_at_most_499() -> None:
     assert shift.uptime.left_ppm < 0
 
 
-def test_a_broken_contract_loses_whatever_is_left() -> None:
+def test_broken_contract_loses_despite_unspent_budgets() -> None:
     shift = tally(contracts=("no-lost-writes",))
     assert shift.break_contract("no-lost-writes")
     assert not shift.break_contract("no-lost-writes"), "the second time is no news"
@@ -72,12 +72,12 @@ def test_a_broken_contract_loses_whatever_is_left() -> None:
     assert shift.contracts == {"no-lost-writes": False}
 
 
-def test_a_run_that_goes_on_is_pending() -> None:
+def test_unfinished_run_is_pending() -> None:
     assert tally().outcome(ended=False) is RunOutcome.PENDING
 
 
 @given(st.integers(900_000, 999_999), st.integers(20, 5_000))
-def test_refusing_everything_is_worth_nothing(slo_ppm: int, offered: int) -> None:
+def test_refusing_everything_scores_almost_zero(slo_ppm: int, offered: int) -> None:
     shift = tally(uptime_ppm=slo_ppm, offered=offered)
     shift.uptime.spend(Decimal(offered))
     assert shift.score <= 2
@@ -93,7 +93,7 @@ def test_a_score_never_rises_when_more_is_spent(u: int, bu: int, c: int, bc: int
 
 @settings(deadline=None)  # a busy machine is no failure
 @given(st.lists(st.tuples(st.booleans(), prices), max_size=40))
-def test_what_is_shown_live_never_rises(spending: list[tuple[bool, Decimal]]) -> None:
+def test_live_score_stars_and_budgets_never_rise(spending: list[tuple[bool, Decimal]]) -> None:
     shift = tally(offered=200)
     shown = [(shift.score, shift.stars, shift.uptime.left_ppm, shift.truth.left_ppm)]
     for wrong, price in spending:
@@ -104,7 +104,7 @@ def test_what_is_shown_live_never_rises(spending: list[tuple[bool, Decimal]]) ->
 
 @given(counts, budgets, counts, budgets)
 def test_the_score_is_the_harmonic_mean_of_its_halves(u: int, bu: int, c: int, bc: int) -> None:
-    """Within rounding, against floats: this is the formula of the rules, and floats are only the witness."""
+    """Compared with the rules' formula in floats, within rounding."""
     a, b = (1000 * 2 ** -min(spent / size, 1000) for spent, size in ((u, bu), (c, bc)))
     assert abs(compute_points(Decimal(u), Decimal(bu)) - a) <= 0.5001
     mean = 2 * a * b / (a + b) if a + b else 0.0
@@ -132,47 +132,47 @@ def test_the_callers_decimal_context_changes_nothing(precision: int) -> None:
     assert getcontext().prec == 28
 
 
-def test_whole_shares_are_exact_powers() -> None:
-    """2000 / (2^4 + 2^4) is a tie: it rounds to even, as Python's round does, and not by the last digit of exp."""
+def test_whole_budget_multiples_use_exact_powers_of_two() -> None:
+    """2000 / (2^4 + 2^4) is a tie. It must round to even, and not depend on the last digit of exp."""
     assert [power_of_two(Decimal(n)) for n in (0, 1, 10)] == [1, 2, 1024]
     assert compute_score(Decimal(4), Decimal(1), Decimal(4), Decimal(1)) == round(62.5) == 62
     assert abs(power_of_two(Decimal("0.5")) ** 2 - 2) < Decimal("1e-25")
 
 
-def test_absurd_spending_is_zero_and_not_an_overflow() -> None:
+def test_huge_spending_scores_zero_without_overflow() -> None:
     assert compute_score(Decimal(10**12), Decimal("0.0001"), Decimal(0), Decimal(1)) == 0
     assert compute_points(Decimal(10**12), Decimal("0.0001")) == 0
 
 
-def test_a_shift_that_offers_nothing_spends_nothing() -> None:
+def test_shift_without_requests_has_a_perfect_score() -> None:
     shift = tally(offered=0)
     assert spent_share(Decimal(0), Decimal(0)) == 0
     assert (shift.score, shift.uptime.value_ppm, shift.outcome(ended=True)) == (1000, 1_000_000, RunOutcome.WON)
 
 
-def test_a_budget_refuses_to_be_refilled() -> None:
+def test_negative_spending_is_rejected() -> None:
     with pytest.raises(AssertionError, match="only drains"):
         tally().uptime.spend(Decimal(-1))
 
 
-def test_what_is_left_is_said_in_answers() -> None:
-    """13.5 truth left are 6 stale reads of 2 each."""
+def test_remaining_budget_converts_to_a_number_of_answers() -> None:
+    """A remainder of 13.5 affords 6 stale reads at 2 each."""
     budget = ErrorBudget(990_000, Decimal(1_800), spent=Decimal("4.5"))
     assert (budget.left, budget.affords(Decimal(2)), budget.left_ppm) == (Decimal("13.5"), 6, 750_000)
     assert ErrorBudget(990_000, Decimal(100), spent=Decimal(3)).affords(Decimal(2)) == 0
 
 
-def test_a_value_is_what_it_will_be_if_all_goes_well() -> None:
+def test_budget_value_rounds_down_and_is_never_negative() -> None:
     assert ErrorBudget(930_000, Decimal(1_800), spent=Decimal(1)).value_ppm == 999_444, "never rounded up to all of it"
     assert ErrorBudget(990_000, Decimal(10), spent=Decimal(80)).value_ppm == 0
 
 
-def test_a_lost_write_pays_what_its_stale_reads_left_over() -> None:
+def test_lost_write_price_is_reduced_by_its_charged_stale_reads() -> None:
     assert lost_write_price(Decimal(8), Decimal(6)) == 2
     assert lost_write_price(Decimal(8), Decimal(10)) == 0
 
 
-def test_prices_and_weights_count_one_unless_the_level_says_otherwise() -> None:
+def test_prices_and_weights_default_to_one() -> None:
     known = parse_amounts((("stale-read", "2"), ("late-add", "0.25")))
     assert (lookup_amount(known, "late-add"), lookup_amount(known, "lost-write")) == (Decimal("0.25"), 1)
     assert offered_value(["write", "read", "read"], parse_amounts([("write", "1.5")])) == Decimal("3.5")

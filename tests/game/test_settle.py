@@ -1,4 +1,4 @@
-"""The end of a shift: replicas are asked until their answers can be believed."""
+"""Settling: at the end of a shift, replicas are read until their answers are stable."""
 
 from __future__ import annotations
 
@@ -32,18 +32,18 @@ score: {uptime: 50%, truth: 50%}
 """)
 
 
-def test_sums_that_are_equal_by_chance_are_not_taken_for_agreement() -> None:
-    """At the end each replica lacks four adds of the other's; in two seconds both have all."""
+def test_coincidentally_equal_sums_are_not_taken_for_convergence() -> None:
+    """At the end each replica lacks four of the other's adds. Two seconds later both have all."""
     assert run_level(LIKES).result.counts == {}
 
 
-def test_one_round_of_answers_would_call_them_lost(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_single_round_of_final_reads_would_report_lost_adds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(CounterWorkload, "final_rounds", 1)
     assert run_level(LIKES).result.counts == {"lost-add": 4}
 
 
-def test_every_replica_answers_at_the_end_however_busy_it_was() -> None:
-    """What is asked then is asked for the judge: a machine with a capacity would refuse most of it."""
+def test_final_reads_bypass_machine_capacity() -> None:
+    """They are made for the checker, and a machine with a capacity would refuse most of them."""
     busy = LIKES.source.replace("keys: 1, ", "keys: 300, ").replace("60ms}", "60ms}\n  capacity: 20/s")
     (service,) = run_level(load_text(busy)).session.services
     assert len(service.final_values) > 40
@@ -70,7 +70,7 @@ score: {uptime: 50%, truth: 50%}
 CARTS = Path(__file__).parents[2] / "levels/earlier/the-cart-that-came-back.fbada02a540ce52e.level"  # `gossip: 20s`
 
 
-def test_replicas_whose_next_round_is_yet_to_come_have_not_diverged() -> None:
+def test_replicas_awaiting_their_next_gossip_round_have_not_diverged() -> None:
     assert "diverged-write" not in run_level(load_text(REGIONS)).result.counts
 
 
@@ -80,8 +80,8 @@ def test_a_wiped_replica_gets_the_second_round_that_it_needs() -> None:
 
 
 @pytest.mark.parametrize("seed", ["C", "E"])
-def test_replicas_that_never_agree_are_recorded_as_without_overtime(seed: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A cause that was only on the wiped disk never comes, however long one waits."""
+def test_extra_sync_rounds_do_not_change_a_run_that_never_converges(seed: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A dependency that was only on the wiped disk never arrives."""
     faults = "faults: [{at: 5s, for: 25s, cut: us | ap}, {at: 24s, for: 6s, crash: n3, disk: wipe}]"
     level = load_text(REGIONS.replace("60s", "20s") + faults)
     waited = run_level(level, seed=seed).result
@@ -93,32 +93,32 @@ def test_replicas_that_never_agree_are_recorded_as_without_overtime(seed: str, m
 
 
 def quorum(every: str, more: str = "") -> Level:
-    """n3 misses writes, and nothing but anti-entropy tells it of them."""
+    """Return a level in which n3 misses writes, and only anti-entropy can deliver them."""
     knobs = f"quorum: {{r: 1, w: 1, sloppy: off, read-repair: off, anti-entropy-every: {every}{more}}}"
     faults = "faults: [{at: 20s, cut: n3 | n1 n2}]\nmoves: {budget: 3, allow: [reads]}\n"
     return load_text(REGIONS.replace("causal: {replication: 60s}", knobs) + faults)
 
 
 @pytest.mark.parametrize("every", ["70s", "10m"])
-def test_a_quorum_whose_next_comparison_is_yet_to_come_has_not_diverged(every: str) -> None:
+def test_quorum_awaiting_its_next_anti_entropy_round_has_not_diverged(every: str) -> None:
     result = run_level(quorum(every)).result
     assert "diverged-write" not in result.counts
     assert result.virtual_s == 30 + settling.MAX_SETTLE_S
 
 
-def test_a_quorum_that_never_compares_has_diverged() -> None:
+def test_quorum_without_anti_entropy_has_diverged() -> None:
     assert run_level(quorum("off")).result.counts["diverged-write"]
 
 
-def test_a_quorum_that_has_compared_often_enough_gets_no_overtime() -> None:
+def test_quorum_with_frequent_anti_entropy_gets_no_extra_sync_rounds() -> None:
     assert Quorum.round_us(configure_run(quorum("10s")).knobs) == 0
 
 
-def test_a_node_that_reads_its_own_copy_has_not_diverged_on_keys_that_it_never_holds() -> None:
+def test_stale_reading_node_has_not_diverged_on_keys_that_it_does_not_own() -> None:
     assert "diverged-write" not in run_level(quorum("10s", ", n: 2"), moves=["25s reads n1 stale"]).result.counts
 
 
-def test_homes_that_never_compare_have_diverged_though_one_reads_its_own_copy() -> None:
+def test_stale_reads_do_not_hide_divergence_without_anti_entropy() -> None:
     assert run_level(quorum("off", ", n: 2"), moves=["25s reads n1 stale"]).result.counts["diverged-write"]
 
 
@@ -146,7 +146,7 @@ DESTROYED = "{at: 3s, crash: [n2, n3, n5], disk: wipe}"
 
 @pytest.mark.parametrize("until_us", [None, 11_000_000], ids=["at the end", "if it ended now"])
 @pytest.mark.parametrize("strategy", ["raft, leader: n4", "chain"])
-def test_a_survivor_that_only_serves_old_reads_is_no_second_cluster(strategy: str, until_us: int | None) -> None:
+def test_forced_out_node_that_serves_stale_reads_is_not_a_split_brain(strategy: str, until_us: int | None) -> None:
     level = load_text(FIVE % (strategy, DESTROYED))
     result = run_level(level, moves=["4s reads n1 stale", "5s force n4"], until_us=until_us).result
     assert len(result.moves_done) == 2
@@ -171,19 +171,19 @@ def test_survivors_without_a_leader_that_read_their_own_copies_are_no_split_brai
     assert result.contracts["no-split-brain"] == "kept"
 
 
-def test_an_empty_copy_that_is_read_does_not_speak_for_a_head_that_has_everything() -> None:
+def test_stale_reads_of_a_wiped_replica_do_not_make_writes_lost() -> None:
     level = load_text(FIVE % ("chain", "{at: 2s, crash: [n2, n3, n4, n5], disk: wipe}"))
     assert "lost-write" not in run_level(level, moves=["1s reads n2 stale"]).result.counts
 
 
-def test_two_primaries_have_diverged_though_neither_is_left_in_charge() -> None:
+def test_two_primaries_are_a_split_brain_even_if_one_is_later_wiped() -> None:
     text = FIVE % ("primary-backup, primary: n1, reads: nearest", "{at: 12s, crash: n4, disk: wipe}")
     result = run_level(load_text(text.replace("force]", "promote]")), moves=["4s promote n4"]).result
     assert result.contracts["no-split-brain"] == "broken"
 
 
-def test_a_verdict_does_not_depend_on_who_was_told_to_read_its_own_copy() -> None:
-    """The primary comes back empty and nobody takes over, so the answers are at rest long before the time is up."""
+def test_contract_verdicts_do_not_depend_on_stale_read_moves() -> None:
+    """The primary returns empty and no node takes over, so the answers are stable long before settling ends."""
     level = load_text(FIVE % ("primary-backup, primary: n1", "{at: 11s, crash: n1, disk: wipe}"))
     everybody = [f"1s reads n{number} stale" for number in range(1, 6)]
     assert run_level(level, moves=everybody).result.contracts == run_level(level).result.contracts

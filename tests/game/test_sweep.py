@@ -1,4 +1,4 @@
-"""Many runs of a level: which there are, and the table that comes of them."""
+"""`capgame sweep`: which runs it makes, and the table of their results."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ SMALL = Path(__file__).parents[1] / "lint" / "small.yaml"
         ("quorum", "timeout", "250ms..1s", ["250ms", "300ms", "500ms", "700ms", "900ms", "1s"]),
     ],
 )
-def test_a_range_means_every_value_between(strategy: str, knob: str, text: str, meant: list[str]) -> None:
-    """Of a length of time those that one turns through, and both ends."""
+def test_knob_range_expands_to_every_value_in_it(strategy: str, knob: str, text: str, meant: list[str]) -> None:
+    """For a duration, these are the knob's steps and both ends."""
     assert expand_knob_values(STRATEGIES[strategy].knobs[knob], text, ("n1", "n2", "n3")) == meant
 
 
-def test_a_range_that_goes_down_is_refused() -> None:
+def test_descending_knob_range_is_rejected() -> None:
     with refusal("console.a-range"):
         expand_knob_values(STRATEGIES["quorum"].knobs["r"], "4..2", ())
 
 
-def test_every_combination_is_one_run() -> None:
-    """The nights are the level's own and the same others every time."""
+def test_sweep_has_one_run_per_combination() -> None:
+    """The seeds are the level's own, followed by a fixed sequence."""
     level = find_level("r-plus-w")
     offers = [offer.name for offer in level.offers]
     wanted = list(enumerate_points(level, offers, {"r": "1..2"}, 3))
@@ -49,8 +49,8 @@ def test_every_combination_is_one_run() -> None:
     assert wanted[0].seed == level.seed
 
 
-def test_a_strategy_without_the_knob_is_there_to_compare() -> None:
-    """Its cell is empty; what no strategy has is refused."""
+def test_offer_without_the_swept_knob_runs_once_for_comparison() -> None:
+    """Its cell is empty. A knob that no offer has is rejected."""
     level, offers = find_level("the-cart-that-came-back"), ["dynamo-lww", "raft"]
     assert [(one.offer, one.knobs) for one in enumerate_points(level, offers, {"r": "2..3"}, 1)] == [
         ("dynamo-lww", (("r", "2"),)),
@@ -61,8 +61,7 @@ def test_a_strategy_without_the_knob_is_there_to_compare() -> None:
         list(enumerate_points(level, offers, {"q": "1"}, 1))
 
 
-def test_a_table_has_a_row_for_each_run(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """With the figures that `run` has."""
+def test_sweep_csv_row_matches_the_result_of_run(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     table = tmp_path / "o.csv"
     asked = ["sweep", str(SMALL), "--strategies", "raft", "--seeds", "1", "--jobs", "1", "--move", "7s route eu n1"]
     assert run([*asked, "--out", str(table)]) == 0
@@ -73,8 +72,8 @@ def test_a_table_has_a_row_for_each_run(tmp_path: Path, capsys: pytest.CaptureFi
     assert str(alone.score) in capsys.readouterr().out
 
 
-def test_nights_of_a_setting_are_told_together() -> None:
-    """What has no result counts for none of them."""
+def test_sweep_summary_groups_the_seeds_of_a_setting() -> None:
+    """A run without a result isn't counted."""
     level = find_level("r-plus-w")
     ran = [
         SweepResult(point, make_result(score=score))
@@ -84,8 +83,9 @@ def test_nights_of_a_setting_are_told_together() -> None:
     assert (told.runs, told.won, told.scores) == (3, 3, (7, 30, 900))
 
 
-def test_a_run_without_a_result_is_named(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    """With its knobs, and by the exit code."""
+def test_lost_sweep_run_is_reported_with_its_knobs_and_exit_code_3(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
 
     def lose(*_: object, **__: object) -> None:
         raise WorkerLost
@@ -98,5 +98,5 @@ def test_a_run_without_a_result_is_named(monkeypatch: pytest.MonkeyPatch, capsys
     ) in QuotableText(capsys.readouterr().err)
 
 
-def test_what_begins_like_a_formula_stays_text() -> None:
+def test_csv_cell_that_looks_like_a_formula_is_escaped() -> None:
     assert csv_line(["=1+1", "a,b", -0.5]) == '\'=1+1,"a,b",-0.5\n'

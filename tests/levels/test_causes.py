@@ -1,4 +1,4 @@
-"""A night draws one of a level's causes, and has the faults, pages and customers of that one."""
+"""A seed picks one of a level's causes, which decides the faults, pages and client rates."""
 
 from __future__ import annotations
 
@@ -30,20 +30,20 @@ def changed(old, new):
     return load_text(LEVEL.source.replace(old, new))
 
 
-def test_its_own_night_has_the_first_cause_and_others_have_each_about_as_often():
+def test_default_seed_has_the_first_cause_and_other_seeds_are_evenly_split():
     assert (LEVEL.cause, [fault.word for fault in LEVEL.faults], LEVEL.pages) == ("dead", ["crash"], ())
     drawn = Counter(draw_night(LEVEL, seed).cause for seed in NIGHT_SEEDS)
     assert min(drawn["dead"], drawn["cut"]) > len(NIGHT_SEEDS) * 0.4
 
 
-def test_another_cause_has_its_own_faults_pages_and_customers():
+def test_cause_selects_its_own_faults_pages_and_client_rates():
     other = draw_night(LEVEL, CUT)
     assert [fault.word for fault in other.faults] == ["cut"]
     assert [page.say for page in other.pages] == ["The cable is back."]
     assert [region.clients[0].milli for region in other.cluster.regions] == [4_000, 1_000]
 
 
-def test_any_night_leads_to_any_other():
+def test_redrawing_with_the_default_seed_restores_the_level():
     assert draw_night(draw_night(LEVEL, CUT)) == LEVEL
 
 
@@ -53,13 +53,13 @@ def test_the_first_page_rings_at_the_same_second_whatever_the_cause():
         assert dead == cut
 
 
-def test_a_play_makes_the_moves_for_the_cause_of_its_night():
+def test_play_uses_the_moves_for_the_cause_of_its_seed():
     assert REFERENCE.moves == ("page 1 + 2s promote n2", "page 1 + 2s route north n2")
     assert resolve_play(LEVEL, REFERENCE, CUT).moves == ("page 2 + 2s route south n1",)
     assert LEVEL.plays[1].seed == CUT
 
 
-def test_what_a_cause_decides_is_in_the_hash_and_its_prose_is_not():
+def test_hash_covers_the_rules_of_a_cause_but_not_its_prose():
     assert changed("n1 was dead.", "Dead.").hash == LEVEL.hash
     assert changed("south: 1/s", "south: 2/s").hash != LEVEL.hash
     assert changed("for: 20s, cut", "for: 19s, cut").hash != LEVEL.hash
@@ -78,12 +78,12 @@ def test_what_a_cause_decides_is_in_the_hash_and_its_prose_is_not():
         ("  dead: {was: n1 was dead.}\n", "", quote("loader.some-causes", causes_max=8).pattern),
     ],
 )
-def test_a_mistake_is_told_at_its_place(old, new, said):
+def test_invalid_cause_is_reported_at_its_key(old, new, said):
     with pytest.raises(BadInput, match=said):
         changed(old, new)
 
 
-def test_the_playground_builds_on_the_first_cause_under_another_name():
+def test_playground_reduces_a_level_to_its_first_cause():
     one = load_text(reduce_to_one_cause(LEVEL.source))
     assert (one.id, one.causes, [play.name for play in one.plays]) == ("playground", (), ["idle", "reference"])
     assert run_level(one).result.history_digest == run_level(LEVEL).result.history_digest
@@ -104,11 +104,11 @@ def test_the_lint_finds_a_script_that_wins_without_knowing_the_cause():
 
 
 @pytest.mark.slow
-def test_the_lint_tells_of_a_long_quiet_end():
+def test_lint_reports_a_long_quiet_ending():
     assert ("quiet-end", tr("lint.the-end") + " (dead)") in found(changed("duration: 40s", "duration: 50s"))[0]
 
 
-def test_a_cause_may_ask_more_for_the_third_star_and_the_briefing_does_not_tell_which():
+def test_cause_can_raise_the_third_star_without_the_briefing_revealing_it():
     level = changed("was: n1 was dead.", "was: n1 was dead., third-star: 990")
     easy, hard = (run_level(one, moves=REFERENCE.moves).result for one in (LEVEL, level))
     assert (easy.stars, hard.stars, hard.score) == (3, 2, easy.score)
@@ -118,7 +118,7 @@ def test_a_cause_may_ask_more_for_the_third_star_and_the_briefing_does_not_tell_
     assert level.hash != LEVEL.hash
 
 
-def test_a_cause_may_not_ask_less_for_the_third_star_than_its_level():
+def test_cause_cannot_lower_the_third_star():
     with pytest.raises(BadInput) as refused:
         changed("was: n1 was dead.", "was: n1 was dead., third-star: 700")
     assert "causes.dead.third-star" in str(refused.value)

@@ -51,14 +51,14 @@ UNKNOWN = [
 
 
 @pytest.mark.parametrize(("claim", "suggestion"), UNKNOWN)
-def test_expect_refuses_it_before_the_run(claim, suggestion):
+def test_expect_option_rejects_an_unknown_name_before_the_run(claim, suggestion):
     ran = capgame("run", "first-cut", "--expect", claim)
     assert (ran.returncode, ran.stdout) == (2, "")
     assert suggestion in ran.stderr
 
 
 @pytest.mark.parametrize(("claim", "suggestion"), UNKNOWN)
-def test_a_play_and_a_playtest_refuse_it_at_its_line(claim, suggestion, tmp_path):
+def test_unknown_name_in_a_play_or_playtest_claim_is_reported_at_its_line(claim, suggestion, tmp_path):
     plays = f"plays:\n  - name: a\n    expect: [{json.dumps(claim)}]\n"
     path = tmp_path / "a.playtest.yaml"
     path.write_text(f"level: first-cut\n{plays}", encoding="utf-8")
@@ -76,7 +76,7 @@ def test_every_bad_claim_is_reported_at_once():
     assert ["lose" in line or "n9" in line for line in ran.stderr.splitlines()] == [True, True]
 
 
-def test_the_outcomes_of_a_claim_are_those_of_a_result():
+def test_claims_accept_exactly_the_run_outcomes():
     assert set(ALLOWED_WORDS["outcome"]) == set(RunOutcome)
 
 
@@ -126,23 +126,23 @@ def test_a_claim_about_an_unfinished_run_gets_a_warning():
     assert (ran.returncode, ran.stderr.strip()) == (0, tr("claims.unfinished", text="counts.stale-read is 0"))
 
 
-def test_an_unknown_play_names_the_edition():
+def test_unknown_play_error_names_the_edition():
     ran = capgame("run", "first-cut@1", "--play", "nothing")
     assert (ran.returncode, "first-cut@1" in ran.stderr) == (2, True)
 
 
-def test_an_unknown_fault_is_answered_with_fault_types_alone():
+def test_unknown_fault_error_lists_only_fault_kinds():
     with pytest.raises(BadInput) as refused:
         load_text(replace_keys(LEVEL.source, {"faults": [{"at": "5s", "zzz": "n1"}]}), "mine.yaml")
     assert any(problem.advice.endswith(list_choices(FAULTS)) for problem in refused.value.problems)
 
 
-def test_a_warning_leaves_the_exit_code_alone():
+def test_claim_warning_does_not_change_the_exit_code():
     ran = capgame("run", "first-cut", "--until", "1s", "--json", "--expect", "outcome is not lost")
     assert (ran.returncode, ran.stderr.strip()) == (0, tr("claims.cannot-fail", text="outcome is not lost"))
 
 
-def test_the_worst_product_does_not_hide_the_others():
+def test_claims_see_every_product_not_only_the_worst():
     cart = {"contracts": {"no-lost-writes": "kept"}, "counts": {"stale-read": 3}}
     bank = {"contracts": {"money-conserved": "broken"}, "counts": {"overdraft": 2}}
     result = {**cart, "products": [cart, bank]}
@@ -158,7 +158,7 @@ def test_a_playtest_can_name_the_offers_of_several_products(tmp_path):
     assert "bank=escrow" in load_playtest(path).plays[0].strategy
 
 
-def test_a_replay_still_verifies_when_its_level_has_a_claim_that_is_refused_now():
+def test_replay_verifies_although_its_level_has_a_now_invalid_claim():
     level = load_text(LEVEL.source)
     result = run_level(level, until_us=1_000_000).result
     text = replay_file.format_replay(result, level).replace("outcome is lost", "outcome is not lose")

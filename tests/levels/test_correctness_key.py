@@ -16,7 +16,7 @@ TWO_PRODUCTS = (LEVELS / "5-gray/the-long-night.yaml").read_text(encoding="utf-8
 
 
 @pytest.mark.parametrize("text", [ONE_PRODUCT, TWO_PRODUCTS], ids=["one product", "two products"])
-def test_either_name_gives_the_same_level(text):
+def test_truth_and_correctness_keys_give_the_same_level(text):
     renamed = text.replace("truth", "correctness")
     assert renamed != text
     old, new = load_text(text, "old.yaml"), load_text(renamed, "new.yaml")
@@ -32,7 +32,7 @@ def test_either_name_gives_the_same_level(text):
     ],
     ids=["one product", "two products"],
 )
-def test_both_names_at_once_are_refused(text):
+def test_truth_and_correctness_together_are_rejected(text):
     with pytest.raises(BadInput, match=r"only `correctness`, which is the same key.*delete `truth`"):
         load_text(text, "both.yaml")
 
@@ -53,7 +53,7 @@ def test_the_editor_schema_agrees_with_the_loader(names, valid):
 
 
 @pytest.mark.parametrize("name", ["truth", "correctness"])
-def test_claims_accept_either_name(name):
+def test_claims_accept_truth_and_correctness(name):
     result = {"truth": {"value": 0.98, "charged": 4}}
     assert isinstance(Expectation.parse(f"{name} >= 99%").judge(result), ClaimFailed)
     assert Expectation.parse(f"{name}.charged is 4").judge(result) == ClaimHeld()

@@ -1,4 +1,4 @@
-"""Shipped levels are read once, and remembered in the user's cache folder."""
+"""Shipped levels are parsed once, and cached in the user's cache folder."""
 
 import os
 import pickle
@@ -18,26 +18,26 @@ def folder(tmp_path, monkeypatch):
 
 
 def again():
-    """As another process finds it."""
+    """Load the level as a new process would."""
     loader._memory_cache.clear()
     return find_level("first-cut")
 
 
-def test_the_next_process_finds_the_level_without_reading_yaml(folder, monkeypatch):
+def test_cached_level_is_loaded_without_parsing_yaml(folder, monkeypatch):
     level = find_level("first-cut")
     monkeypatch.setattr("capgame.levels.parser.read_yaml", lambda *_: pytest.fail("it is known"))
     assert again() == level
 
 
-def test_a_damaged_file_is_as_if_there_were_none(folder):
+def test_damaged_cache_file_is_ignored(folder):
     level = find_level("first-cut")
     (file,) = folder.iterdir()
     file.write_bytes(file.read_bytes()[:-100])
     assert again() == level
 
 
-def test_another_capgame_reads_anew_and_leaves_nothing_behind(folder, monkeypatch):
-    """Its code may make another level of the same text."""
+def test_code_change_replaces_the_cache_file(folder, monkeypatch):
+    """Different code may parse the same text into a different level."""
     find_level("first-cut")
     (before,) = folder.iterdir()
     was = before.read_bytes()
@@ -47,19 +47,19 @@ def test_another_capgame_reads_anew_and_leaves_nothing_behind(folder, monkeypatc
     assert (after, after.read_bytes()[: sealed._CHECKSUM_BYTES]) != (before, was[: sealed._CHECKSUM_BYTES])
 
 
-def test_a_folder_that_cannot_be_made_costs_nothing_but_time(folder):
-    """A home that is read-only, or none at all."""
+def test_level_loads_if_the_cache_folder_cannot_be_created(folder):
+    """The home folder may be read-only or missing."""
     folder.write_text("in its place")
     assert find_level("first-cut") == again()
 
 
-def test_a_file_may_have_a_name_that_is_no_unicode(folder):
-    """As Linux has them: Python spells such bytes as lone surrogates."""
+def test_level_file_name_may_contain_undecodable_bytes(folder):
+    """Python represents such bytes as lone surrogates."""
     level = find_level("first-cut")
     assert loader.load_text(level.source, "l\udce9vel.yaml").hash == level.hash
 
 
-def test_a_file_that_is_no_level_is_not_obeyed(folder, tmp_path):
+def test_malicious_pickle_in_the_cache_is_not_executed(folder, tmp_path):
     class Trap:
         def __reduce__(self):
             return os.mkdir, (str(tmp_path / "obeyed"),)

@@ -1,4 +1,4 @@
-"""What an author does not edit is saved to the byte."""
+"""Saving preserves every byte that the author didn't edit."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TEXT = "id: über\n\nstory: >\n  it rains\n"
 
 
 @given(st.binary(max_size=60) | st.text("a\r\n\v\f\x85\u2028é", max_size=30).map(str.encode))
-def test_whatever_the_bytes_saving_what_was_read_gives_them_back(data: bytes) -> None:
+def test_saving_unedited_text_returns_the_same_bytes(data: bytes) -> None:
     read = EncodedText.of(data)
     assert read.spelled(read.text) == data
 
@@ -25,7 +25,7 @@ def test_whatever_the_bytes_saving_what_was_read_gives_them_back(data: bytes) ->
      (b"", "latin-1")],
 )  # fmt: skip
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
-def test_an_edit_is_spelled_as_the_rest_of_the_file(mark: bytes, encoding: str, end: str) -> None:
+def test_edit_keeps_the_encoding_and_line_endings_of_the_file(mark: bytes, encoding: str, end: str) -> None:
     def spelled(text: str) -> bytes:
         return mark + text.replace("\n", end).encode(encoding)
 
@@ -34,18 +34,18 @@ def test_an_edit_is_spelled_as_the_rest_of_the_file(mark: bytes, encoding: str, 
     assert read.spelled(TEXT.replace("it", "it\n  still")) == spelled(TEXT.replace("it", "it\n  still"))
 
 
-def test_lines_that_end_in_other_ways_keep_their_ends_around_an_edit() -> None:
+def test_mixed_line_endings_are_kept_around_an_edit() -> None:
     read = EncodedText.of(b"a: 1\r\nb: 2\nc: 3\r\nd: 4\r\n")
     assert read.spelled("a: 1\nnew: 0\nb: 2\nc: 5\nd: 4\n") == b"a: 1\r\nnew: 0\r\nb: 2\nc: 5\r\nd: 4\r\n"
 
 
-def test_a_long_file_whose_lines_end_in_two_ways_is_spelled_at_once() -> None:
-    """It is at every key. Lines that are the same everywhere would be compared with each other, all with all."""
+def test_long_file_with_mixed_line_endings_is_encoded_correctly() -> None:
+    """This runs on every keystroke, and a naive diff is quadratic when many lines are equal."""
     data = b"  - {at: 5s}\r\n\n" * 5_000
     read = EncodedText.of(data)
     assert read.spelled("#" + read.text) == b"#" + data
 
 
-def test_what_an_old_encoding_lacks_makes_it_unicode() -> None:
+def test_file_becomes_utf8_if_its_encoding_lacks_a_new_character() -> None:
     read = EncodedText.of("say: é\n".encode("latin-1"))
     assert read.spelled("say: é — é\n") == "say: é — é\n".encode()

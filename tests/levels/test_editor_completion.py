@@ -1,4 +1,4 @@
-"""What fits at a cursor is what the schema, the registries and the level's own names allow there."""
+"""Completion offers what the schema, the registries and the level's own names allow at the cursor."""
 
 from __future__ import annotations
 
@@ -34,11 +34,11 @@ LEVEL = find_level("two-rooms")
         ("score: {prices: {stale", "stale-read: "),
     ],
 )
-def test_the_first_word_that_fits(before: str, first: str | None) -> None:
+def test_first_completion_fits_the_cursor_context(before: str, first: str | None) -> None:
     assert next(iter(help_at(cursor_context(before), LEVEL).words), None) == first
 
 
-def test_the_key_under_the_cursor_is_told_also_from_within_its_value() -> None:
+def test_help_describes_the_key_while_the_cursor_is_in_its_value() -> None:
     assert QuotableText(help_at(cursor_context(f"{FAULT}for: 2"), LEVEL).says).startswith(
         "for: " + quote("reference.how-long-it-holds")
     )
@@ -47,7 +47,7 @@ def test_the_key_under_the_cursor_is_told_also_from_within_its_value() -> None:
     )
 
 
-def test_examples_are_told_from_all_that_may_be_said() -> None:
+def test_examples_are_distinguished_from_exhaustive_choices() -> None:
     assert help_at(cursor_context("score:\n  uptime: "), LEVEL).like
     assert not help_at(cursor_context("strategies:\n  pb: {is: prim"), LEVEL).like
 
@@ -63,6 +63,6 @@ def test_examples_are_told_from_all_that_may_be_said() -> None:
         ("    moves: [24s route e|u n1]", None),
     ],
 )
-def test_the_instant_that_is_written_under_the_cursor(line: str, at: int | None) -> None:
+def test_instant_under_the_cursor_is_recognized(line: str, at: int | None) -> None:
     assert instant_under_cursor(("plays", 0, "moves"), line.replace("|", ""), line.index("|")) == at
     assert instant_under_cursor(("duration",), line.replace("|", ""), line.index("|")) is None

@@ -1,4 +1,4 @@
-"""What editors are told about a level is true: what is right passes, mistakes do not."""
+"""The editor schema accepts valid levels and rejects mistakes."""
 
 from __future__ import annotations
 
@@ -30,8 +30,7 @@ TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted(LEVELS.r
 @pytest.mark.parametrize(
     "text", [*TEXTS.values(), new_level_text("mine"), HARBOUR], ids=[*TEXTS, "template", "harbour"]
 )
-def test_levels_pass(text: str) -> None:
-    """An editor has nothing to say about what is right."""
+def test_editor_schema_accepts_valid_levels(text: str) -> None:
     assert complaints(text) == []
 
 
@@ -44,13 +43,13 @@ def test_levels_pass(text: str) -> None:
         ("id: harbour\n", "", "$: required"),
     ],
 )
-def test_mistakes_do_not(was: str, now: str, complaint: str) -> None:
-    """Of keys; `test_schema_agrees.py` tries their values."""
+def test_editor_schema_rejects_wrong_or_missing_keys(was: str, now: str, complaint: str) -> None:
+    """`test_schema_matches_loader.py` covers values."""
     assert was in HARBOUR
     assert complaint in complaints(HARBOUR.replace(was, now))
 
 
-def test_the_files_beside_the_levels_are_of_today(capsys: pytest.CaptureFixture[str]) -> None:
+def test_stored_schema_and_reference_table_are_up_to_date(capsys: pytest.CaptureFixture[str]) -> None:
     """The table in `docs/level-reference.md`, and the stored schema; `ACCEPT_GOLDENS=1` writes both."""
     readme = LEVELS.parent / "docs" / "level-reference.md"
     text = readme.read_text(encoding="utf-8")

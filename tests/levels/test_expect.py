@@ -1,4 +1,4 @@
-"""The language of claims: what it reads, what it refuses, and how it judges."""
+"""Claims: how they are parsed, rejected and evaluated."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ RESULT: dict[str, object] = {
         "contracts.no-lost-writes is kept",
     ],
 )
-def test_a_claim_that_the_result_keeps_is_held(text: str) -> None:
+def test_true_claim_holds(text: str) -> None:
     assert Expectation.parse(text).judge(RESULT) == ClaimHeld()
 
 
@@ -70,13 +70,13 @@ def test_a_claim_that_the_result_keeps_is_held(text: str) -> None:
         ("digest is 0123456789abcdef", "none"),
     ],
 )
-def test_a_claim_that_the_result_breaks_says_what_it_got(text: str, got: str) -> None:
+def test_false_claim_reports_the_actual_value(text: str, got: str) -> None:
     assert Expectation.parse(text).judge(RESULT) == ClaimFailed(text, got)
 
 
 @dataclass
 class World:
-    """A world that answers as told."""
+    """A cluster state with fixed answers."""
 
     leads: str | None = "n1"
     share: int | None = 990_000
@@ -120,16 +120,16 @@ class World:
         ("24s queue(n1) < 10", ClaimFailed("24s queue(n1) < 10", "12")),
     ],
 )
-def test_a_timed_claim_is_judged_on_the_world(text: str, judged: object) -> None:
+def test_timed_claim_is_judged_on_the_cluster_state(text: str, judged: object) -> None:
     assert Expectation.parse(text).judge_at(World()) == judged
 
 
-def test_a_group_that_offered_nothing_was_not_served() -> None:
+def test_served_claim_fails_for_a_group_without_requests() -> None:
     claim = Expectation.parse("24s served(eu, 2s) >= 99%")
     assert claim.judge_at(World(share=None)) == ClaimFailed(claim.text, "none")
 
 
-def test_a_timed_claim_knows_its_instant_and_arguments() -> None:
+def test_timed_claim_parses_its_instant_and_arguments() -> None:
     claim = Expectation.parse("24s served(eu, 500ms) >= 99.5%")
     assert (claim.at, claim.subject, claim.arguments) == (24_000_000, "served", ("eu", 500_000))
     assert (claim.op, claim.value) == (">=", Fraction(995, 1000))
@@ -194,14 +194,14 @@ def test_a_timed_claim_knows_its_instant_and_arguments() -> None:
         ("24s alive(n1) is maybe", "value: " + is_not("maybe", "loader.kind-answer")),
     ],
 )
-def test_what_is_no_claim_is_refused_in_words(text: str, complaint: str) -> None:
+def test_invalid_claim_is_rejected_with_an_explanation(text: str, complaint: str) -> None:
     with pytest.raises(BadInput) as refused:
         Expectation.parse(text)
     assert complaint in QuotableText(refused.value)
 
 
 @given(st.text(max_size=60))
-def test_any_text_is_a_claim_or_bad_input(text: str) -> None:
+def test_any_text_parses_as_a_claim_or_raises_bad_input(text: str) -> None:
     with suppress(BadInput):
         Expectation.parse(text)
 
@@ -225,8 +225,8 @@ def test_any_text_is_a_claim_or_bad_input(text: str) -> None:
         ("uptime.ceilings.one_history >= 1%", ""),
     ],
 )
-def test_a_false_claim_knows_the_figure_that_would_make_it_true(text: str, figure: str) -> None:
-    """Unless it would say nothing then."""
+def test_false_claim_suggests_the_figure_that_would_make_it_true(text: str, figure: str) -> None:
+    """Unless the claim would then be trivial."""
     failed = Expectation.parse(text).judge(RESULT)
     assert isinstance(failed, ClaimFailed)
     assert failed.figure == figure

@@ -1,4 +1,4 @@
-"""Levels as editors, shells and other systems leave them are the levels that they were."""
+"""A level is the same in any encoding that editors and shells produce."""
 
 from __future__ import annotations
 
@@ -14,15 +14,14 @@ FIRST = find_level("first-cut")
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-16-le"])
-def test_a_level_in_another_encoding_is_the_same(encoding: str) -> None:
-    """With the mark that Windows writes; without one nobody could tell."""
+def test_level_with_a_byte_order_mark_loads_the_same(encoding: str) -> None:
     mark = "\ufeff" if encoding[-3:] in ("-be", "-le") else ""
     level = load_bytes(f"{mark}{FIRST.source}".encode(encoding), "mine.yaml")
     assert (level.hash, level.source) == (FIRST.hash, FIRST.source)
 
 
-def test_the_case_of_an_ending_does_not_matter(tmp_path: Path) -> None:
-    """As a path, and in a folder of more levels."""
+def test_file_extension_is_case_insensitive(tmp_path: Path) -> None:
+    """Both for a path and in a folder of levels."""
     text = FIRST.source.replace("id: first-cut", "id: mine")
     (tmp_path / "mine.YAML").write_text(text, encoding="utf-8")
     assert find_level(str(tmp_path / "mine.YAML")).id == find_level("mine", [tmp_path]).id == "mine"
@@ -30,8 +29,8 @@ def test_the_case_of_an_ending_does_not_matter(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("key", ["capgame", "deadline", "at"])
-def test_a_no_break_space_after_a_key_is_named(key: str) -> None:
-    """Nobody can see it, and what YAML says of it helps nobody."""
+def test_no_break_space_after_a_key_is_reported(key: str) -> None:
+    """It is invisible, and YAML's own error doesn't help."""
     text = FIRST.source.replace(f"{key}: ", f"{key}:\u00a0", 1)
     line = text.split(f"{key}:\u00a0")[0].count("\n") + 1
     with refusal(f"mine:{line}:…: " + quote("loader.no-break-space") + ": " + is_not(f"{key}:", "loader.plain-space")):
@@ -47,7 +46,7 @@ def test_a_no_break_space_after_a_key_is_named(key: str) -> None:
         ("\n  - at: ", "\n  -\u00a0at: ", quote("loader.indent")),
     ],
 )
-def test_a_no_break_space_is_named_wherever_yaml_wants_a_blank(good: str, typed: str, told: str) -> None:
+def test_no_break_space_is_reported_wherever_yaml_needs_a_space(good: str, typed: str, told: str) -> None:
     assert good in FIRST.source
     with refusal("mine:…:…: " + quote("loader.no-break-space") + ": …" + told):
         load_text(FIRST.source.replace(good, typed, 1), "mine")

@@ -30,13 +30,13 @@ def test_listed_values_include_the_preset_in_order():
     assert level.hash == load_text(LEVEL, "cash.yaml").hash
 
 
-def test_without_listed_values_a_stock_is_divided_evenly_and_shares_go_by_region():
+def test_default_knob_values_cover_the_stock_and_the_regions():
     settings = plan_settings(configure_run(load_text(LEVEL, "cash.yaml")))
     assert settings["stand-in-limit"] == tuple(map(str, range(0, 101, 5)))
     assert {"us:90 eu:10", "us:10 eu:90", "even"} <= set(settings["shares"])
 
 
-def test_a_sentence_without_a_place_for_the_value_and_a_bad_value_are_reported_together():
+def test_missing_placeholder_and_bad_value_in_a_setting_are_reported_together():
     with pytest.raises(BadInput) as refused:
         with_setting("stand-in-limit: {say: Overdraw, values: [0, lots]}")
     assert [(problem.thing, problem.value) for problem in refused.value.problems] == [

@@ -42,7 +42,7 @@ def section(title: str) -> str:
 
 
 def first_cells(title: str) -> list[str]:
-    """The texts in backticks of a table's first column, without YAML's quotes."""
+    """Return the code spans in a table's first column, without YAML's quotes."""
     rows = [line for line in section(title).splitlines() if line.startswith("| `")]
     cells = [re.split(r"(?<!\\) \| ", row)[0].replace("\\|", "|") for row in rows]
     return [text.strip('"') for cell in cells for text in re.findall(r"`([^`]+)`", cell)]
@@ -70,16 +70,14 @@ def test_every_fragment_of_the_reference_loads(fragment: str) -> None:
     assert schema_only_report(load_text(HOST + fragment, "host.yaml")).clean
 
 
-def test_the_playtest_holds(tmp_path: Path) -> None:
-    """Copied as it stands."""
+def test_documented_playtest_passes(tmp_path: Path) -> None:
     path = tmp_path / "late.playtest.yaml"
     path.write_text(PLAYTEST, encoding="utf-8")
     playtest = load_playtest(path)
     assert [run_play(playtest.level, play).failed for play in playtest.plays] == [()]
 
 
-def test_every_cut_can_be_read() -> None:
-    """Each in the language of its fault."""
+def test_every_documented_cut_parses() -> None:
     texts = first_cells("The cut language")
     assert len(texts) >= 14
     for text in texts:
@@ -91,21 +89,18 @@ def test_every_cut_can_be_read() -> None:
             parse_cut(text)
 
 
-def test_every_claim_can_be_read() -> None:
-    """All of the table."""
+def test_every_documented_claim_parses() -> None:
     texts = first_cells("Claims")
     assert len(texts) >= 12
     for text in texts:
         assert Expectation.parse(text).text == text
 
 
-def test_every_rule_is_explained() -> None:
-    """In the order in which they speak."""
+def test_every_lint_rule_is_documented_in_order() -> None:
     assert first_cells("Lint rules") == ["schema", *(rule.name for rule in LINT_RULES)]
 
 
 @pytest.mark.parametrize("command", sorted(set(re.findall(r"`(capgame [a-z]+)\b", TUTORIAL + REFERENCE))))
-def test_every_command_is_there(command: str, capsys: pytest.CaptureFixture[str]) -> None:
-    """By its help."""
+def test_every_documented_command_exists(command: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run([*shlex.split(command)[1:], "--help"]) == 0
     assert capsys.readouterr().out.startswith(command)

@@ -1,6 +1,6 @@
-"""A level that is wrong is refused with everything that is wrong with it, each with its place and what to write.
+"""An invalid level is rejected with all its errors, each with a position and advice.
 
-`tests/golden/level-errors.txt` holds the sabotage (lines with `-` become lines with `+`) and the whole complaint.
+`tests/golden/level-errors.txt` holds the edits (lines with `-` become lines with `+`) and the expected errors.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ def complaint_of(text: str) -> str:
 
 
 def complaints() -> str:
-    """The golden has the sabotage as well: what is replaced, by what, and below a rule the complaint."""
+    """Return the golden file's text: each edit, a rule, and the error that the edit causes now."""
     told = []
     for case in GOLDEN.read_text(encoding="utf-8").partition(FOOTER)[0].split("\n\n"):
         change = case.partition("----\n")[0]
@@ -36,11 +36,11 @@ def complaints() -> str:
     return "\n\n".join(told) + "\n"
 
 
-def test_a_sabotaged_level_says_what_where_and_what_instead() -> None:
+def test_level_errors_match_the_golden_file() -> None:
     check_golden_with_messages(GOLDEN, complaints)
 
 
-def test_all_complaints_come_at_once_in_the_order_of_the_file() -> None:
+def test_all_errors_are_reported_at_once_in_file_order() -> None:
     wrong = HARBOUR.replace("act: 1", "act: one").replace("n3 | n1 n2", "n9 | n8")
     wrong = (
         wrong.replace("uptime: 93%", "uptime: 93")
@@ -69,32 +69,32 @@ def test_all_complaints_come_at_once_in_the_order_of_the_file() -> None:
     ],
     ids=["a misspelt verb", "no list", "no verbs", "a misspelt knob of moves", "a misspelt knob of the plan"],
 )
-def test_one_mistake_is_one_complaint(was: str, now: str) -> None:
-    """What the plays and the lesson do with the moves and knobs of such a list is right, for all that anybody knows."""
+def test_one_mistake_gives_one_error(was: str, now: str) -> None:
+    """The plays and the lesson that use the invalid list aren't reported too."""
     complaint = complaint_of(HARBOUR.replace(was, now))
     assert len(complaint.splitlines()) == 1, complaint
 
 
-def test_a_knob_out_of_range_says_the_range() -> None:
+def test_knob_out_of_range_error_gives_the_range() -> None:
     complaint = complaint_of(HARBOUR.replace("pre-vote: on", "election-timeout: 1h"))
     assert complaint.startswith(
         "harbour.yaml:12:40: strategies.raft.election-timeout: " + is_not("1h", "strategies.takes-time")
     )
 
 
-def test_a_play_sets_a_knob_out_of_range_before_it_sets_one_that_no_plan_may() -> None:
+def test_invalid_knob_value_is_reported_before_the_knob_being_outside_the_plan() -> None:
     complaint = complaint_of(HARBOUR.replace("{election-timeout: 2s}", "{reads: never}"))
     assert complaint.startswith(
         "harbour.yaml:36:20: plays[1].knobs.reads: " + is_not("never", "strategies.takes-choice")
     )
 
 
-def test_a_play_that_names_a_strategy_takes_its_first_offer() -> None:
+def test_play_may_name_a_strategy_as_its_offer() -> None:
     level = load_text(HARBOUR.replace("strategy: plain", "strategy: raft"))
     assert level.plays[1].strategy == "raft"
 
 
-def test_strings_of_a_level_cannot_steer_the_terminal() -> None:
+def test_control_characters_are_escaped_in_level_errors() -> None:
     complaint = complaint_of(HARBOUR.replace("seed: oil", 'seed: "\\e[31m\\u202eoil"'))
     assert complaint.startswith("harbour.yaml:17:7: seed: " + is_not("?[31m?oil", "values.seed-length"))
 
@@ -127,11 +127,11 @@ def test_strings_of_a_level_cannot_steer_the_terminal() -> None:
         ),
     ],
 )
-def test_what_is_hardly_yaml_is_refused_quickly_and_in_words(data: bytes, complaint: str) -> None:
+def test_malformed_yaml_is_rejected_with_a_clear_error(data: bytes, complaint: str) -> None:
     with pytest.raises(BadInput) as refused:
         load_bytes(data, "x.yaml")
     assert QuotableText(refused.value).startswith(complaint)
 
 
-def test_numbers_of_any_length_are_texts() -> None:
+def test_very_long_number_is_reported_as_text() -> None:
     assert "'999999" in complaint_of(HARBOUR.replace("act: 1", "act: " + "9" * 1500))

@@ -1,4 +1,4 @@
-"""A level file becomes plain frozen data in integers, with a hash of what decides a run, and is found by its name."""
+"""Loading a level gives frozen integer data and a hash of everything that affects a run."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def first_cut() -> Level:
     return catalogue.find_level("first-cut")
 
 
-def test_the_first_cut_is_the_level_that_the_rules_print(first_cut: Level) -> None:
+def test_first_cut_loads_with_its_expected_values(first_cut: Level) -> None:
     cluster = first_cut.cluster
     assert (first_cut.id, first_cut.title, first_cut.act, first_cut.number) == ("first-cut", "The First Cut", 1, 1)
     assert [(region.name, region.nodes) for region in cluster.regions] == [("us", ("n1", "n2")), ("eu", ("n3",))]
@@ -53,7 +53,7 @@ def test_the_first_cut_is_the_level_that_the_rules_print(first_cut: Level) -> No
     assert first_cut.shipped
 
 
-def test_every_shipped_level_is_named_for_its_id_and_claims_what_can_be_judged() -> None:
+def test_every_play_of_every_shipped_level_has_valid_claims() -> None:
     levels = catalogue.load_all_levels()
     assert "first-cut" in [level.id for level in levels]
     for level in levels:
@@ -62,8 +62,8 @@ def test_every_shipped_level_is_named_for_its_id_and_claims_what_can_be_judged()
             assert [Expectation.parse(text, None) for text in play.expect], f"{play.where}: claims nothing"
 
 
-def test_a_level_is_plain_data_in_whole_numbers() -> None:
-    """What travels to a worker process or into a replay has no places of a file in it, and nothing rounds."""
+def test_level_contains_only_plain_data_and_no_floats() -> None:
+    """It is sent to worker processes and stored in replays."""
     assert strange(load_text(HARBOUR)) == []
 
 
@@ -92,12 +92,12 @@ def test_defaults_are_filled_in() -> None:
     assert level.workload.keys is None
 
 
-def test_without_moves_nothing_is_allowed() -> None:
+def test_level_without_a_moves_section_allows_no_moves() -> None:
     lines = [line for line in HARBOUR.splitlines() if not line.startswith(("moves:", "    moves:", "lesson:"))]
     assert load_text("\n".join(lines)).moves.allow == ()
 
 
-def test_the_source_travels_and_reads_back_to_the_same_level(first_cut: Level) -> None:
+def test_level_source_reloads_to_the_same_hash(first_cut: Level) -> None:
     again = load_text(first_cut.source)
     assert again.hash == first_cut.hash
     assert not again.shipped
@@ -113,7 +113,7 @@ def test_the_source_travels_and_reads_back_to_the_same_level(first_cut: Level) -
         ("seed: oil", "number: 3\nseed: oil"),
     ],
 )
-def test_a_translation_keeps_the_hash(was: str, now: str) -> None:
+def test_prose_and_plays_do_not_change_the_hash(was: str, now: str) -> None:
     assert was in HARBOUR
     assert load_text(HARBOUR.replace(was, now)).hash == load_text(HARBOUR).hash
 
@@ -129,11 +129,11 @@ def test_a_translation_keeps_the_hash(was: str, now: str) -> None:
         ("seed: oil", "seed: gas"),
     ],
 )
-def test_what_decides_a_run_changes_the_hash(was: str, now: str) -> None:
+def test_rule_changes_change_the_hash(was: str, now: str) -> None:
     assert load_text(HARBOUR.replace(was, now)).hash != load_text(HARBOUR).hash
 
 
-def test_a_level_in_a_folder_of_ones_own_is_found_and_listed(tmp_path: Path) -> None:
+def test_level_in_a_user_folder_is_found_and_listed(tmp_path: Path) -> None:
     (tmp_path / "deep").mkdir()
     (tmp_path / "deep" / "harbour.yaml").write_text(HARBOUR)
     (tmp_path / "harbour.playtest.yaml").write_text("- name: not a level\n")
@@ -147,7 +147,7 @@ def test_a_file_that_is_not_named_for_its_level_is_refused(tmp_path: Path) -> No
         catalogue.find_level("port", (tmp_path,))
 
 
-def test_an_unknown_id_names_the_nearest() -> None:
+def test_unknown_level_id_gets_a_suggestion() -> None:
     with refusal(
         "level: " + is_not("first-cat", "records.a-level-id") + " — " + quote("errors.did-you-mean", names="first-cut…")
     ):
@@ -167,14 +167,14 @@ def test_a_huge_file_is_refused_after_its_first_megabyte(tmp_path: Path) -> None
         catalogue.find_level(str(path))
 
 
-def test_a_level_comes_through_a_pipe(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_level_can_be_read_from_stdin(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(HARBOUR.encode())))
     assert catalogue.find_level("-").id == "harbour"
 
 
 @pytest.mark.parametrize(("deadline", "thing"), [("250", "deadline"), ("{read: 250, write: 400ms}", "deadline.read")])
-def test_a_deadline_without_its_unit_is_one_finding_under_its_own_key(deadline: str, thing: str) -> None:
-    """Whether seconds or milliseconds were meant nobody knows: both are offered."""
+def test_deadline_without_a_unit_gives_one_error_at_its_key(deadline: str, thing: str) -> None:
+    """The advice offers both seconds and milliseconds."""
     with pytest.raises(BadInput) as refused:
         load_text(catalogue.find_level("first-cut").source.replace("deadline: 400ms", f"deadline: {deadline}"))
     (problem,) = refused.value.problems

@@ -1,4 +1,4 @@
-"""A level with locks says what they protect, or its first job would have nowhere to go."""
+"""A level with locks must name the resource that they protect."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An author's file: others write to it too, disks fill up, and nothing is lost."""
+"""The editor's file: external changes and full disks never lose text."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ def opened(folder: Path, text: str = "id: night\n") -> OpenFile:
     return OpenFile(path, folder / "drafts")
 
 
-def test_what_somebody_else_wrote_is_seen_once_it_stands_still(tmp_path: Path) -> None:
-    """As editors write: in two goes, or by renaming another file over it."""
+def test_external_change_is_reported_once_the_file_is_stable(tmp_path: Path) -> None:
+    """Editors may write in two steps, or rename another file over it."""
     file = opened(tmp_path)
     assert file.look() is None
     file.path.write_text("id: ni")
@@ -37,7 +37,7 @@ def test_what_somebody_else_wrote_is_seen_once_it_stands_still(tmp_path: Path) -
     assert [file.look(), file.look()] == [None, b"id: other\n"]
 
 
-def test_saving_over_somebody_elses_text_keeps_it(tmp_path: Path) -> None:
+def test_saving_over_an_external_change_keeps_a_backup(tmp_path: Path) -> None:
     file = opened(tmp_path)
     file.path.write_text("theirs\n")
     kept = file.save("mine\n")
@@ -46,7 +46,7 @@ def test_saving_over_somebody_elses_text_keeps_it(tmp_path: Path) -> None:
     assert file.save("mine again\n") is None
 
 
-def test_a_file_that_cannot_be_written_is_named_and_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_save_is_reported_and_leaves_the_file_unchanged(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = opened(tmp_path)
     file.path.chmod(0o444)
     with refusal("night.yaml…read-only…" + quote("loader.text-kept")):
@@ -62,7 +62,7 @@ def test_a_file_that_cannot_be_written_is_named_and_stays(tmp_path: Path, monkey
     assert file.path.read_text() == "id: night\n"
 
 
-def test_a_draft_outlives_the_game_until_it_is_saved(tmp_path: Path) -> None:
+def test_draft_persists_until_the_file_is_saved(tmp_path: Path) -> None:
     file = opened(tmp_path)
     assert file.draft() is None
     file.keep_draft("id: night\n# not yet saved\n")

@@ -1,4 +1,4 @@
-"""A folder with a manifest is a campaign, and no bad file hides the others."""
+"""A folder with a manifest is a campaign. One bad file doesn't hide the others."""
 
 import json
 import shutil
@@ -27,13 +27,13 @@ def test_the_shipped_campaigns_are_packs():
     assert {level.campaign for level in catalogue.levels} == {pack.id for pack in catalogue.packs}
 
 
-def test_levels_follow_the_order_and_those_left_out_come_last(tmp_path):
+def test_pack_levels_follow_the_manifest_order_with_unlisted_ones_last(tmp_path):
     pack = write_pack(tmp_path / "My Outages", "alpha", "bravo", "zulu", order=["zulu", "bravo"])
     levels = levels_in_campaign(load_catalogue([pack]).levels, "my-outages")
     assert [(level.id, level.number) for level in levels] == [("zulu", 1), ("bravo", 2), ("alpha", 3)]
 
 
-def test_packs_follow_their_positions(tmp_path):
+def test_packs_are_sorted_by_position(tmp_path):
     write_pack(tmp_path / "early", "one", position=0)
     write_pack(tmp_path / "late", "one")
     ids = [pack.id for pack in load_catalogue([tmp_path]).packs]
@@ -84,7 +84,7 @@ def test_a_pack_does_not_change_the_hash_of_a_level(tmp_path):
         ("pack.toml", b""),
     ],
 )
-def test_a_bad_file_is_reported_and_hides_nothing(tmp_path, name, content):
+def test_bad_file_in_a_pack_is_reported_and_the_other_levels_load(tmp_path, name, content):
     pack = write_pack(tmp_path / "mine", "one", "two")
     (pack / name).parent.mkdir(exist_ok=True)
     (pack / name).write_bytes(content)
@@ -116,7 +116,7 @@ def test_the_advice_for_a_missing_id_is_the_name_of_the_file(tmp_path):
     assert quote("loader.add", example="id: two-coasts") in capgame("run", str(tmp_path / "two-coasts.yaml")).stderr
 
 
-def test_other_files_are_ignored(tmp_path):
+def test_pack_ignores_files_that_are_not_levels(tmp_path):
     pack = write_pack(tmp_path / "mine", "one")
     for name in ("README.md", "._one.yaml", "one.playtest.yaml", "level.schema.json"):
         (pack / name).write_text("anything")
@@ -172,6 +172,6 @@ def test_sweep_finds_a_level_in_a_pack(tmp_path):
 
 
 @pytest.mark.parametrize(("key", "meant"), [("name", "title"), ("levels", "order")])
-def test_a_common_word_in_the_manifest_points_to_its_key(tmp_path, key, meant):
+def test_wrong_manifest_key_gets_a_suggestion(tmp_path, key, meant):
     (problem,) = read_pack(write_pack(tmp_path / "mine", "one", **{key: "x"})).problems
     assert quote("errors.did-you-mean", names=meant) == problem.advice

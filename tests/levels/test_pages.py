@@ -1,4 +1,4 @@
-"""What the pager reads when several things happen at once."""
+"""The pager's text when several things happen at once."""
 
 from __future__ import annotations
 
@@ -11,8 +11,7 @@ from capgame.levels.sections.rules import ScriptedPage
 FIRST_CUT = find_level("first-cut")
 
 
-def test_where_the_author_speaks_nothing_is_added() -> None:
-    """Else each fault has its declared sentence."""
+def test_authored_page_text_replaces_the_default_sentences() -> None:
     cut = FIRST_CUT.faults[0]
     silent = replace(cut, word="crash", target="n2", say="")
     both = replace(FIRST_CUT, faults=(cut, silent))

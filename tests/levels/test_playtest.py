@@ -1,4 +1,4 @@
-"""Playtest files: plays of a level that is elsewhere, held against it."""
+"""Playtest files: plays for a level that is defined elsewhere."""
 
 from __future__ import annotations
 
@@ -27,16 +27,14 @@ def complaint_of(folder: Path, text: str) -> str:
     return QuotableText(str(refused.value).replace(str(path), "mine"))
 
 
-def test_plays_are_those_of_a_level_with_their_places(tmp_path: Path) -> None:
-    """By id."""
+def test_playtest_loads_a_level_by_id_and_records_play_positions(tmp_path: Path) -> None:
     playtest = load_playtest(written(tmp_path, "level: first-cut\nplays:\n" + LATE))
     (play,) = playtest.plays
     assert (playtest.level.id, play.name, play.moves) == ("first-cut", "late", ("41s route eu n1",))
     assert play.where.endswith("mine.playtest.yaml:3:5")
 
 
-def test_a_level_beside_it_is_found_from_there(tmp_path: Path) -> None:
-    """A path is one from the playtest's own folder."""
+def test_level_path_is_relative_to_the_playtest(tmp_path: Path) -> None:
     (tmp_path / "own.yaml").write_text(new_level_text("own"), encoding="utf-8")
     playtest = load_playtest(written(tmp_path, "level: own.yaml\nplays: [{name: idle, expect: [stars is 0]}]\n"))
     assert playtest.level.id == "own"
@@ -84,12 +82,10 @@ def test_a_level_beside_it_is_found_from_there(tmp_path: Path) -> None:
         ("- level\n", "mine:1:1: file: "),
     ],
 )
-def test_what_is_wrong_is_said_with_its_place(tmp_path: Path, text: str, complaint: str) -> None:
-    """As in a level."""
+def test_playtest_error_is_reported_with_its_position(tmp_path: Path, text: str, complaint: str) -> None:
     assert complaint in complaint_of(tmp_path, text)
 
 
-def test_what_is_wrong_with_the_level_has_its_place_there(tmp_path: Path) -> None:
-    """Not in the playtest."""
+def test_level_error_is_reported_in_the_level_file_not_the_playtest(tmp_path: Path) -> None:
     (tmp_path / "own.yaml").write_text(new_level_text("own").replace("act: 1", "act: one"), encoding="utf-8")
     assert "own.yaml:7:6: act: 'one'" in complaint_of(tmp_path, "level: own.yaml\nplays: []\n")

@@ -1,4 +1,4 @@
-"""`cluster.prefer`: a level may say who is to hold every key."""
+"""`cluster.prefer` names the nodes that hold every key."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 
 
 def with_prefer(said: str) -> str:
-    """The level with a line more in its cluster."""
+    """Return the level with this `cluster.prefer`."""
     text = HARBOUR.replace("cluster:\n", f"cluster:\n  prefer: {said}\n", 1)
     assert text != HARBOUR
     return text
 
 
-def test_the_order_reaches_the_ring() -> None:
-    """Whoever is named comes first for every key, the others follow in the level's order."""
+def test_preferred_nodes_come_first_in_the_ring() -> None:
+    """The others follow in the level's order."""
     level = load_text(HARBOUR)
     nodes = level.cluster.nodes
     assert build_geography(level).prefer == ()
@@ -40,7 +40,6 @@ def test_the_order_reaches_the_ring() -> None:
     [("[n1, n1]", quote("loader.named-once").pattern), ("[n1, n99]", quote("loader.a-node-here").pattern)],
     ids=("twice", "unknown"),
 )
-def test_who_cannot_be_preferred_is_refused(said: str, complaint: str) -> None:
-    """A name that is no node, and one that comes twice."""
+def test_duplicate_or_unknown_preferred_node_is_rejected(said: str, complaint: str) -> None:
     with pytest.raises(BadInput, match=complaint):
         load_text(with_prefer(said))

@@ -1,4 +1,4 @@
-"""What is wrong with the products of a level is said where it stands."""
+"""Errors in a level's products are reported at their positions."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ TEXT = (Path(__file__).parent / "two-products.yaml").read_text(encoding="utf-8")
         ("strategy: bank=majority", "strategy: bank=majorit", quote("loader.offers-here")),
     ],
 )  # fmt: skip
-def test_a_mistake_has_its_place(was: str, now: str, complaint: str) -> None:
+def test_product_error_is_reported_with_its_position(was: str, now: str, complaint: str) -> None:
     assert was in TEXT
     with pytest.raises(BadInput) as bad:
         load_text(TEXT.replace(was, now))

@@ -1,4 +1,4 @@
-"""The puzzle of whoever breaks a cluster, as a level's file has it."""
+"""A level's puzzle section, `chair`."""
 
 from __future__ import annotations
 
@@ -54,16 +54,16 @@ def filled(level: Level, word: str) -> list[str]:
     return [fault.target for fault in expand_placeholders(dict(level.chair.words)[word].fault, build_topology(level))]
 
 
-def test_places_are_filled_with_every_machine_once() -> None:
-    """What comes to the same on this cluster is one fault: `n1 n2 | *` and `n2 n1 | *`."""
+def test_placeholders_expand_to_each_distinct_fault_once() -> None:
+    """`n1 n2 | *` and `n2 n1 | *` are the same fault."""
     level = load_text(TEXT + CHAIR)
     assert filled(level, "pause") == ["n1", "n2", "n3"]
     assert filled(level, "split") == ["n1 n2 | *", "n1 n3 | *", "n2 n3 | *"]
     assert len(filled(level, "way")) == 6
 
 
-def test_a_script_costs_what_its_words_do() -> None:
-    """One that ends earlier than its word costs the same; one that no word allows has no price."""
+def test_script_price_is_the_sum_of_its_fault_prices() -> None:
+    """A shorter fault costs the same. A fault that the puzzle doesn't allow has no price."""
     chair = (level := load_text(TEXT + CHAIR)).chair
     assert chair is not None
     asleep = dict(chair.obvious)["asleep"]
@@ -116,19 +116,18 @@ def test_a_script_costs_what_its_words_do() -> None:
         ),
     ],
 )
-def test_what_is_wrong_is_said_at_its_key(was: str, now: str, says: str) -> None:
+def test_puzzle_error_is_reported_at_its_key(was: str, now: str, says: str) -> None:
     assert says in complaint(was, now)
 
 
-def test_only_what_changes_the_game_is_in_the_hash() -> None:
-    """Prices and what breaks the claim, not the words of the puzzle or its solution."""
+def test_hash_covers_puzzle_prices_but_not_puzzle_prose() -> None:
     told = CHAIR.replace("up to date", "new").replace("par: 3", "par: 3\n  afterwards: Ah.").replace("asleep", "nap")
     assert load_text(TEXT + told).hash == load_text(TEXT + CHAIR).hash
     dearer = CHAIR.replace("price: 1, is: {pause", "price: 2, is: {pause").replace("par: 3", "par: 4")
     assert load_text(TEXT + dearer).hash != load_text(TEXT + CHAIR).hash != load_text(TEXT).hash
 
 
-def test_a_puzzle_has_no_causes():
+def test_puzzle_with_causes_is_rejected():
     assert quote("errors.is-not-at-all", expected=quote("chair.no-causes")) in complaint(
         "chair:\n", "causes: {x: {was: One.}, y: {was: Two.}}\nchair:\n"
     )

@@ -1,4 +1,4 @@
-"""A strategy that cannot keep what customers ask for is no offer, and the level says so where it stands."""
+"""An offer whose strategy can't serve the workload is rejected at its position."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def complaint_of(text: str) -> str:
     return QuotableText(bad.value)
 
 
-def test_shares_of_a_register_are_refused_at_the_offer() -> None:
+def test_escrow_is_rejected_for_a_register_workload() -> None:
     shared = HARBOUR.replace("plain: {is: raft, unlock: first-win}", "plain: {is: escrow}")
     assert complaint_of(shared).splitlines()[0] == (
         "harbour.yaml:13:3: strategies.plain: "
@@ -33,8 +33,8 @@ def test_shares_of_a_register_are_refused_at_the_offer() -> None:
     )
 
 
-def test_a_share_is_for_somebody_who_is_there() -> None:
-    """What nobody held would be gone from the start; it is refused in the level, and in a plan."""
+def test_escrow_share_for_an_unknown_holder_is_rejected() -> None:
+    """Both in the level and in a plan, since the share would be lost from the start."""
     asked = "kind: register, keys: fresh, reads: 70%, retry: 1"
     box = HARBOUR.replace(asked, "kind: tickets, seats: 60, reserve: 90%, list: 10%")
     box = box.replace("  plain:", "  escrow: {shares: eu:50 n1:50}\n  plain:")
@@ -49,8 +49,8 @@ def test_a_share_is_for_somebody_who_is_there() -> None:
         configure_run(load_text(box), offer="escrow", knobs={"shares": "us:50 n9:50"})
 
 
-def test_a_lease_is_refused_where_no_directory_can_keep_it() -> None:
-    """Its primary would never serve; nor may a plan choose it."""
+def test_directory_lease_is_rejected_without_a_directory() -> None:
+    """Its primary would never serve. A plan can't choose it either."""
     leased = HARBOUR.replace("  plain:", "  pb: {is: primary-backup, lease: directory}\n  plain:")
     assert complaint_of(leased) == (
         "harbour.yaml:13:35: strategies.pb.lease: "
@@ -64,14 +64,14 @@ def test_a_lease_is_refused_where_no_directory_can_keep_it() -> None:
     assert "plan.knobs[1]: " + is_not("lease", "loader.directory-choice") in complaint_of(planned)
 
 
-def test_a_directory_agrees_whatever_is_chosen_for_it() -> None:
+def test_every_offer_of_a_directory_must_provide_consensus() -> None:
     bank = (Path(__file__).parent / "leased-bank.yaml").read_text(encoding="utf-8")
     either = bank.replace("{raft: {leader: c1}}", "{raft: {leader: c1}, majority: {}}")
     assert load_text(bank)
     assert "strategies.pb.lease: " + is_not("directory", "loader.no-directory") in complaint_of(either)
 
 
-def test_a_lock_without_agreement_is_refused() -> None:
+def test_crdt_is_rejected_for_a_lock_workload() -> None:
     asked = "kind: register, keys: fresh, reads: 70%, retry: 1"
     lock = HARBOUR.replace(asked, "kind: lock, hold: 150ms, locks: 4")
     lock = lock.replace("plain: {is: raft, unlock: first-win}", "crdt: {}")
@@ -80,26 +80,25 @@ def test_a_lock_without_agreement_is_refused() -> None:
     ) in complaint_of(lock)
 
 
-def test_each_product_is_looked_at_by_itself() -> None:
+def test_offers_are_validated_per_product() -> None:
     shared = PRODUCTS.replace("raft: {leader: n1}", "escrow: {}", 1)
     assert shared != PRODUCTS
     assert is_not("escrow", "loader.for-workload", kind="register") in complaint_of(shared)
 
 
-def test_a_pair_that_is_refused_is_not_complained_about_where_the_workload_is_wrong_itself() -> None:
-    """One mistake, one complaint."""
+def test_unsupported_offer_is_not_reported_if_the_workload_is_invalid() -> None:
     wrong = HARBOUR.replace("kind: register", "kind: registr").replace("raft: {leader", "escrow: {is: escrow, leader")
     assert "workload:" not in complaint_of(wrong)
 
 
-def test_every_offer_of_a_level_keeps_what_is_asked() -> None:
+def test_valid_level_offers_only_strategies_that_support_its_workload() -> None:
     level = load_text(HARBOUR)
     thing = sequential_model_of(level.workload)
     assert all(STRATEGIES[offer.strategy].refuses(thing) == "" for offer in level.offers)
 
 
 @pytest.mark.parametrize("habit", ["retry: 2", "identity: off", "roaming: 10%"])
-def test_workers_have_habits_of_their_own(habit: str) -> None:
+def test_lock_workload_rejects_request_client_options(habit: str) -> None:
     asked = "kind: register, keys: fresh, reads: 70%, retry: 1"
     lock = HARBOUR.replace(asked, f"kind: lock, hold: 150ms, locks: 4, {habit}")
     assert "workload: " + quote(

@@ -1,4 +1,4 @@
-"""One field is a key: read, refused in words, and told to authors and editors."""
+"""One annotated field declares a key: its parsing, its errors, its reference row and its schema."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -28,7 +28,7 @@ def read(text: str) -> Kettle:
     return validate_tree(Kettle, tree, collect_names(tree), "k.yaml", [])
 
 
-def test_a_file_spells_the_fields_that_are_keys() -> None:
+def test_annotated_fields_are_read_from_their_file_keys() -> None:
     assert read("litres: 3\nboils-in: 2m") == Kettle(3, 120_000_000)
     assert read("litres: 3") == Kettle(3)
 
@@ -59,13 +59,13 @@ def test_a_file_spells_the_fields_that_are_keys() -> None:
         ),
     ],
 )
-def test_what_is_wrong_is_said_with_its_place(text: str, complaint: str) -> None:
+def test_key_error_is_reported_with_its_position(text: str, complaint: str) -> None:
     with pytest.raises(BadInput) as refused:
         read(text)
     assert str(refused.value) == complaint
 
 
-def test_authors_and_editors_are_told_of_it() -> None:
+def test_declared_key_appears_in_the_reference_and_the_schema() -> None:
     assert [declared.row() for declared in declared_keys(Kettle).values()] == [
         ReferenceRow("", tr("reference.between", low=1, high=5), "", "how much it holds"),
         ReferenceRow("", tr("reference.a-time"), "1m30s", "how long one waits"),

@@ -1,4 +1,4 @@
-"""`cluster.shards`: a level may say which nodes hold the keys of a prefix."""
+"""`cluster.shards` names the nodes that hold the keys with a prefix."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 
 
 def sharded(nodes: str, offer: str) -> str:
-    """The level with one shard, and one offer more."""
+    """Return the level with one shard and an extra offer."""
     text = HARBOUR.replace("cluster:\n", f"cluster:\n  shards: {{k1: {nodes}}}\n", 1)
     return text.replace("  plain:", f"  {offer}: {{}}\n  plain:")
 
 
-def test_a_shard_that_a_region_lacks_is_refused_where_every_region_keeps_every_key() -> None:
-    """COPS: what a region's customers ask for, and what its writes depend on, is there."""
+def test_causal_strategy_rejects_a_shard_missing_from_a_region() -> None:
+    """As in COPS, every region must hold every key."""
     with pytest.raises(BadInput) as bad:
         load_text(sharded("[n1, n2]", "causal"), "harbour.yaml")
     assert str(bad.value) == (
@@ -32,5 +32,5 @@ def test_a_shard_that_a_region_lacks_is_refused_where_every_region_keeps_every_k
 
 
 @pytest.mark.parametrize(("nodes", "offer"), [("[n1, n3]", "causal"), ("[n1, n2]", "quorum")])
-def test_other_shards_are_taken(nodes: str, offer: str) -> None:
+def test_valid_shards_are_accepted(nodes: str, offer: str) -> None:
     assert load_text(sharded(nodes, offer)).cluster.shards == (("k1", tuple(nodes.strip("[]").split(", "))),)

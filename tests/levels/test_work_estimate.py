@@ -1,4 +1,4 @@
-"""A level is held to what a run of it would take, estimated before it runs."""
+"""A level's work is estimated before it runs, and limited."""
 
 import pytest
 from quotes import QuotableText, quote, refusal
@@ -35,7 +35,7 @@ def shift(nodes=3, rate=2000, strategy="raft", duration="15m", flap=""):
     return load_text(text, "shift.yaml")
 
 
-def test_a_level_that_would_run_for_hours_is_refused_with_what_to_do():
+def test_level_that_would_run_too_long_is_rejected_with_advice():
     with pytest.raises(BadInput) as refused:
         shift(nodes=15)
     (problem,) = refused.value.problems
@@ -47,7 +47,7 @@ def test_a_level_that_would_run_for_hours_is_refused_with_what_to_do():
     assert quote("loader.work-advice") in QuotableText(problem.advice)
 
 
-def test_a_cut_that_comes_and_goes_all_the_time_is_counted_each_time():
+def test_fast_flapping_cut_counts_towards_the_work_limit():
     with refusal("loader.too-much-work"):
         shift(rate=1, flap=", flap: {down: 10us, every: 20us}")
 
@@ -58,7 +58,7 @@ def test_a_hundred_thousand_operations_are_allowed_on_the_largest_region():
 
 
 @pytest.mark.parametrize("strategy", ["raft", "majority"])
-def test_the_estimate_is_within_three_times_of_a_run(strategy):
+def test_work_estimate_is_within_a_factor_of_three_of_a_run(strategy):
     level = shift(nodes=5, rate=40, strategy=strategy, duration="5s")
     events = run_level(level).result.events
     assert events / 3 < estimate_events(level) < events * 3

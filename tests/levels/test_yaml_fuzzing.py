@@ -1,4 +1,4 @@
-"""Whatever the bytes, out comes a level or bad input: never another exception, and never after long."""
+"""Any input gives a level or `BadInput`, never another exception."""
 
 from __future__ import annotations
 
@@ -30,19 +30,19 @@ def loads_or_is_refused(data: bytes) -> None:
 
 
 @given(st.binary(max_size=200))
-def test_any_bytes(data: bytes) -> None:
+def test_random_bytes_load_or_raise_bad_input(data: bytes) -> None:
     loads_or_is_refused(data)
 
 
 @given(st.lists(st.sampled_from(PIECES), max_size=24))
 @example(['"', "\\UFFFFFFFF", '"'])
-def test_any_pieces_of_yaml(pieces: list[str]) -> None:
+def test_random_yaml_fragments_load_or_raise_bad_input(pieces: list[str]) -> None:
     loads_or_is_refused("".join(pieces).encode())
 
 
 @settings(max_examples=75)
 @given(st.integers(0, len(HARBOUR) - 1), st.sampled_from(PIECES), st.integers(0, 12))
-def test_a_level_with_one_piece_written_over(at: int, piece: str, gone: int) -> None:
+def test_corrupted_level_loads_or_raises_bad_input(at: int, piece: str, gone: int) -> None:
     loads_or_is_refused(HARBOUR[:at] + piece.encode() + HARBOUR[at + gone :])
 
 
@@ -50,7 +50,7 @@ def test_a_level_with_one_piece_written_over(at: int, piece: str, gone: int) -> 
 @given(
     st.lists(st.sampled_from(range(len(LINES))), max_size=4), st.sampled_from(("{}", "[]", "[a]", "{a: b}", "", "9"))
 )
-def test_a_level_with_values_of_the_wrong_shape(places: list[int], shape: str) -> None:
+def test_level_with_wrongly_shaped_values_loads_or_raises_bad_input(places: list[int], shape: str) -> None:
     lines = list(LINES)
     for place in places:
         key, colon, _ = lines[place].partition(b":")
@@ -60,7 +60,7 @@ def test_a_level_with_values_of_the_wrong_shape(places: list[int], shape: str) -
 
 @settings(max_examples=50)
 @given(st.integers(0, 60), st.sampled_from(("{}", "[]", "[[]]", "{a: {b: c}}", "''", "[{}]")))
-def test_a_level_with_one_inner_value_of_the_wrong_shape(which: int, shape: str) -> None:
+def test_level_with_a_wrongly_shaped_inner_value_loads_or_raises_bad_input(which: int, shape: str) -> None:
     parts = HARBOUR.split(b": ")
     which %= len(parts) - 1
     value, comma, rest = parts[which + 1].partition(b",")

@@ -55,7 +55,7 @@ def findings(tmp_path_factory):
         yield lambda *changes: lint_level(changed(*changes), pool, remembered).findings
 
 
-def test_the_right_offer_may_win_three_stars_without_a_move(findings):
+def test_choice_level_may_give_three_stars_without_a_move(findings):
     assert findings() == ()
     assert "stars" in {finding.rule for finding in findings(("lesson: {choice: on}\n", ""))}
 
@@ -81,7 +81,7 @@ def test_a_losing_offer_is_tried_with_numeric_knobs(findings):
     assert "tune r 1" in finding.rerun_command
 
 
-def test_a_choice_that_makes_no_difference_is_reported(findings):
+def test_choice_that_makes_no_difference_is_reported(findings):
     (finding,) = findings(("uptime: 75%", "uptime: 40%"), (", expect: [outcome is lost]", ""))
     assert finding.rule == "choice"
     assert tr("lint.choice-same") in finding.happened
@@ -105,12 +105,12 @@ def test_all_offers_may_win_if_they_need_different_moves(findings):
     assert findings(ALLOW_READS, RAFT_WINS) == ()
 
 
-def test_naming_a_move_brings_back_the_rule_that_nothing_wins_alone(findings):
+def test_lesson_that_names_a_move_restores_the_idle_must_lose_rule(findings):
     found = findings(ALLOW_READS, RAFT_WINS, ("{choice: on}", "{choice: on, without: [reads]}"))
     assert {finding.rule for finding in found} == {"left-alone", "lesson"}
 
 
-def test_a_new_choice_needs_no_new_parts():
+def test_choice_level_gets_no_nothing_new_warning():
     again = ("id: pick", "id: again"), ("act: 2", "act: 3")
     assert list(pack_warnings([changed(), changed(*again)], [])) == []
     plain = changed(*again, ("lesson: {choice: on}\n", ""))

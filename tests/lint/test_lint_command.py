@@ -1,4 +1,4 @@
-"""`capgame lint`, `new` and `schema` as a shell sees them."""
+"""The commands `lint`, `new` and `schema`."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ CAPGAME = [sys.executable, "-m", "capgame"]
 
 @pytest.fixture
 def quick(tmp_path: Path) -> Path:
-    """A level that is found wanting in a few short runs: nothing happens in it for long."""
+    """A level that fails the lint within a few short runs."""
     text = (Path(__file__).parent / "small.yaml").read_text(encoding="utf-8")
     path = tmp_path / "quick.yaml"
     path.write_text(text.replace("id: small", "id: quick").replace("for: 18s", "for: 1s"), encoding="utf-8")
@@ -34,8 +34,8 @@ def quick(tmp_path: Path) -> Path:
 
 
 @pytest.mark.slow
-def test_findings_are_one_document(quick: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 1; each finding says the rule, the place, what was tried, what happened, and how to see it again."""
+def test_lint_json_lists_findings_and_exits_1(quick: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Each finding has its rule, position, trial, outcome and a command that repeats it."""
     assert run(["lint", str(quick), "--json", "--jobs", "1"]) == 1
     document = json.loads(capsys.readouterr().out)
     assert list(document) == ["format", "clean", "levels", "pack"]
@@ -53,8 +53,7 @@ def test_findings_are_one_document(quick: Path, capsys: pytest.CaptureFixture[st
         assert all(finding.values())
 
 
-def test_findings_can_be_read_and_pasted(quick: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """A line a rule; prose stays within 80 cells, places and commands are whole."""
+def test_lint_text_wraps_prose_but_not_paths_or_commands(quick: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lint", str(quick), "--jobs", "1"]) == 1
     lines = capsys.readouterr().out.splitlines()
     assert tr("pages.lint-ok", rule="schema") in lines
@@ -64,8 +63,8 @@ def test_findings_can_be_read_and_pasted(quick: Path, capsys: pytest.CaptureFixt
     assert all(line.strip().startswith(("capgame run ", str(quick), "quick (")) for line in long)
 
 
-def test_the_schema_alone_takes_no_run(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """All mistakes of all files of a folder, each with its place; playtests are no levels."""
+def test_fast_lint_reports_schema_errors_without_running(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """It covers every file of a folder except playtests."""
     (tmp_path / "one.yaml").write_text(new_level_text("one"), encoding="utf-8")
     (tmp_path / "two.yaml").write_text(new_level_text("two").replace("act: 1", "act: one"), encoding="utf-8")
     (tmp_path / "three.yaml").write_text(new_level_text("four"), encoding="utf-8")
@@ -80,7 +79,7 @@ def test_the_schema_alone_takes_no_run(tmp_path: Path, capsys: pytest.CaptureFix
 
 @pytest.mark.slow
 def test_the_shipped_levels_have_no_schema_findings(capsys: pytest.CaptureFixture[str]) -> None:
-    """No path means all of them; an id will do as well."""
+    """Without a path, all are linted. An id works too."""
     assert run(["lint", "--fast"]) == 0
     assert run(["lint", "--fast", "first-cut"]) == 0
     assert "first-cut" in capsys.readouterr().out
@@ -90,10 +89,9 @@ def test_the_shipped_levels_have_no_schema_findings(capsys: pytest.CaptureFixtur
     "words",
     [["none.yaml"], ["no-such-level"], ["some.playtest.yaml"], ["--jobs", "0"], ["--jobs", "many"], ["--watch", "-"]],
 )
-def test_what_cannot_be_read_is_no_finding(
+def test_bad_lint_argument_exits_2_with_empty_stdout(
     words: list[str], capsys: pytest.CaptureFixture[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Exit 2, nothing on standard output."""
     monkeypatch.chdir(tmp_path)
     assert run(["lint", *words]) == 2
     said = capsys.readouterr()
@@ -101,21 +99,18 @@ def test_what_cannot_be_read_is_no_finding(
     assert words[-1] in said.err
 
 
-def test_an_empty_folder_has_no_levels(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Nothing found is not the same as clean."""
+def test_linting_an_empty_folder_is_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lint", str(tmp_path)]) == 2
     assert tr("cli.a-folder-of-levels", suffix=".yaml") in capsys.readouterr().err
 
 
-def test_one_document_does_not_go_on(capsys: pytest.CaptureFixture[str]) -> None:
-    """`--json` and `--watch` exclude each other."""
+def test_lint_rejects_json_with_watch(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lint", "--json", "--watch"]) == 2
     assert "--watch" in capsys.readouterr().err
 
 
 @pytest.mark.slow
-def test_watching_sees_a_change_and_ends_with_130(tmp_path: Path) -> None:
-    """A file is told about again when it changes, and when it comes to be."""
+def test_lint_watch_reports_a_change_and_exits_130_on_interrupt(tmp_path: Path) -> None:
     path = tmp_path / "mine.yaml"
     path.write_text(new_level_text("mine"), encoding="utf-8")
     command = [*CAPGAME, "lint", "--fast", "--watch", str(tmp_path)]
@@ -139,8 +134,7 @@ def test_watching_sees_a_change_and_ends_with_130(tmp_path: Path) -> None:
             shell.kill()
 
 
-def test_new_writes_over_nothing(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Not over a file, nor where no file can be, nor under a name that no level has."""
+def test_new_rejects_an_existing_or_invalid_path(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "mine.yaml"
     path.write_text("mine", encoding="utf-8")
     for name in (str(path), str(tmp_path / "no" / "where.yaml"), str(tmp_path / "My Level.yaml"), "level"):
@@ -149,14 +143,13 @@ def test_new_writes_over_nothing(tmp_path: Path, capsys: pytest.CaptureFixture[s
     assert path.read_text(encoding="utf-8") == "mine"
 
 
-def test_the_template_is_a_level_of_its_own() -> None:
-    """Its id and title are the author's, its schema is beside it."""
+def test_template_takes_its_id_and_title_from_the_name() -> None:
     assert new_level_text("two-clocks").splitlines()[4:6] == ["id: two-clocks", "title: Two clocks"]
     assert new_level_text("two-clocks") != find_level("first-cut").source
 
 
-def test_a_new_level_may_begin_as_another(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Whole, with its comments; only its names are the author's. What is no level leaves no file."""
+def test_new_like_copies_a_level_under_a_new_name(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Comments are kept. An unknown source level leaves no file."""
     path = tmp_path / "my-cut.yaml"
     assert run(["new", str(path), "--like", "first-cut"]) == 0
     assert quote("cli.new-like", id="first-cut") in QuotableText(capsys.readouterr().out)

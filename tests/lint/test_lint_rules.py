@@ -1,4 +1,4 @@
-"""Each sabotaged copy of a sound level is found, by the rule that it breaks and by no other."""
+"""Each deliberately broken copy of a valid level triggers exactly the expected lint rules."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ SABOTAGE: dict[str, tuple[list[Change], list[str]]] = {
 
 @pytest.fixture(scope="module")
 def report(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Linted]:
-    """Lint the level with changes. Sabotage that changes no run costs none."""
+    """Lint the level with changes. Runs that a change doesn't affect are cached."""
     remembered = OutcomeCache(tmp_path_factory.mktemp("runs"))
 
     def changed(*changes: Change) -> LintReport:
@@ -99,7 +99,7 @@ def report(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Linted]:
 
 
 @pytest.mark.slow
-def test_no_move_is_a_trick_where_nothing_wins_as_well(monkeypatch: pytest.MonkeyPatch, report: Linted) -> None:
+def test_tricks_rule_is_silent_if_idling_also_wins(monkeypatch: pytest.MonkeyPatch, report: Linted) -> None:
     monkeypatch.setattr("capgame.lint.variations.OTHER_NIGHTS", 1)
     found = report(*SABOTAGE["left alone it is won"][0], (ALLOW, "allow: [route, freeze]"))
     rules = {finding.rule for finding in found.findings}
@@ -107,16 +107,17 @@ def test_no_move_is_a_trick_where_nothing_wins_as_well(monkeypatch: pytest.Monke
     assert "tricks" not in rules
 
 
-def test_the_level_itself_is_clean(report: Linted) -> None:
-    """Nothing but notes, and every rule was held against it."""
+def test_unmodified_level_passes_every_lint_rule(report: Linted) -> None:
     found = report()
     assert found.clean
     assert len(found.rules) == 17
 
 
 @pytest.mark.parametrize("name", sample_cases(SABOTAGE, 7))
-def test_the_right_rule_speaks(name: str, monkeypatch: pytest.MonkeyPatch, report: Linted) -> None:
-    """It, and those that are about the same thing. Where other seeds are not the point, one of them is enough."""
+def test_broken_level_triggers_exactly_the_expected_rules(
+    name: str, monkeypatch: pytest.MonkeyPatch, report: Linted
+) -> None:
+    """One other seed is enough, except for the `robust` rule."""
     changes, rules = SABOTAGE[name]
     if "robust" not in rules:
         monkeypatch.setattr("capgame.lint.variations.OTHER_NIGHTS", 1)
@@ -125,8 +126,7 @@ def test_the_right_rule_speaks(name: str, monkeypatch: pytest.MonkeyPatch, repor
     assert list(dict.fromkeys(spoken)) == rules
 
 
-def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: Linted) -> None:
-    """The command can be pasted."""
+def test_finding_has_its_trial_outcome_and_rerun_command(report: Linted) -> None:
     changes, _ = SABOTAGE["eight seconds are too long"]
     (finding,) = [finding for finding in report(*changes).findings if not finding.is_note]
     assert finding.tried == tr("linter.answering-late", play=tr("linter.the-reference"), late="8s")
@@ -139,8 +139,8 @@ def test_a_finding_says_what_was_tried_what_happened_and_how_to_see_it(report: L
 
 
 @pytest.mark.slow
-def test_a_level_may_say_that_foresight_is_its_lesson(report: Linted) -> None:
-    """Then a move at 0:00 may win it; else the finding names the move that wins most, once an offer."""
+def test_foresight_lesson_allows_a_winning_move_at_the_start(report: Linted) -> None:
+    """Otherwise there is one finding per offer, which names the best such move."""
     early = [finding for finding in report((CALLED, "")).findings if not finding.is_note]
     assert [finding.tried for finding in early] == [
         tr("linter.foresight", name=offer, moves="0s route eu n1") for offer in ("raft", "pb-async")
@@ -150,15 +150,14 @@ def test_a_level_may_say_that_foresight_is_its_lesson(report: Linted) -> None:
     assert report((CALLED, ""), (LESSON, said)).clean
 
 
-def test_a_mistake_that_tempts_is_asked_for(report: Linted) -> None:
-    """A note, where no play makes one and is lost."""
+def test_level_without_a_tempting_losing_play_gets_a_note(report: Linted) -> None:
     assert report().findings == ()
     honest = ("outcome is lost, counts.stale-read", "counts.stale-read")
     assert [(finding.rule, finding.is_note) for finding in report(honest).findings] == [("tempting", True)]
 
 
-def test_a_level_without_a_lesson_may_be_won_by_anybody(report: Linted) -> None:
-    """And the lint says that nothing is held to be lost."""
+def test_level_without_a_lesson_may_be_won_by_idling(report: Linted) -> None:
+    """The lint adds a note about the missing lesson."""
     changes, _ = SABOTAGE["left alone it is won"]
     found = report(*changes, (f"{LESSON}\n", ""))
     assert {(finding.rule, finding.is_note) for finding in found.findings} == {

@@ -1,4 +1,4 @@
-"""What the lint tries, without playing it."""
+"""Which trials the lint generates. Nothing is run."""
 
 from __future__ import annotations
 
@@ -43,20 +43,19 @@ FIRST_CUT = find_level("first-cut")
 
 
 def level(*moves: str, pages: tuple[int, ...] = ()) -> tuple[Level, Play]:
-    """First Cut, which pages at 14 s, with more pages and another reference."""
+    """Return The First Cut, which pages at 14 s, with extra pages and another reference play."""
     play = Play("reference", moves=moves)
     more = tuple(ScriptedPage(at * S, "look") for at in pages)
     return replace(FIRST_CUT, plays=(play,), pages=more), play
 
 
-def test_a_moves_page_is_the_latest_before_it() -> None:
-    """Or none; one that rings at that very instant counts."""
+def test_move_belongs_to_the_latest_page_at_or_before_it() -> None:
     played, _ = level(pages=(20,))
     assert [latest_page_time(played, at * S) for at in (13, 14, 19, 20, 50)] == [None, 14 * S, 14 * S, 20 * S, 20 * S]
 
 
-def test_the_moves_of_a_page_are_late_together() -> None:
-    """The first comes 8 s after the page, the others keep their distance; other pages have delays of their own."""
+def test_delayed_trial_shifts_the_moves_of_each_page_together() -> None:
+    """The first comes 8 s after its page, and the others keep their spacing."""
     moves = ("1s route us n2", "16s route eu n1", "17s route us n1", "33s route eu home")
     assert delayed_trial(*level(*moves, pages=(32,))).moves == (
         "1s route us n2",
@@ -66,14 +65,12 @@ def test_the_moves_of_a_page_are_late_together() -> None:
     )
 
 
-def test_who_is_slow_already_is_not_delayed() -> None:
-    """Nine seconds after the page are late enough."""
+def test_move_that_is_already_late_is_not_delayed() -> None:
     played, play = level("23s route eu n1")
     assert delayed_trial(played, play) == trial_of_play(played, play)
 
 
-def test_other_seeds_are_ten_and_always_the_same() -> None:
-    """And none is the level's own, however it is spelt."""
+def test_trials_use_ten_fixed_seeds_other_than_the_default() -> None:
     played, play = level()
     there = replace(played, seed="a3")
     seeds = [one.seed for one in other_night_trials(there, play)]
@@ -82,8 +79,8 @@ def test_other_seeds_are_ten_and_always_the_same() -> None:
     assert seeds == [one.seed for one in other_night_trials(there, play)]
 
 
-def test_each_unkind_night_asks_for_another() -> None:
-    """Eight good ones are enough, and there are ten."""
+def test_each_failed_seed_adds_a_trial_on_another() -> None:
+    """Eight good seeds are enough, out of at most ten."""
     played, play = level("16s route eu n1")
     nights = other_night_trials(played, play)
     good, bad = TrialOutcome(make_result(stars=3)), TrialOutcome(make_result(stars=2))
@@ -97,16 +94,14 @@ def test_each_unkind_night_asks_for_another() -> None:
         assert robust.trials(played, known) == nights[:asked]
 
 
-def test_the_lesson_is_taken_out() -> None:
-    """By its verbs, or the whole plan."""
+def test_trial_without_the_lesson_drops_its_moves_or_plan() -> None:
     played, play = level("16s route eu n1", "17s freeze n3")
     assert trial_without_lesson(played, play).moves == ("17s freeze n3",)
     planned = replace(play, knobs=(("reads", "local"),))
     assert trial_without_lesson(replace(played, lesson=Lesson(("plan",))), planned) == trial_of_play(played, play)
 
 
-def test_tricks_are_every_offer_everywhere() -> None:
-    """Everybody to each node once moves are taken, and every move but the lesson's, undoing and `home` at each page."""
+def test_trick_trials_cover_every_offer_node_and_non_lesson_move() -> None:
     assert len(list(route_all_to_one_node_trials(FIRST_CUT))) == 6
     assert next(one.moves for one in route_all_to_one_node_trials(FIRST_CUT)) == ("14s route us n1", "14s route eu n1")
     assert list(single_move_trials(FIRST_CUT)) == []  # the only verb is the lesson's
@@ -115,8 +110,8 @@ def test_tricks_are_every_offer_everywhere() -> None:
     assert tried == [("14s freeze n1",), ("14s freeze n2",), ("14s freeze n3",)]
 
 
-def test_what_changes_nothing_is_not_tried() -> None:
-    """A verb that the strategy does not know, and a knob turned to where it is."""
+def test_no_op_moves_are_not_tried() -> None:
+    """These are verbs that the strategy lacks, and tuning a knob to its current value."""
     rules = replace(FIRST_CUT.moves, allow=("transfer", "tune"), knobs=("reads",))
     tried = [
         (one.offer, one.moves[0].removeprefix("14s ")) for one in single_move_trials(replace(FIRST_CUT, moves=rules))
@@ -130,8 +125,7 @@ def test_what_changes_nothing_is_not_tried() -> None:
     ]
 
 
-def test_rules_share_their_runs() -> None:
-    """The same run by another name is the same trial."""
+def test_equivalent_trials_are_equal_so_that_rules_share_runs() -> None:
     trials = [one for rule in LINT_RULES for one in rule.trials(FIRST_CUT, {})]
     assert len(set(trials)) < len(trials)
     idle = next(play for play in FIRST_CUT.plays if play.name == "idle")
@@ -140,17 +134,15 @@ def test_rules_share_their_runs() -> None:
     assert trial_of_play(FIRST_CUT, spelt) == LintTrial("pb-async", "KIWI", (), ("3s route us n1", "16s route eu n1"))
 
 
-def test_a_level_without_reference_is_no_accident() -> None:
-    """Only what needs none is tried."""
+def test_level_without_a_reference_gets_only_idle_and_opening_trials() -> None:
     bare = replace(FIRST_CUT, plays=())
     assert reference_play(bare) is None
     needless = {*idle_trials(bare), *opening_move_trials(bare)}
     assert {one for rule in LINT_RULES for one in rule.trials(bare, {})} == needless
 
 
-def test_somebody_knows_what_will_come() -> None:
-    """Every move that changes something at the very start, and all of the reference at once; not where nobody is at the
-    console before the first page."""
+def test_opening_trials_make_every_move_at_time_zero() -> None:
+    """So does one trial with all the reference's moves. There are none if the console opens at the first page."""
     played, _ = level("16s route eu n1", "20s route us n2")
     tried = [one.moves for one in opening_move_trials(replace(played, moves=replace(played.moves, from_page=False)))]
     assert ("0s route eu n1",) in tried
@@ -160,8 +152,7 @@ def test_somebody_knows_what_will_come() -> None:
     assert next(one.moves for one in route_all_to_one_node_trials(called)) == ("14s route us n1", "14s route eu n1")
 
 
-def test_the_reference_is_timed_anew_on_each_night() -> None:
-    """Its moves count from the pages of that night."""
+def test_reference_moves_follow_the_pages_of_each_seed() -> None:
     text = FIRST_CUT.source.replace("at: 12s", "at: 10s..16s").replace("[16s route", "[page 1 + 2s route")
     played = load_text(text)
     play = reference_play(played)
@@ -172,8 +163,8 @@ def test_the_reference_is_timed_anew_on_each_night() -> None:
     }
 
 
-def test_a_level_that_costs_processes_is_named() -> None:
-    """No level is called clean or wrong for want of memory."""
+def test_lost_worker_makes_the_lint_undecided() -> None:
+    """Running out of memory must not make a level look clean or broken."""
 
     class Fragile(InlinePool):
         def submit(self, _: object) -> Future[Any]:
@@ -187,8 +178,8 @@ def test_a_level_that_costs_processes_is_named() -> None:
         lint_level(FIRST_CUT, Fragile(), OutcomeCache(None))
 
 
-def test_an_ending_says_by_what() -> None:
-    """Shares are cut off, so that what missed a promise never reads as kept; refused moves are told."""
+def test_ending_lists_missed_promises_and_refused_moves() -> None:
+    """Shares are truncated, so that a missed promise never reads as kept."""
     kept = {"value": 0.99999, "slo": 0.99, "spent": 1, "budget": 2}
     missed = {"value": 0.929999, "slo": 0.93, "spent": 3, "budget": 2}
     moves = [{"at_us": 16 * S, "text": "route eu n1", "result": "refused", "why": "nothing is left"}]
@@ -207,8 +198,7 @@ def test_an_ending_says_by_what() -> None:
     )
 
 
-def test_schema_findings_keep_place_value_and_advice() -> None:
-    """One a problem."""
+def test_schema_findings_keep_position_value_and_advice() -> None:
     text = (Path(__file__).parent / "small.yaml").read_text(encoding="utf-8")
     text = text.replace("uptime: 72%", "uptime: 72").replace("act: 1", "act: one")
     with pytest.raises(BadInput) as refused:

@@ -1,4 +1,4 @@
-"""What `capgame new` writes, linted whole."""
+"""The level that `capgame new` writes passes the full lint."""
 
 from __future__ import annotations
 
@@ -11,8 +11,7 @@ from capgame.i18n import tr
 
 
 @pytest.mark.slow
-def test_a_new_level_is_clean(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """It can be won, and two workers find so as well as one."""
+def test_new_level_passes_the_lint(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = str(tmp_path / "my-level.yaml")
     assert run(["new", path]) == 0
     assert f"capgame lint {path}" in capsys.readouterr().out

@@ -1,4 +1,4 @@
-"""What the lint says of the nights that a class would get."""
+"""The lint's report on how fair a level is across seeds."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ OWN, OTHERS = trial_of_play(LEVEL, PLAY), other_night_trials(LEVEL, PLAY)
 
 
 def scored(*scores: int) -> dict[LintTrial, TrialOutcome]:
-    """The reference wins its own night, and the others with these; 0 is lost."""
+    """Return outcomes in which the reference wins its own seed, and has these scores on others. 0 is a loss."""
     ends = {True: {"outcome": "won", "stars": 3}, False: {"outcome": "lost", "stars": 0}}
     outcomes = [TrialOutcome(make_result(score=score, **ends[score > 0])) for score in (900, *scores)]
     return dict(zip((OWN, *OTHERS), outcomes, strict=False))
 
 
-def test_nights_are_as_even_as_their_scores() -> None:
-    """The lowest, the median and the highest; nothing of a level that is not won at all."""
+def test_seed_statistics_give_lowest_median_and_highest_score() -> None:
+    """There are none if the level is never won."""
     known = scored(905, 880, 910, 890, 930, 850, 900, 901)
     told = quote(
         "linter.nights", won=8, tried=8, scores=tr("linter.scores", lowest=850, highest=930, median=901), blind=""
@@ -40,16 +40,16 @@ def test_nights_are_as_even_as_their_scores() -> None:
     assert night_statistics(LEVEL, {}) is None
 
 
-def test_a_night_that_is_lost_is_a_warning() -> None:
-    """With the command that plays it; enough others are won, so the level stays clean."""
+def test_one_lost_seed_is_only_a_warning() -> None:
+    """It comes with the command that repeats it."""
     (warning,) = _judge_robust(LEVEL, scored(905, 880, 0, 890, 930, 850, 900, 901, 870))
     assert warning.is_note
     assert QuotableText(warning.tried).startswith(quote("linter.loses", lost=1, count=9))
     assert warning.rerun_command.startswith("capgame run first-cut")
 
 
-def test_the_last_run_that_is_foreseen_is_the_last_but_for_bad_luck(monkeypatch) -> None:
-    """Whoever waits is not told that all is done while the other nights are still to come."""
+def test_progress_reaches_its_total_only_at_the_end(monkeypatch) -> None:
+    """It must not look finished while the other seeds are still to come."""
     told: list[tuple[int, int]] = []
     begun = []
 
@@ -66,8 +66,8 @@ def test_the_last_run_that_is_foreseen_is_the_last_but_for_bad_luck(monkeypatch)
     assert [done == of for done, of in told] == [False] * (len(told) - 1) + [True]
 
 
-def test_other_nights_are_begun_with_the_reference_and_forgotten_if_it_loses(monkeypatch) -> None:
-    """They mostly are asked for next. Nobody waits for them then, and they are in no report."""
+def test_other_seeds_start_early_and_are_cancelled_if_the_reference_loses(monkeypatch) -> None:
+    """They are usually needed next. Cancelled trials aren't counted in the report."""
     nights: list[Future[OutcomeDict]] = []
 
     def begin(_pool: object, _level: object, trials: dict[LintTrial, bool]) -> list[Future[OutcomeDict]]:

@@ -1,4 +1,4 @@
-"""What a lint remembers of earlier ones. Nothing is played here."""
+"""The lint's cache of trial outcomes. Nothing is run."""
 
 from __future__ import annotations
 
@@ -23,14 +23,12 @@ KNOWN = {
 }
 
 
-def test_what_was_kept_comes_back(tmp_path: Path) -> None:
-    """To the last digit, in another process too; prose does not matter."""
+def test_cached_outcomes_round_trip_and_ignore_prose_changes(tmp_path: Path) -> None:
     OutcomeCache(tmp_path).store(LEVEL, KNOWN)
     assert OutcomeCache(tmp_path).load(replace(LEVEL, story="Once more.")) == KNOWN
 
 
-def test_what_may_have_changed_is_played_again(tmp_path: Path) -> None:
-    """Another level, and a run whose plays claim something else now."""
+def test_changed_level_or_claims_invalidate_cached_outcomes(tmp_path: Path) -> None:
     OutcomeCache(tmp_path).store(LEVEL, KNOWN)
     claims = replace(LEVEL.plays[0], expect=("stars is 0",))
     assert OutcomeCache(tmp_path).load(replace(LEVEL, plays=(claims, *LEVEL.plays[1:]))) == {OTHER: LOST_EARLY}
@@ -38,8 +36,7 @@ def test_what_may_have_changed_is_played_again(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("harm", ["", "{", "[]", "\x00"])
-def test_a_damaged_cache_is_none(tmp_path: Path, harm: str) -> None:
-    """Whatever is in it, and wherever it was cut off."""
+def test_damaged_outcome_cache_is_ignored(tmp_path: Path, harm: str) -> None:
     remembered = OutcomeCache(tmp_path)
     remembered.store(LEVEL, KNOWN)
     (file,) = tmp_path.iterdir()
@@ -49,8 +46,7 @@ def test_a_damaged_cache_is_none(tmp_path: Path, harm: str) -> None:
     assert remembered.load(LEVEL) == KNOWN
 
 
-def test_a_cache_that_cannot_be_written_is_no_problem(tmp_path: Path) -> None:
-    """Nor one that nobody wants."""
+def test_unwritable_or_disabled_outcome_cache_is_harmless(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("", encoding="utf-8")
     for remembered in (OutcomeCache(tmp_path / "file"), OutcomeCache(None)):
         remembered.store(LEVEL, KNOWN)
@@ -58,8 +54,7 @@ def test_a_cache_that_cannot_be_written_is_no_problem(tmp_path: Path) -> None:
         remembered.remove_expired()
 
 
-def test_what_nobody_asked_for_in_a_month_is_removed(tmp_path: Path) -> None:
-    """And nothing else."""
+def test_only_expired_cache_files_are_removed(tmp_path: Path) -> None:
     for name in ("old", "new"):
         (tmp_path / name).touch()
     os.utime(tmp_path / "old", (0, 0))

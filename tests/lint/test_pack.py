@@ -1,4 +1,4 @@
-"""What a lint says of several levels together."""
+"""The lint's warnings about several levels together."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def won(score: int) -> TrialOutcome:
 
 
 def outcomes(level: Level, **scores: int) -> dict[LintTrial, TrialOutcome]:
-    """All is lost but these plays; spell blanks `_`."""
+    """Return outcomes in which only the named plays win. Write spaces in names as `_`."""
     found = dict.fromkeys(idle_trials(level), LOST_EARLY)
     return found | {
         trial_of_play(level, play): won(scores[name]) if (name := play.name.replace(" ", "_")) in scores else LOST_EARLY
@@ -35,8 +35,7 @@ def outcomes(level: Level, **scores: int) -> dict[LintTrial, TrialOutcome]:
     }
 
 
-def test_a_level_says_how_each_strategy_wins() -> None:
-    """By the play that scores most, or by being left alone."""
+def test_best_win_per_strategy_is_the_highest_scoring_play() -> None:
     assert best_win_per_strategy(FIRST_CUT, outcomes(FIRST_CUT, reference=800)) == {
         "raft": "reference",
         "primary-backup": "",
@@ -46,8 +45,8 @@ def test_a_level_says_how_each_strategy_wins() -> None:
     )
 
 
-def test_no_strategy_wins_everywhere_or_nowhere() -> None:
-    """Where one level or two offer it, they may be about it."""
+def test_strategy_that_wins_every_level_or_none_gets_a_warning() -> None:
+    """Winning everywhere is allowed if only one or two levels offer it."""
     table = strategy_standings([
         ("one", {"raft": "reference", "crdt": "", "chain": "reference", "quorum": "x"}),
         ("two", {"raft": "left alone", "crdt": "", "chain": "reference", "quorum": ""}),
@@ -59,8 +58,7 @@ def test_no_strategy_wins_everywhere_or_nowhere() -> None:
     assert QuotableText(said["raft"]).startswith(quote("linter.wins-all"))
 
 
-def test_levels_that_clash_or_bring_nothing_are_named() -> None:
-    """Ids, places in an act, and a level that repeats the one before."""
+def test_clashing_or_repetitive_levels_get_warnings() -> None:
     again = replace(FIRST_CUT, id="again", number=2, path="again.yaml")
     twin = replace(FIRST_CUT, path="other/first-cut.yaml")
     assert [(w.rule, w.tried) for w in pack_warnings([FIRST_CUT, again], [])] == [("nothing-new", "again")]
@@ -71,8 +69,8 @@ def test_levels_that_clash_or_bring_nothing_are_named() -> None:
     ]
 
 
-def test_a_folder_is_a_pack(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Warnings are no findings; one level alone is none."""
+def test_linting_a_folder_adds_pack_warnings(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """They don't fail the lint, and a single level gets none."""
     for name in ("one", "two"):
         (tmp_path / f"{name}.yaml").write_text(new_level_text(name), encoding="utf-8")
     assert run(["lint", "--fast", str(tmp_path)]) == 0

@@ -1,4 +1,4 @@
-"""What a puzzle says of itself is played: each rule finds the puzzle that breaks it."""
+"""The lint checks a puzzle's statements about itself by running them."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def found(**chair):
     return {finding.rule for finding in report.findings if not finding.is_note}
 
 
-def test_a_shipped_puzzle_is_clean_and_says_what_breaks_it_alone():
+def test_shipped_puzzle_is_clean_and_lists_its_single_fault_breaks():
     report = lint_level(SOUND, InlinePool(), OutcomeCache(None))
     assert (report.clean, report.findings) == (True, ())
     assert "cut" in report.audit.single_fault_breaks
@@ -45,11 +45,11 @@ def test_a_shipped_puzzle_is_clean_and_says_what_breaks_it_alone():
         ({"remedy": SOUND.offers[0].name}, {"remedy"}),
     ],
 )
-def test_what_is_not_so_is_found(chair, rules):
+def test_false_puzzle_statement_triggers_its_rule(chair, rules):
     assert found(**{"par": "2", "script": [InlineMapping(CUT)], "obvious": None, **chair}) == rules
 
 
-def test_a_fault_that_breaks_most_puzzles_by_itself_is_named():
+def test_fault_that_alone_breaks_most_puzzles_is_reported():
     def of(*alone):
         audits = [(str(number), PuzzleAudit((), 0, words)) for number, words in enumerate(alone)]
         return [finding.tried for finding in find_skeleton_keys(audits)]

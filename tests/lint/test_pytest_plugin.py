@@ -1,4 +1,4 @@
-"""The pytest plugin: what is collected, what a failure says, and that it costs other projects nothing."""
+"""The pytest plugin: what it collects, how it reports failures, and that it doesn't slow other projects."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ plays:
 
 
 def short_level() -> str:
-    """A level that takes a moment; two of its plays are false in it."""
+    """Return a short level in which two plays have false claims."""
     text = new_level_text("mine")
     for was, now in SHORT:
         assert was in text
@@ -45,15 +45,15 @@ def short_level() -> str:
 
 @pytest.fixture
 def project(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytest.Pytester:
-    """Somebody's project, with a level and a playtest."""
+    """A user's project with a level and a playtest."""
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")  # others' plugins would be imported anew for each run
     pytester.makefile(".yaml", mine=short_level())
     pytester.makefile(".playtest.yaml", mine=PLAYTEST)
     return pytester
 
 
-def test_playtests_are_collected_everywhere(project: pytest.Pytester) -> None:
-    """A play's name is its node id; levels in folders that nobody asked for are left alone."""
+def test_playtests_are_collected_from_any_folder(project: pytest.Pytester) -> None:
+    """A play's name is its node id. Levels in unconfigured folders aren't collected."""
     below = project.mkdir("below")
     for name in ("mine.yaml", "mine.playtest.yaml"):
         (project.path / name).rename(below / name)
@@ -61,7 +61,7 @@ def test_playtests_are_collected_everywhere(project: pytest.Pytester) -> None:
     found.stdout.fnmatch_lines(["below/mine.playtest.yaml::calm", "*::wishful", "2 tests collected*"])
 
 
-def test_a_new_level_is_found_where_it_was_made(project: pytest.Pytester) -> None:
+def test_level_in_the_root_folder_is_collected(project: pytest.Pytester) -> None:
     """`capgame new mine.yaml`, then `pytest`."""
     found = project.runpytest_inprocess(*PLUGIN, "--collect-only", "-q")
     found.stdout.fnmatch_lines(["mine.yaml::reference", "5 tests collected*"])
@@ -70,8 +70,8 @@ def test_a_new_level_is_found_where_it_was_made(project: pytest.Pytester) -> Non
 @pytest.mark.parametrize(
     "asked", [("mine.yaml",), ("-o", "capgame_levels=."), ("nights/levels", "-o", "capgame_levels=nights")]
 )
-def test_levels_are_collected_where_they_are_asked_for(project: pytest.Pytester, asked: tuple[str, ...]) -> None:
-    """Named, or in a folder that is configured; other YAML is nobody's business."""
+def test_named_or_configured_levels_are_collected(project: pytest.Pytester, asked: tuple[str, ...]) -> None:
+    """Other YAML files are ignored."""
     folder = project.mkdir("nights") / "levels"
     folder.mkdir()
     (folder / "mine.yaml").write_text(short_level(), encoding="utf-8")
@@ -83,8 +83,7 @@ def test_levels_are_collected_where_they_are_asked_for(project: pytest.Pytester,
     assert "compose" not in found.stdout.str()
 
 
-def test_a_folder_of_levels_needs_no_configuration(project: pytest.Pytester) -> None:
-    """`levels` at the top is where they are."""
+def test_top_level_levels_folder_is_collected_by_default(project: pytest.Pytester) -> None:
     levels = project.mkdir("levels")
     (levels / "mine.yaml").write_text(short_level(), encoding="utf-8")
     found = project.runpytest_inprocess(*PLUGIN, "--collect-only", "-q", "levels")
@@ -95,8 +94,8 @@ def got(expected: str, found: str) -> str:
     return tr("loader.expected-got", expected=expected, got=found)
 
 
-def test_a_failure_says_expected_got_when_and_how_to_see_it(project: pytest.Pytester) -> None:
-    """And nothing else: no traceback of ours."""
+def test_failure_shows_expected_actual_time_and_rerun_command(project: pytest.Pytester) -> None:
+    """There is no traceback."""
     found = project.runpytest_inprocess(*PLUGIN, "mine.playtest.yaml")
     found.assert_outcomes(passed=1, failed=1)
     found.stdout.fnmatch_lines(
@@ -111,15 +110,14 @@ def test_a_failure_says_expected_got_when_and_how_to_see_it(project: pytest.Pyte
     assert "truth is 100%" not in found.stdout.str()
 
 
-def test_a_levels_own_play_is_named_by_its_command(project: pytest.Pytester) -> None:
-    """`--play`."""
+def test_failure_of_a_level_play_suggests_the_play_option(project: pytest.Pytester) -> None:
     found = project.runpytest_inprocess(*PLUGIN, "mine.yaml::idle")
     found.assert_outcomes(failed=1)
     found.stdout.fnmatch_lines([f"  {got('outcome is lost', 'won')}, *", "again: capgame run *mine.yaml --play idle"])
 
 
-def test_a_broken_file_is_one_error_with_every_place(project: pytest.Pytester) -> None:
-    """The others are collected."""
+def test_broken_playtest_is_one_collection_error_with_all_positions(project: pytest.Pytester) -> None:
+    """Other files are still collected."""
     project.makefile(".playtest.yaml", broken="level: mine.yaml\nplays: [{name: a, moves: [soon], seed: U}]\n")
     both = ("mine.playtest.yaml", "broken.playtest.yaml")
     found = project.runpytest_inprocess(*PLUGIN, "--continue-on-collection-errors", *both)
@@ -128,8 +126,8 @@ def test_a_broken_file_is_one_error_with_every_place(project: pytest.Pytester) -
     found.stdout.no_fnmatch_line("*Traceback*")
 
 
-def test_stale_figures_are_written_anew(project: pytest.Pytester) -> None:
-    """Where only a number is wrong; everything else in the file stays, and what a play is to prove still fails."""
+def test_capgame_update_rewrites_stale_figures(project: pytest.Pytester) -> None:
+    """The rest of the file is unchanged, and a false claim about the outcome still fails."""
     text = """\
 level: mine.yaml
 plays:
@@ -152,8 +150,7 @@ plays:
     again.assert_outcomes(passed=1)
 
 
-def test_other_projects_pay_nothing(tmp_path: Path) -> None:
-    """A run that collects no play imports the plugin, and nothing of ours beside it."""
+def test_plugin_imports_nothing_heavy_in_unrelated_projects(tmp_path: Path) -> None:
     (tmp_path / "test_theirs.py").write_text("def test_theirs():\n    pass\n", encoding="utf-8")
     (tmp_path / "data").mkdir()
     (tmp_path / "data" / "theirs.yaml").write_text("capgame: 1\n", encoding="utf-8")
@@ -174,13 +171,13 @@ def test_other_projects_pay_nothing(tmp_path: Path) -> None:
 
 @pytest.fixture
 def other_project(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytest.Pytester:
-    """A project with one test, and nothing of capgame's."""
+    """A project with one test and no capgame files."""
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     pytester.makepyfile(test_theirs="def test_theirs():\n    pass\n")
     return pytester
 
 
-def test_foreign_files_are_left_alone(other_project: pytest.Pytester) -> None:
+def test_plugin_ignores_foreign_yaml_files(other_project: pytest.Pytester) -> None:
     files = {
         "menu.playtest.yaml": b"steps:\n  - click: start\n",
         "levels/boss.playtest.yaml": b"level: 3\nplays:\n  - {name: rush, expect: [score > 100]}\n",
@@ -198,7 +195,7 @@ def test_foreign_files_are_left_alone(other_project: pytest.Pytester) -> None:
     found.stdout.no_fnmatch_line("*= capgame =*")
 
 
-def test_unreadable_files_are_left_alone(other_project: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_plugin_ignores_unreadable_files(other_project: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     """Opening is patched, because root may read a file whatever its mode."""
     other_project.makefile(".yaml", private="capgame: 1")
     other_project.makefile(".playtest.yaml", private=PLAYTEST)
@@ -260,7 +257,7 @@ def test_a_claim_without_a_level_is_one_failing_test(other_project: pytest.Pytes
     other_project.runpytest_inprocess(*PLUGIN).assert_outcomes(passed=1, failed=1)
 
 
-def test_a_playtest_is_recognized_however_it_is_saved(other_project: pytest.Pytester) -> None:
+def test_playtest_is_recognized_in_any_encoding_or_yaml_style(other_project: pytest.Pytester) -> None:
     text = "level: 'first-cut'  # ours\r\nplays:\r\n  - name: idle\r\n"
     for encoding in ("utf-8-sig", "utf-16"):
         (other_project.path / f"{encoding}.playtest.yaml").write_bytes(text.encode(encoding))

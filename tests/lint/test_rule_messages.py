@@ -1,4 +1,4 @@
-"""What rules say of runs that came out badly, without playing any."""
+"""The findings of lint rules for given outcomes. Nothing is run."""
 
 from __future__ import annotations
 
@@ -23,8 +23,7 @@ DISORDER = {"ceilings": {"majority": 0.9, "one_history": 0.8, "any_replica": 1.0
         ("ceilings", {"uptime": DISORDER}, "majority <= one-history <= any-replica: 0.9000, 0.8000, 1.0000"),
     ],
 )
-def test_a_rule_speaks_of_a_run_that_breaks_it(name: str, ended: dict[str, Any], said: str) -> None:
-    """And of no other."""
+def test_rule_reports_only_a_run_that_breaks_it(name: str, ended: dict[str, Any], said: str) -> None:
     rule = next(rule for rule in LINT_RULES if rule.name == name)
     good, bad = (
         dict.fromkeys(rule.trials(LEVEL, {}), TrialOutcome(make_result(**how)))

@@ -1,4 +1,4 @@
-"""Which runs of a lint are simulated together."""
+"""How a lint's trials are grouped into tasks."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from capgame.lint.trials import LintTrial
 from capgame.runtime.pools.base import InlinePool
 
 
-def test_very_many_runs_of_one_setting_are_several_tasks() -> None:
-    """Or a level with one offer would be linted by one process. Each has about as much to do."""
+def test_many_trials_of_one_configuration_are_split_evenly_into_tasks() -> None:
+    """Otherwise a level with one offer would be linted by one process."""
     tasks: list[dict[LintTrial, bool]] = []
 
     class Asked(InlinePool):

@@ -35,7 +35,7 @@ def unset_key_reads_as(folder: Path, value, level: str = "strict-serializable") 
 
 
 @pytest.mark.parametrize("level", ["read-uncommitted", "read-committed", "read-atomic", "strict-serializable"])
-def test_an_unset_key_may_read_as_zero_with_a_note(tmp_path: Path, level: str) -> None:
+def test_unset_key_may_read_as_zero_with_a_note(tmp_path: Path, level: str) -> None:
     report = unset_key_reads_as(tmp_path, 0, level).end()
     sentence = tr("nodes.unset-zero", node="n0", key=9)
     assert report.verdict == "valid"
@@ -52,7 +52,7 @@ def test_an_unset_key_that_reads_as_null_needs_no_note(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("garbage", [-1, 7, "", "0", False, 0.5, []])
 @pytest.mark.parametrize("unset", [0, None])
-def test_other_values_that_nobody_wrote_stay_invalid(tmp_path: Path, unset, garbage) -> None:
+def test_other_unwritten_values_are_garbage_reads(tmp_path: Path, unset, garbage) -> None:
     story = unset_key_reads_as(tmp_path, unset, "read-uncommitted")
     story.op(2, "txn", [["r", 5, None]], [["r", 5, garbage]])
     report = story.end()
@@ -68,7 +68,7 @@ def test_zero_after_a_write_is_as_stale_as_null(tmp_path: Path, level: str, expe
     assert story.end().verdict == expected
 
 
-def test_check_accepts_zero_only_when_told(tmp_path: Path) -> None:
+def test_check_accepts_zero_only_with_the_initial_option(tmp_path: Path) -> None:
     story, history = unset_key_reads_as(tmp_path, 0), str(tmp_path / "h.edn")
     story.end()
     assert capgame("test", "--look", str(story.path), "--history", history).returncode == 0
@@ -117,7 +117,7 @@ def test_counters_have_maelstroms_share_of_adds(workload: str, share: float, del
 
 @needs_processes
 @pytest.mark.parametrize(("service", "expected"), [("lww-kv", [tr("nodes.maelstrom-lww")]), ("seq-kv", [])])
-def test_a_run_that_uses_lww_kv_is_told_that_maelstrom_never_merges(tmp_path: Path, service: str, expected) -> None:
+def test_using_lww_kv_adds_a_note_about_maelstrom(tmp_path: Path, service: str, expected) -> None:
     program = script(tmp_path, f"if kind == 'init': send(me, {service!r}, type='read', key=1, msg_id=1)")
     assert verdict(tmp_path, "-w echo --node-count 1 --time-limit 0.1", program)["maelstrom"] == expected
 

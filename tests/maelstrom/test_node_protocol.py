@@ -1,4 +1,4 @@
-"""What needs no process: services, topologies, cuts, the nemesis' timing, flags, and the pages for beginners."""
+"""The parts that need no process: services, topologies, cuts, the nemesis's timing, flags and `--explain`."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_seq_kv_is_stale_but_never_goes_back() -> None:
     assert 0 < max(newest - read for read, newest in seen) < SEQ_KV_HISTORY_LENGTH
 
 
-def test_seq_kv_changes_only_the_newest_state() -> None:
+def test_seq_kv_cas_applies_to_the_newest_state() -> None:
     ask = service("seq-kv")
     ask("n0", "write", key="k", value=0)
     won = [ask(f"n{number}", "cas", key="k", to=number, **{"from": 0})["type"] for number in range(1, 40)]
@@ -63,7 +63,7 @@ def test_lww_kv_converges_and_creates_nothing_by_cas() -> None:
 
 @pytest.mark.parametrize("shape", maelstrom.TOPOLOGIES)
 @pytest.mark.parametrize("count", [1, 5, 25])
-def test_a_topology_connects_all_both_ways(shape: str, count: int) -> None:
+def test_topology_is_connected_and_symmetric(shape: str, count: int) -> None:
     near, reached = build_neighbours(shape, maelstrom.node_names(count)), {"n0"}
     assert all(node in near[other] and other != node for node in near for other in near[node])
     for _ in near:
@@ -71,21 +71,21 @@ def test_a_topology_connects_all_both_ways(shape: str, count: int) -> None:
     assert len(reached) == count
 
 
-def test_the_grid_is_maelstroms() -> None:
+def test_grid_topology_matches_maelstrom() -> None:
     expected = {"n0": ["n3", "n1"], "n1": ["n4", "n2", "n0"], "n2": ["n1"], "n3": ["n0", "n4"], "n4": ["n1", "n3"]}
     assert build_neighbours("grid", maelstrom.node_names(5)) == expected
 
 
 @pytest.mark.parametrize("count", [4, 5, 6, 25])
-def test_in_a_ring_each_reaches_another_majority(count: int) -> None:
+def test_ring_partition_gives_each_node_a_different_majority(count: int) -> None:
     names = maelstrom.node_names(count)
     away = unreachable_nodes(FaultEvent(0, "ring", names), names)
     assert all(0 < len(it) < count / 2 for it in away.values())
     assert len(set(away.values())) == count
 
 
-class Hurried(asyncio.SelectorEventLoop):
-    """Its time passes when there is nothing to do."""
+class VirtualTimeLoop(asyncio.SelectorEventLoop):
+    """An event loop that skips ahead in time whenever it is idle."""
 
     def __init__(loop) -> None:  # noqa: N805 (the selector has a self of its own)
         class Selector(selectors.SelectSelector):
@@ -114,11 +114,11 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         await asyncio.wait([asyncio.create_task(acts)], timeout=20)
         return done
 
-    with asyncio.Runner(loop_factory=Hurried) as runner:
+    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
         (begins, *cut), (ends, *heal), *_ = runner.run(faults(0))
     assert (cut, heal) == (["cut", ["n1"]], ["heal", []])
     assert begins <= 5 < ends <= 15
-    with asyncio.Runner(loop_factory=Hurried) as runner:
+    with asyncio.Runner(loop_factory=VirtualTimeLoop) as runner:
         assert runner.run(faults(15))[1][0] >= 18
 
 
@@ -171,5 +171,5 @@ def test_each_explanation_shows_whole_messages(topic: str) -> None:
 
 
 @pytest.mark.parametrize("workload", maelstrom.WORKLOADS)
-def test_the_examples_of_a_workload_are_replies_that_it_takes(workload: str) -> None:
+def test_documented_example_replies_are_valid(workload: str) -> None:
     assert all(rpc.is_valid_reply(rpc.request, rpc.reply) for rpc in maelstrom.WORKLOADS[workload].rpcs)

@@ -49,7 +49,7 @@ SLOW = ("from-memory", "stale-leader", "no-retry", "offset-twice")
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mistake", [pytest.param(it, marks=[pytest.mark.soak] * (it in SLOW)) for it in TWINS])
-def test_an_example_passes_and_its_twin_fails_the_same_run(mistake: str, tmp_path: Path) -> None:
+def test_example_node_passes_the_run_that_its_broken_variant_fails(mistake: str, tmp_path: Path) -> None:
     name, flags, sentence = TWINS[mistake]
     wrong = run(tmp_path, flags, example(name, tmp_path, mistake))
     assert wrong.returncode == 1, wrong.stdout
@@ -73,7 +73,7 @@ def test_an_example_passes_and_its_twin_fails_the_same_run(mistake: str, tmp_pat
 
 @pytest.mark.soak
 @pytest.mark.parametrize("mistake", TWINS)
-def test_right_nodes_always_pass_and_wrong_ones_nearly_never(mistake: str, tmp_path: Path) -> None:
+def test_example_nodes_always_pass_and_broken_variants_almost_always_fail(mistake: str, tmp_path: Path) -> None:
     name, flags, sentence = TWINS[mistake]
     runs, tries = soak_size(20, 1), soak_size(10, 2)
     assert [run(tmp_path, flags, example(name, tmp_path)).returncode for _ in range(runs)] == [0] * runs
@@ -87,14 +87,14 @@ def test_right_nodes_always_pass_and_wrong_ones_nearly_never(mistake: str, tmp_p
 @pytest.mark.parametrize(
     ("workload", "name"), [("txn-list-append", "raft.py"), ("txn-rw-register", "raft.py"), ("pn-counter", "counter.c")]
 )
-def test_the_other_workloads_pass_and_check_agrees(workload: str, name: str, tmp_path: Path) -> None:
+def test_other_workloads_pass_and_check_agrees(workload: str, name: str, tmp_path: Path) -> None:
     history = str(tmp_path / "h.jsonl")
     flags = f"-w {workload} --node-count 1 --rate 100 --time-limit 1.5 --recovery 0 --history {history}"
     assert run(tmp_path, flags, example(name, tmp_path)).returncode == 0
     assert capgame("check", history, "--workload", workload).returncode == 0
 
 
-def test_a_new_node_passes_the_first_challenge_and_the_save_knows(tmp_path: Path, monkeypatch) -> None:
+def test_new_node_passes_the_first_challenge_and_it_is_saved(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     echo = maelstrom.CHALLENGES["echo"]
     monkeypatch.setitem(maelstrom.CHALLENGES, "echo", replace(echo, plan=replace(echo.plan, time_limit=0.2)))
@@ -106,8 +106,8 @@ def test_a_new_node_passes_the_first_challenge_and_the_save_knows(tmp_path: Path
     assert capgame("test", "--look", "store/latest.captest").returncode == 0
 
 
-def test_a_program_meets_what_it_would_in_maelstrom(tmp_path: Path) -> None:
-    """Names, numbers and envelope; words that are no flags are its own, and a dash from a web page is a dash."""
+def test_node_gets_the_same_names_ids_and_envelopes_as_in_maelstrom(tmp_path: Path) -> None:
+    """Arguments that aren't flags go to the node, and an en dash pasted from a web page counts as a hyphen."""
     flags = f"-w broadcast --node-count 2 –-rate 0 --time-limit 0.1 --recovery 0 --no-ssh --logs {tmp_path}"
     node = script(
         tmp_path, "print(json.dumps([sys.argv[1:], m]), file=sys.stderr)\nif kind == 'read': reply(messages=None)"
@@ -121,7 +121,7 @@ def test_a_program_meets_what_it_would_in_maelstrom(tmp_path: Path) -> None:
     assert (read["src"], read["body"]) == ("c5", {"type": "read", "msg_id": 1})
 
 
-def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -> None:
+def test_protocol_mistakes_are_reported_and_the_run_continues(tmp_path: Path) -> None:
     each = """
         if kind == "init":
             print("starting \\x1b[2J")
@@ -164,14 +164,14 @@ def test_what_a_program_does_wrong_is_said_and_the_run_goes_on(tmp_path: Path) -
         ("if kind == 'echo': reply(echo='no'); continue", 1, quote("nodes.echo-wrong", echoed='"no"')),
     ],
 )
-def test_a_broken_node_is_told_what_was_expected(each: str, code: int, said: str, tmp_path: Path, monkeypatch) -> None:
+def test_broken_node_error_says_what_was_expected(each: str, code: int, said: str, tmp_path: Path, monkeypatch) -> None:
     monkeypatch.setattr(cluster, "INIT_TIMEOUT_S", 0.2 if each == "continue" else 10)
     answer = run(tmp_path, ECHO, script(tmp_path, each))
     assert answer.returncode == code
     assert said in QuotableText(answer.stdout)
 
 
-def test_floods_cost_neither_the_verdict_nor_the_disk(tmp_path: Path) -> None:
+def test_output_flood_keeps_the_verdict_and_a_small_recording(tmp_path: Path) -> None:
     each = """
         if kind == "init":
             sys.stderr.write("x" * 30_000_000 + "the end")
@@ -184,7 +184,7 @@ def test_floods_cost_neither_the_verdict_nor_the_disk(tmp_path: Path) -> None:
     assert "the end" in (tmp_path / "n0.log").read_text()
 
 
-def test_a_log_that_lists_minus_one_for_nothing_committed_is_not_polled_from_there(tmp_path: Path) -> None:
+def test_committed_offset_of_minus_one_is_not_polled(tmp_path: Path) -> None:
     """In Python `log[-1:]` is the last message. Maelstrom never asks for it, so solutions that pass there do this."""
     each = """
         logs = globals().setdefault("logs", {})
@@ -202,7 +202,7 @@ def test_a_log_that_lists_minus_one_for_nothing_committed_is_not_polled_from_the
 
 
 @pytest.mark.soak
-def test_a_storm_is_named_and_clients_are_still_answered(tmp_path: Path) -> None:
+def test_message_storm_is_reported_and_clients_are_still_answered(tmp_path: Path) -> None:
     each = """
         if kind in ("topology", "ping") or (kind == "echo" and body["msg_id"] == 1):
             for _ in "ab": send(me, "n0" if me == "n1" else "n1", type="ping")
@@ -245,7 +245,7 @@ def test_no_process_outlives_the_runner(end, tmp_path: Path) -> None:
     os.close(alive)
 
 
-def test_orders_by_hand_are_carried_out_also_while_all_is_held(tmp_path: Path) -> None:
+def test_manual_orders_are_carried_out_while_the_run_is_on_hold(tmp_path: Path) -> None:
     """The node's stderr says when the load has begun."""
     orders, to_runner = os.pipe()
     given = [
@@ -272,7 +272,7 @@ def test_orders_by_hand_are_carried_out_also_while_all_is_held(tmp_path: Path) -
 
 
 @pytest.mark.soak
-def test_a_run_again_finds_the_leader_wherever_it_is(tmp_path: Path) -> None:
+def test_rerun_aims_its_partition_at_the_current_leader(tmp_path: Path) -> None:
     name, flags, _ = TWINS["stale-leader"]
     twin = example(name, tmp_path, "stale-leader")
     assert run(tmp_path, flags, twin).returncode == 1
@@ -281,7 +281,7 @@ def test_a_run_again_finds_the_leader_wherever_it_is(tmp_path: Path) -> None:
     assert sum(run(tmp_path, f"--again {failed}", twin).returncode == 1 for _ in range(tries)) >= tries - 1
 
 
-def test_an_interpreter_finds_its_script_and_other_words_stay(tmp_path: Path, monkeypatch) -> None:
+def test_interpreter_script_path_is_resolved_and_other_arguments_are_not(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     for name in ("node.py", "echo"):
         Path(name).write_text("#!/bin/sh\n")
@@ -295,7 +295,7 @@ def test_an_interpreter_finds_its_script_and_other_words_stay(tmp_path: Path, mo
 
 
 @pytest.mark.slow
-def test_on_a_terminal_it_is_live_and_leaving_prints_the_verdict(tmp_path: Path) -> None:
+def test_terminal_run_is_interactive_and_prints_the_verdict_on_exit(tmp_path: Path) -> None:
     from terminals import Terminal
 
     words = ["test", "-w", "echo", "--node-count", "2", "--time-limit", "600", "--out", str(tmp_path / "run.captest")]

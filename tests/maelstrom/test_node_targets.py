@@ -21,7 +21,7 @@ def challenge(folder: Path, name: str, *, asked: bool = True, **more) -> Story:
 
 
 def ring(story: Story) -> maelstrom.MaelstromReport:
-    """An element visits one node after the other, and only then is it acknowledged. Every hop is read by two nodes."""
+    """An element visits each node in turn before it is acknowledged. Two nodes are read at every hop."""
     story.invoke(0, "broadcast", 1)
     for hop in range(1, 25):
         story.now += HOP_US
@@ -109,7 +109,7 @@ def test_without_a_challenge_a_low_load_is_valid_and_reported(tmp_path: Path) ->
     assert tr("nodes.low-load", served=327, intended=20_000) in text(report)
 
 
-def test_a_rerun_is_held_to_its_script_and_passes_no_challenge(tmp_path: Path) -> None:
+def test_rerun_is_measured_against_its_script_and_passes_no_challenge(tmp_path: Path) -> None:
     report = transactions(challenge(tmp_path, "txn-alone", scripted=327), 327)
     assert (report.verdict, report.passed) == ("valid", [])
 

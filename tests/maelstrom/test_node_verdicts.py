@@ -1,4 +1,4 @@
-"""What is said of a recording: the verdict, the sentence, the trail, and where Maelstrom would differ."""
+"""A recording's verdict, its explanation, and where Maelstrom would differ."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from tests.maelstrom.programs import Story, lost_in_a_cut, text
 RELEASED = sorted(Path(__file__).parents[1].glob("released/*.captest"))
 
 
-def test_a_lost_element_is_followed_to_the_message_that_the_cut_took(tmp_path: Path) -> None:
-    """Neither 17 nor a msg_id of 7 is taken for it."""
+def test_lost_element_is_traced_to_the_message_that_the_cut_dropped(tmp_path: Path) -> None:
+    """Neither 17 nor a `msg_id` of 7 is mistaken for element 7."""
     report = lost_in_a_cut(tmp_path).end()
     (finding,) = report.findings
     assert finding.sentence == tr(
@@ -81,7 +81,7 @@ def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple
         (11, quote("nodes.because-overshot", at="0.8", node="n0", value=11, most=10)),
     ],
 )
-def test_a_wrong_count_is_matched_with_the_usual_mistakes(tmp_path: Path, read: int, said: str) -> None:
+def test_wrong_counter_value_is_explained_by_a_common_mistake(tmp_path: Path, read: int, said: str) -> None:
     story = Story(tmp_path, "g-counter")
     story.op(0, "add", 4)
     story.op(0, "add", 3)
@@ -93,7 +93,7 @@ def test_a_wrong_count_is_matched_with_the_usual_mistakes(tmp_path: Path, read: 
     assert said in QuotableText(text(story.end()))
 
 
-def test_no_such_key_is_an_answer(tmp_path: Path) -> None:
+def test_missing_key_after_a_write_is_a_wrong_read(tmp_path: Path) -> None:
     story = Story(tmp_path, "lin-kv")
     story.op(0, "write", 3, key=0)
     story.op(1, "read", None, 3, key=0)
@@ -116,7 +116,7 @@ def test_an_operation_that_never_succeeds_is_never_valid(tmp_path: Path, error: 
 
 
 @pytest.mark.parametrize(("level", "verdict"), [("read-committed", "valid"), ("serializable", "invalid")])
-def test_transactions_are_held_to_the_model_that_was_asked(tmp_path: Path, level: str, verdict: str) -> None:
+def test_transactions_are_checked_against_the_requested_model(tmp_path: Path, level: str, verdict: str) -> None:
     story = Story(tmp_path, "txn-list-append", consistency_models=(level,))
     story.op(0, "txn", [["r", 2, None], ["append", 1, 1]])
     story.op(1, "txn", [["r", 1, None], ["append", 2, 1]])
@@ -168,7 +168,7 @@ def test_a_challenge_is_passed_by_its_settings_and_targets(
     assert (report.verdict, report.passed) == (verdict, passed)
 
 
-def test_a_recording_that_breaks_off_is_read_as_far_as_it_goes(tmp_path: Path) -> None:
+def test_truncated_recording_is_read_up_to_its_end(tmp_path: Path) -> None:
     story = lost_in_a_cut(tmp_path)
     story.end()
     story.path.write_bytes(story.path.read_bytes()[:-400].replace(b"\n", b"\r\n"))
@@ -177,8 +177,8 @@ def test_a_recording_that_breaks_off_is_read_as_far_as_it_goes(tmp_path: Path) -
 
 
 @pytest.mark.slow
-def test_a_damaged_recording_is_refused_or_judged_and_never_a_crash(tmp_path: Path) -> None:
-    """Each field of each event in turn becomes something else."""
+def test_damaged_recording_never_crashes_the_reader(tmp_path: Path) -> None:
+    """Each field of each event is replaced in turn."""
     story = lost_in_a_cut(tmp_path)
     story.end()
     head, *events = story.path.read_text().splitlines()
@@ -199,7 +199,7 @@ def test_a_released_recording_is_still_judged(path: Path) -> None:
 
 
 @pytest.mark.parametrize("early", [True, False], ids=["ahead of the elements", "behind them"])
-def test_a_round_number_is_not_taken_for_an_element(tmp_path: Path, early: bool) -> None:
+def test_protocol_round_field_is_not_mistaken_for_an_element(tmp_path: Path, early: bool) -> None:
     story = Story(tmp_path, "broadcast")
     for number in range(2 * early):
         story.message("n2", "n1", type="ping", round=number)
@@ -246,7 +246,7 @@ def test_a_node_that_was_killed_need_not_echo(tmp_path: Path, killed: str, verdi
     assert story.end().verdict == verdict
 
 
-def test_nodes_that_no_client_asks_leave_a_set_unknown(tmp_path: Path) -> None:
+def test_set_verdict_is_unknown_if_some_nodes_are_never_asked(tmp_path: Path) -> None:
     story = Story(tmp_path, plan=maelstrom.MaelstromPlan("g-set", ("./node",), maelstrom.node_names(3), 1))
     story.op(0, "add", 1)
     story.finals([1])

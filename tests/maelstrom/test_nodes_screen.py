@@ -1,4 +1,4 @@
-"""The screen of `capgame test`, on recordings that were written by hand."""
+"""The screen of `capgame test`, on synthetic recordings."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ async def after_each(screen: MaelstromScreen, folder: Path, *keys: str) -> list[
     return pages
 
 
-def test_a_wrong_answer_is_followed_back_page_by_page(tmp_path: Path) -> None:
+def test_pages_trace_a_wrong_answer_to_its_cause(tmp_path: Path) -> None:
     report = lost_in_a_cut(tmp_path).end()
     screen = MaelstromScreen(report.recording, report=report)
     why, at_the_cut, healed, messages, stderr, end, helped = asyncio.run(
@@ -62,7 +62,7 @@ def test_a_wrong_answer_is_followed_back_page_by_page(tmp_path: Path) -> None:
     assert quote("nodes.help-heal") in QuotableText(helped)
 
 
-def test_keys_become_orders_and_undo_what_holds(tmp_path: Path) -> None:
+def test_keys_send_orders_and_toggle_active_faults(tmp_path: Path) -> None:
     story, orders = Story(tmp_path, "echo"), Orders()
     story.fault("cut", "n1")
     story.fault("pause", "n1")
@@ -71,7 +71,7 @@ def test_keys_become_orders_and_undo_what_holds(tmp_path: Path) -> None:
     assert orders == ["cut n0 n1", "kill n0", "heal", "resume n1", "slow n1", "mend", "hold", "go", "finish"]
 
 
-def test_the_map_says_who_holds_what(tmp_path: Path) -> None:
+def test_map_shows_how_many_elements_each_node_holds(tmp_path: Path) -> None:
     recording = lost_in_a_cut(tmp_path).end().recording
     picture = draw_maelstrom(
         (80, 24), MaelstromViewState(maelstrom.MaelstromPlayback(recording), recording.now), RenderState()
@@ -103,8 +103,8 @@ def test_every_page_is_drawn_for_any_cluster(count: int, size: tuple[int, int], 
         assert size[0] < 80 or quote("nodes.id-twice") in picture
 
 
-def test_ctrl_c_leaves(tmp_path: Path) -> None:
-    """The game keeps that key from a screen that it was opened on, where an author copies with it."""
+def test_ctrl_c_exits_the_maelstrom_screen(tmp_path: Path) -> None:
+    """The app normally leaves this key to its home screen, because the editor copies with it."""
     screen = MaelstromScreen(Story(tmp_path, "echo").end().recording, Orders())
     app = CapgameApp(find_level("first-cut"), Progress(tmp_path), clock=ManualFrameClock(), home_screen=screen)
 

@@ -1,4 +1,4 @@
-"""The command language: what is a move, and what is said of what is none."""
+"""Parsing moves, and the errors for invalid ones."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ def test_a_move_may_have_a_time() -> None:
         ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ],
 )
-def test_what_is_no_move_is_refused_with_the_next_step(text: str, told: str) -> None:
+def test_invalid_move_is_rejected_with_advice(text: str, told: str) -> None:
     with pytest.raises(BadInput) as refused:
         parse_move(text)
     assert told in QuotableText(refused.value)
     assert "\x1b" not in str(refused.value)
 
 
-def test_a_script_needs_times() -> None:
+def test_scripted_move_needs_a_time() -> None:
     with refusal("moves.for-example", example="16s route eu n1"):
         parse_timed_move("route eu n1")
 
@@ -55,7 +55,7 @@ def test_a_script_is_one_move_a_line() -> None:
     )
 
 
-def test_all_bad_lines_of_a_script_are_said_with_their_place() -> None:
+def test_all_invalid_script_lines_are_reported_with_their_numbers() -> None:
     with pytest.raises(BadInput) as refused:
         parse_move_script("route eu n1\n16s route eu n1\n20s rout eu n1", "moves.txt")
     assert [problem.where for problem in refused.value.problems] == ["moves.txt:1", "moves.txt:3"]
@@ -65,7 +65,7 @@ WORDS = st.from_regex(r"[a-z][a-z0-9.-]{0,8}", fullmatch=True)
 
 
 @given(st.data(), st.none() | st.integers(0, 10**9))
-def test_a_move_that_was_shown_reads_back(data: st.DataObject, at: int | None) -> None:
+def test_formatted_move_round_trips(data: st.DataObject, at: int | None) -> None:
     row = data.draw(st.sampled_from(list(VERBS.values())))
     args = tuple(data.draw(WORDS) for _ in row.arguments)
     move = Move(row.name, args, at)
@@ -73,7 +73,7 @@ def test_a_move_that_was_shown_reads_back(data: st.DataObject, at: int | None) -
 
 
 @given(st.text(max_size=30))
-def test_any_text_is_a_move_or_is_refused(text: str) -> None:
+def test_any_text_parses_as_a_move_or_raises_bad_input(text: str) -> None:
     try:
         move = parse_move(text)
     except BadInput:
@@ -81,5 +81,5 @@ def test_any_text_is_a_move_or_is_refused(text: str) -> None:
     assert move.verb in VERBS
 
 
-def test_a_percentage_may_have_its_sign() -> None:
+def test_percent_sign_is_optional() -> None:
     assert parse_move("shed eu 30%") == parse_move("shed eu 30")

@@ -1,4 +1,4 @@
-"""What a level allows: checking, completing and listing agree."""
+"""Validation, completion and listing agree on the moves that a level allows."""
 
 from __future__ import annotations
 
@@ -52,25 +52,25 @@ def test_an_illegal_move_says_what_is_legal(text: str, told: str) -> None:
     assert told in QuotableText(refused.value)
 
 
-def test_nobody_gives_to_itself() -> None:
+def test_rebalance_to_the_same_node_is_rejected() -> None:
     with refusal(is_not("n1", "moves.another", value="NODE")):
         validate_move(parse_move("rebalance n1 n1 5"), LegalMoves(allow=("rebalance",), nodes=("n1", "n2")))
 
 
-def test_knobs_are_those_of_the_level() -> None:
+def test_tune_accepts_only_the_knobs_of_the_level() -> None:
     assert legal("tune pre-vote off", TUNED)
     assert legal("tune election-timeout 300ms", TUNED)  # its range is the strategy's business
     assert not legal("tune pre-vote maybe", TUNED)
     assert not legal("tune reads lease", TUNED)
 
 
-def test_zeros_before_a_number_do_not_hide_how_large_it_is() -> None:
+def test_leading_zeros_do_not_bypass_the_range_check() -> None:
     board = LegalMoves(allow=("shed",), groups=("eu",))
     assert legal("shed eu 0000000000050", board)
     assert not legal("shed eu 0000000000500", board)
 
 
-def test_who_may_do_may_undo() -> None:
+def test_undo_move_is_legal_where_its_move_is() -> None:
     assert legal("thaw n1", TUNED)
     assert not legal("thaw n1", FIRST_CUT)
 
@@ -91,7 +91,7 @@ def test_who_may_do_may_undo() -> None:
         ("x", []),
     ],
 )
-def test_half_a_command_is_completed_with_legal_words_only(text: str, completions: list[str]) -> None:
+def test_partial_command_is_completed_with_legal_words_only(text: str, completions: list[str]) -> None:
     assert complete_command(text, FIRST_CUT) == completions
 
 
@@ -101,7 +101,7 @@ def test_knobs_and_their_values_are_completed() -> None:
     assert complete_command("tune election-timeout ", TUNED) == []
 
 
-def test_the_palette_lists_whole_moves() -> None:
+def test_enumerate_moves_lists_every_complete_move() -> None:
     assert [move.text for move in enumerate_moves(TUNED)] == [
         "tune pre-vote on",
         "tune pre-vote off",

@@ -1,4 +1,4 @@
-"""One fault of a script: what it becomes, and everything that is wrong with it at once."""
+"""Parsing one fault of a script, and reporting all its errors at once."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def problems(mapping: FaultMapping) -> list[tuple[str, str]]:
     return [(problem.thing, str(problem)) for problem in refused.value.problems]
 
 
-def test_the_first_cut() -> None:
+def test_cut_is_parsed_with_its_pager_text_and_label() -> None:
     fault = parse_fault({"at": "12s", "for": "30s", "cut": "n3 | n1 n2", "say": "eu is alone."}, LEVEL)
     assert fault == Fault(12_000_000, "cut", "n3 | n1 n2", for_us=30_000_000, say="eu is alone.")
     assert fault_pager_text(fault) == "eu is alone."
@@ -64,11 +64,11 @@ def test_the_first_cut() -> None:
         ),
     ],
 )  # fmt: skip
-def test_every_word_becomes_a_fault(mapping: FaultMapping, fault: Fault) -> None:
+def test_every_fault_keyword_parses(mapping: FaultMapping, fault: Fault) -> None:
     assert parse_fault(mapping, LEVEL) == fault
 
 
-def test_everything_wrong_is_said_at_once_with_its_key() -> None:
+def test_all_errors_in_a_fault_are_reported_with_their_keys() -> None:
     found = problems(
         {"at": "1:30", "fro": "3s", "cut": "n3 | n9", "flap": {"down": "6", "evry": "3s"}, "disk": "keep", "warn": "0s"}
     )
@@ -134,13 +134,13 @@ def test_everything_wrong_is_said_at_once_with_its_key() -> None:
         ({"at": "1s", "cut": {"x": "1s"}}, "cut", quote("errors.is-not-at-all", expected=quote("faults.a-text"))),
     ],
 )
-def test_a_bad_fault_names_the_key_and_the_mend(mapping: FaultMapping, thing: str, told: str) -> None:
+def test_invalid_fault_names_the_key_and_the_fix(mapping: FaultMapping, thing: str, told: str) -> None:
     ((named, message),) = problems(mapping)
     assert named == thing
     assert told in QuotableText(message)
 
 
-def test_the_table_is_whole() -> None:
+def test_fault_table_rows_are_consistent() -> None:
     for word, row in FAULTS.items():
         assert row.word == word
         assert row.help
@@ -151,7 +151,7 @@ def test_the_table_is_whole() -> None:
             assert not option.default or option.default in option.choices
 
 
-def test_every_example_of_the_table_parses() -> None:
+def test_every_example_in_the_fault_table_parses() -> None:
     for row in FAULTS.values():
         match row.target:
             case TargetKind.CUT:
@@ -164,7 +164,7 @@ def test_every_example_of_the_table_parses() -> None:
                 parse_instant(row.example)
 
 
-def test_the_pager_names_who_it_turned_out_to_be() -> None:
+def test_pager_names_the_node_that_a_placeholder_resolved_to() -> None:
     fault = parse_fault({"at": "1s", "pause": "leader"}, LEVEL)
     assert fault_pager_text(fault, "n2") == tr("faults.pause-say", target="n2", count=1) + "."
     assert fault_label(fault, "n2") == tr("faults.pause-label", target="n2")
@@ -173,7 +173,7 @@ def test_the_pager_names_who_it_turned_out_to_be() -> None:
 @pytest.mark.parametrize(
     "cut", ["n1 | *", "* | n1", "n1 | n2 | n3", "n4 -/- [n1 n3]", "* -/> n1", "n1 ~n2~ n3", "c:us | n1", "halves"]
 )
-def test_no_mark_of_a_script_is_left_in_what_a_player_reads_of_a_cut(cut: str) -> None:
+def test_cut_label_and_pager_text_contain_no_script_syntax(cut: str) -> None:
     fault = Fault(0, "cut", cut)
     assert not set("|*<>[]~/") & set(fault_label(fault) + fault_pager_text(fault))
     assert "c:" not in fault_label(fault) + fault_pager_text(fault)

@@ -1,4 +1,4 @@
-"""What a fault says about itself."""
+"""The properties that describe a fault's effects."""
 
 import pytest
 

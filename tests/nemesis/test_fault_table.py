@@ -1,5 +1,4 @@
-"""One row declares a fault word, and everybody reads that row: the parser, the schema, the command, the pager, the
-timeline and the random nemesis. Walked over once, so that a new word cannot be forgotten in one of these places."""
+"""One row declares a fault. The parser, schema, command, pager, timeline and fuzzer must all support every row."""
 
 from __future__ import annotations
 
@@ -40,19 +39,19 @@ def written(option: FaultOption) -> str:
 
 
 def keys(row: FaultSpec) -> dict[str, str]:
-    """The word with its example and every one of its options."""
+    """Return a fault mapping with the row's example and all its options."""
     return {"at": "30s", row.word: row.example, **{option.name: written(option) for option in row.options}}
 
 
 @every_word
-def test_the_parser_reads_its_example_with_every_option(row: FaultSpec) -> None:
+def test_fault_example_parses_with_every_option(row: FaultSpec) -> None:
     fault = parse_fault(keys(row), LEVEL)
     assert (fault.word, fault.target) == (row.word, row.example)
     assert [name for name, _ in fault.options] == [option.name for option in row.options]
 
 
 @every_word
-def test_a_level_loads_with_it_and_the_pager_has_its_words(row: FaultSpec) -> None:
+def test_level_loads_the_fault_and_pages_for_it(row: FaultSpec) -> None:
     cut = HARBOUR[HARBOUR.index("  - at: 12s") : HARBOUR.index("pages:\n")]
     spelled = ", ".join(f'{key}: "{value}"' for key, value in keys(row).items())
     level = load_text(HARBOUR.replace(cut, f"  - {{{spelled}}}\n").replace("nodes: n3,", "nodes: n3 n4,"))
@@ -67,7 +66,7 @@ def test_a_level_loads_with_it_and_the_pager_has_its_words(row: FaultSpec) -> No
 
 @every_word
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
-def test_a_timeline_names_it_in_words(row: FaultSpec, language: str) -> None:
+def test_timeline_labels_the_fault_without_script_syntax(row: FaultSpec, language: str) -> None:
     fault = parse_fault(keys(row), LEVEL)
     with using_language(language):
         said = fault_label(fault) + fault_tag(fault)
@@ -76,7 +75,7 @@ def test_a_timeline_names_it_in_words(row: FaultSpec, language: str) -> None:
 
 
 @every_word
-def test_the_editor_knows_it_with_its_options(row: FaultSpec) -> None:
+def test_editor_schema_has_the_fault_and_its_options(row: FaultSpec) -> None:
     shapes = build_editor_schema()["properties"]["faults"]["items"]["oneOf"]
     (shape,) = [each for each in shapes if row.word in each["properties"]]
     common = [key for key in COMMON_KEYS if row.lasts or key != "for"]
@@ -88,7 +87,7 @@ def test_the_editor_knows_it_with_its_options(row: FaultSpec) -> None:
     assert all(shape["properties"][option.name]["description"] == option.help for option in row.options)
 
 
-def test_the_command_lists_every_word_with_its_options(capsys: pytest.CaptureFixture[str]) -> None:
+def test_faults_command_lists_every_fault_with_its_options(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["faults", "--json"]) == 0
     told = {each["word"]: each for each in json.loads(capsys.readouterr().out)["faults"]}
     assert list(told) == list(FAULTS)
@@ -99,7 +98,7 @@ def test_the_command_lists_every_word_with_its_options(capsys: pytest.CaptureFix
 
 
 @every_word
-def test_the_command_shows_it_alone(row: FaultSpec, capsys: pytest.CaptureFixture[str]) -> None:
+def test_faults_command_shows_the_help_of_one_fault(row: FaultSpec, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["faults", row.word]) == 0
     told = " ".join(capsys.readouterr().out.split())  # the last column is wrapped
     assert row.help in told
@@ -107,14 +106,14 @@ def test_the_command_shows_it_alone(row: FaultSpec, capsys: pytest.CaptureFixtur
 
 
 @every_word
-def test_the_timeline_has_a_mark_for_it_in_every_ink(row: FaultSpec) -> None:
+def test_fault_glyph_has_an_ascii_substitute(row: FaultSpec) -> None:
     mark = FAULT_GLYPHS[row.drawn_as]
     assert mark == "" or mark in ASCII_SUBSTITUTES
 
 
 @every_word
-def test_the_random_nemesis_draws_it(row: FaultSpec) -> None:
-    """With a range for whatever it may be given."""
+def test_random_nemesis_can_generate_the_fault(row: FaultSpec) -> None:
+    """Every numeric option needs a range."""
     assert row.word in {fault_keyword(kind) for kind in swarm_kinds(defying=True)}
     for option in row.options:
         assert (option.range is None) == (option.kind is OptionKind.CHOICE)
@@ -125,8 +124,7 @@ def test_the_random_nemesis_draws_it(row: FaultSpec) -> None:
 
 
 @every_word
-def test_its_sentences_are_plain(row: FaultSpec) -> None:
-    """Short, with an end; the symptom tells neither what nor to whom."""
+def test_fault_pager_text_is_short_and_its_symptom_names_no_target(row: FaultSpec) -> None:
     for sentence_of in (row.say, row.symptom):
         assert sentence_of.endswith(".")
         assert len(sentence_of) < 80
@@ -134,7 +132,7 @@ def test_its_sentences_are_plain(row: FaultSpec) -> None:
     assert "{" not in row.symptom
 
 
-def test_the_table_says_which_marks_and_targets_there_are() -> None:
+def test_fault_table_uses_exactly_the_defined_glyphs() -> None:
     assert {row.drawn_as for row in FAULTS.values()} == set(FAULT_GLYPHS)
 
 

@@ -1,4 +1,4 @@
-"""Two faults that say the same hold a machine each for itself."""
+"""Two identical faults hold a machine independently."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ class Worker:
         self.still = False
 
 
-def test_it_goes_on_when_both_are_over_in_whatever_order():
+def test_worker_resumes_only_when_both_identical_pauses_end():
     worker = Worker()
     held = MachineFaults(cluster=None, workers={"w1": worker}, over=lambda _fault: None)
     first, second = Fault(0, "pause", "w1"), Fault(0, "pause", "w1")

@@ -36,53 +36,53 @@ def leader_is(node: str) -> Callable[[str], str]:
     return lambda _: node
 
 
-def test_a_node_takes_no_clients_along() -> None:
-    """The first cut: Europe's customers still see both continents."""
+def test_cutting_a_node_leaves_client_links_up() -> None:
+    """As in The First Cut, Europe's clients still reach both continents."""
     assert down("n3 | n1 n2", THREE) == both("n3-n1", "n3-n2")
 
 
-def test_a_region_takes_its_clients_along() -> None:
+def test_cutting_a_region_cuts_its_clients_too() -> None:
     assert down("us | eu", THREE) == both("n1-n3", "n2-n3", "c:us-n3", "c:eu-n1", "c:eu-n2")
 
 
-def test_a_region_takes_the_console_along_where_it_lives() -> None:
+def test_cutting_a_region_cuts_the_console_located_there() -> None:
     assert down("ap | us") == both("n5-n1", "n5-n2", "n5-c:us", "n5-ops")
 
 
-def test_every_two_sides_are_cut() -> None:
+def test_three_way_cut_separates_every_pair_of_sides() -> None:
     assert down("n1 | n3 | n5") == both("n1-n3", "n1-n5", "n3-n5")
 
 
-def test_a_star_is_all_other_nodes() -> None:
+def test_star_means_all_other_nodes() -> None:
     assert down("n1 | *") == both("n1-n2", "n1-n3", "n1-n4", "n1-n5")
     assert down("* -/> n1") == {(node, "n1") for node in ("n2", "n3", "n4", "n5")}
 
 
-def test_a_group_is_its_clients_only() -> None:
+def test_cutting_a_client_group_or_the_console_leaves_node_links_up() -> None:
     assert down("c:us | n3") == both("c:us-n3")
     assert down("ops -/- n1") == both("ops-n1")
 
 
-def test_one_way_leaves_the_way_back() -> None:
+def test_one_way_cut_leaves_the_reverse_link_up() -> None:
     assert down("n1 -/> n2") == {("n1", "n2")}
 
 
-def test_a_bridge_hears_both_sides() -> None:
+def test_bridge_node_stays_connected_to_both_sides() -> None:
     assert down("[n1 n2] ~n3~ [n4 n5]") == both("n1-n4", "n1-n5", "n2-n4", "n2-n5")
 
 
-def test_in_a_ring_each_sees_two_neighbours() -> None:
+def test_ring_leaves_each_node_two_neighbours() -> None:
     cut = down("ring(n1 n2 n3 n4 n5)")
     for node in FIVE.nodes:
         assert sum((node, other) not in cut for other in FIVE.nodes if other != node) == 2
 
 
-def test_links_are_named_like_sides() -> None:
+def test_link_targets_resolve_to_directed_pairs() -> None:
     assert set(resolve_links(parse_link("n1 <-> n3"), FIVE)) == both("n1-n3")
     assert set(resolve_links(parse_link("n1 n2 -> n3"), FIVE)) == {("n1", "n3"), ("n2", "n3")}
 
 
-def test_who_leads_is_asked_when_the_fault_begins() -> None:
+def test_leader_placeholder_binds_to_the_current_leader() -> None:
     asked = parse_cut("leader | *")
     assert has_placeholders(asked)
     chosen = bind_placeholders(asked, FIVE, leader_is("n4"), lambda: 0.0)
@@ -96,7 +96,7 @@ def test_a_leader_is_not_cut_from_itself() -> None:
     assert set(resolve_links(chosen, FIVE)) == both("n1-n2")
 
 
-def test_machines_come_in_the_clusters_order() -> None:
+def test_machine_targets_resolve_in_cluster_order() -> None:
     assert resolve_machines(parse_machines("eu leader", "crash"), FIVE, leader_is("n1")) == ("n1", "n3", "n4")
 
 
@@ -114,7 +114,7 @@ DRAWS = st.lists(st.floats(0, 1, exclude_max=True), min_size=12, max_size=12)
 
 
 @given(topologies(), DRAWS, st.sampled_from([RandomHalvesCut(), RandomMajorityCut()]))
-def test_a_drawn_cut_parts_all_nodes_in_two(
+def test_random_cut_splits_all_nodes_into_two_sides(
     topology: Topology, draws: list[float], cut: RandomHalvesCut | RandomMajorityCut
 ) -> None:
     chosen = bind_placeholders(cut, topology, leader_is("n1"), iter(draws).__next__)
@@ -141,7 +141,7 @@ def test_sides_are_cut_both_ways_and_nowhere_else(topology: Topology, data: st.D
 
 
 @given(topologies(), st.sampled_from(["r0 -/> *", "* -/> r0", "n1 -/> *"]))
-def test_one_way_and_its_way_back_make_a_whole_cut(topology: Topology, text: str) -> None:
+def test_two_opposite_one_way_cuts_equal_a_symmetric_cut(topology: Topology, text: str) -> None:
     source, target = text.split(" -/> ")
     there, back = down(text, topology), down(f"{target} -/> {source}", topology)
     assert not there & back
@@ -158,6 +158,6 @@ def test_clients_and_console_are_linked_to_nodes_only(topology: Topology) -> Non
         assert one != other
 
 
-def test_what_is_cut_does_not_depend_on_how_it_is_written() -> None:
+def test_equivalent_spellings_cut_the_same_links() -> None:
     same = ["n3 n4 | n1 n2", "[n1 n2] | [n3 n4]", "n2 n1 -/- [n4] n3", "[n3] [n4] -/- n1 n2"]
     assert len({tuple(sorted(down(text))) for text in same}) == 1

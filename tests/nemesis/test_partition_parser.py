@@ -1,4 +1,4 @@
-"""The cut language: every way to write a cut, and where a text that is none goes wrong."""
+"""The syntax of cuts, and the errors for invalid ones."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def side(text: str) -> CutSide:
         (" majority ", RandomMajorityCut()),
     ],
 )
-def test_every_shape_can_be_written(text: str, cut: Cut) -> None:
+def test_every_cut_shape_parses(text: str, cut: Cut) -> None:
     assert parser.parse_cut(text) == cut
 
 
@@ -66,7 +66,7 @@ def test_every_shape_can_be_written(text: str, cut: Cut) -> None:
         ("n4 -/> c:eu", tr("faults.hears-nothing", target=tr("faults.customers", group="eu"), source="n4", count=2)),
     ],
 )
-def test_a_player_need_not_know_the_marks(text: str, told: str) -> None:
+def test_cut_is_described_in_words(text: str, told: str) -> None:
     assert descriptions.describe_cut(text) == told
 
 
@@ -95,7 +95,7 @@ def test_a_player_need_not_know_the_marks(text: str, told: str) -> None:
         ("n1 | \x1b[31mn2", 6, quote("faults.no-meaning")),
     ],
 )
-def test_a_text_that_is_no_cut_is_refused_at_its_column(text: str, column: int, complaint: str) -> None:
+def test_invalid_cut_is_rejected_with_its_column(text: str, column: int, complaint: str) -> None:
     with pytest.raises(BadInput) as refused:
         parser.parse_cut(text, "cut")
     (problem,) = refused.value.problems
@@ -107,18 +107,18 @@ def test_a_text_that_is_no_cut_is_refused_at_its_column(text: str, column: int, 
     assert "\x1b" not in str(problem)
 
 
-def test_single_links_go_one_way_or_both() -> None:
+def test_one_way_and_two_way_links_parse() -> None:
     assert parser.parse_link("n1 <-> n3") == SymmetricCut((side("n1"), side("n3")))
     assert parser.parse_link("c1 c2 -> c3 c4") == OneWayCut(side("c1 c2"), side("c3 c4"))
 
 
 @pytest.mark.parametrize("text", ["n1", "n1 | n3", "n1 -/> n3", "n1 <-> n3 <-> n4", "n1 <->"])
-def test_a_cut_is_not_a_link(text: str) -> None:
+def test_cut_syntax_is_rejected_as_a_link(text: str) -> None:
     with refusal("faults.a-link"):
         parser.parse_link(text)
 
 
-def test_machines_are_a_list_of_names() -> None:
+def test_machine_list_parses_and_rejects_cut_syntax() -> None:
     assert parser.parse_machines("[ap1 aa]", "crash") == parser.parse_machines("ap1 aa", "crash") == side("ap1 aa")
     with refusal("faults.column", column=4):
         parser.parse_machines("n1 | n2", "crash")
@@ -136,17 +136,17 @@ CUTS = st.one_of(
 
 
 @given(CUTS)
-def test_a_cut_that_was_shown_reads_back(cut: Cut) -> None:
+def test_formatted_cut_round_trips(cut: Cut) -> None:
     assert parser.parse_cut(syntax.format_cut(cut)) == cut
 
 
 @given(st.one_of(st.builds(OneWayCut, SIDES, SIDES), st.tuples(SIDES, SIDES).map(SymmetricCut)))
-def test_a_link_that_was_shown_reads_back(link: SymmetricCut | OneWayCut) -> None:
+def test_formatted_link_round_trips(link: SymmetricCut | OneWayCut) -> None:
     assert parser.parse_link(syntax.format_link(link)) == link
 
 
 @given(st.text(max_size=12) | st.text("n1 |[]~*()-/><", max_size=16))
-def test_any_text_is_a_cut_or_is_refused(text: str) -> None:
+def test_any_text_parses_as_a_cut_or_raises_bad_input(text: str) -> None:
     for parse in (parser.parse_cut, parser.parse_link):
         try:
             parse(text)

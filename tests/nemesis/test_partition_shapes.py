@@ -32,6 +32,8 @@ THREE_COASTS = Topology({"us": ("n1", "n2"), "eu": ("n3", "n4"), "ap": ("n5",)},
         ("ring(n1 n2 n3 n4 n5)", THREE_COASTS, "links", ()),
     ],
 )
-def test_the_map_draws_nodes(text: str, topology: Topology, kind: str, sides: tuple[tuple[str, ...], ...]) -> None:
+def test_cut_is_classified_for_the_map(
+    text: str, topology: Topology, kind: str, sides: tuple[tuple[str, ...], ...]
+) -> None:
     drawn = classify_cut(parse_cut(text), topology)
     assert (drawn.kind, drawn.sides) == (kind, sides)

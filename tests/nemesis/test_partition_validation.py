@@ -1,4 +1,4 @@
-"""Cuts that cannot be meant on a given cluster, and how that is said."""
+"""Cuts that are invalid for a given cluster, and their errors."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ def complaints(text: str, topology: Topology = LEVEL) -> list[str]:
     ["n3 | n1 n2", "us | eu", "n1 | *", "halves", "majority", "leader | *", "leader | n1 n2", "c:eu -/> primary",
      "us | n3 c:eu", "* c:us -/> n3"],
 )  # fmt: skip
-def test_a_cut_that_fits_has_no_complaint(text: str) -> None:
+def test_valid_cut_has_no_problems(text: str) -> None:
     assert complaints(text) == []
 
 
-def test_every_unknown_name_is_said_with_its_column_and_the_nearest() -> None:
+def test_unknown_names_are_reported_with_column_and_suggestion() -> None:
     first, second = complaints("usa | n1 c:ue")
     assert "'usa'" in first
     assert quote("faults.column", column=1) in QuotableText(first)
@@ -46,13 +46,13 @@ def test_every_unknown_name_is_said_with_its_column_and_the_nearest() -> None:
         ("[n1] ~n3~ [n3]", tr("faults.there-already", end="n3")),
     ],
 )
-def test_nothing_stands_on_two_sides(text: str, beside: str) -> None:
+def test_endpoint_on_two_sides_is_rejected(text: str, beside: str) -> None:
     (complaint,) = complaints(text)
     assert beside in complaint
 
 
 @pytest.mark.parametrize("text", ["c:us | c:eu", "us eu | *"])
-def test_a_cut_that_cuts_nothing_is_a_mistake(text: str) -> None:
+def test_cut_that_affects_no_link_is_rejected(text: str) -> None:
     (complaint,) = complaints(text)
     assert quote("faults.any-link") in QuotableText(complaint)
 
@@ -62,13 +62,13 @@ def test_rings_and_bridges_need_nodes() -> None:
     assert quote("faults.bridge-nodes") in QuotableText(complaints("[n1] ~*~ [n3]")[0])
 
 
-def test_what_is_drawn_needs_enough_nodes() -> None:
+def test_random_cut_needs_enough_nodes() -> None:
     lonely = Topology({"us": ("n1",)})
     assert quote("faults.halves-needs") in QuotableText(complaints("halves", lonely)[0])
     assert quote("faults.majority-needs") in QuotableText(complaints("majority", Topology({"us": ("n1", "n2")}))[0])
 
 
-def test_only_machines_crash() -> None:
+def test_crash_target_must_be_a_known_machine() -> None:
     assert check_machines(parse_machines("n1 eu leader", "crash"), LEVEL, "crash") == []
     problems = check_machines(parse_machines("c:us n8", "crash"), LEVEL, "crash")
     assert [problem.value for problem in problems] == ["c:us", "n8"]

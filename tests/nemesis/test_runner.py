@@ -1,4 +1,4 @@
-"""The nemesis carries out a script: faults hold as long as they say, overlap, and end before others begin."""
+"""The nemesis runs a script: faults last as long as specified, may overlap, and end before others begin."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def down(lab: Lab) -> set[str]:
     return {f"{a}>{b}" for (a, b), link in lab.cluster.network.links.items() if link.down}
 
 
-def test_a_cut_holds_for_as_long_as_it_says() -> None:
+def test_cut_lasts_for_its_duration() -> None:
     lab, _ = staged(Fault(1 * S, "cut", "n3 | n1 n2", for_us=2 * S))
     lab.advance(1 * S - 1)
     assert not down(lab)
@@ -40,7 +40,7 @@ def test_a_cut_holds_for_as_long_as_it_says() -> None:
     assert not down(lab)
 
 
-def test_a_link_is_down_while_any_fault_downs_it() -> None:
+def test_link_stays_down_until_all_overlapping_cuts_end() -> None:
     lab, _ = staged(Fault(1 * S, "cut", "n3 | n1 n2", for_us=4 * S), Fault(2 * S, "cut", "n1 -/> n3", for_us=1 * S))
     lab.advance(3500 * MS)
     assert "n1>n3" in down(lab)
@@ -48,7 +48,7 @@ def test_a_link_is_down_while_any_fault_downs_it() -> None:
     assert not down(lab)
 
 
-def test_without_for_a_cut_holds_until_settle() -> None:
+def test_cut_without_a_duration_lasts_until_settle() -> None:
     lab, nemesis = staged(Fault(1 * S, "cut", "us | eu"))
     lab.advance(60 * S)
     assert "c:us>n3" in down(lab)
@@ -56,7 +56,7 @@ def test_without_for_a_cut_holds_until_settle() -> None:
     assert not down(lab)
 
 
-def test_a_machine_is_down_while_any_fault_holds_it() -> None:
+def test_machine_stays_down_until_all_overlapping_crashes_end() -> None:
     lab, _ = staged(Fault(1 * S, "crash", "n2", for_us=4 * S), Fault(2 * S, "crash", "n2", for_us=1 * S))
     lab.advance(3500 * MS)
     assert lab.cluster.machines["n2"].node is None
@@ -71,14 +71,14 @@ def test_crashed_machines_boot_at_settle() -> None:
     assert lab.cluster.machines["n2"].node is not None
 
 
-def test_a_wiped_disk_is_remembered_for_the_ceilings() -> None:
+def test_wiped_disk_is_recorded_for_the_availability_bounds() -> None:
     lab, nemesis = staged(Fault(1 * S, "crash", "n2", options=(("disk", "wipe"),)))
     lab.advance(2 * S)
     assert nemesis.changes[-1].wiped == ("n2",)
     assert nemesis.changes[-1].stopped == ("n2",)
 
 
-def test_leader_is_asked_for_once_when_the_fault_begins() -> None:
+def test_leader_target_is_resolved_once_when_the_fault_begins() -> None:
     lab, nemesis = staged(Fault(1 * S, "pause", "leader", for_us=1 * S), leader="n2")
     lab.advance(1500 * MS)
     assert nemesis.active[0].machines == ("n2",)
@@ -88,8 +88,7 @@ def test_leader_is_asked_for_once_when_the_fault_begins() -> None:
 
 
 @pytest.mark.usefixtures("last_translated")
-def test_whose_link_it_was_is_told() -> None:
-    """The script asks for a leader; who it was is known once it has begun."""
+def test_past_link_fault_names_the_resolved_leader() -> None:
     fault = Fault(1 * S, "link", "leader <-> n3", options=(("loss", 300_000),))
     lab, nemesis = staged(fault, leader="n2")
     lab.advance(1 * S)
@@ -112,7 +111,7 @@ def test_a_flapping_cut_comes_and_goes_until_its_end() -> None:
     assert seen == [True, False, False, True, False, False, True, False, False, True, False, False, False]
 
 
-def test_losses_combine_and_delays_add() -> None:
+def test_link_loss_rates_compound_and_delays_add() -> None:
     half = (("loss", 500_000), ("delay", 10 * MS))
     lab, _ = staged(Fault(1 * S, "link", "n1 <-> n3", options=half), Fault(1 * S, "link", "n1 -> n3", options=half))
     lab.advance(2 * S)
@@ -134,8 +133,8 @@ def test_a_restart_is_a_crash_and_a_boot() -> None:
     assert lab.cluster.machines["n2"].boots == 2
 
 
-def test_a_restart_boots_a_machine_that_a_crash_holds() -> None:
-    """The crash is over with it, although it had no end, or a later one; another machine that it holds stays down."""
+def test_restart_ends_the_crash_of_that_machine_only() -> None:
+    """Even if the crash had no end, or a later one."""
     lab, nemesis = staged(Fault(1 * S, "crash", "n1 n2"), Fault(2 * S, "restart", "n2"), Fault(4 * S, "restart", "n1"))
     lab.advance(3 * S)
     assert [name for name, machine in lab.cluster.machines.items() if machine.up] == ["n2", "n3"]
@@ -145,7 +144,7 @@ def test_a_restart_boots_a_machine_that_a_crash_holds() -> None:
     assert nemesis.active == []
 
 
-def test_a_machine_that_boots_while_it_is_paused_stands_still_to_the_end_of_the_pause() -> None:
+def test_machine_that_boots_during_a_pause_stays_paused_until_it_ends() -> None:
     lab, _ = staged(Fault(1 * S, "crash", "n2", for_us=2 * S), Fault(2 * S, "pause", "n2", for_us=3 * S))
     machine = lab.cluster.machines["n2"]
     lab.advance(4 * S)
@@ -156,21 +155,20 @@ def test_a_machine_that_boots_while_it_is_paused_stands_still_to_the_end_of_the_
     assert machine.node.ready
 
 
-def test_what_faults_do_to_a_clock_adds_up() -> None:
-    """The end of one leaves the other's."""
+def test_overlapping_clock_drifts_add() -> None:
     fast = (("drift", 100_000),)
     lab, _ = staged(Fault(0, "clock", "n2", options=fast), Fault(1 * S, "clock", "n2", for_us=1 * S, options=fast))
     lab.advance(3 * S)
     assert lab.cluster.machines["n2"].clock.now == 3_400 * MS
 
 
-def test_no_clock_stands_still() -> None:
+def test_clock_drift_is_clamped_so_that_time_advances() -> None:
     lab, _ = staged(Fault(0, "clock", "n2", options=(("drift", -1_000_000),)))
     lab.advance(3 * S)
     assert lab.cluster.machines["n2"].clock.now == 600 * MS
 
 
-def test_a_clock_is_right_again_when_its_fault_ends() -> None:
+def test_clock_jump_is_undone_when_its_fault_ends() -> None:
     wrong = (("drift", 100_000), ("jump", 45 * S))
     lab, _ = staged(Fault(1 * S, "clock", "n2", for_us=10 * S, options=wrong))
     lab.advance(6 * S)
@@ -190,7 +188,7 @@ def test_slowness_multiplies_and_ends_with_its_fault() -> None:
     assert seen == [20, 60, 3, 1]
 
 
-def test_a_disk_is_full_or_forgetful_while_any_fault_has_it_so() -> None:
+def test_disk_faults_last_until_all_overlapping_ones_end() -> None:
     lab, _ = staged(
         Fault(1 * S, "disk-full", "n2 n3", for_us=2 * S),
         Fault(2 * S, "disk-full", "n2", for_us=2 * S),
@@ -205,7 +203,7 @@ def test_a_disk_is_full_or_forgetful_while_any_fault_has_it_so() -> None:
     assert lying == [["n1", "n2"], [], [], []]
 
 
-def test_skews_add_and_hold_whoever_sets_the_clock_right() -> None:
+def test_skews_add_and_survive_a_clock_correction() -> None:
     skew = [Fault(at * S, "clock", "n2", 2 * S, (("skew", us),)) for at, us in ((1, 300_000), (2, -100_000))]
     lab, _ = staged(*skew)
     clock, seen = lab.cluster.machines["n2"].clock, []
@@ -216,8 +214,8 @@ def test_skews_add_and_hold_whoever_sets_the_clock_right() -> None:
     assert seen == [300_000, 200_000, -100_000, 0]
 
 
-def test_a_jump_that_was_set_right_is_not_taken_back_at_its_end() -> None:
-    """Else the end of the fault would make the clock wrong the other way."""
+def test_corrected_jump_is_not_undone_again_when_its_fault_ends() -> None:
+    """That would make the clock wrong in the other direction."""
     lab, _ = staged(Fault(1 * S, "clock", "n2", 2 * S, (("jump", 45 * S),)))
     lab.advance(2 * S)
     clock = lab.cluster.machines["n2"].clock
@@ -227,7 +225,7 @@ def test_a_jump_that_was_set_right_is_not_taken_back_at_its_end() -> None:
     assert clock.wall - clock.now == 0
 
 
-def test_the_narrower_of_two_bandwidths_holds() -> None:
+def test_lowest_of_two_bandwidth_limits_applies() -> None:
     lab, _ = staged(
         Fault(1 * S, "link", "n1 <-> n3", 4 * S, (("bandwidth", 50_000),)),
         Fault(2 * S, "link", "n1 -> n3", 1 * S, (("bandwidth", 10_000),)),
@@ -239,8 +237,8 @@ def test_the_narrower_of_two_bandwidths_holds() -> None:
     assert seen == [50_000, 10_000, 50_000, 50_000, 0]
 
 
-def test_background_work_comes_while_its_fault_holds() -> None:
-    """It takes the machine's time, which it has only while it is slow here."""
+def test_background_load_stops_when_its_fault_ends() -> None:
+    """Work takes time on this machine only while it is slow."""
     lab, _ = staged(Fault(1 * S, "load", "n2", 2 * S, (("rate", 50_000),)), Fault(0, "slow", "n2", 9 * S, SLOW))
     lab.advance(1 * S - 1)
     queue = lab.cluster.machines["n2"].queue
@@ -253,7 +251,7 @@ def test_background_work_comes_while_its_fault_holds() -> None:
 
 
 class Worker:
-    """A client of a lock, as far as its power goes."""
+    """A lock worker that records the faults applied to it."""
 
     def __init__(self) -> None:
         self.befell: list[str] = []
@@ -271,7 +269,7 @@ class Worker:
         self.befell.append("resume")
 
 
-def test_the_holder_of_a_lock_may_be_a_worker() -> None:
+def test_holder_target_can_be_a_worker() -> None:
     worker = Worker()
     lab, nemesis = staged(
         Fault(1 * S, "pause", "holder", for_us=3 * S),
@@ -286,7 +284,7 @@ def test_the_holder_of_a_lock_may_be_a_worker() -> None:
     assert lab.cluster.machines["n3"].up
 
 
-def test_when_nobody_holds_a_lock_the_fault_befalls_nobody() -> None:
+def test_holder_fault_has_no_effect_if_no_lock_is_held() -> None:
     lab, nemesis = staged(Fault(1 * S, "crash", "holder", for_us=3 * S), leader="")
     lab.advance(2 * S)
     assert nemesis.active == []
@@ -296,7 +294,7 @@ def test_when_nobody_holds_a_lock_the_fault_befalls_nobody() -> None:
 @pytest.mark.parametrize(
     ("why", "told"), [(None, "begins transfer n2"), ("n2 is old", "refused transfer n2: n2 is old")]
 )
-def test_a_transfer_is_tried_and_noted_when_refused(why: str | None, told: str) -> None:
+def test_transfer_is_attempted_and_its_outcome_announced(why: str | None, told: str) -> None:
     asked: list[tuple[str, str]] = []
     said: list[str] = []
 
@@ -313,14 +311,14 @@ def test_a_transfer_is_tried_and_noted_when_refused(why: str | None, told: str) 
     assert nemesis.active == []
 
 
-def test_a_stale_plan_wakes_up_once() -> None:
+def test_stale_plan_fires_once() -> None:
     asked: list[tuple[str, str]] = []
     lab, _ = staged(Fault(3 * S, "stale-plan", "1s"), attempt=lambda *what: asked.append(what))
     lab.advance(5 * S)
     assert asked == [("stale-plan", "1s")]
 
 
-def test_everything_inbound_may_be_cut_customers_included() -> None:
+def test_one_way_cut_can_include_clients() -> None:
     lab, _ = staged(Fault(1 * S, "cut", "* c:us -/> primary", for_us=2 * S))
     lab.advance(2 * S)
     assert down(lab) == {"n2>n1", "n3>n1", "c:us>n1"}
@@ -329,7 +327,7 @@ def test_everything_inbound_may_be_cut_customers_included() -> None:
     )
 
 
-def test_settle_ends_whatever_holds_a_machine() -> None:
+def test_settle_ends_all_machine_faults() -> None:
     lab, nemesis = staged(
         Fault(1 * S, "slow", "n1", options=SLOW),
         Fault(1 * S, "disk-full", "n2"),

@@ -1,4 +1,4 @@
-"""Random scripts: few kinds in each, every word and option sooner or later, and each could stand in a level."""
+"""Random fault scripts: each uses a few kinds, together they cover every option, and all are valid in a level."""
 
 from __future__ import annotations
 
@@ -23,14 +23,13 @@ def scripts(count: int, mix: FaultMix = ANYTHING, topology: Topology = FIVE) -> 
 
 
 @pytest.mark.parametrize("topology", [FIVE, PAIR], ids=["five", "pair"])
-def test_what_is_drawn_could_be_written_in_a_level(topology: Topology) -> None:
-    """Spelled and read back it is the same fault."""
+def test_generated_faults_round_trip_through_level_syntax(topology: Topology) -> None:
     for script in scripts(200, topology=topology):
         for fault in script:
             assert parse_fault(fault_to_mapping(fault), topology) == fault
 
 
-def test_every_word_and_every_option_is_drawn() -> None:
+def test_every_fault_keyword_and_option_is_generated() -> None:
     seen: set[tuple[str, str]] = set()
     for script in scripts(400):
         for fault in script:
@@ -39,21 +38,21 @@ def test_every_word_and_every_option_is_drawn() -> None:
     assert seen == {(word, name) for word, row in FAULTS.items() for name in ("", *(o.name for o in row.options))}
 
 
-def test_a_script_draws_first_which_kinds_it_has() -> None:
-    """Swarm style: some scripts are of one kind only, none of more than `together`."""
+def test_generated_script_uses_a_limited_subset_of_fault_kinds() -> None:
+    """As in swarm testing, some scripts have one kind only, and none has more than `together`."""
     words = [{fault.word for fault in script} for script in scripts(300)]
     assert min(map(len, words)) == 1
     assert max(map(len, words)) <= ANYTHING.together + 1  # the kind `holder` is of two words
 
 
-def test_what_papers_take_for_granted_is_taken_away_only_if_asked_for() -> None:
+def test_faults_that_break_protocol_assumptions_are_opt_in() -> None:
     gentle = {fault_keyword(kind) for kind in swarm_kinds()}
     assert not any(FAULTS[word].defies for word in gentle)
     assert {fault_keyword(kind) for kind in swarm_kinds(defying=True)} == set(FAULTS)
     assert set(swarm_kinds()) < set(FAULT_MAKERS)
 
 
-def test_the_same_draws_give_the_same_script_in_order() -> None:
+def test_generated_scripts_are_deterministic_and_sorted_by_time() -> None:
     first, again = scripts(20), scripts(20)
     assert first == again
     for script in first:

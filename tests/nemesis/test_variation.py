@@ -1,4 +1,4 @@
-"""What a script leaves to the night: how it is written, and what a seed makes of it."""
+"""Faults that vary with the seed: ranges, alternatives and relative times."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def drawn(seed: str, *faults: dict[str, str]) -> tuple[Fault, ...]:
     return draw_faults([parse_variable_fault(fault, THREE) for fault in faults], RandomStreams(seed))
 
 
-def test_nights_differ_and_each_is_always_the_same() -> None:
-    """Within what is written, in tenths of a second, and every alternative comes."""
+def test_drawn_faults_vary_by_seed_and_are_deterministic() -> None:
+    """Times are within their ranges, in tenths of a second, and every alternative occurs."""
     nights = [drawn(seed, CUT)[0] for seed in NIGHTS]
     assert nights == [drawn(seed, CUT)[0] for seed in NIGHTS]
     assert len({(fault.at, fault.for_us) for fault in nights}) > 45
@@ -33,8 +33,8 @@ def test_nights_differ_and_each_is_always_the_same() -> None:
     assert {fault.target for fault in nights} == {"n3 | n1 n2", "n1 | n2 n3"}
 
 
-def test_both_ends_of_a_range_come() -> None:
-    """A short one has finer steps."""
+def test_time_range_includes_both_ends() -> None:
+    """A short range has finer steps."""
     streams = [RandomStreams(seed) for seed in NIGHTS]
     assert {TimeRange(S, 2 * S).draw(stream, "x") for stream in streams} >= {S, 2 * S}
     short = {TimeRange(0, S // 10).draw(stream, "x") for stream in streams}
@@ -42,8 +42,8 @@ def test_both_ends_of_a_range_come() -> None:
     assert all(time % (S // 100) == 0 for time in short)
 
 
-def test_faults_that_belong_together_stay_in_step() -> None:
-    """And drawing again forgets what was drawn before."""
+def test_relative_start_time_follows_the_drawn_fault() -> None:
+    """Drawing again discards the previous draw."""
     for seed in NIGHTS:
         cut, crash = drawn(seed, CUT, CRASH)
         assert crash.at == cut.at + 20 * S
@@ -51,23 +51,22 @@ def test_faults_that_belong_together_stay_in_step() -> None:
         assert reset_variation(cut) == parse_variable_fault(CUT, THREE)
 
 
-def test_a_range_more_changes_no_other() -> None:
-    """Each value has dice of its own."""
+def test_adding_a_range_does_not_change_other_draws() -> None:
+    """Each value has its own random stream."""
     plain = {"at": "30s", "crash": "n1"}
     for seed in NIGHTS[:10]:
         assert drawn(seed, CUT, plain)[0] == drawn(seed, CUT, {**plain, "at": "30s..40s"})[0]
         assert drawn(seed, CUT)[0].at == drawn(seed, {**CUT, "for": "20s"})[0].at
 
 
-def test_a_fault_that_leaves_nothing_open_has_no_chance() -> None:
-    """It is what it was."""
+def test_fault_without_ranges_is_unchanged_by_drawing() -> None:
     fault = parse_variable_fault({"at": "12s", "cut": "n3 | n1 n2"}, THREE)
     assert fault == Fault(12 * S, "cut", "n3 | n1 n2")
     assert drawn("A", {"at": "12s", "cut": "n3 | n1 n2"}) == (fault,)
 
 
-def test_a_node_may_be_called_or() -> None:
-    """Where one is, nothing is left open by that word."""
+def test_node_may_be_named_or() -> None:
+    """Then the word doesn't separate alternatives."""
     called = Topology({"us": ("n1", "or", "n2")})
     assert parse_variable_fault({"at": "12s", "crash": "n1 or n2"}, called).target == "n1 or n2"
 
@@ -98,14 +97,14 @@ def test_a_node_may_be_called_or() -> None:
         ("1:30", quote("moves.write-usage", usage="1m30s")),
     ],
 )
-def test_a_time_that_is_none_is_told_what_was_meant(text: str, told: str) -> None:
+def test_invalid_start_time_gets_a_suggestion(text: str, told: str) -> None:
     with pytest.raises(BadInput) as refused:
         parse_start_time(text)
     assert told in QuotableText(refused.value)
 
 
-def test_every_alternative_is_looked_at() -> None:
-    """With columns of the whole text, and together with what else is wrong."""
+def test_every_alternative_is_validated() -> None:
+    """Columns refer to the whole text, and other problems are reported too."""
     with pytest.raises(BadInput) as refused:
         parse_variable_fault({"at": "16..10s", "for": "0s..3s", "cut": "n3 | n1 n2 or n1 | n2 n9 or n3 | n1 n2"}, THREE)
     assert [(problem.thing, problem.value) for problem in refused.value.problems] == [

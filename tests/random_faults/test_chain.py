@@ -1,4 +1,4 @@
-"""A chain keeps its promise under random cuts, crashes, pauses, bad links and operators: nobody gets a wrong answer."""
+"""Chain replication gives no anomalies under random cuts, crashes, pauses, bad links and reconfigurations."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from capgame.nemesis.swarm import swarm_kinds
 from capgame.strategies.chain import Chain
 
 FOUR = {"us": ("n1", "n2"), "eu": ("n3", "n4")}
-GROUNDS = {"3 nodes": Scenario(regions=THREE), "4 nodes": Scenario(regions=FOUR), "5 nodes": Scenario(regions=FIVE)}
+SCENARIOS = {"3 nodes": Scenario(regions=THREE), "4 nodes": Scenario(regions=FOUR), "5 nodes": Scenario(regions=FIVE)}
 READS = ("tail", "clean")
 DETECT = ("600ms", "1s", "3s", "off")
 OBJECTS = {
@@ -46,64 +46,64 @@ OBJECTS = {
 }
 
 
-def orders(ground: Scenario) -> tuple[tuple[int, str], ...]:
-    """What an operator asks for meanwhile: the chain turned round, one cut out, and back at its tail."""
-    names = [name for region in ground.regions.values() for name in region]
+def reconfigurations(scenario: Scenario) -> tuple[tuple[int, str], ...]:
+    """Return moves that reverse the chain, remove one node, and add it back at the tail."""
+    names = [name for region in scenario.regions.values() for name in region]
     chains = ([*reversed(names)], names[1:], [*names[1:], names[0]])
     return tuple((at * SECOND, f"reconfigure {' '.join(chain)}") for at, chain in zip((8, 14, 20), chains, strict=True))
 
 
-def fire(ground: Scenario, number: int, kernel: str = "") -> Outcome:
-    """Seeds go round through the settings of the knobs; every second one has an operator."""
+def run_seed(scenario: Scenario, number: int, kernel: str = "") -> Outcome:
+    """Run one seed. Seeds cycle through the knob values, and half of them have reconfigurations."""
     knobs = {"reads": READS[number % 2], "detect": DETECT[number // 2 % 4]}
-    moves = orders(ground) if number // 8 % 2 else ()
-    return run_with_faults(Chain, f"CH{number}", ground, knobs=knobs, moves=moves, kernel=kernel)
+    moves = reconfigurations(scenario) if number // 8 % 2 else ()
+    return run_with_faults(Chain, f"CH{number}", scenario, knobs=knobs, moves=moves, kernel=kernel)
 
 
-def hold(ground: Scenario, numbers: range) -> Counter[str]:
-    """No wrong answer in any of these runs, though chains changed; the rare states that were reached."""
-    return count_rare_states(assert_no_anomalies((fire(ground, number) for number in numbers), answers=100, faults=5))
+def check_seeds(scenario: Scenario, numbers: range) -> Counter[str]:
+    """Assert that no run has an anomaly, and count the rare states reached."""
+    return count_rare_states(
+        assert_no_anomalies((run_seed(scenario, number) for number in numbers), answers=100, faults=5)
+    )
 
 
 @pytest.mark.slow
-def test_nobody_gets_a_wrong_answer() -> None:
+def test_chain_has_no_anomalies_under_random_faults() -> None:
     """Random scripts of at least five faults each, 30 virtual seconds long."""
-    reached = hold(GROUNDS["5 nodes"], range(4))
+    reached = check_seeds(SCENARIOS["5 nodes"], range(4))
     for name in ("head-failed-over", "tail-failed-over", "middle-removed", "rejoined-at-tail", "dirty-read-asked-tail"):
         assert reached[name], name
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
-def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Scenario) -> None:
-    """The same over 500 seeds, and every rare state that honest disks allow is reached."""
-    reached = hold(ground, range(soak_size(500, 32)))
+@pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
+def test_chain_has_no_anomalies_on_many_seeds(scenario: Scenario) -> None:
+    """Every rare state that is possible with honest disks is reached too."""
+    reached = check_seeds(scenario, range(soak_size(500, 32)))
     assert set(Chain.probes) - set(reached) <= {"new-life-voted-in"}
 
 
 @pytest.mark.slow
-def test_both_kernels_see_the_same_fire() -> None:
-    """Crashes, pauses, cuts and duplicates included, trio tasks and plain coroutines come to one digest."""
-    ground = GROUNDS["3 nodes"]
-    assert fire(ground, 10, "stepped").digest == fire(ground, 10, "live").digest
+def test_kernels_give_equal_traces_under_random_faults() -> None:
+    scenario = SCENARIOS["3 nodes"]
+    assert run_seed(scenario, 10, "stepped").digest == run_seed(scenario, 10, "live").digest
 
 
-@pytest.mark.parametrize("ground", OBJECTS.values(), ids=OBJECTS)
-def test_any_object_is_kept(ground: Scenario) -> None:
-    """Retries with their identity are done once; what depends on the state sees it as the log has it."""
+@pytest.mark.parametrize("scenario", OBJECTS.values(), ids=OBJECTS)
+def test_chain_keeps_counter_cart_and_bank_invariants(scenario: Scenario) -> None:
+    """Retries are deduplicated, and updates that depend on the state see it in log order."""
     for number in range(1):
-        outcome = fire(ground, number)
+        outcome = run_seed(scenario, number)
         assert not outcome.charges, outcome
         assert outcome.answered > 50
 
 
 @pytest.mark.slow
-def test_a_witness_votes_and_is_never_in_the_chain() -> None:
-    """Two copies and a witness: either copy goes on alone, with the other's place kept."""
-    ground = Scenario(regions={"us": ("n1",), "eu": ("n2", "w")}, witnesses=("w",))
+def test_witness_lets_either_of_two_chain_nodes_fail_over() -> None:
+    scenario = Scenario(regions={"us": ("n1",), "eu": ("n2", "w")}, witnesses=("w",))
     reached: Counter[str] = Counter()
     for number in (0, 8, 24):
-        outcome = fire(ground, number)
+        outcome = run_seed(scenario, number)
         assert not outcome.charges, outcome
         reached.update(outcome.reached)
     assert reached["head-failed-over"]
@@ -111,21 +111,21 @@ def test_a_witness_votes_and_is_never_in_the_chain() -> None:
 
 
 @pytest.mark.slow
-def test_who_is_slow_busy_or_full_is_no_reason_to_lie() -> None:
-    """All that papers allow for: narrow links, slow machines, full disks, clocks that jump."""
+def test_chain_has_no_anomalies_under_gray_faults() -> None:
+    """Limited bandwidth, slow machines, full disks and clock jumps."""
     reached: Counter[str] = Counter()
     for number in range(2):
-        ground = Scenario(FIVE if number % 2 else THREE, service_us=4_000)
-        weather = default_fault_mix(ground, kinds=swarm_kinds(), together=6)
+        scenario = Scenario(FIVE if number % 2 else THREE, service_us=4_000)
+        weather = default_fault_mix(scenario, kinds=swarm_kinds(), together=6)
         knobs = {"reads": READS[number % 2], "detect": "1s"}
-        outcome = run_with_faults(Chain, f"CG{number}", ground, weather=weather, knobs=knobs)
+        outcome = run_with_faults(Chain, f"CG{number}", scenario, weather=weather, knobs=knobs)
         assert not outcome.charges, outcome
         reached.update(outcome.reached)
     assert reached["rejoined-at-tail"]
 
 
-def test_wiped_disks_come_back_one_after_the_other() -> None:
-    """Each has its data and its vote again before the next one is wiped; nobody notices."""
+def test_chain_survives_wiping_each_disk_in_turn() -> None:
+    """Each node regains its data and its vote before the next is wiped."""
     wipes = [
         Fault(at * SECOND, "crash", name, SECOND, (("disk", "wipe"),))
         for name, at in (("n1", 3), ("n3", 11), ("n2", 19))

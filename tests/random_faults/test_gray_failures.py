@@ -1,7 +1,7 @@
-"""Under gray faults: slow, busy and full machines, narrow links, handed-over leaders. What a protocol promises holds.
+"""Protocols keep their guarantees under gray faults: slow, busy or full machines, limited bandwidth, leader transfers.
 
-What most papers take for granted, a sync that lasts or clocks that run alike, is not taken away here; what becomes of a
-promise when it is, is shown by name.
+The random faults respect the usual assumptions, such as durable syncs and bounded clock drift. Separate tests show what
+happens without them.
 """
 
 from __future__ import annotations
@@ -20,33 +20,33 @@ BUSY = [Scenario(nodes, retry=0, service_us=4_000) for nodes in (THREE, FIVE)]
 
 @pytest.mark.parametrize("numbers", seeds(2, 100))
 @pytest.mark.parametrize("strategy", ["raft", "majority"])
-def test_promises_hold_under_every_fault_that_papers_allow_for(strategy: str, numbers: range) -> None:
+def test_no_anomalies_under_faults_within_protocol_assumptions(strategy: str, numbers: range) -> None:
     for seed in numbers:
-        ground = BUSY[seed % 2]
-        weather = default_fault_mix(ground, kinds=swarm_kinds(), together=6)
-        outcome = run_with_faults(STRATEGIES[strategy], f"GR{seed}", ground, weather=weather)
+        scenario = BUSY[seed % 2]
+        weather = default_fault_mix(scenario, kinds=swarm_kinds(), together=6)
+        outcome = run_with_faults(STRATEGIES[strategy], f"GR{seed}", scenario, weather=weather)
         assert not outcome.charges, str(outcome)
         assert outcome.answered > 50
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["raft"])
-def test_every_kind_of_fault_is_one_run_on_both_kernels(strategy: str) -> None:
-    ground = BUSY[1]
-    weather = default_fault_mix(ground, kinds=swarm_kinds(defying=True), together=20, least=30, most=30)
+def test_kernels_give_equal_traces_with_every_fault_kind(strategy: str) -> None:
+    scenario = BUSY[1]
+    weather = default_fault_mix(scenario, kinds=swarm_kinds(defying=True), together=20, least=30, most=30)
     digests = {
-        run_with_faults(STRATEGIES[strategy], "ALL", ground, weather=weather, kernel=kernel).digest
+        run_with_faults(STRATEGIES[strategy], "ALL", scenario, weather=weather, kernel=kernel).digest
         for kernel in ("stepped", "live")
     }
     assert len(digests) == 1
 
 
-def test_a_disk_that_lies_loses_what_a_majority_had_acknowledged() -> None:
+def test_lying_disks_lose_writes_that_a_majority_acknowledged() -> None:
     """With honest disks the same power failure loses nothing."""
     power = Fault(15 * SECOND, "crash", "us eu", 2 * SECOND, (("disk", "lose"),))
     lies = Fault(5 * SECOND, "lose-sync", "us eu", 11 * SECOND)
-    ground = Scenario(retry=0)
-    honest = run_with_faults(STRATEGIES["raft"], "POWER", ground, faults=[power])
-    lied = run_with_faults(STRATEGIES["raft"], "POWER", ground, faults=[lies, power])
+    scenario = Scenario(retry=0)
+    honest = run_with_faults(STRATEGIES["raft"], "POWER", scenario, faults=[power])
+    lied = run_with_faults(STRATEGIES["raft"], "POWER", scenario, faults=[lies, power])
     assert not honest.charges, str(honest)
     assert lied.charges

@@ -1,7 +1,7 @@
-"""Primary-backup with leases keeps what it claims, under random faults that its directory has to live with too.
+"""Primary-backup with leases stays linearizable under random faults that also hit its directory.
 
-The directory is another product on the same machines, as in the game: a cut takes it away from a minority, and crashes
-from everybody for a while.
+The directory is another product on the same machines, as in the game. A cut makes it unreachable for a minority, and
+crashes can take it down for a while.
 """
 
 from __future__ import annotations
@@ -27,9 +27,9 @@ from capgame.game.config import configure_run
 from capgame.levels.loader import load_text
 from capgame.strategies.primary_backup import PrimaryBackup
 
-GROUND = Scenario(regions=FIVE, duration_us=40 * SECOND)
+SCENARIO = Scenario(regions=FIVE, duration_us=40 * SECOND)
 # Longer than a lease: before it is over, nobody is replaced.
-WEATHER = default_fault_mix(GROUND, least=3, most=8, shortest_us=4 * SECOND, longest_us=15 * SECOND)
+FAULT_MIX = default_fault_mix(SCENARIO, least=3, most=8, shortest_us=4 * SECOND, longest_us=15 * SECOND)
 LEVEL = """
 capgame: 1
 id: leased
@@ -63,9 +63,9 @@ WAYS = ("one-primary", "replaced", "failsafe")
 
 
 def leased(way: str, seed: str) -> Outcome:
-    """The run of a seed. What it claims is that nobody notices: neither leases that lapse, nor who comes after."""
+    """Run one seed with an offer that claims linearizability."""
     level = load_text(LEVEL.replace("SOUND", SOUND))
-    storms = random_faults(GROUND, seed, WEATHER)  # its leader is the one with the lease, and not the directory's
+    storms = random_faults(SCENARIO, seed, FAULT_MIX)  # its leader is the one with the lease, and not the directory's
     faults = tuple(replace(fault, target=fault.target.replace("leader", "primary")) for fault in storms)
     level = replace(level, seed=seed, faults=faults)
     setting = configure_run(level, offer=f"things={way}")
@@ -74,7 +74,7 @@ def leased(way: str, seed: str) -> Outcome:
 
 
 def hold(way: str, numbers: Sequence[int]) -> None:
-    """No wrong answer, never two primaries at once, and many answers all the same."""
+    """Assert that no run has an anomaly or two primaries at once, and that enough requests are answered."""
     reached = count_rare_states(assert_no_anomalies((leased(way, f"LE{number}") for number in numbers), answers=300))
     assert not reached["duel"]
     assert bool(reached["failover-by-monitor"]) == (way != "one-primary")
@@ -82,11 +82,11 @@ def hold(way: str, numbers: Sequence[int]) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("way", WAYS)
-def test_who_holds_the_lease_is_the_only_one(way: str) -> None:
+def test_lease_prevents_two_primaries_under_random_faults(way: str) -> None:
     hold(way, (4,))  # a primary is replaced, where there is a monitor
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("way", WAYS)
-def test_who_holds_the_lease_is_the_only_one_in_two_hundred_runs(way: str) -> None:
+def test_lease_prevents_two_primaries_on_many_seeds(way: str) -> None:
     hold(way, range(soak_size(200, 5)))

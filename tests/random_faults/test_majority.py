@@ -1,6 +1,6 @@
-"""Majority keeps its promise under random cuts, crashes, pauses and bad links: nobody ever gets a wrong answer.
+"""The majority register gives no anomalies under random cuts, crashes, pauses and bad links.
 
-Customers ask once here: a retry through another node may be stored twice, which is a known blemish of the register.
+Clients don't retry here. A retry through another node may be stored twice, which is a known limitation.
 """
 
 from __future__ import annotations
@@ -11,35 +11,33 @@ from sampling import soak_size
 
 from capgame.strategies.majority.strategy import Majority
 
-GROUNDS = {"3 nodes": Scenario(regions=THREE, retry=0), "5 nodes": Scenario(regions=FIVE, retry=0)}
+SCENARIOS = {"3 nodes": Scenario(regions=THREE, retry=0), "5 nodes": Scenario(regions=FIVE, retry=0)}
 WAITS = ("900ms", "100ms", "3s")  # shorter than a deadline, longer than a client waits
 
 
-def fire(ground: Scenario, number: int, kernel: str = "") -> Outcome:
-    """Seeds go round through the settings of the only knob that is safe to turn."""
-    return run_with_faults(Majority, f"F{number}", ground, knobs={"timeout": WAITS[number % 3]}, kernel=kernel)
+def run_seed(scenario: Scenario, number: int, kernel: str = "") -> Outcome:
+    """Run one seed. Seeds cycle through the values of the only safe knob."""
+    return run_with_faults(Majority, f"F{number}", scenario, knobs={"timeout": WAITS[number % 3]}, kernel=kernel)
 
 
-def hold(ground: Scenario, numbers: range) -> None:
-    """No wrong answer in any of these runs, though each had its faults and its answers, and nobody ever led."""
-    outcomes = assert_no_anomalies((fire(ground, number) for number in numbers), answers=100, faults=5)
+def check_seeds(scenario: Scenario, numbers: range) -> None:
+    """Assert that no run has an anomaly or an election, and that each has enough faults and answers."""
+    outcomes = assert_no_anomalies((run_seed(scenario, number) for number in numbers), answers=100, faults=5)
     assert not any(outcome.elections for outcome in outcomes)
 
 
-@pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
-def test_nobody_gets_a_wrong_answer(ground: Scenario) -> None:
+@pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
+def test_majority_has_no_anomalies_under_random_faults(scenario: Scenario) -> None:
     """Random scripts of at least five faults each, 30 virtual seconds long."""
-    hold(ground, range(2))
+    check_seeds(scenario, range(2))
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
-def test_nobody_gets_a_wrong_answer_in_five_hundred_runs(ground: Scenario) -> None:
-    """The same over 500 seeds."""
-    hold(ground, range(soak_size(500, 5)))
+@pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
+def test_majority_has_no_anomalies_on_many_seeds(scenario: Scenario) -> None:
+    check_seeds(scenario, range(soak_size(500, 5)))
 
 
-def test_both_kernels_see_the_same_fire() -> None:
-    """Crashes, pauses, cuts and duplicates included, trio tasks and plain coroutines come to one digest."""
-    ground = GROUNDS["5 nodes"]
-    assert fire(ground, 1, "stepped").digest == fire(ground, 1, "live").digest
+def test_kernels_give_equal_traces_under_random_faults() -> None:
+    scenario = SCENARIOS["5 nodes"]
+    assert run_seed(scenario, 1, "stepped").digest == run_seed(scenario, 1, "live").digest

@@ -1,8 +1,7 @@
-"""What replicas that answer by themselves keep under random cuts, crashes, pauses and bad links, and what they do not.
+"""What the CRDT, escrow and causal strategies guarantee under random faults, and what they don't.
 
-The claims are judged by hand: which kinds of wrong answers may be, in the run and at its end. Old answers may be, since
-whoever answers alone answers of what it has heard. Customers ask once: a retry through another replica is another
-update there.
+Each case lists the anomaly kinds that it allows. Stale answers are usually allowed, since replicas answer locally. Most
+clients don't retry, because a retry through another replica is a separate update.
 """
 
 from __future__ import annotations
@@ -75,7 +74,7 @@ CLOCKS = (*PLAIN, "clock")
 
 @dataclass(frozen=True)
 class Case:
-    """A strategy somewhere, and the kinds of wrong answers that it does not claim to be free of."""
+    """A strategy, a scenario, and the anomaly kinds that it may produce."""
 
     strategy: type[Strategy]
     ground: Scenario
@@ -113,23 +112,23 @@ each = pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 
 
 def brief(case: Case) -> Case:
-    """The same for ten seconds."""
+    """Return the case shortened to ten seconds."""
     return replace(case, ground=replace(case.ground, duration_us=10_000_000))
 
 
 def kinds(outcome: Outcome) -> set[AnomalyKind]:
-    """What was wrong."""
+    """Return the kinds of the run's anomalies."""
     return {charge.anomaly.kind for charge in outcome.charges}
 
 
 def at_the_end(case: Case, outcome: Outcome) -> set[AnomalyKind]:
-    """What was wrong when all was quiet: nothing may be old then, and all replicas are one."""
+    """Return the kinds of the anomalies found after settling, when nothing may be stale."""
     # Settling takes a second at least: what a customer learned in its first moments is not the end.
     quiet = case.ground.duration_us + 1_000_000
     return {charge.anomaly.kind for charge in outcome.charges if charge.anomaly.at >= quiet}
 
 
-def hold(case: Case, numbers: range) -> None:
+def check_seeds(case: Case, numbers: range) -> None:
     answered = 0
     for number in numbers:
         outcome = case.run(number)
@@ -140,16 +139,16 @@ def hold(case: Case, numbers: range) -> None:
     assert answered > 50 * len(numbers)
 
 
-def hold_together(case: Case, numbers: range) -> None:
-    """Whatever is wiped, and however often: in the end all replicas are one."""
+def check_convergence(case: Case, numbers: range) -> None:
+    """Assert that the replicas converge although disks are wiped."""
     for number in numbers:
         outcome = case.run(number, disks=("wipe",))
         assert AnomalyKind.DIVERGED_WRITE not in kinds(outcome), outcome
 
 
 @pytest.mark.parametrize("name", sample_cases(CASES, 7))
-def test_a_claim_holds_under_fire(name: str) -> None:
-    hold(brief(CASES[name]), range(1))
+def test_only_allowed_anomalies_occur_under_random_faults(name: str) -> None:
+    check_seeds(brief(CASES[name]), range(1))
 
 
 # Sums of operations, and what depends on a write that was only on that disk, are gone with it.
@@ -157,13 +156,13 @@ JOINED = {name: it for name, it in CASES.items() if it.knobs.get("type") != "op"
 
 
 @pytest.mark.parametrize("name", sample_cases(JOINED, 3))
-def test_replicas_are_one_in_the_end_whatever_was_wiped(name: str) -> None:
-    hold_together(replace(brief(JOINED[name]), kinds=("crash", "cut", "isolate")), range(1))
+def test_replicas_converge_despite_wiped_disks(name: str) -> None:
+    check_convergence(replace(brief(JOINED[name]), kinds=("crash", "cut", "isolate")), range(1))
 
 
 @pytest.mark.parametrize("name", ["crdt likes, by operations", "crdt carts", "causal feeds"])
-def test_replicas_are_one_after_a_disk_lied_and_was_repaired(name: str) -> None:
-    """What it had told nobody is gone; all else comes back."""
+def test_replicas_converge_after_a_lying_disk_is_repaired(name: str) -> None:
+    """Updates that it never sent are lost. Everything else comes back."""
     ground = replace(CASES[name].ground, duration_us=16_000_000)
     for number, node in enumerate(("n4",)):
         lies = Fault(4_000_000, "lose-sync", node, 4_000_000)
@@ -178,20 +177,19 @@ def test_replicas_are_one_after_a_disk_lied_and_was_repaired(name: str) -> None:
 
 @pytest.mark.soak
 @each
-def test_a_claim_holds_in_five_hundred_runs(case: Case) -> None:
-    hold(case, range(soak_size(500, 5)))
+def test_only_allowed_anomalies_occur_on_many_seeds(case: Case) -> None:
+    check_seeds(case, range(soak_size(500, 5)))
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("case", JOINED.values(), ids=JOINED)
-def test_replicas_are_one_in_the_end_of_a_hundred_runs(case: Case) -> None:
-    hold_together(replace(case, kinds=("crash", "cut", "isolate")), range(soak_size(100, 5)))
+def test_replicas_converge_despite_wiped_disks_on_many_seeds(case: Case) -> None:
+    check_convergence(replace(case, kinds=("crash", "cut", "isolate")), range(soak_size(100, 5)))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["crdt carts", "escrow money", "causal feeds, with transactions"])
-def test_both_kernels_see_the_same_fire(name: str) -> None:
-    """Trio tasks and plain coroutines come to one digest."""
+def test_kernels_give_equal_traces_under_random_faults(name: str) -> None:
     runs = [brief(CASES[name]).run(1, kernel=kernel) for kernel in ("stepped", "live")]
     assert runs[0].digest == runs[1].digest
 
@@ -199,15 +197,14 @@ def test_both_kernels_see_the_same_fire(name: str) -> None:
 # ── what they come to where nothing holds them
 
 
-def test_what_is_taken_twice_is_counted_twice() -> None:
-    """Operations that nobody looks at double under duplicates."""
+def test_unchecked_operations_are_counted_twice_when_duplicated() -> None:
     case = Case(Crdt, LIKES, knobs={"type": "op-unchecked"}, kinds=("link",))
     assert any(AnomalyKind.DOUBLE_ADD in kinds(case.run(number)) for number in range(4))
 
 
 @pytest.mark.parametrize("wait", ["300ms", "off"])
-def test_a_session_that_moves_is_refused_or_sees_the_past(wait: str) -> None:
-    """Customers are sent to another continent, and its replicas have heard nothing for seconds."""
+def test_rerouted_session_is_refused_or_else_loses_session_guarantees(wait: str) -> None:
+    """Clients are routed to a region whose replicas have been cut off for seconds."""
     cut = Fault(2_000_000, "cut", "n1 n2 | n3 n4 n5", 10_000_000)
     ground = replace(PRICES, model="causal", milli=20_000, keys=200, duration_us=12_000_000)
     knobs = {"dependency-wait": wait}
@@ -216,7 +213,7 @@ def test_a_session_that_moves_is_refused_or_sees_the_past(wait: str) -> None:
     assert bool(kinds(outcome) & {AnomalyKind.LOST_OWN_WRITE, AnomalyKind.WENT_BACK}) is (wait == "off"), outcome
 
 
-HUNTS: dict[str, tuple[Case, set[str]]] = {
+RARE_STATE_SEARCHES: dict[str, tuple[Case, set[str]]] = {
     "links": (Case(Crdt, LIKES, kinds=("link",)), {"heard-twice"}),
     "wipes": (Case(Crdt, LIKES, kinds=("crash",)), {"whole-state-sent"}),
     "values": (Case(Crdt, PRICES, knobs={"register": "mv"}), {"concurrent-values-kept"}),
@@ -230,9 +227,9 @@ HUNTS: dict[str, tuple[Case, set[str]]] = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("hunt", sample_cases(HUNTS, 4))
-def test_rare_states_are_reached(hunt: str) -> None:
-    case, wanted = HUNTS[hunt]
+@pytest.mark.parametrize("hunt", sample_cases(RARE_STATE_SEARCHES, 4))
+def test_random_faults_reach_the_rare_states(hunt: str) -> None:
+    case, wanted = RARE_STATE_SEARCHES[hunt]
     for number in range(1, 20):
         wanted = wanted - set(case.run(number, disks=("keep", "wipe")).reached)
         if not wanted:
@@ -240,8 +237,8 @@ def test_rare_states_are_reached(hunt: str) -> None:
     raise AssertionError(sorted(wanted))
 
 
-def test_each_rare_state_is_hunted() -> None:
-    """But two, of customers on the move and of reads that a write overtakes: `test_causal.py` has them."""
+def test_searches_cover_the_declared_rare_states() -> None:
+    """`test_causal.py` covers the other two: a refused session, and a read's second round."""
     for strategy in (Crdt, Escrow, Causal):
-        reached = set().union(*(wanted for case, wanted in HUNTS.values() if case.strategy is strategy))
+        reached = set().union(*(wanted for case, wanted in RARE_STATE_SEARCHES.values() if case.strategy is strategy))
         assert set(strategy.probes) - reached <= {"session-refused", "second-round"}

@@ -1,7 +1,7 @@
-"""Primary-backup keeps what it claims at its knobs, under random cuts, crashes, pauses and bad links.
+"""Primary-backup keeps the guarantee that its knobs claim, under random cuts, crashes, pauses and bad links.
 
-With one primary for ever, whatever the replication; and with a monitor that replaces it, where the claim says so: the
-old epoch surely left, reads confirmed, and nobody alone without the witness.
+With a fixed primary, that holds for any replication mode. Automatic failover needs mandatory fencing, confirmed reads,
+and no fallback to running alone without the witness.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ SITES = MonitorConfig(sites=("us", "eu", "cloud"))
 PAIR = {"us": ("n1",), "eu": ("n2", "w")}
 
 
-GROUNDS = {
+SCENARIOS = {
     "3 copies": Scenario(regions=THREE, monitor=SITES),
     "5 copies, late ones": Scenario(regions=FIVE, monitor=SITES, lag_us={"n3": 200_000, "n5": 900_000}),
     "copies that watch each other": Scenario(regions=THREE),
@@ -43,7 +43,7 @@ SOUND = {
     "detect": "700ms",
     "recovery-block": "1s",
 }
-REPLACED = dict(zip(GROUNDS, (3, 4, 1, 2, 0), strict=True))  # a seed of each with a failover, and each another way
+REPLACED = dict(zip(SCENARIOS, (3, 4, 1, 2, 0), strict=True))  # a seed of each with a failover, and each another way
 WAYS = (
     {"replication": "semi-sync"},
     {"replication": "semi-sync", "acks": "2"},
@@ -53,68 +53,67 @@ WAYS = (
 )
 
 
-def auto(ground: Scenario, number: int, kernel: str = "") -> Outcome:
-    """Seeds go round through the settings at which a replaced primary must not show."""
+def auto(scenario: Scenario, number: int, kernel: str = "") -> Outcome:
+    """Run one seed. Seeds cycle through the knob values that claim linearizable failover."""
     knobs = {**SOUND, **WAYS[number % len(WAYS)]}
     values = {name: knob.parse(knobs.get(name, knob.default)) for name, knob in PrimaryBackup.knobs.items()}
     assert PrimaryBackup.model(values) == "linearizable"
-    return run_with_faults(PrimaryBackup, f"PB{number}", ground, knobs=knobs, kernel=kernel)
+    return run_with_faults(PrimaryBackup, f"PB{number}", scenario, knobs=knobs, kernel=kernel)
 
 
-def hold(ground: Scenario, numbers: range) -> None:
-    """No wrong answer in any of these runs, and primaries were replaced."""
-    reached = count_rare_states(assert_no_anomalies((auto(ground, number) for number in numbers), answers=50))
+def check_seeds(scenario: Scenario, numbers: range) -> None:
+    """Assert that no run has an anomaly, and that failovers happened."""
+    reached = count_rare_states(assert_no_anomalies((auto(scenario, number) for number in numbers), answers=50))
     assert reached["failover-by-monitor"] > len(numbers) // 2
 
 
-@pytest.mark.parametrize("where", GROUNDS)
-def test_nobody_notices_a_failover(where: str) -> None:
+@pytest.mark.parametrize("where", SCENARIOS)
+def test_safe_failover_has_no_anomalies_under_random_faults(where: str) -> None:
     first = REPLACED[where]
-    hold(GROUNDS[where], range(first, first + 1))
+    check_seeds(SCENARIOS[where], range(first, first + 1))
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("ground", GROUNDS.values(), ids=GROUNDS)
-def test_nobody_notices_a_failover_in_five_hundred_runs(ground: Scenario) -> None:
-    hold(ground, range(soak_size(500, 5)))
+@pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
+def test_safe_failover_has_no_anomalies_on_many_seeds(scenario: Scenario) -> None:
+    check_seeds(scenario, range(soak_size(500, 5)))
 
 
 @pytest.mark.slow
-def test_both_kernels_see_the_same_fire() -> None:
-    ground = GROUNDS["copies that watch each other"]
-    assert auto(ground, 1, "stepped").digest == auto(ground, 1, "live").digest
+def test_kernels_give_equal_traces_under_random_faults() -> None:
+    scenario = SCENARIOS["copies that watch each other"]
+    assert auto(scenario, 1, "stepped").digest == auto(scenario, 1, "live").digest
 
 
 SETTINGS = map(" ".join, product(("async", "semi-sync", "sync"), ("off", "timeout"), ("primary", "confirmed")))
 
 
 @pytest.mark.parametrize("setting", sample_cases(SETTINGS, 4))
-def test_one_primary_is_never_wrong(setting: str) -> None:
-    """Without failover even async keeps its word: one disk counts, and what it acknowledged is on it."""
+def test_fixed_primary_has_no_anomalies_under_random_faults(setting: str) -> None:
+    """Without failover, even async replication is safe: every acknowledged write is on the primary's disk."""
     knobs = dict(zip(("replication", "fallback", "reads"), setting.split(), strict=True))
-    outcome = run_with_faults(PrimaryBackup, "M1", replace(GROUNDS["5 copies, late ones"], milli=8_000), knobs=knobs)
+    outcome = run_with_faults(PrimaryBackup, "M1", replace(SCENARIOS["5 copies, late ones"], milli=8_000), knobs=knobs)
     assert not outcome.charges, outcome
     assert outcome.elections <= 1 + sum(fault.word in ("crash", "restart") for fault in outcome.faults)
 
 
 @pytest.mark.slow
-def test_nearest_reads_are_old_and_come_to_agree() -> None:
-    """Its claim there is `eventual`: stale, yes; but no write is lost and no two copies differ at the end."""
-    ground, knobs = GROUNDS["5 copies, late ones"], {"reads": "nearest"}
-    assert any(run_with_faults(PrimaryBackup, f"E{number}", ground, knobs=knobs).charges for number in range(3))
+def test_nearest_reads_are_stale_but_eventually_consistent() -> None:
+    scenario, knobs = SCENARIOS["5 copies, late ones"], {"reads": "nearest"}
+    assert any(run_with_faults(PrimaryBackup, f"E{number}", scenario, knobs=knobs).charges for number in range(3))
     for number in range(2):
-        outcome = run_with_faults(PrimaryBackup, f"E{number}", replace(ground, model="eventual"), knobs=knobs)
+        outcome = run_with_faults(PrimaryBackup, f"E{number}", replace(scenario, model="eventual"), knobs=knobs)
         assert not outcome.charges, outcome
 
 
 @pytest.mark.parametrize(
     ("weaker", "number"), [({"fencing": "try"}, 19), ({"reads": "primary"}, 0), ({"fallback": "timeout"}, 0)], ids=str
 )
-def test_every_part_of_the_claim_is_needed(weaker: dict[str, str], number: int) -> None:
-    """Without one of them it claims nothing, and some seed shows a wrong answer."""
-    ground = replace(GROUNDS["copies that shoot first"], retry=0, milli=20_000)
-    weather = default_fault_mix(ground, kinds=("cut", "isolate", "one-way"), longest_us=8_000_000)
+def test_weakening_any_safety_knob_allows_an_anomaly(weaker: dict[str, str], number: int) -> None:
+    """The strategy then claims no model."""
+    scenario = replace(SCENARIOS["copies that shoot first"], retry=0, milli=20_000)
+    weather = default_fault_mix(scenario, kinds=("cut", "isolate", "one-way"), longest_us=8_000_000)
     knobs = {**SOUND, "replication": "semi-sync", **weaker}
     values = {name: knob.parse(knobs.get(name, knob.default)) for name, knob in PrimaryBackup.knobs.items()}
     assert PrimaryBackup.model(values) == ""
-    assert run_with_faults(PrimaryBackup, f"W{number}", ground, weather=weather, knobs=knobs).charges
+    assert run_with_faults(PrimaryBackup, f"W{number}", scenario, weather=weather, knobs=knobs).charges

@@ -1,4 +1,4 @@
-"""The proxies between servers, in front of a socket of the test's own."""
+"""The proxies between servers, tested in front of a local socket."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def in_trio(test):
 
 
 class Wire:
-    """A proxy that leads from n1 to a listener that stands for n2."""
+    """A proxy from n1 to a listener that stands in for n2."""
 
     def __init__(self, listener):
         self.lab = Lab("primary-backup", nodes={"n1": "dc", "n2": "dc", "n3": "dc"})

@@ -80,12 +80,12 @@ def test_options_that_need_a_repeatable_run_are_refused(option):
     assert quote("real.simulator-only") in result.stderr
 
 
-def test_the_api_refuses_them_too():
+def test_api_refuses_options_that_need_a_repeatable_run():
     with refusal("real.simulator-only"):
         capgame.run("first-cut", backend="etcd", until="5s")
 
 
-def test_valkey_is_pointed_to_the_backend_that_runs_it():
+def test_valkey_backend_name_suggests_redis():
     result = command("run", "first-cut", "--backend", "valkey")
     assert (result.returncode, "redis" in result.stderr, "etcd" in result.stderr) == (2, True, False)
 
@@ -138,7 +138,7 @@ def test_the_list_of_levels_has_the_whole_pack_and_only_playable_offers():
 
 
 @pytest.mark.parametrize("backend", BACKENDS.values(), ids=BACKENDS)
-def test_the_table_names_only_knobs_that_exist(backend):
+def test_backend_declares_only_existing_knobs(backend):
     declared = STRATEGIES[backend.strategy].knobs
     assert {*backend.live_knobs} <= {*backend.knobs} <= {*declared}
     assert all(declared[name].live for name in backend.live_knobs)

@@ -12,7 +12,7 @@ def poll(watched, server, now_us=0):
     return keys
 
 
-def test_a_screen_finds_the_newest_value_of_a_replica_that_is_far_behind_and_sees_it_catch_up():
+def test_watched_keys_track_the_newest_value_of_a_lagging_replica():
     watched, server = WatchedKeys(), {f"k{number}": number for number in range(1, 50)}
 
     def newest_after_polls():

@@ -1,4 +1,4 @@
-"""What a cluster's answers mean here. No Dask is needed: its futures are those of Python."""
+"""How the Dask pool handles results and failures. Dask itself is mocked."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
 
 
 class KilledWorker(Exception):
-    """As Dask names it."""
+    """Has the name of Dask's exception."""
 
 
 def answered(theirs: Future[bytes]) -> Future[Any]:
@@ -39,8 +39,7 @@ def answered(theirs: Future[bytes]) -> Future[Any]:
     return ours
 
 
-def test_what_a_worker_says_is_said_here() -> None:
-    """Also that it went wrong, and that nobody was left to say anything."""
+def test_dask_results_and_errors_are_forwarded() -> None:
     good, bad, killed, over, cut = (Future[bytes]() for _ in range(5))
     found = [answered(one) for one in (good, bad, killed, over, cut)]
     good.set_result(pickle.dumps((True, 7)))
@@ -63,7 +62,7 @@ def test_what_a_worker_says_is_said_here() -> None:
     ],
     ids=["no worker", "another capgame"],
 )
-def test_a_cluster_is_looked_at_first(
+def test_cluster_without_matching_workers_is_rejected(
     editions: dict[str, str], complaint: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
     dask = mock.MagicMock()
@@ -76,7 +75,7 @@ def test_a_cluster_is_looked_at_first(
 
 @pytest.fixture
 def dask(monkeypatch: pytest.MonkeyPatch) -> Iterator[mock.MagicMock]:
-    """Its client: one worker with two threads, which does tasks at once."""
+    """A mock client with one two-thread worker, which runs tasks immediately."""
     module = mock.MagicMock()
     monkeypatch.setitem(sys.modules, "distributed", module)
     client = module.Client()
@@ -113,20 +112,20 @@ def connected() -> DaskPool:
         (ConnectionResetError(), quote("errors.is-not", expected=quote("pool.a-lasting-scheduler")).pattern),
     ],
 )
-def test_the_scheduler_is_looked_at_too(dask: mock.MagicMock, error: Exception, complaint: str) -> None:
+def test_unusable_scheduler_is_rejected(dask: mock.MagicMock, error: Exception, complaint: str) -> None:
     dask.run_on_scheduler.side_effect = error
     with pytest.raises(BadInput, match=complaint):
         connected()
 
 
 class ClosedClientError(Exception):
-    """As Dask names it; it is no OSError."""
+    """Has the name of Dask's exception, which is not an `OSError`."""
 
 
 @pytest.mark.parametrize("error", [ConnectionResetError, ClosedClientError])
 @pytest.mark.parametrize("part", ["nthreads", "submit"])
-def test_a_scheduler_may_go_at_any_moment(dask: mock.MagicMock, part: str, error: type[Exception]) -> None:
-    """What was done by then is handed out, and closing says nothing more."""
+def test_losing_the_scheduler_keeps_finished_results(dask: mock.MagicMock, part: str, error: type[Exception]) -> None:
+    """Closing the pool raises nothing more."""
     executor = dask.get_executor()
     if part == "nthreads":
         dask.nthreads.side_effect = [{"w1": 2}, {"w1": 2}, error]
@@ -145,14 +144,14 @@ def test_a_scheduler_may_go_at_any_moment(dask: mock.MagicMock, part: str, error
     assert done == [""] * 3
 
 
-def test_a_worker_with_another_capgame_does_nothing() -> None:
-    """It may have come after the cluster was looked at; what others have done stays good."""
+def test_worker_with_a_different_version_refuses_tasks() -> None:
+    """It may have joined after the cluster was checked."""
     with pytest.raises(PoolUnavailable, match=quote("pool.late-worker").pattern):
         _run_on_dask_worker("another", b"")
 
 
 class Dwindling(InlinePool):
-    """Nobody is there for its second task."""
+    """A pool that becomes unavailable after its first task."""
 
     asked = 0
 
@@ -165,7 +164,7 @@ def _gone() -> None:
     raise PoolUnavailable(tr("pool.scheduler-gone"))
 
 
-def test_a_hunt_tells_what_was_done_before_the_cluster_went(
+def test_soak_reports_finished_runs_after_losing_the_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(soak, "make_pool", lambda *_, **__: Dwindling())
@@ -177,7 +176,7 @@ def test_a_hunt_tells_what_was_done_before_the_cluster_went(
 
 
 @pytest.mark.slow
-def test_lint_tells_of_the_levels_that_were_done_before_the_cluster_went(
+def test_lint_reports_finished_levels_after_losing_the_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(lint, "make_pool", lambda *_, **__: Dwindling())
@@ -189,7 +188,7 @@ def test_lint_tells_of_the_levels_that_were_done_before_the_cluster_went(
     assert said.err == tr("pool.scheduler-gone") + "\n" + tr("cli.lint-interrupted", done=1, count=2) + "\n"
 
 
-def test_a_cluster_that_goes_takes_no_finished_run_with_it(
+def test_sweep_saves_finished_runs_after_losing_the_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(sweep, "make_pool", lambda *_, **__: Dwindling())

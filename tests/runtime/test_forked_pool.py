@@ -1,4 +1,4 @@
-"""Copies of a command's process, as a pool."""
+"""A pool of forked processes."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ with Processes(2, copies=True) as pool:
 
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere each process begins anew")
 @pytest.mark.parametrize("closed", ["", "<&-"], ids=["from a shell", "without standard input"])
-def test_copies_know_what_was_loaded_and_a_lost_one_is_replaced(closed: str) -> None:
-    """What they print is an error's, and half a line of their owner's is printed once."""
+def test_forked_workers_inherit_modules_and_a_lost_one_is_replaced(closed: str) -> None:
+    """Their output goes to stderr, and the parent's buffered output is printed once."""
     command = ["sh", "-c", f'"$0" -c "$1" {closed}', sys.executable, COMMAND]
     buffered = {**os.environ, "PYTHONUNBUFFERED": ""}
     found = subprocess.run(command, capture_output=True, text=True, check=True, env=buffered)
@@ -52,8 +52,8 @@ print("closed")
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere each process begins anew")
-def test_a_pool_may_be_closed_while_copies_are_at_work() -> None:
-    """The thread that waits for an answer learns of a copy's end, too, and both want to see to it."""
+def test_pool_closes_cleanly_while_workers_are_busy() -> None:
+    """The thread that waits for a result also sees the worker exit, and both try to reap it."""
     found = subprocess.run([sys.executable, "-c", CLOSED], capture_output=True, text=True, timeout=60, check=False)
     assert (found.stdout, found.stderr) == ("closed\n", "")
 
@@ -71,8 +71,8 @@ with Processes(1, copies=True) as pool:
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere each process begins anew")
-def test_copies_end_where_the_fate_of_children_is_ignored() -> None:
-    """Services and task runners may begin a command so; its own tasks learn what became of what they began."""
+def test_forked_pool_works_if_sigchld_is_ignored() -> None:
+    """Services and task runners may start a command that way. Tasks must still get their children's exit codes."""
     found = subprocess.run([sys.executable, "-c", IGNORED], capture_output=True, text=True, timeout=60, check=False)
     assert (found.stdout, found.stderr) == ("1\n", "")
 
@@ -91,7 +91,7 @@ with Processes(1, copies=True) as pool:
 """
 
 
-def test_a_process_begins_anew_where_there_is_no_room_for_a_copy() -> None:
-    """Some systems set as much memory aside for a copy as its owner has."""
+def test_pool_spawns_a_worker_if_fork_runs_out_of_memory() -> None:
+    """Some systems reserve as much memory for a fork as its parent has."""
     found = subprocess.run([sys.executable, "-c", FULL], capture_output=True, text=True, timeout=60, check=False)
     assert (found.stdout, found.stderr) == ("7\n", "")

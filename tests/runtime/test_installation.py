@@ -53,7 +53,7 @@ def test_pipx_installs_into_its_own_environment(environment: Path) -> None:
 
 
 @pytest.mark.parametrize(("has_pip", "program"), [(True, sys.executable), (False, "uv")])
-def test_another_environment_is_named_by_its_python(monkeypatch, has_pip: bool, program: str) -> None:
+def test_install_command_uses_the_python_of_the_current_environment(monkeypatch, has_pip: bool, program: str) -> None:
     monkeypatch.setattr(installation, "find_spec", lambda _: object() if has_pip else None)
     words = shlex.split(install_command("dask"))
     assert (words[0], words[-1]) == (program, "capgame[dask]")

@@ -1,4 +1,4 @@
-"""Tasks done by other processes: their results in order, whoever is lost."""
+"""Process pools return results in order, even if workers are lost."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ if not pathlib.Path({file!r}).exists():
 
 
 @pytest.mark.parametrize("pool", [InlinePool(), ProcessPool(2)], ids=["here", "two"])
-def test_results_come_in_the_order_of_asking(pool: Pool) -> None:
-    """Also of tasks without an end; what goes wrong is raised where its result is asked for, and the others go on."""
+def test_pool_returns_results_in_submission_order(pool: Pool) -> None:
+    """Also for an endless iterator. An exception is raised by its own result, and other tasks continue."""
     with pool:
         found = submit_in_order(pool, (partial(pow, number, 2) for number in iter(int, 1)))
         assert [next(found).result() for _ in range(3)] == [0, 0, 0]
@@ -40,8 +40,8 @@ def test_results_come_in_the_order_of_asking(pool: Pool) -> None:
 
 
 @pytest.mark.slow
-def test_a_lost_worker_loses_no_result(tmp_path: Path) -> None:
-    """Another one does its task; what costs each its life is `WorkerLost`, and nothing else is."""
+def test_task_of_a_lost_worker_is_retried(tmp_path: Path) -> None:
+    """Only a task that kills every worker raises `WorkerLost`."""
     once = ONCE.format(file=str(tmp_path / "was here"))
     with ProcessPool(1) as pool:
         asked = [pool.submit(task) for task in (partial(exec, once), partial(os._exit, 1), partial(int, "7"))]
@@ -51,13 +51,15 @@ def test_a_lost_worker_loses_no_result(tmp_path: Path) -> None:
         assert asked[2].result() == 7
 
 
-def test_without_dask_its_extra_is_named(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_dask_error_names_the_extra(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
     monkeypatch.setitem(sys.modules, "distributed", None)
     assert run(["sweep", "first-cut", "--seeds", "1", "--dask", "tcp://127.0.0.1:1"]) == 2
     assert "capgame[dask]" in capsys.readouterr().err
 
 
-def test_there_are_no_more_processes_than_runs() -> None:
-    """Of a single one this process is as good."""
+def test_pool_has_no_more_processes_than_runs() -> None:
+    """A single run stays in this process."""
     asked = argparse.Namespace(dask=None, jobs="8")
     assert [make_pool(asked, max_jobs=most).jobs for most in (1, 3)] == [0, 3]

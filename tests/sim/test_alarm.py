@@ -1,4 +1,4 @@
-"""An alarm that is set anew while somebody waits for it."""
+"""An alarm can be reset while a task waits for it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.parametrize("kernel", KERNELS.values(), ids=KERNELS)
 
 
 class Sleeper(Node):
-    """Says when its alarm rang, by its own clock."""
+    """Records when its alarm rang, by its own clock."""
 
     def __init__(self, *place: Any) -> None:
         super().__init__(*place)
@@ -29,7 +29,7 @@ class Sleeper(Node):
 
 
 def rang(kernel: type[Timeline], *sets: tuple[int, int], drift_ppm: int = 0) -> list[int]:
-    """When it rang, if it is set to ring in 100 ms, and then, at these instants, in so long."""
+    """Return when a 100 ms alarm rang, if it is reset at each (instant, delay) of `sets`."""
     line = timeline(kernel)
     made = cluster(line, Sleeper)
     node: Any = made.machines["n1"].node
@@ -41,28 +41,28 @@ def rang(kernel: type[Timeline], *sets: tuple[int, int], drift_ppm: int = 0) -> 
     return moments
 
 
-def test_it_rings_when_it_is_due(kernel: type[Timeline]) -> None:
+def test_alarm_rings_when_due(kernel: type[Timeline]) -> None:
     assert rang(kernel) == [100 * MS]
 
 
-def test_it_can_be_put_off_again_and_again(kernel: type[Timeline]) -> None:
+def test_alarm_can_be_postponed_repeatedly(kernel: type[Timeline]) -> None:
     assert rang(kernel, (60 * MS, 100 * MS), (120 * MS, 100 * MS)) == [220 * MS]
 
 
-def test_it_can_be_brought_forward(kernel: type[Timeline]) -> None:
-    """Also after it was put off, and the timer that it replaced rings nobody."""
+def test_alarm_can_be_brought_forward(kernel: type[Timeline]) -> None:
+    """Also after being postponed. The replaced timer doesn't fire."""
     assert rang(kernel, (10 * MS, 20 * MS)) == [30 * MS]
     assert rang(kernel, (10 * MS, 500 * MS), (200 * MS, 50 * MS)) == [250 * MS]
     assert rang(kernel, (10 * MS, 20 * MS), (20 * MS, 500 * MS)) == [520 * MS]
 
 
-def test_it_goes_by_the_clock_of_its_machine(kernel: type[Timeline]) -> None:
-    """One that runs fast by a quarter has measured 100 ms after 80."""
+def test_alarm_uses_the_clock_of_its_machine(kernel: type[Timeline]) -> None:
+    """A clock that is 25% fast measures 100 ms in 80 ms."""
     (moment,) = rang(kernel, (0, 100 * MS), drift_ppm=250_000)
     assert 100 * MS <= moment <= 100 * MS + 2
 
 
-def test_it_dies_with_its_node(kernel: type[Timeline]) -> None:
+def test_alarm_does_not_ring_after_a_crash(kernel: type[Timeline]) -> None:
     line = timeline(kernel)
     made = cluster(line, Sleeper)
     node: Any = made.machines["n1"].node

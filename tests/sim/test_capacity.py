@@ -1,4 +1,4 @@
-"""What a machine can do in a second: one bounded queue at its door, and what slowness, pauses and crashes do to it."""
+"""A machine's capacity: one bounded queue, and how slowness, pauses and crashes affect it."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.sim.small import KERNELS, MS, S, drive, timeline
 
 
 class Beat(NamedTuple):
-    """Costs nothing."""
+    """A message that takes no service time."""
 
 
 class Batch(NamedTuple):
@@ -30,7 +30,7 @@ class Batch(NamedTuple):
 
 
 class Server(Node):
-    """Answers whatever gets through, and keeps when it did."""
+    """Answers every message that it receives, and records when."""
 
     weights: MessageWeights = {Batch: lambda batch: len(batch.entries)}  # noqa: RUF012 (as every strategy declares it)
 
@@ -44,8 +44,8 @@ class Server(Node):
         return Ok(0, self.name)
 
 
-class Desk:
-    """The customers: what they are told, and when."""
+class Clients:
+    """Stands in for the clients, and records replies and their times."""
 
     def __init__(self, line: Timeline, cluster: Cluster) -> None:
         self.line, self.cluster = line, cluster
@@ -56,12 +56,12 @@ class Desk:
         self.told.append((self.line.now, envelope[2]))
 
     def ask(self, at: int, call_id: int, kind: type = Write, node: str = "n1") -> None:
-        """A request that is at the door at an instant."""
+        """Deliver a request to the node at time `at`."""
         request = Read("k", call_id) if kind is Read else Write("k", 0, call_id)
         self.bring(at, node, ("c:us", call_id, request))
 
     def tell(self, at: int, body: Any, node: str = "n1") -> None:
-        """A peer's message that is at the door at an instant."""
+        """Deliver a peer's message to the node at time `at`."""
         self.bring(at, node, ("n2", 0, body))
 
     def bring(self, at: int, node: str, envelope: tuple[str, int, Any]) -> None:
@@ -74,58 +74,58 @@ class Desk:
 
     @property
     def heard(self) -> list[int]:
-        """When the node got each of the messages that had to wait, or would have."""
+        """The times at which n1 handled messages other than heartbeats."""
         node = self.cluster.machines["n1"].node
         assert isinstance(node, Server)
         return [at for at, kind in node.heard if kind != "Beat"]
 
 
-def desk(service_us: int = 10 * MS, kernel: type[Timeline] = SteppedTimeline) -> Desk:
+def desk(service_us: int = 10 * MS, kernel: type[Timeline] = SteppedTimeline) -> Clients:
     line = timeline(kernel)
     near = {("us", "us"): 0}
     geography = Geography({"n1": "us", "n2": "us"}, {"us": "us"}, near, near, 0, capacity=Capacity(service_us))
     cluster = Cluster(line, geography, Server, {})
     cluster.boot()
-    return Desk(line, cluster)
+    return Clients(line, cluster)
 
 
-def call(desk: Desk, at: int, verb: str, *arguments: object, rank: int = RANK_FAULT) -> None:
-    """Have something befall n1."""
+def call(desk: Clients, at: int, verb: str, *arguments: object, rank: int = RANK_FAULT) -> None:
+    """Schedule a call of a method of n1's machine."""
     machine = desk.cluster.machines["n1"]
     desk.line.at(at, rank, desk.line.world, lambda _: getattr(machine, verb)(*arguments), None)
 
 
 @pytest.mark.parametrize("kernel", KERNELS.values(), ids=KERNELS)
-def test_operations_are_served_one_at_a_time_in_the_order_of_their_coming(kernel: type[Timeline]) -> None:
-    """Lindley's recursion, to the microsecond: one begins when it comes, or when the one before it is done."""
+def test_operations_are_served_one_at_a_time_in_arrival_order(kernel: type[Timeline]) -> None:
+    """Lindley's recursion: service starts on arrival, or when the previous operation is done."""
     made = desk(10 * MS, kernel)
-    comings = [1 * MS, 2 * MS, 15 * MS, 50 * MS, 50 * MS, 55 * MS]
-    for number, at in enumerate(comings, 1):
+    arrivals = [1 * MS, 2 * MS, 15 * MS, 50 * MS, 50 * MS, 55 * MS]
+    for number, at in enumerate(arrivals, 1):
         made.ask(at, number)
     drive(made.line, S)
     done, expected = 0, []
-    for at in comings:
+    for at in arrivals:
         done = max(done, at) + 10 * MS
         expected.append(done)
     assert made.heard == expected == [11 * MS, 21 * MS, 31 * MS, 60 * MS, 70 * MS, 80 * MS]
 
 
-def test_the_wait_under_poisson_arrivals_is_that_of_the_theory() -> None:
+def test_mean_wait_under_poisson_arrivals_matches_queueing_theory() -> None:
     """M/D/1: at a load of a half the mean wait is half a service (Pollaczek 1930, Khinchine 1932)."""
-    made, at, comings = desk(), 0, []
+    made, at, arrivals = desk(), 0, []
     draw = made.line.streams.draw("comings")
     for number in range(20_000):
         at += exponential_us(draw, 20 * MS)
-        comings.append(at)
+        arrivals.append(at)
         made.ask(at, number + 1, Read)
     drive(made.line, at + 10 * S)
-    waits = [heard - came - 10 * MS for came, heard in zip(comings, made.heard, strict=True)]
+    waits = [heard - came - 10 * MS for came, heard in zip(arrivals, made.heard, strict=True)]
     assert min(waits) == 0
     assert sum(waits) / len(waits) == pytest.approx(5 * MS, rel=0.05)
 
 
-def test_what_would_wait_longer_than_the_queue_is_is_refused() -> None:
-    """Of 60 that come at once one is served, 50 wait up to 500 ms, and 9 hear that it did not happen."""
+def test_requests_that_would_wait_over_the_queue_limit_are_refused() -> None:
+    """Of 60 simultaneous requests, one is served at once, 50 wait up to 500 ms, and 9 are refused."""
     made = desk()
     for number in range(60):
         made.ask(MS, number + 1)
@@ -134,7 +134,7 @@ def test_what_would_wait_longer_than_the_queue_is_is_refused() -> None:
     assert made.heard == [MS + 10 * MS * turn for turn in range(1, 52)]
 
 
-def test_a_batch_costs_what_it_holds_and_is_dropped_when_there_is_no_room() -> None:
+def test_batch_costs_its_size_and_is_dropped_if_the_queue_is_full() -> None:
     made = desk()
     made.tell(MS, Batch((1, 2, 3)))
     made.tell(MS, Batch(tuple(range(60))))  # it waits 30 ms only, however long it is
@@ -144,7 +144,7 @@ def test_a_batch_costs_what_it_holds_and_is_dropped_when_there_is_no_room() -> N
     assert any(line.endswith("n1 drops Batch of n2") for line in made.line.trace.kept)
 
 
-def test_a_heartbeat_gets_through_to_a_machine_that_drowns() -> None:
+def test_heartbeat_bypasses_a_full_queue() -> None:
     made = desk()
     for number in range(60):
         made.ask(MS, number + 1)
@@ -155,8 +155,8 @@ def test_a_heartbeat_gets_through_to_a_machine_that_drowns() -> None:
     assert node.heard == [(5 * MS, "Beat")]
 
 
-def test_a_request_that_the_network_brings_twice_is_served_once_and_never_refused() -> None:
-    """Its second copy finds the queue full; a refusal would tell the client that nothing came of the first."""
+def test_duplicated_request_is_served_once_and_never_refused() -> None:
+    """The copy finds the queue full. A refusal would tell the client that the original had no effect."""
     made = desk()
     for number in range(51):
         made.ask(MS, number + 1)
@@ -168,8 +168,8 @@ def test_a_request_that_the_network_brings_twice_is_served_once_and_never_refuse
     assert len(made.heard) == 51
 
 
-def test_slow_stretches_what_is_under_way_and_what_comes() -> None:
-    """4 of 10 ms are done when it gets 5 times slower; 6 are left, so 30."""
+def test_slow_fault_stretches_current_and_later_operations() -> None:
+    """After 4 of 10 ms, the machine becomes five times slower, so the remaining 6 ms take 30."""
     made = desk()
     made.ask(0, 1)
     made.ask(0, 2)
@@ -180,7 +180,7 @@ def test_slow_stretches_what_is_under_way_and_what_comes() -> None:
     assert made.heard == [34 * MS, 84 * MS, 218 * MS]
 
 
-def test_a_machine_without_a_speed_takes_a_millisecond_times_the_factor_while_it_is_slow() -> None:
+def test_slow_machine_without_a_capacity_takes_factor_milliseconds_per_operation() -> None:
     made = desk(0)
     made.ask(0, 1)
     call(made, MS, "slow", 30)
@@ -192,8 +192,8 @@ def test_a_machine_without_a_speed_takes_a_millisecond_times_the_factor_while_it
     assert made.heard == [0, 32 * MS, 50 * MS, 60 * MS]
 
 
-def test_a_pause_stretches_what_is_being_served() -> None:
-    """What comes in the pause queues up at its end, in its order."""
+def test_pause_delays_the_operation_in_service() -> None:
+    """Requests that arrive during the pause queue up in order when it ends."""
     made = desk()
     made.ask(0, 1)
     call(made, 4 * MS, "pause")
@@ -204,7 +204,7 @@ def test_a_pause_stretches_what_is_being_served() -> None:
     assert made.heard == [310 * MS, 320 * MS, 330 * MS]
 
 
-def test_slowness_that_begins_and_ends_within_a_pause_changes_nothing() -> None:
+def test_slowness_within_a_pause_has_no_effect() -> None:
     made = desk()
     made.ask(0, 1)
     call(made, 4 * MS, "pause")
@@ -215,8 +215,8 @@ def test_slowness_that_begins_and_ends_within_a_pause_changes_nothing() -> None:
     assert made.heard == [110 * MS]
 
 
-def test_a_crash_empties_the_queue() -> None:
-    """Nobody hears of what was in it, and the next incarnation begins with nothing to do."""
+def test_crash_empties_the_queue() -> None:
+    """Queued requests get no reply, and the next incarnation starts idle."""
     made = desk()
     for number in range(20):
         made.ask(0, number + 1)
@@ -228,7 +228,7 @@ def test_a_crash_empties_the_queue() -> None:
     assert len(made.told) == 2  # one that was done before the crash, and the last
 
 
-def test_a_full_disk_takes_no_update_and_answers_reads() -> None:
+def test_full_disk_refuses_writes_and_serves_reads() -> None:
     made = desk(0)
     call(made, 0, "fill", True)
     made.ask(MS, 1, Write)
@@ -242,7 +242,7 @@ def test_a_full_disk_takes_no_update_and_answers_reads() -> None:
     assert made.heard == [2 * MS, 3 * MS, 11 * MS]
 
 
-def test_background_work_takes_its_share_and_none_where_work_takes_no_time() -> None:
+def test_background_load_uses_capacity_only_if_the_machine_has_a_limit() -> None:
     made, idle = desk(10 * MS), desk(0)
     for each in (made, idle):
         BackgroundLoad(each.cluster.machines["n1"], 90_000, each.line.streams.draw("load"))
@@ -254,12 +254,11 @@ def test_background_work_takes_its_share_and_none_where_work_takes_no_time() -> 
 
 
 @pytest.mark.parametrize(("milli", "service_us"), [(150_000, 6_667), (120_000, 8_333), (500, 2_000_000)])
-def test_a_capacity_is_a_length_of_service(milli: int, service_us: int) -> None:
+def test_service_time_is_the_inverse_of_capacity(milli: int, service_us: int) -> None:
     assert service_time_us(milli) == service_us
 
 
-def test_a_machine_of_any_speed_has_no_queue_and_asks_for_no_entry() -> None:
-    """Nothing changes where nothing was declared: not even a ticket."""
+def test_machine_without_a_capacity_has_no_queue_and_schedules_no_extra_events() -> None:
     made = desk(0)
     assert made.cluster.machines["n1"].queue is None
     made.ask(MS, 1)
@@ -267,7 +266,7 @@ def test_a_machine_of_any_speed_has_no_queue_and_asks_for_no_entry() -> None:
     assert made.line.events == 5  # two boots, one second, the request and its answer
 
 
-def test_both_kernels_serve_the_same_queue() -> None:
+def test_kernels_give_equal_traces_with_a_queue() -> None:
     digests = set()
     for kernel in KERNELS.values():
         made = desk(10 * MS, kernel)
@@ -286,13 +285,13 @@ def test_both_kernels_serve_the_same_queue() -> None:
 
 
 def test_products_on_one_machine_share_its_queue() -> None:
-    """One computer, one door: what one product's customers ask makes the other's wait, and a crash empties both."""
+    """One product's requests delay the other's, and a crash drops both."""
     line = timeline(SteppedTimeline)
     near = {("us", "us"): 0}
     geography = Geography({"n1": "us"}, {"us": "us"}, near, near, 0, capacity=Capacity(10 * MS))
     host = Cluster(line, geography, Server, {})
     tenant = Cluster(line, geography, Server, {}, product="cart", host=host)
-    first, second = Desk(line, host), Desk(line, tenant)
+    first, second = Clients(line, host), Clients(line, tenant)
     host.boot()
     for number in range(10):
         (first, second)[number % 2].ask(MS, number + 1)

@@ -1,4 +1,4 @@
-"""Clocks drift and jump; what they measure stays monotonic."""
+"""Clocks drift and jump, but their monotonic time never goes back."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ class Time:
         self.clock = MachineClock(self)
 
 
-def test_a_jump_moves_the_time_of_day_only() -> None:
-    """Timers and leases do not notice it."""
+def test_clock_jump_changes_only_wall_time() -> None:
+    """Timers and leases don't notice it."""
     time = Time()
     time.now = 1_000_000
     time.clock.jump(-300_000)
     assert (time.clock.now, time.clock.wall) == (1_000_000, 700_000)
 
 
-def test_a_fast_clock_gains_from_the_change_on() -> None:
-    """5% fast: 50 ms in a second; and what takes a second on it takes less in truth."""
+def test_drift_applies_from_the_moment_it_is_set() -> None:
+    """A clock that is 5% fast gains 50 ms a second, and its timers fire early."""
     time = Time()
     time.now = 1_000_000
     time.clock.drift(50_000)
@@ -36,8 +36,8 @@ def test_a_fast_clock_gains_from_the_change_on() -> None:
 
 
 @given(st.integers(-500_000, 500_000), st.integers(0, 3_000_000), st.integers(1, 3_000_000))
-def test_what_is_waited_for_is_over_afterwards(drift_ppm: int, us: int, wait_us: int) -> None:
-    """Or whoever looks at the clock then waits again, and the last microsecond of a fast clock never ends."""
+def test_timer_never_fires_early_on_a_drifting_clock(drift_ppm: int, us: int, wait_us: int) -> None:
+    """Otherwise the waiter would sleep again, and the last microsecond of a fast clock would never end."""
     time = Time()
     time.clock.drift(drift_ppm)
     time.now = us
@@ -47,8 +47,7 @@ def test_what_is_waited_for_is_over_afterwards(drift_ppm: int, us: int, wait_us:
 
 
 @given(st.lists(st.tuples(st.integers(-500_000, 500_000), st.integers(0, 3_000_000)), max_size=20))
-def test_it_never_goes_back(changes: list[tuple[int, int]]) -> None:
-    """However often the rate changes."""
+def test_monotonic_time_never_goes_back_when_drift_changes(changes: list[tuple[int, int]]) -> None:
     time, shown = Time(), 0
     for drift_ppm, us in changes:
         time.clock.drift(drift_ppm)
@@ -58,8 +57,8 @@ def test_it_never_goes_back(changes: list[tuple[int, int]]) -> None:
         shown = time.clock.now
 
 
-def test_setting_a_clock_right_undoes_a_jump_and_not_a_skew() -> None:
-    """A skew comes from the time server: it is there again at once. Whoever made the jump can see that it is undone."""
+def test_clock_correction_undoes_a_jump_but_not_a_skew() -> None:
+    """A skew comes from the time server, so it returns at once."""
     time = Time()
     time.now = 1_000_000
     time.clock.jump(45_000_000)

@@ -1,4 +1,4 @@
-"""One run, always the same: on both kernels, however the horizon is moved, whatever else the process does."""
+"""A run is the same on both kernels, however it is divided into steps."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from capgame.sim.stepped import SteppedTimeline, run_headless
 
 
 def storm(kernel: type[SteppedTimeline] | type[LiveTimeline], *stops: int) -> str:
-    """A cluster of Raft through everything that may happen to it, driven to each stop in turn; its digest."""
+    """Return the digest of a Raft cluster under many kinds of fault, advanced to each stop in turn."""
     lab = Lab("raft", kernel=kernel, election_timeout="200ms")
     for number in range(1, 40):
         lab.later(number * 150_000, lab.write, f"n{1 + number % 3}", number)
@@ -37,6 +37,5 @@ WHOLE = storm(SteppedTimeline)
 
 @settings(deadline=None, max_examples=12)
 @given(st.lists(st.integers(0, 7 * S), max_size=30), st.sampled_from((SteppedTimeline, LiveTimeline)))
-def test_where_the_horizon_stands_cannot_be_seen(stops: list[int], kernel: type[SteppedTimeline]) -> None:
-    """Cut into slices at random instants, on either kernel, it is the same run."""
+def test_digest_does_not_depend_on_step_boundaries_or_kernel(stops: list[int], kernel: type[SteppedTimeline]) -> None:
     assert storm(kernel, *sorted(stops)) == WHOLE

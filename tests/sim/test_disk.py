@@ -26,7 +26,7 @@ STEPS = st.one_of(
 
 @dataclass
 class Machine:
-    """A disk, and beside it the plainest account of what it must hold: a copy at every sync."""
+    """A disk, and a reference model of it that takes a full copy at every sync."""
 
     now: int = 0
     cells: dict[str, int] = field(default_factory=dict)
@@ -81,8 +81,8 @@ class Machine:
 
 
 @given(st.lists(STEPS, max_size=40))
-def test_a_crash_leaves_what_the_last_completed_sync_covered(steps: list[tuple[str, ...]]) -> None:
-    """Through any number of writes, cuts, syncs and crashes, the disk holds what the plain account says."""
+def test_crash_keeps_what_the_last_completed_sync_covered(steps: list[tuple[str, ...]]) -> None:
+    """The disk matches the model through any sequence of writes, truncations, syncs and crashes."""
     machine = Machine()
     for verb, *arguments in steps:
         getattr(machine, "pass_" if verb == "pass" else verb)(*arguments)
@@ -91,16 +91,15 @@ def test_a_crash_leaves_what_the_last_completed_sync_covered(steps: list[tuple[s
 
 
 @given(st.lists(st.sampled_from(("cell", "append", "sync")), max_size=20))
-def test_a_sync_takes_its_time_behind_those_before_it(verbs: list[str]) -> None:
-    """`busy_until` is one sync later for every sync asked for at one instant."""
+def test_syncs_queue_behind_each_other(verbs: list[str]) -> None:
     machine = Machine()
     for verb in verbs:
         {"cell": lambda: machine.cell("a", 1), "append": lambda: machine.append(1), "sync": machine.sync}[verb]()
     assert machine.disk.busy_until == verbs.count("sync") * SYNC_US
 
 
-def test_a_disk_that_lies_completes_its_syncs_and_keeps_nothing_of_them() -> None:
-    """Until an honest sync, which covers everything."""
+def test_lying_disk_completes_syncs_without_persisting_them() -> None:
+    """A later honest sync covers everything."""
     machine = Machine()
     for honest in (True, False):
         machine.disk.lies = not honest
@@ -121,8 +120,8 @@ def test_a_disk_that_lies_completes_its_syncs_and_keeps_nothing_of_them() -> Non
     assert (machine.disk["a"], machine.disk["b"]) == (2, 3)
 
 
-def test_what_was_there_before_the_run_survives_any_crash_but_a_wipe() -> None:
-    """It needs no sync; what was written over it does."""
+def test_initial_disk_contents_survive_any_crash_but_a_wipe() -> None:
+    """They need no sync, but overwriting them does."""
     disk = Disk(Machine(), SYNC_US)
     disk.lay_down("voter", True)
     disk["voter"] = False
@@ -132,8 +131,8 @@ def test_what_was_there_before_the_run_survives_any_crash_but_a_wipe() -> None:
     assert "voter" not in disk
 
 
-def test_a_disk_that_is_written_to_faster_than_it_syncs_does_not_fall_behind():
-    """A millisecond each: of 1,080 writes a second every next one had to wait longer, until none was in time."""
+def test_sync_backlog_is_bounded_when_writes_outpace_the_disk():
+    """A sync takes 1 ms, so without a bound, the wait at 1,080 writes a second would grow forever."""
     machine = Machine()
     for entry in range(200):
         machine.append(entry)
@@ -144,7 +143,7 @@ def test_a_disk_that_is_written_to_faster_than_it_syncs_does_not_fall_behind():
     assert len(machine.disk.log("log")) == 200, "the last one covers all that was written meanwhile"
 
 
-def test_a_log_is_changed_only_in_ways_that_a_crash_can_undo():
+def test_disk_log_rejects_changes_that_a_crash_could_not_undo():
     log = Disk(Machine(), SYNC_US).log("log")
     log.append(1)
     for change in (lambda: log.extend([2]), lambda: log.pop(), lambda: log.__setitem__(0, 3), lambda: log.clear()):

@@ -1,4 +1,4 @@
-"""Links: what arrives, when, and what faults do to it."""
+"""Links: what arrives, when, and how faults affect it."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from tests.sim.small import MS, S, drive, timeline
 ONE_WAY = 10 * MS
 
 
-class Door:
-    """Counts what arrives, and when."""
+class Receiver:
+    """Records what arrives, and when."""
 
     def __init__(self, line: Timeline) -> None:
         self.line = line
@@ -23,68 +23,65 @@ class Door:
         self.heard.append((self.line.now, envelope[2]))
 
 
-def road(jitter_ppm: int = 0, seed: str = "KIWI") -> tuple[Timeline, Network, Door]:
-    """One direction from n1 to n2, and one from n1 to n3."""
+def make_network(jitter_ppm: int = 0, seed: str = "KIWI") -> tuple[Timeline, Network, Receiver]:
+    """Return a network with one-way links from n1 to n2 and n3."""
     line = timeline(SteppedTimeline, seed)
-    network, door = Network(line, jitter_ppm), Door(line)
+    network, receiver = Network(line, jitter_ppm), Receiver(line)
     network.connect("n1", "n2", ONE_WAY)
     network.connect("n1", "n3", ONE_WAY)
-    network.attach("n2", door)
-    return line, network, door
+    network.attach("n2", receiver)
+    return line, network, receiver
 
 
 def send(line: Timeline, network: Network, at: int, body: Any, to: str = "n2") -> None:
     line.at(at, RANK_TIMER, line.world, lambda _: network.links["n1", to].carry(0, body, str(body)), None)
 
 
-def test_a_link_must_be_up_at_departure_and_at_arrival() -> None:
-    """A cut loses what departs under it, and what is on its way when it begins; only what is between them passes."""
-    line, network, door = road()
+def test_link_must_be_up_at_departure_and_at_arrival() -> None:
+    """A cut drops messages sent during it, and those in flight that would arrive during it."""
+    line, network, receiver = make_network()
     for at in (1 * MS, 5 * MS, 25 * MS, 45 * MS):
         send(line, network, at, at)
     line.at(12 * MS, RANK_FAULT, line.world, network.cut, [("n1", "n2")])  # the second is on its way
     line.at(40 * MS, RANK_FAULT, line.world, network.heal, [("n1", "n2")])
     drive(line, S)
-    assert [body for _, body in door.heard] == [1 * MS, 45 * MS]
+    assert [body for _, body in receiver.heard] == [1 * MS, 45 * MS]
 
 
-def test_a_short_cut_passes_under_a_message() -> None:
-    """Up when it departs and up when it arrives is all that it needs."""
-    line, network, door = road()
+def test_message_in_flight_survives_a_cut_that_heals_before_it_arrives() -> None:
+    line, network, receiver = make_network()
     send(line, network, 0, "early")
     line.at(2 * MS, RANK_FAULT, line.world, network.cut, [("n1", "n2")])
     line.at(3 * MS, RANK_FAULT, line.world, network.heal, [("n1", "n2")])
     drive(line, S)
-    assert door.heard == [(ONE_WAY, "early")]
+    assert receiver.heard == [(ONE_WAY, "early")]
 
 
-def test_a_link_is_down_while_any_fault_downs_it() -> None:
-    """Two cuts overlap: the first that heals does not raise it."""
-    line, network, door = road()
+def test_link_stays_down_until_all_overlapping_cuts_heal() -> None:
+    line, network, receiver = make_network()
     pair = [("n1", "n2")]
     network.cut(pair)
     network.cut(pair)
     network.heal(pair)
     send(line, network, 1 * MS, "under one")
     drive(line, S)
-    assert door.heard == []
+    assert receiver.heard == []
 
 
 def test_jitter_stays_within_its_bounds() -> None:
-    """A tenth either way, never more."""
-    line, network, door = road(jitter_ppm=100_000)
+    line, network, receiver = make_network(jitter_ppm=100_000)
     for number in range(2_000):
         send(line, network, 0, number)
     drive(line, S)
-    times = [at for at, _ in door.heard]
+    times = [at for at, _ in receiver.heard]
     assert min(times) >= 9 * MS
     assert max(times) <= 11 * MS
     assert max(times) - min(times) > 1_900  # microseconds: the whole width is used
 
 
-def test_delays_add_and_losses_combine() -> None:
-    """Two faults of 50% loss leave a quarter; calming one gives back the other alone."""
-    line, network, door = road()
+def test_link_delays_add_and_loss_rates_compound() -> None:
+    """Two faults of 50% loss deliver a quarter. Ending one leaves the other's effect."""
+    line, network, receiver = make_network()
     half = {"loss_ppm": 500_000, "delay_us": 5 * MS}
     network.disturb([("n1", "n2")], half)
     network.disturb([("n1", "n2")], half)
@@ -94,13 +91,13 @@ def test_delays_add_and_losses_combine() -> None:
     assert (link.trouble.loss_ppm, link.trouble.delay_us) == (500_000, 5 * MS)
     network.calm([("n1", "n2")], half)
     assert not link.troubled
-    del line, door
+    del line, receiver
 
 
-def test_what_a_fault_leaves_behind_is_what_the_others_do() -> None:
-    """To the last millionth: chances are rounded with each fault, in the order of their beginnings."""
+def test_ending_a_link_fault_leaves_exactly_the_effect_of_the_others() -> None:
+    """Probabilities are rounded as each fault is applied, in the order in which they began."""
     ways = [{"loss_ppm": 333_333, "delay_us": 7}, {"loss_ppm": 77_777, "bandwidth_milli": 9}, {"loss_ppm": 123_457}]
-    (_, all_but_one, _), (_, others, _) = road(), road()
+    (_, all_but_one, _), (_, others, _) = make_network(), make_network()
     for way in ways:
         all_but_one.disturb([("n1", "n2")], way)
     all_but_one.calm([("n1", "n2")], ways[1])
@@ -110,25 +107,23 @@ def test_what_a_fault_leaves_behind_is_what_the_others_do() -> None:
     assert len({(link.trouble, link.troubled) for link in links}) == 1
 
 
-def test_loss_duplicates_and_reordering_happen_as_often_as_asked() -> None:
-    """Over 4,000 messages, a millisecond apart."""
-    line, network, door = road()
+def test_loss_duplication_and_reordering_match_their_configured_rates() -> None:
+    line, network, receiver = make_network()
     network.disturb([("n1", "n2")], {"loss_ppm": 200_000, "duplicate_ppm": 300_000, "reorder_ppm": 400_000})
     for number in range(4_000):
         send(line, network, number * MS, number)
     drive(line, 10 * S)
-    bodies = [body for _, body in door.heard]
+    bodies = [body for _, body in receiver.heard]
     assert 3_080 < len(set(bodies)) < 3_320
     assert 860 < len(bodies) - len(set(bodies)) < 1_060
     assert bodies != sorted(bodies)
 
 
-def test_trouble_on_one_link_does_not_shift_another() -> None:
-    """Messages of n1 to n3 arrive at the same instants, whatever happens between n1 and n2."""
+def test_fault_on_one_link_does_not_change_timing_on_another() -> None:
 
     def arrivals(trouble: bool) -> list[tuple[int, Any]]:
-        line, network, _ = road(jitter_ppm=100_000)
-        other = Door(line)
+        line, network, _ = make_network(jitter_ppm=100_000)
+        other = Receiver(line)
         network.attach("n3", other)
         if trouble:
             network.disturb([("n1", "n2")], {"loss_ppm": 500_000, "reorder_ppm": 500_000})
@@ -141,9 +136,9 @@ def test_trouble_on_one_link_does_not_shift_another() -> None:
     assert arrivals(trouble=True) == arrivals(trouble=False)
 
 
-def test_messages_queue_on_a_narrow_link_and_get_lost_beyond_its_buffer() -> None:
-    """10 a second: each after the first waits 100 ms for its turn; whoever would wait longer than 500 ms is lost."""
-    line, network, door = road()
+def test_limited_bandwidth_queues_messages_and_drops_the_overflow() -> None:
+    """At 10 a second, each message waits 100 ms longer than the last. One that would wait over 500 ms is dropped."""
+    line, network, receiver = make_network()
     network.disturb([("n1", "n2")], {"bandwidth_milli": 10_000})
     for number in range(8):
         send(line, network, MS, number)
@@ -151,11 +146,11 @@ def test_messages_queue_on_a_narrow_link_and_get_lost_beyond_its_buffer() -> Non
     send(line, network, MS, "elsewhere", to="n3")
     drive(line, 2 * S)
     on_time = [(MS + ONE_WAY + 100 * MS * turn, turn) for turn in range(6)]
-    assert door.heard == [*on_time, (900 * MS + ONE_WAY, "later")]
+    assert receiver.heard == [*on_time, (900 * MS + ONE_WAY, "later")]
 
 
-def test_of_two_bandwidths_the_narrower_holds() -> None:
-    line, network, door = road()
+def test_lowest_of_two_bandwidth_limits_applies() -> None:
+    line, network, receiver = make_network()
     wide, narrow = {"bandwidth_milli": 10_000}, {"bandwidth_milli": 5_000}
     network.disturb([("n1", "n2")], wide)
     network.disturb([("n1", "n2")], narrow)
@@ -167,4 +162,4 @@ def test_of_two_bandwidths_the_narrower_holds() -> None:
         send(line, network, S + MS, number)
         send(line, network, 2 * S + MS, number)
     drive(line, 3 * S)
-    assert [at - MS - ONE_WAY for at, _ in door.heard] == [0, 200 * MS, S, S + 100 * MS, 2 * S, 2 * S]
+    assert [at - MS - ONE_WAY for at, _ in receiver.heard] == [0, 200 * MS, S, S + 100 * MS, 2 * S, 2 * S]

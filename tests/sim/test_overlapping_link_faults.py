@@ -1,4 +1,4 @@
-"""What many faults do to one link together, whichever of them end first."""
+"""The combined effect of overlapping faults on a link, whichever ends first."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ KINDS = (
 )
 
 
-def test_what_is_left_of_many_faults_is_as_if_the_others_had_never_been() -> None:
-    """Chances are rounded with each fault, so their order counts."""
+def test_link_impairment_depends_only_on_the_active_faults() -> None:
+    """Probabilities are rounded as each fault is applied, so their order matters."""
     dice, link, held = (
         random.Random("trouble"),
         Link(SteppedTimeline("OWL"), "n1", "n2", 1_000, 0),

@@ -1,4 +1,4 @@
-"""Customers who roam, are shed, are kept from a drained node, and carry what they were told along."""
+"""Clients that roam, are shed, avoid drained nodes, and carry their session context."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def yes(node: str, request: Request, now: int) -> Reply:
     return Ok(1, node)
 
 
-def test_a_roaming_session_is_where_it_is_and_asks_for_what_is_its_own() -> None:
+def test_roaming_session_asks_local_nodes_for_its_home_keys() -> None:
     crowd = Crowd(yes, {"us": asked("read", *MANY), "eu": asked("read", *MANY)}, roaming_ppm=1_000_000)
     for op in crowd.play():
         home = {"us": "eu", "eu": "us"}[op.group]
@@ -35,7 +35,7 @@ def test_a_process_is_never_seen_in_two_groups() -> None:
     assert all(len(seen) == 1 for seen in groups.values())
 
 
-def test_a_roamer_suffers_what_the_operator_does_where_it_is() -> None:
+def test_roaming_session_is_shed_and_routed_with_the_group_it_visits() -> None:
     crowd = Crowd(yes, {"us": asked("read", *MANY), "eu": asked("read", *MANY)}, roaming_ppm=300_000)
     crowd.groups["eu"].shed_ppm = 1_000_000
     crowd.later(2 * S, lambda: crowd.groups["us"].send_to("n3"))
@@ -46,7 +46,7 @@ def test_a_roamer_suffers_what_the_operator_does_where_it_is() -> None:
             assert op.asked == "n3"
 
 
-def test_whether_others_are_shed_does_not_change_who_asks_what() -> None:
+def test_shedding_does_not_change_the_offered_operations() -> None:
     lists = []
     for ppm in (0, 500_000):
         crowd = Crowd(yes, {"us": asked("write", *MANY), "eu": asked("write", *MANY)})
@@ -55,8 +55,7 @@ def test_whether_others_are_shed_does_not_change_who_asks_what() -> None:
     assert lists[0] == lists[1]
 
 
-def test_a_session_tells_the_next_node_what_the_last_one_gave_it() -> None:
-    """What it was given goes along to wherever it is sent, and is its own."""
+def test_session_context_follows_the_session_to_another_node() -> None:
     told: list[object] = []
 
     def behave(node: str, request: Request, now: int) -> Reply:
@@ -69,7 +68,7 @@ def test_a_session_tells_the_next_node_what_the_last_one_gave_it() -> None:
     assert told == [None, "n1 at 1", "n1 at 2"]
 
 
-def test_silence_takes_nothing_of_what_a_session_knows() -> None:
+def test_session_context_survives_a_timeout() -> None:
     told: list[object] = []
 
     def behave(node: str, request: Request, now: int) -> Reply | None:
@@ -82,7 +81,7 @@ def test_silence_takes_nothing_of_what_a_session_knows() -> None:
     assert one.process == other.process != third.process, "not knowing retires the process, not the customer"
 
 
-def test_a_drained_node_is_passed_over_by_retries_too() -> None:
+def test_retries_skip_a_drained_node() -> None:
     crowd = Crowd(lambda *_: None, {"us": asked("read", S), "eu": []}, retry=3)
     crowd.cluster.machines["n1"].drained = True
     (op,) = crowd.play()
@@ -90,8 +89,7 @@ def test_a_drained_node_is_passed_over_by_retries_too() -> None:
     assert op.completion is Completion.FAIL
 
 
-def test_a_drain_ends_before_a_retry_does() -> None:
-    """Both are drained at first; a retry comes after one of them is not."""
+def test_retry_uses_a_node_that_was_undrained_meanwhile() -> None:
     crowd = Crowd(yes, {"us": asked("read", S), "eu": []}, retry=5)
     for name in ("n1", "n2"):
         crowd.cluster.machines[name].drained = True
@@ -100,13 +98,13 @@ def test_a_drain_ends_before_a_retry_does() -> None:
     assert (op.completion, op.node) == (Completion.OK, "n2")
 
 
-def test_a_witness_is_not_asked() -> None:
+def test_clients_never_ask_a_witness() -> None:
     crowd = Crowd(yes, {"us": asked("read", *MANY), "eu": []}, witnesses=("n1",))
     assert {op.asked for op in crowd.play()} == {"n2"}
 
 
 @pytest.mark.parametrize("roaming_ppm", [0, 300_000])
-def test_both_kernels_record_the_same(roaming_ppm: int) -> None:
+def test_kernels_give_equal_traces_with_roaming_clients(roaming_ppm: int) -> None:
     def run(kernel: str) -> tuple[str, list[tuple[int, int, str]]]:
         arrivals = {"us": asked("write", *MANY), "eu": asked("read", *MANY)}
         crowd = Crowd(yes, arrivals, kernel=kernel, roaming_ppm=roaming_ppm, retry=1)
@@ -123,8 +121,8 @@ def silence(node: str, request: Request, now: int) -> None:
     return None
 
 
-def test_as_many_are_away_whatever_they_are_answered() -> None:
-    """A fast cluster needs few sessions, and a silent one many; both have three in ten elsewhere."""
+def test_roaming_share_does_not_depend_on_response_times() -> None:
+    """A fast cluster needs few sessions and a silent one many, but 30% of requests roam in both."""
     away = []
     for behave in (yes, silence):
         crowd = Crowd(behave, {"us": asked("read", *MANY), "eu": ()}, roaming_ppm=300_000)

@@ -1,4 +1,4 @@
-"""A stream: in order and once, over a link that does everything a link may do."""
+"""A stream delivers in order and exactly once over an unreliable link."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from capgame.sim.machine import Machine
 from capgame.strategies.strategy import Strategy
 
 TWO = {"n1": "us", "n2": "eu"}
-AWFUL = {"loss_ppm": 300_000, "duplicate_ppm": 300_000, "reorder_ppm": 500_000}
+UNRELIABLE = {"loss_ppm": 300_000, "duplicate_ppm": 300_000, "reorder_ppm": 500_000}
 
 
 class Said(NamedTuple):
@@ -22,8 +22,8 @@ class Said(NamedTuple):
     number: int
 
 
-class Parrot(Strategy):
-    """Says numbers to its peer, and writes down what it hears."""
+class NumberSender(Strategy):
+    """Sends numbers to its peer, and records what it receives."""
 
     id = title = "parrot"
 
@@ -44,20 +44,19 @@ class Parrot(Strategy):
 
 
 def lives(cluster: Cluster, name: str) -> list[list[Said]]:
-    """What each incarnation of a node has heard."""
+    """Return the messages that each incarnation of a node received."""
     books: dict[str, list[list[Said]]] = cluster.knobs.setdefault("heard", {})
     return books.setdefault(name, [])
 
 
 def numbers(lab: Lab, name: str, speaker: int = 1) -> list[list[int]]:
-    """The same, of what one incarnation of the other node said, by number."""
+    """Return the numbers that each incarnation of a node received from one incarnation of its peer."""
     return [[said.number for said in heard if said.boot == speaker] for heard in lives(lab.cluster, name)]
 
 
-def test_everything_arrives_in_order_and_once_over_an_awful_link() -> None:
-    """30% lost, 30% doubled, half of it late: nobody behind the stream can tell."""
-    lab = Lab(Parrot, nodes=TWO)
-    lab.disturb(**AWFUL)
+def test_stream_delivers_in_order_and_once_over_an_unreliable_link() -> None:
+    lab = Lab(NumberSender, nodes=TWO)
+    lab.disturb(**UNRELIABLE)
     for _ in range(50):
         lab.node("n1").say(2)
         lab.node("n2").say(3)
@@ -67,9 +66,9 @@ def test_everything_arrives_in_order_and_once_over_an_awful_link() -> None:
     assert numbers(lab, "n1") == [list(range(1, 151))]
 
 
-def test_what_was_said_during_a_cut_arrives_after_it() -> None:
-    """All of it, though it is more than a window, and within a second or two."""
-    lab = Lab(Parrot, nodes=TWO)
+def test_messages_sent_during_a_cut_arrive_after_it_heals() -> None:
+    """All arrive within two seconds, although they exceed the window."""
+    lab = Lab(NumberSender, nodes=TWO)
     lab.cut("n1", "n2")
     lab.node("n1").say(200)
     lab.advance(10 * S)
@@ -79,9 +78,8 @@ def test_what_was_said_during_a_cut_arrives_after_it() -> None:
     assert numbers(lab, "n2") == [list(range(1, 201))]
 
 
-def test_a_quiet_link_carries_each_message_once() -> None:
-    """Nothing is sent again when every answer comes in time."""
-    lab = Lab(Parrot, nodes=TWO)
+def test_stream_does_not_retransmit_on_a_healthy_link() -> None:
+    lab = Lab(NumberSender, nodes=TWO)
     for _ in range(40):
         lab.node("n1").say()
         lab.advance(50 * MS)
@@ -90,9 +88,9 @@ def test_a_quiet_link_carries_each_message_once() -> None:
     assert sum(" Segment " in line for line in lab.timeline.trace.kept) == 40
 
 
-def test_a_restarted_peer_is_told_what_its_former_life_did_not_acknowledge() -> None:
-    """And nothing older; its first words come through as well."""
-    lab = Lab(Parrot, nodes=TWO)
+def test_restarted_receiver_gets_only_unacknowledged_messages() -> None:
+    """The new incarnation's own messages arrive too."""
+    lab = Lab(NumberSender, nodes=TWO)
     lab.node("n1").say(5)
     lab.advance(1 * S)
     lab.crash("n2")
@@ -105,9 +103,8 @@ def test_a_restarted_peer_is_told_what_its_former_life_did_not_acknowledge() -> 
     assert numbers(lab, "n1", speaker=2) == [[1, 2, 3]]
 
 
-def test_a_restarted_sender_begins_anew() -> None:
-    """What its former life had not delivered is gone, and nothing of it comes late."""
-    lab = Lab(Parrot, nodes=TWO)
+def test_restarted_sender_drops_its_undelivered_messages() -> None:
+    lab = Lab(NumberSender, nodes=TWO)
     lab.node("n1").say(2)
     lab.advance(1 * S)
     lab.cut("n1", "n2")
@@ -124,7 +121,7 @@ Event = st.tuples(st.sampled_from(["say", "cut", "heal", "pause", "resume", "res
 
 
 def inflict(lab: Lab, event: str, fate: str) -> None:
-    """One thing that may happen to n2, or on the way there; asked for twice, it happens once."""
+    """Apply one event to n1, n2 or their link. Repeating a cut or a heal has no effect."""
     down = lab.cluster.network.links["n1", "n2"].down
     if event == "say":
         lab.node("n1").say(3)
@@ -143,11 +140,12 @@ def inflict(lab: Lab, event: str, fate: str) -> None:
 
 @settings(max_examples=30, deadline=None)
 @given(st.lists(Event, max_size=25), st.integers(0, 31), st.sampled_from(["keep", "lose"]))
-def test_whatever_happens_each_life_hears_a_gapless_run(events: list[tuple[str, int]], seed: int, fate: str) -> None:
-    """n2 is cut off, paused and restarted at random. Each of its incarnations hears consecutive numbers; the next one
-    begins no later than where the last one stopped; in the end nothing is missing."""
-    lab = Lab(Parrot, nodes=TWO, seed=str(seed))
-    lab.disturb(**AWFUL)
+def test_each_receiver_incarnation_gets_consecutive_messages_under_random_faults(
+    events: list[tuple[str, int]], seed: int, fate: str
+) -> None:
+    """n2 is cut off, paused and restarted at random. No message is missing between incarnations or at the end."""
+    lab = Lab(NumberSender, nodes=TWO, seed=str(seed))
+    lab.disturb(**UNRELIABLE)
     for event, pause_ms in events:
         inflict(lab, event, fate)
         lab.advance(pause_ms * MS)
@@ -165,10 +163,9 @@ def test_whatever_happens_each_life_hears_a_gapless_run(events: list[tuple[str, 
 
 @settings(max_examples=30, deadline=None)
 @given(st.lists(st.integers(0, 600), max_size=6), st.integers(0, 31))
-def test_nothing_a_dead_sender_said_comes_after_what_its_next_life_said(pauses_ms: list[int], seed: int) -> None:
-    """n1 is restarted at random: n2 hears each of its lives from the beginning, and never an older one again."""
-    lab = Lab(Parrot, nodes=TWO, seed=str(seed))
-    lab.disturb(**AWFUL)
+def test_messages_of_an_old_sender_incarnation_never_follow_those_of_a_new_one(pauses_ms: list[int], seed: int) -> None:
+    lab = Lab(NumberSender, nodes=TWO, seed=str(seed))
+    lab.disturb(**UNRELIABLE)
     for pause_ms in pauses_ms:
         lab.node("n1").say(4)
         lab.advance(pause_ms * MS)

@@ -1,4 +1,4 @@
-"""One order for everything: the heap's, the tasks', and that of cancelling. The same on both kernels."""
+"""Events, tasks and cancellations have one deterministic order, the same on both kernels."""
 
 from __future__ import annotations
 
@@ -12,14 +12,13 @@ pytestmark = pytest.mark.parametrize("kernel", KERNELS.values(), ids=KERNELS)
 
 
 class Told(list[str]):
-    """What was said, in order."""
+    """A log of what happened, in order."""
 
     def say(self, text: str) -> None:
         self.append(text)
 
 
-def test_entries_run_by_instant_then_rank_then_ticket(kernel: type[Timeline]) -> None:
-    """Whatever the order in which they were asked for."""
+def test_events_run_in_order_of_time_then_rank_then_scheduling(kernel: type[Timeline]) -> None:
     line, told = timeline(kernel), Told()
     for at, rank, text in (
         (20, RANK_FAULT, "fault at 20"),
@@ -34,8 +33,7 @@ def test_entries_run_by_instant_then_rank_then_ticket(kernel: type[Timeline]) ->
     assert told == ["end", "fault", "timer", "first message", "second", "fault at 20"]
 
 
-def test_several_wakeups_of_one_entry_are_first_in_first_out(kernel: type[Timeline]) -> None:
-    """Tasks go on in the order in which they were woken, not in that in which they were begun."""
+def test_tasks_resume_in_the_order_they_were_woken(kernel: type[Timeline]) -> None:
     line, told = timeline(kernel), Told()
 
     async def wait(name: str) -> None:
@@ -52,8 +50,8 @@ def test_several_wakeups_of_one_entry_are_first_in_first_out(kernel: type[Timeli
     assert told == ["c got 1", "a got 2", "b got 3"]
 
 
-def test_one_task_runs_until_it_parks(kernel: type[Timeline]) -> None:
-    """What it wakes and what it spawns wait for it; a spawned task begins behind what is due at the same instant."""
+def test_task_runs_uninterrupted_until_it_parks(kernel: type[Timeline]) -> None:
+    """Tasks that it wakes or spawns wait. A spawned task starts after the events due at the same instant."""
     line, told = timeline(kernel), Told()
 
     async def wait() -> None:
@@ -75,8 +73,7 @@ def test_one_task_runs_until_it_parks(kernel: type[Timeline]) -> None:
     assert told == ["same instant", "still running", "woken", "child"]
 
 
-def test_cancellation_beats_a_queued_value(kernel: type[Timeline]) -> None:
-    """A task that was woken and then cancelled before it ran never sees the value."""
+def test_task_cancelled_after_being_woken_never_gets_the_value(kernel: type[Timeline]) -> None:
     line, told = timeline(kernel), Told()
 
     async def wait() -> None:
@@ -96,8 +93,7 @@ def test_cancellation_beats_a_queued_value(kernel: type[Timeline]) -> None:
     assert told == ["ended"]
 
 
-def test_a_task_cancelled_before_it_begins_never_does(kernel: type[Timeline]) -> None:
-    """Nothing of it runs, not even its first line."""
+def test_task_cancelled_before_it_starts_never_runs(kernel: type[Timeline]) -> None:
     line, told = timeline(kernel), Told()
 
     async def speak() -> None:
@@ -108,8 +104,8 @@ def test_a_task_cancelled_before_it_begins_never_does(kernel: type[Timeline]) ->
     assert told == []
 
 
-def test_a_task_that_cancels_itself_ends_where_it_parks(kernel: type[Timeline]) -> None:
-    """What stands before the next await still happens, as with leaving one's own role."""
+def test_task_that_cancels_itself_runs_until_its_next_await(kernel: type[Timeline]) -> None:
+    """This happens when a node leaves its own role."""
     line, told = timeline(kernel), Told()
 
     async def leave() -> None:
@@ -124,8 +120,7 @@ def test_a_task_that_cancels_itself_ends_where_it_parks(kernel: type[Timeline]) 
     assert told == ["last words"]
 
 
-def test_a_scope_ends_in_the_order_of_its_tickets(kernel: type[Timeline]) -> None:
-    """Two hundred tasks, woken in any order, are cancelled as they were begun."""
+def test_scope_cancels_its_tasks_in_creation_order(kernel: type[Timeline]) -> None:
     line, told, scope = timeline(kernel), Told(), TaskScope()
 
     async def wait(number: int) -> None:
@@ -141,8 +136,8 @@ def test_a_scope_ends_in_the_order_of_its_tickets(kernel: type[Timeline]) -> Non
     assert told == [str(number) for number in range(200)]
 
 
-def test_a_resume_keeps_the_old_order(kernel: type[Timeline]) -> None:
-    """A timer that fell due behind a message stays behind it, though timers come first within an instant."""
+def test_resume_replays_paused_events_in_their_original_order(kernel: type[Timeline]) -> None:
+    """A timer that fell due after a message stays after it, although timers come first within an instant."""
     line, told, owner = timeline(kernel), Told(), EventOwner("n1")
     line.at(10, RANK_MESSAGE, owner, told.say, "message at 10")
     line.at(20, RANK_TIMER, owner, told.say, "timer at 20")
@@ -154,8 +149,8 @@ def test_a_resume_keeps_the_old_order(kernel: type[Timeline]) -> None:
     assert told == ["message at 10", "timer at 20", "message at 30", "message at 100"]
 
 
-def test_the_dead_do_nothing(kernel: type[Timeline]) -> None:
-    """Entries and tasks of a killed owner end with it, those that it had kept in a pause too."""
+def test_killing_an_owner_drops_its_events_and_tasks(kernel: type[Timeline]) -> None:
+    """Including those held back by a pause."""
     line, told, owner = timeline(kernel), Told(), EventOwner("n1")
 
     async def wait() -> None:
@@ -171,8 +166,7 @@ def test_the_dead_do_nothing(kernel: type[Timeline]) -> None:
     assert told == []
 
 
-def test_the_horizon_is_inclusive_and_leaves_no_trace(kernel: type[Timeline]) -> None:
-    """What is due at `until` runs; `now` is `until` afterwards; no ticket is taken."""
+def test_advance_includes_its_end_time_and_schedules_nothing(kernel: type[Timeline]) -> None:
     line, told = timeline(kernel), Told()
     line.at(100, RANK_TIMER, line.world, told.say, "at 100")
     line.at(101, RANK_TIMER, line.world, told.say, "at 101")
@@ -182,16 +176,14 @@ def test_the_horizon_is_inclusive_and_leaves_no_trace(kernel: type[Timeline]) ->
     assert (line.now, line.tickets) == (100, tickets)
 
 
-def test_a_bug_in_an_entry_is_told_with_time_and_seed(kernel: type[Timeline]) -> None:
-    """The error says whose it is, what, when, at which event and of which seed."""
+def test_exception_in_an_event_is_reported_with_owner_time_and_seed(kernel: type[Timeline]) -> None:
     line, owner = timeline(kernel), EventOwner("n3")
     line.at(1_200, RANK_TIMER, owner, {}.__getitem__, "lost")
     with pytest.raises(SimulationError, match=r"n3: KeyError: 'lost' — event 1, 1200 us, seed KIWI"):
         drive(line, S)
 
 
-def test_a_bug_in_a_task_is_told_likewise(kernel: type[Timeline]) -> None:
-    """Nothing runs behind it."""
+def test_exception_in_a_task_is_reported_and_stops_the_run(kernel: type[Timeline]) -> None:
     line, owner, told = timeline(kernel), EventOwner("n3"), Told()
 
     async def trip() -> None:
@@ -205,8 +197,7 @@ def test_a_bug_in_a_task_is_told_likewise(kernel: type[Timeline]) -> None:
     assert told == []
 
 
-def test_closing_ends_whoever_is_parked(kernel: type[Timeline]) -> None:
-    """A run returns though its tasks wait for ever, and what they do while they end is not recorded."""
+def test_closing_ends_parked_tasks_without_tracing_their_cleanup(kernel: type[Timeline]) -> None:
     line = timeline(kernel)
 
     async def wait(number: int) -> None:
@@ -224,8 +215,8 @@ def test_closing_ends_whoever_is_parked(kernel: type[Timeline]) -> None:
     assert line.trace.digest == digest
 
 
-def test_closing_stops_a_task_that_is_on_its_way(kernel: type[Timeline]) -> None:
-    """What it asks for after that is asked of nobody: with a far horizon it went on by itself, to the end."""
+def test_closing_stops_a_running_task_at_its_next_await(kernel: type[Timeline]) -> None:
+    """Otherwise it would run on by itself until the end of the advance."""
     line, owner, steps = timeline(kernel), EventOwner("n1"), []
 
     async def walk() -> None:

@@ -1,4 +1,4 @@
-"""Several timelines in one process, one thread and one trio run do not touch each other."""
+"""Timelines that share a process, a thread and a trio run are independent."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.sim.small import S, sleep, timeline
 
 
 def busy(line: Timeline, tasks: int = 20) -> None:
-    """Tasks that sleep for random times and say so."""
+    """Spawn tasks that sleep for random times and write to the trace."""
 
     async def work(number: int) -> None:
         draw = line.streams.draw(f"work/{number}")
@@ -26,7 +26,7 @@ def busy(line: Timeline, tasks: int = 20) -> None:
 
 
 def alone(seed: str) -> str:
-    """The digest of such a run with nobody beside it."""
+    """Return the digest of such a run on its own."""
     line = timeline(SteppedTimeline, seed)
     busy(line)
     with pytest.raises(StopIteration):
@@ -34,8 +34,7 @@ def alone(seed: str) -> str:
     return line.trace.digest
 
 
-def test_two_live_sessions_take_turns() -> None:
-    """Advanced in slices in one trio run, each comes to the digest that it has alone."""
+def test_interleaved_live_timelines_keep_their_digests() -> None:
 
     async def main() -> tuple[str, str]:
         one, two = timeline(LiveTimeline, "PEAR"), timeline(LiveTimeline, "PLUM")
@@ -58,8 +57,7 @@ def test_two_live_sessions_take_turns() -> None:
     assert trio.run(main) == (alone("PEAR"), alone("PLUM"))
 
 
-def test_a_bug_ends_its_own_session_only() -> None:
-    """The neighbour in the same trio run goes on to its usual digest."""
+def test_exception_in_one_timeline_does_not_affect_another() -> None:
 
     async def main() -> str:
         sick, well = timeline(LiveTimeline, "PEAR"), timeline(LiveTimeline, "PLUM")
@@ -80,8 +78,7 @@ def test_a_bug_ends_its_own_session_only() -> None:
     assert trio.run(main) == alone("PLUM")
 
 
-def test_a_cancelled_advance_ends_the_session_at_once() -> None:
-    """Whoever hosts it may cancel in the middle of an advance: nothing hangs, nothing more is run."""
+def test_cancelling_an_advance_closes_the_timeline() -> None:
 
     async def main() -> Timeline:
         line = timeline(LiveTimeline)

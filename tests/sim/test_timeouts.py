@@ -1,4 +1,4 @@
-"""Timeouts ring for what is still awaited, exactly when each would have rung alone."""
+"""A timeout queue fires each pending timeout exactly when a timer of its own would."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.sim.small import KERNELS, drive, timeline
 
 @dataclass
 class Awaited:
-    """Something that comes at an instant, or never."""
+    """Something that completes at an instant, or never."""
 
     number: int
     over: bool = False
@@ -24,7 +24,7 @@ class Awaited:
 
 
 class Waiting:
-    """Things awaited on a timeline, and what rang."""
+    """A timeout queue, and a record of the timeouts that fired."""
 
     def __init__(self, line: Timeline, owner: EventOwner | None = None) -> None:
         self.line = line
@@ -45,8 +45,7 @@ class Waiting:
 @given(
     st.lists(st.tuples(st.integers(0, 50), st.sampled_from([5, 10, 20]), st.none() | st.integers(0, 30)), max_size=20)
 )
-def test_each_rings_at_its_instant_unless_it_is_over_by_then(wanted: list[tuple[int, int, int | None]]) -> None:
-    """Whatever else is awaited, for however long."""
+def test_timeout_fires_on_time_unless_already_completed(wanted: list[tuple[int, int, int | None]]) -> None:
     waiting = Waiting(timeline(KERNELS["stepped"]))
     for number, (begins, length, comes_after) in enumerate(wanted):
         waiting.line.at(begins, RANK_TIMER, waiting.line.world, waiting.begin, (number, length, comes_after))
@@ -60,8 +59,8 @@ def test_each_rings_at_its_instant_unless_it_is_over_by_then(wanted: list[tuple[
     assert sorted((at, n) for at, n in waiting.rang if n not in in_doubt) == sorted(alone)
 
 
-def test_what_rings_may_wait_anew() -> None:
-    """As a client does who asks again."""
+def test_timeout_callback_can_add_another_timeout() -> None:
+    """As a client does when it retries."""
     line = timeline(KERNELS["stepped"])
     rang: list[int] = []
 
@@ -77,8 +76,7 @@ def test_what_rings_may_wait_anew() -> None:
     assert rang == [10, 10, 20, 20, 30]
 
 
-def test_of_what_is_overdue_after_a_sleep_each_has_its_turn() -> None:
-    """What came in time while its owner slept is heard before a later timeout."""
+def test_reply_that_arrived_in_time_during_a_pause_beats_its_timeout() -> None:
     line = timeline(KERNELS["stepped"])
     sleeper = EventOwner("sleeper")
     waiting = Waiting(line, sleeper)
@@ -92,8 +90,7 @@ def test_of_what_is_overdue_after_a_sleep_each_has_its_turn() -> None:
     assert waiting.rang == [(50, 1)]
 
 
-def test_only_the_first_of_a_row_stands_in_the_heap() -> None:
-    """A thousand calls that are answered cost one entry."""
+def test_completed_timeouts_of_equal_length_cost_one_event() -> None:
     line = timeline(KERNELS["stepped"])
     waiting = Waiting(line)
     for number in range(1000):

@@ -1,4 +1,4 @@
-"""What a seed draws: the same case every time, a level that can be kept, and a claim that it can be held to."""
+"""Generated cases are deterministic, are valid levels, and have a claim to check."""
 
 from __future__ import annotations
 
@@ -24,8 +24,7 @@ NUMBERS = range(6)
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
-def test_a_case_is_a_level_that_reads_back(strategy: str) -> None:
-    """What is written to a file plays like what was drawn: the same hash, the same moves."""
+def test_generated_case_round_trips_through_a_level_file(strategy: str) -> None:
     for number in NUMBERS:
         case = generate_case(strategy, case_seed("CASE", number))
         again = load_text(to_level_file(case, ("with a head",)))
@@ -34,8 +33,7 @@ def test_a_case_is_a_level_that_reads_back(strategy: str) -> None:
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES.values(), ids=STRATEGIES)
-def test_a_scenario_names_what_there_is(strategy: type[Strategy]) -> None:
-    """Knobs with their values, words of faults, and verbs that the strategy knows."""
+def test_strategy_scenarios_name_valid_knobs_faults_and_verbs(strategy: type[Strategy]) -> None:
     for scenario in strategy.scenarios:
         for name, text in scenario.knobs.items():
             strategy.knobs[name].parse(text)
@@ -44,7 +42,7 @@ def test_a_scenario_names_what_there_is(strategy: type[Strategy]) -> None:
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
-def test_a_seed_draws_one_case(strategy: str) -> None:
+def test_each_seed_generates_one_distinct_case(strategy: str) -> None:
     assert all(generate_case(strategy, "7K3Q") == generate_case(strategy, "7K3Q") for _ in range(3))
     assert len({to_level_file(generate_case(strategy, case_seed("CASE", number))) for number in NUMBERS}) == len(
         NUMBERS
@@ -52,21 +50,20 @@ def test_a_seed_draws_one_case(strategy: str) -> None:
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
-def test_most_cases_draw_only_what_a_claim_survives(strategy: str) -> None:
-    """The others are bold, and say what makes the claim void."""
+def test_most_cases_stay_within_the_assumptions_of_their_claim(strategy: str) -> None:
+    """The others say why the claim is void."""
     whys = [claim_for(configure_run(generate_case(strategy, case_seed("CASE", number)))).why for number in range(50)]
     assert sum(map(bool, whys)) < 13
     assert any(whys)
 
 
-def test_nobody_waits_for_a_directory_that_is_not_there() -> None:
+def test_generated_cases_never_use_a_directory_lease() -> None:
     """A case has one product, and a primary without its lease answers nothing."""
     settings = [configure_run(generate_case("primary-backup", case_seed("CASE", number))) for number in range(40)]
     assert {setting.knobs["lease"] for setting in settings} == {"off"}
 
 
-def test_a_case_has_no_more_than_a_screen_can_show() -> None:
-    """Three to seven nodes that run the strategy, in one to three regions, and faults that end in time."""
+def test_generated_cases_stay_within_size_limits() -> None:
     for number in NUMBERS:
         case = generate_case("raft", case_seed("CASE", number))
         nodes = [node for node in case.cluster.nodes if node not in case.cluster.resource]
@@ -76,8 +73,8 @@ def test_a_case_has_no_more_than_a_screen_can_show() -> None:
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES.values(), ids=STRATEGIES)
-def test_every_void_word_means_something(strategy: type) -> None:
-    """A misspelt word would void nothing."""
+def test_everything_that_voids_a_claim_is_a_known_keyword(strategy: type) -> None:
+    """A misspelled one would void nothing."""
     for number in NUMBERS:
         setting = configure_run(generate_case(strategy.id, case_seed("CASE", number)))
         thing = build_workload(setting.level).sequential
@@ -86,7 +83,7 @@ def test_every_void_word_means_something(strategy: type) -> None:
         assert {*voiding_candidates(setting.level, case_moves(setting.level))} <= {*FAULTS, *VERBS, RETRY, WIPE}
 
 
-def test_a_weaker_model_is_broken_by_less() -> None:
+def test_weaker_model_forbids_a_subset_of_anomalies() -> None:
     models = ("linearizable", "invariant", "eventual", "no-lost-adds", "convergent")
     for stronger, weaker in (("linearizable", "regular"), *pairwise(models)):
         for place in (0, 1):
@@ -94,7 +91,7 @@ def test_a_weaker_model_is_broken_by_less() -> None:
     assert not any(FORBIDDEN_BY_MODEL[""])
 
 
-def test_a_knob_that_no_case_can_use_leaves_a_seed_the_case_that_it_had() -> None:
-    """A seed that somebody noted must go on finding what it found."""
+def test_unusable_new_knob_does_not_change_the_case_of_a_seed() -> None:
+    """A recorded seed must keep finding the same bug."""
     (offer,) = generate_case("causal", "A").offers
     assert dict(offer.presets) == {"clock-bound": "300ms", "dependency-wait": "200ms", "replication": "200ms"}

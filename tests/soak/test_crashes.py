@@ -88,7 +88,7 @@ def test_one_round_of_cases_has_every_pair_of_a_fault_and_a_move(strategy: str) 
     assert len(missing) < 5
 
 
-def test_a_case_is_a_valid_level() -> None:
+def test_generated_combination_is_a_valid_level() -> None:
     for number, strategy in enumerate(BUILTIN_STRATEGIES):
         case = generate_combination(strategy, "KIWI", 37 * number)
         assert load_text(to_level_file(case)).faults == case.faults

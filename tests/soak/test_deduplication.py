@@ -1,4 +1,4 @@
-"""Which violations a hunt keeps, and which runs count as the same one."""
+"""Which violations the fuzzer keeps, and which crashes count as the same."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ def test_the_first_violation_of_a_kind_is_kept_and_the_others_are_counted() -> N
     assert sorted(tally.violations.values()) == [1, 2]
 
 
-def test_a_smaller_case_crashes_by_the_same_error() -> None:
-    """Wherever that is raised; another error is another bug."""
+def test_shrinker_accepts_only_a_crash_with_the_same_error() -> None:
+    """It may come from another node. A different error is a different bug."""
 
     def crash(why: str, node: str) -> ClaimViolation:
         error = SimulationError(f"{node}: KeyError: {why} — event 3, 1000000 us, seed 7")

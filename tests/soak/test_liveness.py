@@ -1,4 +1,4 @@
-"""When answers are demanded once faults are over, and of whom."""
+"""The liveness check: when answers are required after faults end, and from which nodes."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def moved(*lines: str) -> Level:
     return with_moves(LEVEL, [parse_timed_move(line) for line in lines])
 
 
-def test_recovery_begins_with_the_last_end() -> None:
+def test_recovery_window_starts_when_the_last_fault_ends() -> None:
     recovery = recovery_window(
         configure_run(faulty(Fault(2 * SECOND, "pause", "n1", 3 * SECOND), Fault(4 * SECOND, "restart", "n2")))
     )
@@ -52,7 +52,7 @@ def test_recovery_begins_with_the_last_end() -> None:
 
 
 @pytest.mark.parametrize("word", ["crash", "cut"])
-def test_who_is_gone_for_good_is_not_of_the_core(word: str) -> None:
+def test_permanently_lost_node_is_excluded_from_the_liveness_core(word: str) -> None:
     gone = Fault(3 * SECOND, word, "n3" if word == "crash" else "n3 | *")
     recovery = recovery_window(configure_run(faulty(gone)))
     assert recovery is not None
@@ -70,7 +70,7 @@ UNFIT = {
 
 
 @pytest.mark.parametrize("level", UNFIT.values(), ids=UNFIT)
-def test_nothing_is_demanded(level: Level) -> None:
+def test_liveness_is_not_required_if_recovery_is_impossible(level: Level) -> None:
     assert recovery_window(configure_run(level)) is None
 
 
@@ -78,8 +78,7 @@ def of(strategy: str, level: Level) -> Level:
     return replace(level, offers=(replace(LEVEL.offers[0], name=strategy, strategy=strategy, presets=()),))
 
 
-def test_nothing_is_demanded_of_voters_of_whom_half_have_forgotten() -> None:
-    """Two of three vote, and one of them is wiped: nobody can vouch for it."""
+def test_liveness_is_not_required_after_one_of_two_voters_is_wiped() -> None:
     wiped = faulty(Fault(5 * SECOND, "crash", "n1", SECOND, options=(("disk", "wipe"),)))
     assert recovery_window(configure_run(of("raft", wiped))) is not None
     assert (
@@ -88,15 +87,15 @@ def test_nothing_is_demanded_of_voters_of_whom_half_have_forgotten() -> None:
     )
 
 
-def test_who_leaves_a_chain_for_good_leaves_it_time_to_be_whole_again() -> None:
-    """It goes on without whom it misses, and then the next one may be all of it."""
+def test_chain_liveness_needs_time_to_recover_before_a_permanent_crash() -> None:
+    """The chain drops an unreachable node, so the crashed one may have been its only member."""
     cut = Fault(2 * SECOND, "cut", "n2 | *", 3 * SECOND)
     at_once, later = (faulty(cut, Fault(at * SECOND, "crash", "n3")) for at in (5, 20))
     assert recovery_window(configure_run(of("chain", at_once))) is None
     assert recovery_window(configure_run(of("chain", replace(later, duration_us=60 * SECOND)))) is not None
 
 
-def test_an_operators_hand_can_be_taken_away() -> None:
+def test_liveness_is_required_once_operator_moves_are_undone() -> None:
     level = moved("3s fence n1", "4s route us n3", "6s unfence n1", "7s route us home")
     assert recovery_window(configure_run(level)) is not None
 
@@ -107,8 +106,8 @@ def asked(number: int, completion: Completion, node: str = "n1") -> Operation:
     return replace(made, completion=completion, ended=ended, asked=node)
 
 
-def test_who_puts_questions_to_the_core_is_answered_or_it_is_stuck() -> None:
-    """Eight updates without an answer are enough; a node that is not of the core is no complaint."""
+def test_eight_unanswered_updates_to_the_core_are_a_liveness_failure() -> None:
+    """Nodes outside the core don't count."""
     setting, recovery = configure_run(LEVEL), RecoveryWindow(5 * SECOND, 15 * SECOND, ("n1", "n2"))
     silent = [asked(number, Completion.INFO) for number in range(8)]
     assert quote(
@@ -118,8 +117,7 @@ def test_who_puts_questions_to_the_core_is_answered_or_it_is_stuck() -> None:
     assert not find_liveness_failure(setting, recovery, silent[:7])
 
 
-def test_an_answer_now_and_then_is_not_enough() -> None:
-    """One in ten may be unlucky."""
+def test_liveness_needs_nine_in_ten_answered() -> None:
     setting, recovery = configure_run(LEVEL), RecoveryWindow(5 * SECOND, 15 * SECOND, ("n1", "n2"))
     served = [asked(number, Completion.OK) for number in range(18)]
     unlucky = [asked(number, Completion.INFO) for number in (18, 19, 20)]
@@ -129,8 +127,8 @@ def test_an_answer_now_and_then_is_not_enough() -> None:
     )
 
 
-def test_nothing_is_demanded_of_who_says_that_it_needs_more() -> None:
-    """A write that waits for all three copies is not answered by two; the strategy says so itself."""
+def test_liveness_is_not_required_if_the_strategy_needs_more_nodes() -> None:
+    """A write that waits for three replicas can't be answered by two."""
     knobs = (("n", "3"), ("r", "3"), ("sloppy", "off"), ("w", "3"))
     offer = replace(LEVEL.offers[0], name="quorum", strategy="quorum", presets=knobs)
     level = replace(faulty(Fault(2 * SECOND, "crash", "n3")), offers=(offer,))
@@ -138,7 +136,7 @@ def test_nothing_is_demanded_of_who_says_that_it_needs_more() -> None:
     assert run_case(level).violation is None
 
 
-def test_who_promises_more_than_it_keeps_is_stuck(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_strategy_that_understates_the_nodes_it_needs_is_reported_stuck(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Majority, "needs", classmethod(lambda *_: 1))
     outcome = run_case(faulty(Fault(2 * SECOND, "crash", "n3"), Fault(2 * SECOND, "crash", "n2")))
     assert outcome.violation is not None

@@ -1,4 +1,4 @@
-"""The soak: claims hold, a planted flaw is found and made small, and a hunt with a seed always ends the same."""
+"""The fuzzer: claims hold, a planted bug is found and shrunk, and a seed gives a repeatable result."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ from capgame.strategies.user_strategies import load_strategies
 PLANTED, AMNESIAC = (str(Path(__file__).parent / name) for name in ("planted.py", "amnesiac.py"))
 
 
-def hunted(**choices: object) -> SoakTotals:
+def run_soak(**choices: object) -> SoakTotals:
     return run_soak_plan(SoakPlan(**{"strategies": tuple(STRATEGIES), "seed": "TESTS", **choices}), lambda _: None)  # type: ignore[arg-type]
 
 
 def command(*words: str) -> CommandResult:
-    """`capgame soak`; what it loads is gone afterwards."""
+    """Run `capgame soak`, and unload its strategies afterwards."""
     with mock.patch.dict(STRATEGIES):
         return capgame("soak", *words)
 
@@ -52,7 +52,7 @@ def amnesiac() -> Iterator[str]:
 
 
 def loaded(path: str) -> Iterator[str]:
-    """The strategy of a file, for as long as it is asked for."""
+    """Load the strategy of a file for the duration of a fixture."""
     (name,) = load_strategies(path)
     yield name
     LOADED_FILES[str(Path(path).resolve())].unload()
@@ -63,7 +63,7 @@ def loaded(path: str) -> Iterator[str]:
 
 @pytest.mark.slow
 def test_claims_hold_for_a_few_runs_of_each_strategy() -> None:
-    tally = hunted(runs=8)
+    tally = run_soak(runs=8)
     assert tally.runs == 8
     assert not tally.violations, [(found.strategy, found.violation) for found in tally.failures]
     assert {strategy for strategy, _, _ in tally.runs_by_setup} == set(STRATEGIES)
@@ -72,14 +72,14 @@ def test_claims_hold_for_a_few_runs_of_each_strategy() -> None:
 
 @pytest.mark.soak
 def test_claims_hold_for_thousands_of_virtual_seconds() -> None:
-    tally = hunted(seconds=soak_size(20_000, 600))
+    tally = run_soak(seconds=soak_size(20_000, 600))
     assert not tally.violations, [(found.strategy, found.violation, found.case.source) for found in tally.failures]
     assert tally.liveness_runs > soak_size(100, 3)
     print(f"{tally.virtual_us // 1_000_000} s, {tally.runs} runs, never reached: {tally.never_reached()}")
 
 
-def test_a_hunt_says_how_much_of_it_stood_under_a_claim() -> None:
-    """What a strategy claims nothing of has only been required not to crash."""
+def test_soak_reports_how_much_time_was_covered_by_a_claim() -> None:
+    """A run without a claim is only checked for crashes."""
     tally, idle = SoakTotals(SoakPlan(("crdt",), "TESTS")), CaseOutcome("", False, None, 3_000_000)
     case = generate_case("crdt", "TESTS")
     for outcome in (idle, replace(idle, claim="eventual", virtual_us=8_000_000)):
@@ -89,31 +89,30 @@ def test_a_hunt_says_how_much_of_it_stood_under_a_claim() -> None:
     assert quote("soak.tally", lasted=11, claimed=8) in QuotableText(next(summary_lines(tally, (), ())))
 
 
-def test_a_short_hunt_says_what_is_left_for_a_longer_one() -> None:
-    """Strategies that had no turn are named, and a rare state that was not reached is no failure."""
-    tally = hunted(runs=2)
+def test_short_soak_lists_the_strategies_that_it_did_not_run() -> None:
+    """A rare state that wasn't reached is not a failure."""
+    tally = run_soak(runs=2)
     lines = list(summary_lines(tally, (), ()))
     assert QuotableText(lines[0]).startswith(quote("soak.tally", of="raft, majority", runs=2))
     assert tr("soak.not-played", waiting=", ".join(list(STRATEGIES)[2:])) in lines
     assert tr("soak.rare") in lines
 
 
-def test_a_case_follows_from_its_seed_and_differs_with_it() -> None:
+def test_generated_case_depends_only_on_its_seed() -> None:
     one, again, other = (generate_case("raft", case_seed("TESTS", number)) for number in (1, 1, 2))
     assert one == again
     assert one != other
 
 
 @pytest.mark.slow
-def test_a_hunt_ends_the_same_over_however_many_processes() -> None:
+def test_soak_result_does_not_depend_on_the_number_of_processes() -> None:
     plan = SoakPlan(("crdt",), "TESTS", runs=2)
     with ProcessPool(2) as pool:
         alone, shared = (run_soak_plan(plan, lambda _: None, whoever) for whoever in (None, pool))
     assert (alone.digest, alone.runs_by_setup, alone.reached) == (shared.digest, shared.runs_by_setup, shared.reached)
 
 
-def test_a_case_is_a_level_that_is_read_back_and_played_the_same(tmp_path: Path) -> None:
-    """Whoever wants to see it plays it, by the file that a hunt writes."""
+def test_saved_case_replays_with_the_same_digest(tmp_path: Path) -> None:
     for strategy in ("raft", "escrow"):
         cases = [generate_case(strategy, case_seed("TESTS", number)) for number in range(20)]
         case = min(cases, key=lambda case: case.duration_us)
@@ -125,7 +124,7 @@ def test_a_case_is_a_level_that_is_read_back_and_played_the_same(tmp_path: Path)
         assert run_level(read, moves=moves, until_us=2_000_000).result.outcome == "pending"
 
 
-def test_liveness_is_demanded_in_many_cases() -> None:
+def test_liveness_is_checked_in_many_generated_cases() -> None:
     cases = [generate_case("raft", case_seed("TESTS", number)) for number in range(40)]
     recoveries = [recovery for case in cases if (recovery := recovery_window(configure_run(case)))]
     assert len(recoveries) >= 15
@@ -135,7 +134,7 @@ def test_liveness_is_demanded_in_many_cases() -> None:
 # ── a violation
 
 
-def test_a_planted_flaw_is_found_and_made_small(planted: str, tmp_path: Path) -> None:
+def test_planted_bug_is_found_and_shrunk(planted: str, tmp_path: Path) -> None:
     def until_found(tally: SoakTotals) -> None:
         if any(found.violation.kind == "stale-read" for found in tally.failures):
             raise KeyboardInterrupt
@@ -154,8 +153,7 @@ def test_a_planted_flaw_is_found_and_made_small(planted: str, tmp_path: Path) ->
 
 
 @pytest.mark.slow
-def test_copies_that_agree_because_they_forgot_everything_are_found_out(amnesiac: str) -> None:
-    """Whatever the dials: a few runs are enough."""
+def test_replicas_that_agree_only_by_losing_all_writes_are_caught(amnesiac: str) -> None:
 
     def until_found(tally: SoakTotals) -> None:
         if tally.failures:
@@ -165,7 +163,7 @@ def test_copies_that_agree_because_they_forgot_everything_are_found_out(amnesiac
         assert run_soak_plan(SoakPlan((amnesiac,), word, runs=8), until_found).violations
 
 
-def test_what_is_printed_reruns_it(tmp_path: Path) -> None:
+def test_printed_command_reproduces_the_violation(tmp_path: Path) -> None:
     told = command(
         "--load", PLANTED, "--seed", "TWO", "--runs", "1", "--shrink", "1", "--out", str(tmp_path / "new"), "--json"
     )
@@ -183,7 +181,7 @@ def test_what_is_printed_reruns_it(tmp_path: Path) -> None:
 # ── the command
 
 
-def test_one_document_and_nothing_else() -> None:
+def test_soak_json_prints_one_document() -> None:
     told = command("--runs", "2", "--strategy", "crdt", "--json")
     assert told.returncode == 0, told.stderr
     said = json.loads(told.stdout)
@@ -202,13 +200,13 @@ def test_one_document_and_nothing_else() -> None:
         (("--case", "x.yaml", "--runs", "2"), quote("cli.case-advice")),
     ],
 )
-def test_what_cannot_be_meant_is_refused(words: tuple[str, ...], complaint: str) -> None:
+def test_invalid_soak_arguments_are_rejected(words: tuple[str, ...], complaint: str) -> None:
     told = command(*words)
     assert told.returncode == 2
     assert complaint in told.stderr
 
 
-def test_an_interrupted_hunt_tells_what_it_has() -> None:
+def test_interrupted_soak_reports_its_partial_results() -> None:
     """Ctrl-C comes after the third run."""
 
     def interrupt(tally: SoakTotals) -> None:

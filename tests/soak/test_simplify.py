@@ -1,4 +1,4 @@
-"""What the shrinker tries of a case."""
+"""The simplifications that the shrinker tries."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from capgame.soak.case import case_moves, with_moves
 from capgame.soak.simplifications import SETUP_SIMPLIFIERS, truncate_case
 
 
-def test_a_workload_that_names_no_keys_is_asked_for_one_all_the_same() -> None:
+def test_shrinker_tries_one_key_even_if_the_workload_omits_keys() -> None:
     case = find_level("first-cut")
     case = replace(case, workload=replace(case.workload, parameters={}))
     tried = [change(case) for changes in SETUP_SIMPLIFIERS for change in changes(case)]
     assert 1 in {simpler.workload.keys for simpler in tried}
 
 
-def test_a_shorter_case_has_no_move_that_would_take_effect_later() -> None:
+def test_truncated_case_drops_moves_that_would_take_effect_after_its_end() -> None:
     """A freeze takes half a second."""
     case = with_moves(
         find_level("first-cut"), [parse_timed_move(text) for text in ("3s freeze n1", "9800ms freeze n2")]

@@ -44,7 +44,7 @@ numbers = st.lists(st.tuples(st.sampled_from(ACTORS), st.integers(0, 40)), max_s
 
 
 def replicas(empty: Any, update: Update, steps: Steps, dice: random.Random) -> tuple[dict[str, Any], list[Any]]:
-    """Three replicas after some updates and some gossip, and all deltas."""
+    """Return three replicas' states after some updates and gossip, and all the deltas."""
     states, deltas = dict.fromkeys(ACTORS, empty), []
     for actor, n in steps:
         delta = update(states[actor], actor, n)
@@ -67,7 +67,7 @@ def test_join_is_idempotent_commutative_and_associative(empty: Any, update: Upda
 
 @each_type
 @given(steps=numbers, seed=st.integers(0, 1000))
-def test_deltas_in_any_order_and_twice_come_to_what_the_states_come_to(
+def test_shuffled_and_duplicated_deltas_converge_to_the_joined_state(
     empty: Any, update: Update, steps: Steps, seed: int
 ) -> None:
     dice = random.Random(seed)
@@ -96,18 +96,18 @@ def test_a_concurrent_add_wins_over_a_removal() -> None:
     assert added.join(removed).value == (1,)
 
 
-def test_what_was_removed_does_not_come_back_from_a_replica_that_has_not_heard() -> None:
+def test_removed_element_is_not_resurrected_by_a_stale_replica() -> None:
     old = ORSet().join(ORSet().add("a", 1))
     gone = old.join(old.remove(1))
     assert gone.join(old).value == old.join(gone).value == ()
 
 
-def test_concurrent_writes_are_both_kept_until_somebody_who_saw_them_writes() -> None:
+def test_concurrent_writes_are_kept_until_a_later_write_replaces_both() -> None:
     one, other = MVRegister().write("a", 1), MVRegister().write("b", 2)
     both = one.join(other)
     assert both.values == (1, 2)
     assert both.join(both.write("a", 3)).values == (3,)
 
 
-def test_the_wrongest_clock_wins() -> None:
+def test_lww_register_keeps_the_highest_timestamp() -> None:
     assert LWWRegister(50, "n2", "tomorrow").join(LWWRegister(10, "n1", "today")).value == "tomorrow"

@@ -1,4 +1,4 @@
-"""Merkle trees find what differs, all of it and nothing else, and say little where little differs."""
+"""Merkle trees find exactly the differences, and exchange few digests if there are few."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ CONTENTS = st.dictionaries(st.integers(0, 400).map(lambda number: f"k{number}"),
 
 
 def differing(one: MerkleTree, other: MerkleTree) -> tuple[tuple[int, ...], int]:
-    """The buckets in which two trees differ, as two nodes find them, and how many digests they told each other."""
+    """Return the buckets in which two trees differ, as two nodes would find them, and the number of digests sent."""
     digests, told = one.root(), 1
     for level in range(LEAF_LEVEL + 1):
         asked = (other, one)[level % 2]
@@ -25,14 +25,13 @@ def differing(one: MerkleTree, other: MerkleTree) -> tuple[tuple[int, ...], int]
 
 @settings(max_examples=50, deadline=None)
 @given(CONTENTS, CONTENTS)
-def test_the_buckets_that_differ_are_found(one: dict[str, str], other: dict[str, str]) -> None:
-    """Exactly those of the keys that one of them lacks or has otherwise."""
+def test_exactly_the_differing_buckets_are_found(one: dict[str, str], other: dict[str, str]) -> None:
     keys = {key for key in {*one, *other} if one.get(key) != other.get(key)}
     found, _ = differing(MerkleTree(one.items()), MerkleTree(other.items()))
     assert set(found) == {bucket_index(key) for key in keys}
 
 
-def test_order_does_not_matter() -> None:
+def test_merkle_root_does_not_depend_on_insertion_order() -> None:
     items = [(f"k{number}", "x") for number in range(100)]
     assert MerkleTree(items).root() == MerkleTree(reversed(items)).root()
 
@@ -45,6 +44,6 @@ def test_one_key_in_a_thousand_costs_three_messages_and_few_digests() -> None:
     assert told == 1 + 2 * FANOUT
 
 
-def test_two_who_have_the_same_say_one_digest() -> None:
+def test_equal_trees_exchange_one_digest() -> None:
     items = {"k1": "x"}
     assert differing(MerkleTree(items.items()), MerkleTree(items.items())) == ((), 1)

@@ -16,13 +16,13 @@ def test_a_read_answers_the_last_write_and_changes_nothing():
     assert register.step("read", None, state) == ((7,), StepResult(7))
 
 
-def test_cas_changes_what_it_expected_and_says_so_when_it_finds_something_else():
+def test_cas_writes_only_if_the_expected_value_matches():
     register = Register()
     assert register.step("cas", (7, 9), 7) == ((9,), StepResult((7, 9)))
     assert register.step("cas", (7, 9), 8) == ((8,), StepResult((7, 9), "differs"))
 
 
 @pytest.mark.parametrize(("f", "value"), [("write", 0), ("write", None), ("cas", 3), ("add", 1)])
-def test_what_registers_do_not_have_is_refused(f, value):
+def test_invalid_register_operation_raises(f, value):
     with pytest.raises(ValueError, match="register:"):
         Register().step(f, value, 0)

@@ -1,4 +1,4 @@
-"""The ring: every node is somewhere in every list, shares are even enough, and who leaves moves only its own keys."""
+"""The hash ring: preference lists are complete, shares are roughly even, and a leaving node moves only its own keys."""
 
 from __future__ import annotations
 
@@ -10,31 +10,30 @@ NODES = ("n1", "n2", "n3", "n4", "n5")
 KEYS = [f"k{number}" for number in range(2_000)]
 
 
-def test_a_list_has_every_node_once() -> None:
+def test_preference_list_has_every_node_once() -> None:
     ring = HashRing(NODES)
     assert all(sorted(ring.preference(key)) == sorted(NODES) for key in KEYS[:100])
 
 
-def test_places_are_the_same_in_every_run_on_every_machine() -> None:
-    """No hash that a process salts."""
+def test_ring_positions_are_stable_across_processes() -> None:
+    """They must not use Python's salted hash."""
     assert ring_position("k0") == 15106670302532185134
     assert HashRing(NODES).preference("k0") == ("n3", "n5", "n4", "n1", "n2")
 
 
-def test_shares_are_even_enough() -> None:
-    """With sixteen places a node, nobody is first for more than twice its share or less than a third of it."""
+def test_keys_are_spread_roughly_evenly() -> None:
+    """With sixteen positions per node, each is first for between a third of its share and twice its share."""
     first = Counter(HashRing(NODES).preference(key)[0] for key in KEYS)
     share = len(KEYS) / len(NODES)
     assert all(share / 3 < first[node] < 2 * share for node in NODES)
 
 
-def test_who_leaves_moves_only_its_own_keys() -> None:
-    """Everybody else keeps the order in which they were asked."""
+def test_removing_a_node_keeps_the_order_of_the_others() -> None:
     whole, without = HashRing(NODES), HashRing(NODES[:-1])
     for key in KEYS[:200]:
         assert without.preference(key) == tuple(node for node in whole.preference(key) if node != "n5")
 
 
-def test_a_preference_holds_for_every_key_and_the_rest_follows() -> None:
+def test_fixed_preference_applies_to_every_key() -> None:
     ring = HashRing(NODES, ("n3", "n1"))
     assert {ring.preference(key) for key in KEYS[:50]} == {("n3", "n1", "n2", "n4", "n5")}

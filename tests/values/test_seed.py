@@ -1,4 +1,4 @@
-"""Seeds: what sounds alike is alike, and nothing else is."""
+"""Seeds: case and look-alike characters are normalized, and nothing else is."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from capgame.errors import BadInput
 from capgame.values import seed
 
 
-def test_letters_that_are_misheard_are_one() -> None:
+def test_case_and_look_alike_characters_give_the_same_seed() -> None:
     assert seed.canonical_seed("KIWI") == seed.canonical_seed("kiwi") == seed.canonical_seed("KlW1") == "K1W1"
     assert seed.canonical_seed("MOSS7") == "M0SS7"
 
 
 @pytest.mark.parametrize("text", ["", "   ", "TOOLONG", "UUU", "a-b", "é", "kıwi", "ſ", "K\x1b"])
-def test_what_is_no_seed_is_refused(text: str) -> None:
+def test_invalid_seed_is_rejected(text: str) -> None:
     with pytest.raises(BadInput, match="seed"):
         seed.canonical_seed(text)
 
 
-def test_leading_zeros_are_part_of_the_name() -> None:
+def test_leading_zeros_are_significant_in_a_seed() -> None:
     assert seed.canonical_seed("07") != seed.canonical_seed("7")
 
 
@@ -33,13 +33,13 @@ def test_a_canonical_seed_is_its_own_canonical_form(text: str) -> None:
 
 
 @given(st.integers(0, seed.SEED_COUNT - 1), st.integers(0, seed.SEED_COUNT - 1))
-def test_two_numbers_spell_two_seeds(one: int, other: int) -> None:
+def test_distinct_numbers_give_distinct_seeds(one: int, other: int) -> None:
     assert seed.canonical_seed(seed.seed_from_number(one)) == seed.seed_from_number(one)
     assert (seed.seed_from_number(one) == seed.seed_from_number(other)) == (one == other)
 
 
-def test_nights_are_told_apart_and_none_comes_twice() -> None:
-    """Two syllables and a digit; from any number on, all of them go by before the first comes again."""
+def test_pronounceable_seeds_do_not_repeat_within_a_cycle() -> None:
+    """Each has two syllables and a digit, and consecutive ones start differently."""
     nights = [seed.pronounceable_seed(number) for number in range(70_000, 70_000 + seed.PRONOUNCEABLE_SEED_COUNT)]
     assert len({seed.canonical_seed(night) for night in nights}) == seed.PRONOUNCEABLE_SEED_COUNT
     assert seed.pronounceable_seed(70_000 + seed.PRONOUNCEABLE_SEED_COUNT) == nights[0]

@@ -1,4 +1,4 @@
-"""Lengths, rates and shares: units are required, and only integers come out."""
+"""Durations, rates and shares: units are required, and results are integers."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ LENGTHS_US = st.integers(0, 1_000 * units.HOUR_US)
         (" 2ms ", 2_000),
     ],
 )
-def test_a_length_of_time_is_whole_microseconds(text: str, us: int) -> None:
+def test_duration_parses_to_microseconds(text: str, us: int) -> None:
     assert units.parse_duration(text) == us
     assert units.parse_instant(text) == us
 
@@ -50,7 +50,7 @@ def test_a_length_of_time_is_whole_microseconds(text: str, us: int) -> None:
         ("٣s", tr("values.more-duration-examples")),
     ],
 )
-def test_a_length_without_its_unit_is_refused_with_the_right_spelling(text: str, advice: str) -> None:
+def test_malformed_duration_is_rejected_with_the_right_spelling(text: str, advice: str) -> None:
     with pytest.raises(BadInput) as refused:
         units.parse_duration(text, "deadline")
     (problem,) = refused.value.problems
@@ -64,7 +64,7 @@ def test_less_than_a_microsecond_is_refused_not_rounded() -> None:
         units.parse_duration("0.0000001s")
 
 
-def test_only_a_signed_length_may_be_negative() -> None:
+def test_negative_value_is_accepted_only_if_signed() -> None:
     assert units.parse_duration("-45s", signed=True) == -45_000_000
     assert units.parse_share("-5%", signed=True) == -50_000
     for parse in (units.parse_duration, units.parse_instant, units.parse_share):
@@ -96,7 +96,7 @@ def test_a_share_is_parts_per_million(text: str, ppm: int) -> None:
         ("101%", quote("values.share-advice").pattern),
     ],
 )
-def test_a_share_without_its_sign_or_beyond_the_whole_is_refused(text: str, advice: str) -> None:
+def test_share_without_percent_sign_or_over_100_is_rejected(text: str, advice: str) -> None:
     with pytest.raises(BadInput, match=advice):
         units.parse_share(text)
 
@@ -105,27 +105,27 @@ def test_a_share_without_its_sign_or_beyond_the_whole_is_refused(text: str, advi
     ("us", "text"),
     [(400_000, "400ms"), (90_000_000, "1m30s"), (1_204_000, "1.204s"), (1_500, "1.5ms"), (0, "0s"), (7, "7us")],
 )
-def test_lengths_are_shown_short(us: int, text: str) -> None:
+def test_durations_are_formatted_compactly(us: int, text: str) -> None:
     assert units.format_duration(us) == text
 
 
 @given(st.one_of(LENGTHS_US, LENGTHS_US.map(lambda us: -us)))
-def test_a_length_that_was_shown_reads_back(us: int) -> None:
+def test_formatted_duration_round_trips(us: int) -> None:
     assert units.parse_duration(units.format_duration(us), signed=True) == us
 
 
 @given(st.integers(0, 10**11))
-def test_a_rate_that_was_shown_reads_back(milli: int) -> None:
+def test_formatted_rate_round_trips(milli: int) -> None:
     assert units.parse_rate(units.format_rate(milli)) == milli
 
 
 @given(st.integers(-1_000_000, 1_000_000))
-def test_a_share_that_was_shown_reads_back(ppm: int) -> None:
+def test_formatted_share_round_trips(ppm: int) -> None:
     assert units.parse_share(units.format_share(ppm), signed=True) == ppm
 
 
 @given(st.text(max_size=20))
-def test_any_text_is_parsed_or_refused_politely(text: str) -> None:
+def test_any_text_parses_to_an_integer_or_raises_bad_input(text: str) -> None:
     for parse in (units.parse_duration, units.parse_instant, units.parse_rate, units.parse_share):
         try:
             parsed = parse(text)
@@ -134,7 +134,7 @@ def test_any_text_is_parsed_or_refused_politely(text: str) -> None:
         assert isinstance(parsed, int)
 
 
-def test_a_clock_never_runs_ahead() -> None:
+def test_formatted_times_round_down() -> None:
     assert units.format_clock(24_699_999) == "0:24.6"
     assert units.format_seconds(14_299_999) == "14.2 s"
     assert units.format_clock(90_000_000, tenths=False) == "1:30"

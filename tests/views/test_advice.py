@@ -1,4 +1,4 @@
-"""What to look for next time, where the player's own moves are most of it."""
+"""The postmortem's advice when the player's own moves caused most of the harm."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ S = 1_000_000
 STAMPEDE = find_edition("stampede", "4fedc8f329134604")
 
 
-def test_customers_who_were_sent_away_are_no_riddle() -> None:
-    """And nobody who lets one copy catch up at a time is told to try another number."""
+def test_advice_for_shed_requests_blames_the_shedding() -> None:
+    """One resync slot isn't flagged as a risky value either."""
     level = replace(STAMPEDE, faults=(), pages=(), duration_us=8 * S, moves=replace(STAMPEDE.moves, from_page=False))
     run = run_level(level, moves=["1s tune resync-slots 1", "2s shed dc 80"])
     worst, said = ranked_impacts(run)[0], tr("advice.shed")
@@ -48,23 +48,22 @@ def test_customers_who_were_sent_away_are_no_riddle() -> None:
     assert risk.sin is FailureMode.NONE
 
 
-def test_a_disk_that_was_wiped_is_told_with_the_crash() -> None:
-    """Who only went down comes back with all it knew."""
+def test_past_crash_mentions_the_wiped_disks() -> None:
     level = replace(STAMPEDE, duration_us=20 * S)
     (began,) = {describe_past_fault(active) for active in run_level(level, until_us=20 * S).judged.nemesis.begun}
     assert began == tr("faults.wipe-past", target="n2, n3, n4 and n5")
 
 
-def test_a_move_that_winners_make_too_is_not_what_went_wrong() -> None:
-    """Pre-vote alone makes the night of One Bad Port worse, and no play wins without it."""
+def test_move_that_winning_plays_also_make_is_not_blamed() -> None:
+    """In One Bad Port, pre-vote alone makes things worse, but no play wins without it."""
     level = find_level("one-bad-port")
     run = run_level(level, moves=["page 1 + 4s tune pre-vote on", "page 1 + 6s drain n2"], until_us=29 * S)
     assert [move.text for move in correct_moves(level, run)] == ["tune pre-vote on"]
     assert [place for _, place in _rerun_without_each_move(level, run, ranked_impacts(run), RerunBudget(9, 1))] == [1]
 
 
-def test_what_had_other_reasons_later_did_not_go_on_by_itself() -> None:
-    """With every write on all copies answers are a little late, whether the primary had been down or not."""
+def test_lateness_with_another_cause_is_not_said_to_outlive_the_fault() -> None:
+    """With synchronous replication, answers are a little late whether or not the primary had crashed."""
     level = find_level("the-last-two-seconds")
     down = replace(level.faults[1], at=S, for_us=10 * S, chance=None)
     run = run_level(replace(level, faults=(down,), pages=(), duration_us=24 * S), strategy="pb-sync")

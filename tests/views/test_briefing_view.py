@@ -1,4 +1,4 @@
-"""What the briefing says of a level and of a plan."""
+"""What the briefing says about a level and a plan."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ def opened(level: Level, *knobs: str) -> Level:
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
-    """Requests and budget are those of a run, but for what its seed makes of the rates; of the quietest cause."""
+def test_stated_uptime_budget_approximates_that_of_a_run(name: str) -> None:
+    """The run is of the cause with the least traffic, and its seed varies the rates a little."""
     level = find_level(name)
     nights = [force_cause(level, cause.name) for cause in level.causes if cause.clients]
     budget = min(run_level(one, until_us=0).result.uptime.budget for one in (level, *nights))
@@ -68,31 +68,30 @@ def test_what_was_promised_is_what_a_shift_can_spare(name: str) -> None:
         ({"leak": "20"}, (), (), (tr("harm.leak.name", count=2),)),
     ],
 )
-def test_a_truth_budget_is_told_as_what_fits_into_it(
+def test_correctness_budget_is_stated_as_counts_per_anomaly_kind(
     prices: dict[str, str], contracts: tuple[str, ...], spares: tuple[str, ...], never: tuple[str, ...]
 ) -> None:
-    """Kind by kind, the dearest first; of what a hard contract forbids, or one is too many, there is none."""
+    """The costliest kind comes first. A kind is forbidden if a contract rules it out or one would exceed the budget."""
     level = replace(FIRST, score=replace(FIRST.score, prices=tuple(prices.items()), contracts=contracts))
     said = briefing_view(level).contract
     assert (said.allowances, said.forbidden) == (spares, never)
     assert said.cheap == (tr("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
 
 
-def test_a_weighed_request_counts_as_what_it_weighs() -> None:
-    """The budget of a level whose writes count double is larger, and says so."""
+def test_request_weights_enlarge_the_stated_budget() -> None:
     level = replace(FIRST, score=replace(FIRST.score, weights=(("write", "2"),)))
     said = briefing_view(level).contract
     assert (said.unanswered, said.weights) == (160, (("write", "2"),))  # 7% of 1,800 x 1.3
 
 
 @pytest.mark.parametrize(("count", "shown"), [("0.9", 0), ("9.9", 9), ("99", 99), ("126.4", 120), ("1800", 1800)])
-def test_counts_are_cut_off_to_two_digits(count: str, shown: int) -> None:
+def test_counts_are_rounded_down_to_two_digits(count: str, shown: int) -> None:
     assert round_down_to_two_digits(Decimal(count)) == shown
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_offer_of_every_level_has_a_briefing(name: str) -> None:
-    """Each with its settings, a good day for every group and operation, and no fault told in advance."""
+    """Each has its presets and a baseline latency per group and operation, and reveals no fault."""
     level = find_level(name)
     for offer in level.offers:
         brief = briefing_view(level, offer=offer.name)
@@ -106,8 +105,7 @@ def test_every_offer_of_every_level_has_a_briefing(name: str) -> None:
         assert not any(fault.target in told for fault in level.faults if " " in fault.target)
 
 
-def test_the_contract_is_the_levels() -> None:
-    """One deadline where all are equal, hard contracts in words."""
+def test_contract_shows_the_deadlines_budgets_and_hard_contracts_of_the_level() -> None:
     first, odd = briefing_view(FIRST).contract, briefing_view(edition("odd-one-out")).contract
     assert first.deadlines == (("answer", 400 * MS),)
     assert odd.deadlines == (("read", 80 * MS), ("write", 120 * MS))
@@ -119,8 +117,8 @@ def test_the_contract_is_the_levels() -> None:
     assert odd.forbidden == (tr("briefing.never.no-lost-writes"),)
 
 
-def test_a_knob_says_what_it_costs_and_what_it_risks() -> None:
-    """Against the cheapest of its values, for whoever pays most."""
+def test_knob_shows_its_latency_cost_and_risk() -> None:
+    """The cost is relative to the fastest value, for the group that pays most."""
     level = opened(ODD, "reads", "replication")
     (index,) = briefing_view(level).knobs
     assert (index.name, index.value, index.costs) == (
@@ -144,8 +142,7 @@ def test_a_knob_says_what_it_costs_and_what_it_risks() -> None:
     )
 
 
-def test_a_turned_knob_changes_settings_and_good_day() -> None:
-    """Synchronous replication waits for the far room."""
+def test_changing_a_knob_updates_the_presets_and_baseline_latency() -> None:
     level = opened(ROOMS, "replication")
     before, after = briefing_view(level), briefing_view(level, knobs={"replication": "sync"})
     assert after.presets == ("pb-async: primary n1, replication sync, reads nearest",)
@@ -153,8 +150,8 @@ def test_a_turned_knob_changes_settings_and_good_day() -> None:
     assert took == [3 * MS, 44 * MS]
 
 
-def test_a_leader_that_moves_is_shown_where_it_stands() -> None:
-    """And has no price of its own: what is far for some is near for others."""
+def test_leader_knob_moves_the_leader_and_has_no_cost() -> None:
+    """A leader that is far from some groups is near to others."""
     level = opened(FIRST, "leader")
     brief = briefing_view(level, knobs={"leader": "n3"})
     assert brief.leader == "n3"
@@ -162,8 +159,7 @@ def test_a_leader_that_moves_is_shown_where_it_stands() -> None:
     assert briefing_view(ODD, offer="majority").leader == ""
 
 
-def test_a_knob_that_the_plan_does_not_open_is_refused() -> None:
-    """As everywhere else."""
+def test_knob_outside_the_plan_is_rejected() -> None:
     with refusal("console.open-in-plan", id="first-cut"):
         briefing_view(FIRST, knobs={"reads": "local"})
 
@@ -180,7 +176,7 @@ def test_nothing_that_depends_on_the_offer_is_shown_before_one_is_picked() -> No
     assert tuple(verb for verb, _ in brief.attention.verbs) == ODD.moves.allow
 
 
-def test_what_cannot_use_up_the_budget_but_costs_points_is_called_cheap() -> None:
+def test_anomaly_that_cannot_exhaust_the_budget_is_called_cheap() -> None:
     level = replace(FIRST, score=replace(FIRST.score, prices=(("stale-read", "0.005"),)))
     stale = tr("harm.stale-read.name", count=2)
     assert _correctness_allowance_text(briefing_view(level).contract) == tr("briefing.cheap", kind=stale)

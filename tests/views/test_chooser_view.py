@@ -59,7 +59,7 @@ def test_offers_that_differ_in_a_knob_that_no_text_covers_name_it():
     assert shown == {"quick": "election-timeout 300ms", "slow": "election-timeout 1s"}
 
 
-def test_a_turned_knob_changes_the_card():
+def test_changing_a_knob_changes_the_card():
     level = replace(find_level("two-out-of-three"), plan_knobs=("w",))
     labels = [
         next(card.card.label for card in cards(level, knobs={"one": {"w": w}}) if card.name == "one") for w in "12"
@@ -67,7 +67,7 @@ def test_a_turned_knob_changes_the_card():
     assert labels == [CapLabel.AP, CapLabel.NEITHER]
 
 
-def test_the_order_is_not_the_files_and_does_not_point_to_the_winner():
+def test_card_order_ignores_file_order_and_does_not_reveal_the_winner():
     first_wins = []
     for level in LEVELS:
         if not level.products and 0 < len(winning_offers(level)) < len(level.offers):
@@ -77,7 +77,7 @@ def test_the_order_is_not_the_files_and_does_not_point_to_the_winner():
     assert 0.25 < sum(first_wins) / len(first_wins) < 0.6
 
 
-def test_no_known_win_needs_a_loss_with_that_offer_or_the_last_hint():
+def test_no_known_win_label_needs_a_loss_with_that_offer_or_the_last_hint():
     level = find_level("sold-out")
     assert not any(card.no_known_win for card in cards(level))
     assert not any(card.no_known_win for card in cards(level, lost_with=["raft"]))
@@ -98,7 +98,7 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
     assert {card.name for card in cards(level, picks={"": "pb-async"}, unlocked=["raft"])} == {"raft", "pb-async"}
 
 
-def test_the_promises_are_exact_shares_with_estimated_counts():
+def test_promises_are_exact_shares_with_estimated_counts():
     (rooms,) = chooser_view(find_level("two-rooms"), {}, LevelExperience()).products
     assert quote("chooser.uptime-of-every", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
     for count, kind in ((6, "lost-write"), (540, "stale-read")):
@@ -163,7 +163,7 @@ def test_on_the_smallest_screen_every_card_says_what_happens_in_a_partition(lang
                     assert not card.card.description.systems or card.card.description.systems in text, level.id
 
 
-def test_many_offers_follow_the_selection():
+def test_selected_card_is_visible_among_many_offers():
     offers = tuple(Offer(f"raft{n}", "raft", (("snapshot-every", str(n)),)) for n in range(30))
     level = replace(find_level("first-cut"), offers=offers, plays=())
     for offer in offers:

@@ -43,7 +43,7 @@ def steps(setting):
 
 
 @pytest.mark.parametrize(("level", "offer", "harms"), OFFERS)
-def test_outcomes_follow_from_the_offers_knobs_and_fit_the_smallest_screen(level, offer, harms):
+def test_demo_outcomes_follow_the_knobs_and_fit_the_smallest_screen(level, offer, harms):
     level = find_level(level)
     (product,) = chooser_view(level, {"": offer}, LevelExperience()).products
     with closing(StrategyDemo(configure_run(level, offer=offer))) as demo:
@@ -56,7 +56,7 @@ def test_outcomes_follow_from_the_offers_knobs_and_fit_the_smallest_screen(level
     assert "".join(HARM[view.harm] for view in views) == harms
 
 
-def test_a_write_is_confirmed_before_or_after_its_copies_as_the_knob_says():
+def test_demo_confirms_a_write_before_or_after_replication_as_the_knob_says():
     level = replace(find_level("two-rooms"), plan_knobs=("replication",))
     labels = {
         replication: [
@@ -68,7 +68,7 @@ def test_a_write_is_confirmed_before_or_after_its_copies_as_the_knob_says():
     assert labels == {"async": ["x=1", ok, copy], "sync": ["x=1", copy, ack, ok]}
 
 
-def test_the_cut_loses_messages_and_the_replicas_differ_until_the_heal():
+def test_demo_replicas_differ_from_the_cut_until_the_heal():
     views = steps(configure_run(find_level("sold-out"), offer="crdt"))
     assert [any(arrow.lost for arrow in view.arrows) for view in views] == [0, 0, 0, 1, 0, 1, 0, 0]
     assert [node.value for node in views[5].after] == ["x=2", "x=2", "x=3"]

@@ -1,4 +1,4 @@
-"""Two runs side by side: the first moment in which they differ, and what came of it."""
+"""`capgame diff`: where two runs first differ, and the consequences."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ FIRST = find_level("first-cut")
 
 
 def stopped(*moves: str, us: int = 15_000_000) -> RunResult:
-    """The cable is cut at its eleventh second, and somebody calls soon after."""
+    """Return a run of The First Cut, stopped soon after the cut has paged."""
     return run_level(FIRST, moves=moves, until_us=us).result
 
 
-def test_runs_part_where_one_moves(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Of a file and a code."""
+def test_diff_shows_the_move_at_which_runs_diverge(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """One run is a file and the other a code."""
     helped, alone = stopped("14s route eu n1"), stopped()
     file, code = tmp_path / "a.capreplay", encode_run(alone, FIRST)
     file.write_text(format_replay(helped, FIRST))
@@ -44,8 +44,7 @@ def test_runs_part_where_one_moves(tmp_path: Path, capsys: pytest.CaptureFixture
     assert max(map(len, said.splitlines())) <= 80
 
 
-def test_runs_of_two_nights_say_so(capsys: pytest.CaptureFixture[str]) -> None:
-    """No move has parted them, and each is told with all of its moves, also those that are alike."""
+def test_diff_of_different_seeds_says_so_and_lists_all_moves(capsys: pytest.CaptureFixture[str]) -> None:
     moves = ["3s route eu n1"]
     made = [run_level(FIRST, seed=seed, moves=moves, until_us=5_000_000) for seed in ("KIWI", "MANGO")]
     assert run(["diff", *(encode_run(each.result, FIRST) for each in made)]) == 0
@@ -54,8 +53,7 @@ def test_runs_of_two_nights_say_so(capsys: pytest.CaptureFixture[str]) -> None:
     assert said[1:4] == [tr("pages.diff-moves"), "  A: 3s route eu n1", "  B: 3s route eu n1"]
 
 
-def test_a_move_that_comes_later_is_told_as_well() -> None:
-    """A run that does the same a second after the other one has not done nothing."""
+def test_same_move_made_later_is_listed_for_its_run() -> None:
     early, late = diff_results(
         stopped("14s route eu n1", us=16_000_000), stopped("15s route eu n1", us=16_000_000)
     ).sides
@@ -63,14 +61,13 @@ def test_a_move_that_comes_later_is_told_as_well() -> None:
     assert (early.unique_moves, late.unique_moves) == (("14s route eu n1",), ("15s route eu n1",))
 
 
-def test_moves_are_told_exactly_where_tenths_do_not_tell_them_apart() -> None:
+def test_move_times_get_more_decimals_if_needed_to_differ() -> None:
     sides: Any = [SimpleNamespace(unique_moves=[f"{at}s route eu n1"]) for at in ("16.01", "16.04", "18.26")]
     assert _moves_texts(sides[:2]) == ["16.01s route eu n1", "16.04s route eu n1"]
     assert _moves_texts(sides[1:]) == ["16s route eu n1", "18.2s route eu n1"]
 
 
-def test_what_came_of_it_is_counted_from_there() -> None:
-    """And nothing of equal runs."""
+def test_outcomes_are_counted_from_the_divergence() -> None:
     none = {"late": 0, "refused": 0, "unanswered": 0}
     timeline = [{"second": at, "offered": 9, "in_time": 9, "wrong": 1, **none} for at in range(4)]
     digests = ["a", "b", "c", "d"]
@@ -84,7 +81,7 @@ def test_what_came_of_it_is_counted_from_there() -> None:
     assert (same.second, same.sides[0].wrong) == (None, 0)
 
 
-def test_one_run_each_is_compared(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_file_with_several_runs_is_rejected(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "chat.txt").write_text("cap1:00 cap1:00")
     assert run(["diff", str(tmp_path / "chat.txt"), "cap1:00"]) == 2
     assert quote("cli.holds-many", count=2) in QuotableText(capsys.readouterr().err)

@@ -57,7 +57,7 @@ def test_quorums_that_do_not_overlap_are_named_with_their_sizes():
     assert tr("mechanisms.no-overlap", r=2, w=1, n=3) in summary.happened
 
 
-def test_stand_ins_are_named_where_r_plus_w_exceeds_n():
+def test_sloppy_quorum_is_named_where_r_plus_w_exceeds_n():
     summary = summarize(load("sloppy"))
     assert mechanisms(summary) == [("stand-ins", "n2")]
     assert summary.advice == tr("advice.other-offer", offer="strict")
@@ -111,7 +111,7 @@ def test_a_disk_that_lost_what_it_acknowledged_is_named():
     assert not any("n1 had been" in answer.sentence for answer in run.result.by_kind["stale-read"])
 
 
-def test_a_retry_applied_twice_is_named_and_is_no_stale_read():
+def test_retry_applied_twice_is_named_and_is_not_a_stale_read():
     level = load("one-node-stale")
     run = run_level(level, traced=False)
     summary = summarize_run(level, run)
@@ -138,7 +138,7 @@ def test_each_repeated_update_is_charged_once(changes, kind):
     assert len({op.id for op in charged}) == len(charged)
 
 
-def test_a_repeat_that_later_timeouts_hide_from_the_final_sum_is_still_charged():
+def test_duplicate_that_later_timeouts_hide_from_the_final_sum_is_still_charged():
     lost_requests = '  - {at: 3s, for: 2s, pause: n1}\n  - {at: 8s, for: 10s, cut: "c:dc -/> n1"}'
     run = run_level(load("double-charge-count", changes=[("  - {at: 3s, for: 2s, pause: n1}", lost_requests)]))
     assert run.result.counts == {"double-charge": 2}  # one for each account
@@ -151,7 +151,7 @@ def test_a_search_that_runs_out_of_reruns_says_so():
     assert tr("summary.faults-unsorted", count=4) in summary.happened
 
 
-def test_nothing_is_said_of_a_mechanism_that_the_run_does_not_show():
+def test_mechanism_without_evidence_is_not_named():
     level = load("sloppy")
     run = run_level(level, traced=False)
     run.service.cluster.evidence.sightings.clear()

@@ -1,4 +1,4 @@
-"""Whatever a script does can be seen: on the map, and in the headline as long as nothing worse is to be said."""
+"""Every fault shows on the map, and in the headline unless something worse is happening."""
 
 from __future__ import annotations
 
@@ -80,7 +80,7 @@ def screen_with(*faults: str) -> QuotableText:
     return QuotableText(draw_shift((120, 40), build_shift_view(session), RenderState(mode=RenderMode.LINE)).text())
 
 
-def test_two_faults_on_one_wall_have_one_label():
+def test_two_faults_on_one_region_boundary_share_a_label():
     assert screen_with("cut: us | eu", "cut: n1 n2 n3 | n4 n5").count(quote("screens.wall-cut")) == 1
     assert (
         screen_with("link: us <-> eu, delay: 5ms", "link: us <-> eu, loss: 1%").count(quote("screens.wall-link")) == 1
@@ -91,7 +91,7 @@ def test_a_link_that_is_cut_is_not_marked_as_slow_too():
     assert quote("screens.wall-link") not in screen_with("cut: us | eu", "link: us <-> eu, delay: 5ms")
 
 
-def test_a_few_bad_links_between_regions_are_marked_where_they_run():
+def test_a_few_bad_links_between_regions_are_marked_individually():
     lunch = find_edition("odd-one-out", "f74dcfe0054347a8")
     screen = draw_shift(
         (120, 40), build_shift_view(run_until(lunch, 56_500_000, offer="raft", seed="PEACH")), RenderState()

@@ -1,4 +1,4 @@
-"""What probes find is read node by node, the news first, beside a map that is still there."""
+"""Probe findings are shown node by node, with the new information first, without hiding the map."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def read_out(session: Session) -> RenderState:
     return RenderState(headline=_paused_headline(build_shift_view(session), run, brief=True))
 
 
-def test_each_finding_begins_a_row_and_the_map_moves_down_for_them():
+def test_each_finding_starts_a_row_and_the_map_moves_down():
     session = probed("n1 n4", TAPE)
     look, seen = read_out(session), build_shift_view(session)
     rows = [QuotableText(row[11:]) for row in draw_shift((80, 24), seen, look).text().splitlines()]
@@ -45,12 +45,12 @@ def test_each_finding_begins_a_row_and_the_map_moves_down_for_them():
     assert parts.map.y == parts.headline.bottom
 
 
-def test_many_findings_do_not_squeeze_the_map_out_of_shape():
+def test_many_findings_leave_the_map_its_minimum_height():
     session = probed("n1 n2 n3 n4 n5", TAPE, "at: 1s, slow: [n1, n2, n3, n4, n5], factor: 2, unseen: 1m")
     assert shift_layout(80, 24, build_shift_view(session), read_out(session)).map.height == MIN_MAP_HEIGHT
 
 
-def test_a_node_s_load_and_resync_stand_with_its_own_finding():
+def test_load_and_resync_are_listed_with_the_finding_of_their_node():
     stampede = find_edition("stampede", "f208480ccf27f25e")
     first, second = findings(run_until(stampede, 25 * S, moves=["24s probe n1", "24s probe n2"]))
     assert quote("trouble.load-of", node="n1") in first
@@ -58,7 +58,7 @@ def test_a_node_s_load_and_resync_stand_with_its_own_finding():
     assert quote("trouble.resyncing") in second
 
 
-def test_a_link_that_a_probe_has_measured_comes_last_and_without_figures():
+def test_link_that_was_already_measured_comes_last_without_figures():
     first, second = findings(probed("n1 n2", TAPE, "at: 2s, slow: n2, factor: 4, unseen: 1m"))
     assert quote("faults.figure-trip") in first
     assert quote("faults.figure-trip") not in second
@@ -66,23 +66,23 @@ def test_a_link_that_a_probe_has_measured_comes_last_and_without_figures():
     assert quote("console.as-measured", found=news, trouble=quote("faults.found-slow-link-again")) in second
 
 
-def test_the_newest_bad_link_is_told_first():
+def test_newest_bad_link_is_reported_first():
     (found,) = findings(probed("n4", TAPE, "at: 2s, link: n4 <-> n5, delay: 100ms, unseen: 1m"))
     assert found.index("n5") < found.index("n1")
 
 
-def test_that_customers_reach_a_node_is_not_told_where_nothing_is_ever_cut():
+def test_client_reachability_is_omitted_in_a_level_without_cuts():
     assert findings(probed("n1", TAPE))[0] != quote("console.in-reach") + "…"
 
 
-def test_where_a_disk_may_lie_a_probe_says_that_an_honest_one_is_fine():
+def test_probe_confirms_a_sound_disk_only_where_disks_may_lose_syncs():
     honest, lying = findings(probed("n1 n2", "at: 1s, lose-sync: n2, unseen: 1m"))
     assert quote("console.disk-honest") in honest
     assert quote("console.disk-honest") not in lying
     assert quote("console.disk-honest") not in findings(probed("n1", TAPE))[0]
 
 
-def test_a_probe_tells_paused_workers_from_dead_ones():
+def test_probe_distinguishes_paused_from_dead_workers():
     faults = ("at: 2s, crash: holder, unseen: 1m", "at: 2500ms, for: 9s, pause: holder, unseen: 1m")
     (found,) = findings(run_until(level("raft", "lock", faults=faults), 4 * S, moves=["3s probe r1"]))
     assert quote("console.workers-out", paused=1, dead=1) in found

@@ -1,4 +1,4 @@
-"""Fog: nodes as the monitor last saw them, budgets five seconds late, and a probe that looks from elsewhere."""
+"""Fog: nodes appear as the monitor last saw them, budgets are five seconds late, and a probe shows the truth."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def session_of(text: str, until_s: float) -> Session:
 
 
 def go(session: Session, until_s: float) -> None:
-    """As a screen does it: a little at a time."""
+    """Advance in small steps, as the screen does."""
     while session.now < until_s * SECOND_US:
         run_stepped(session.advance(session.now + SECOND_US // 10))
 
@@ -44,8 +44,8 @@ def node(seen: ShiftView, name: str) -> NodeView:
 
 
 @pytest.mark.slow
-def test_a_node_out_of_sight_is_as_it_was_last_seen() -> None:
-    """The east's seat has not seen n4 since the cut: it does not know that n4 leads by now. No wall is drawn."""
+def test_node_out_of_sight_is_shown_as_last_seen() -> None:
+    """The monitor in the east hasn't seen n4 since the cut, so it doesn't know that n4 leads. No cut is drawn."""
     clear, seen = build_shift_view(session_of(CLEAR, 25)), build_shift_view(session_of(FOGGED, 25))
     assert node(clear, "n4").leads
     assert not node(seen, "n4").leads
@@ -56,8 +56,8 @@ def test_a_node_out_of_sight_is_as_it_was_last_seen() -> None:
     assert "? n4" in draw_shift((120, 40), seen, RenderState()).text()
 
 
-def test_a_probe_shows_a_node_as_it_is_for_a_while() -> None:
-    """And then it is as it was last seen again; a probe in clear weather is not offered."""
+def test_probe_shows_the_true_state_of_a_node_for_a_while() -> None:
+    """Without fog, this level offers no probe."""
     session = session_of(FOGGED, 25)
     assert session.submit("probe n4").accepted
     go(session, 26.5)
@@ -68,8 +68,8 @@ def test_a_probe_shows_a_node_as_it_is_for_a_while() -> None:
     assert "probe" not in session_of(CLEAR.replace("allow: [tune", "allow: [probe, tune"), 1).legal_moves.allow
 
 
-def test_budgets_are_those_of_five_seconds_ago() -> None:
-    """To the fifth of a second, and so is the score; no answer is known to be wrong at once."""
+def test_budgets_are_five_seconds_late() -> None:
+    """Accurate to a fifth of a second. Wrong answers aren't shown at once either."""
     session = session_of(FOGGED, 22)
     then = build_shift_view(session_of(CLEAR, 22))
     go(session, 27)
@@ -81,21 +81,19 @@ def test_budgets_are_those_of_five_seconds_ago() -> None:
     assert not any(group.wrong for group in seen.groups)
 
 
-def test_fog_changes_nothing_of_a_run() -> None:
-    """The same trace: fog is for eyes."""
+def test_fog_does_not_change_the_trace() -> None:
     clear, fogged = (run_until(load_text(text), 30 * SECOND_US).timeline.trace for text in (CLEAR, FOGGED))
     assert clear.digest == fogged.digest
 
 
-def test_fog_needs_eyes() -> None:
-    """A level in fog has a monitor."""
+def test_fog_requires_a_monitor() -> None:
     blind = "\n".join(line for line in FOGGED.splitlines() if not line.startswith("  monitor:"))
     with refusal("loader.no-monitor"):
         load_text(blind)
 
 
 @pytest.mark.parametrize(("verb", "state"), [("freeze", "frozen"), ("fence", "fenced")])
-def test_what_the_player_has_done_to_a_node_is_seen_through_fog(verb: str, state: str) -> None:
+def test_freeze_and_fence_are_visible_through_fog(verb: str, state: str) -> None:
     fogged = load_text(FOGGED.replace("allow: [probe,", f"allow: [{verb}, probe,"))
     seen = build_shift_view(run_until(fogged, 5 * SECOND_US, moves=[f"1s {verb} n1"]))
     assert node(seen, "n1").state == state
@@ -110,7 +108,7 @@ def test_promoting_a_stopped_primary_does_not_reveal_how_it_stopped(kind: str) -
     assert record.why == tr("console.silent", node="n1")
 
 
-def test_the_stake_of_a_risky_move_is_as_old_as_the_budgets() -> None:
+def test_stake_of_a_risky_move_is_as_delayed_as_the_budgets() -> None:
     """Some reads in the first two seconds are stale, which the player learns five seconds later."""
     clear = level("crdt")
     session = Session(configure_run(replace(clear, cluster=replace(clear.cluster, fog=True))))

@@ -1,4 +1,4 @@
-"""A level of every fault word: it loads, plays the same on both kernels, and says where each mistake stands."""
+"""A level with every kind of fault: loading, determinism, display and error positions."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ OFFERS = sorted(offer.name for offer in LEVEL.offers)
 
 @cache
 def played(offer: str, kernel: str, cuts: int) -> tuple[Session, RunResult]:
-    """The whole shift, in that many advances a second, with a look at every one."""
+    """Run the whole shift in `cuts` advances per second, building a view after each."""
     session = Session(configure_run(LEVEL, offer=offer), kernel=kernel)
 
     async def main() -> None:
@@ -48,21 +48,20 @@ def played(offer: str, kernel: str, cuts: int) -> tuple[Session, RunResult]:
     return session, build_result(session)
 
 
-def test_it_has_every_fault_word() -> None:
+def test_level_has_every_fault_kind() -> None:
     assert {fault.word for fault in LEVEL.faults if fault.word in FAULTS} == set(FAULTS)
     assert (LEVEL.cluster.capacity_milli, LEVEL.cluster.queue_us) == (150_000, 300_000)
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("offer", OFFERS)
-def test_every_offer_is_one_run_on_both_kernels_however_it_is_cut(offer: str) -> None:
+def test_digest_is_the_same_on_both_kernels_and_for_any_step_size(offer: str) -> None:
     digests = {played(offer, kernel, cuts)[1].digest for kernel, cuts in (("stepped", 1), ("live", 4))}
     assert len(digests) == 1
 
 
 @pytest.mark.slow
-def test_what_befell_whom_is_told() -> None:
-    """A fault begins and ends in the log; what came to nothing is no news."""
+def test_fault_ends_are_logged_and_faults_without_effect_are_not() -> None:
     session, _ = played("majority", "stepped", 1)
     told = [line.text for line in session.log.lines]
     assert tr("faults.slow-over", target="n3 and n5", count=2) in told
@@ -71,7 +70,7 @@ def test_what_befell_whom_is_told() -> None:
 
 
 @pytest.mark.slow
-def test_overload_is_refused_with_its_reason_and_can_be_claimed() -> None:
+def test_overload_refusals_have_a_reason_and_queues_can_be_asserted() -> None:
     """120 of the 150 operations a second are taken by the background work from 30 s to 42 s."""
     claims = ExpectationChecker(["29s queue(n1) < 10", "41s queue(n1) > 30", "50s queue(n1) < 10"])
     finished = run_level(LEVEL, strategy="pb-semi", hooks=list(claims.hooks()))
@@ -81,7 +80,7 @@ def test_overload_is_refused_with_its_reason_and_can_be_claimed() -> None:
     assert "refused: the disk of n2 is full" in causes
 
 
-def test_a_slow_machine_is_seen() -> None:
+def test_slow_node_is_shown_on_the_map_and_timeline() -> None:
     session = Session(configure_run(LEVEL, offer="raft"))
 
     async def main() -> None:
@@ -127,7 +126,7 @@ def test_a_slow_machine_is_seen() -> None:
          + quote("errors.is-not-at-all", expected=quote("loader.one-speed"))),
     ],
 )  # fmt: skip
-def test_a_mistake_is_told_with_its_place(was: str, now: str, told: Quote) -> None:
+def test_invalid_fault_is_reported_with_its_position(was: str, now: str, told: Quote) -> None:
     assert was in TEXT
     with pytest.raises(BadInput) as refused:
         load_text(TEXT.replace(was, now, 1), "brown-night.yaml")
@@ -136,7 +135,7 @@ def test_a_mistake_is_told_with_its_place(was: str, now: str, told: Quote) -> No
 
 
 @pytest.mark.parametrize(("built", "unseen", "told"), [(True, "", 1), (True, ", unseen: 9s", 0), (False, "", 0)])
-def test_a_fault_that_comes_to_nothing_is_told_only_in_the_playground(built, unseen, told):
+def test_fault_without_effect_is_reported_only_in_the_playground(built, unseen, told):
     shift = level("raft", faults=("at: 1s, crash: n2, for: 9s, unseen: 9s", f"at: 2s, transfer: n2{unseen}"))
     seen = build_shift_view(run_until(with_unlimited_moves(shift) if built else shift, 3 * S))
     assert sum(quote("console.fault-failed") in QuotableText(line.text) for line in seen.log) == told

@@ -172,7 +172,9 @@ def lost_primary(node: str):
         (SLEEPER, "raft", 29, (), tag("wrong", "DC"), quote("harm.double-execution.means")),
     ],
 )  # fmt: skip
-def test_the_first_obstacle_on_the_path_is_the_cause(name, offer, second, moves, expected_tag, expected_cause):
+def test_headline_cause_is_the_first_obstacle_on_the_request_path(
+    name, offer, second, moves, expected_tag, expected_cause
+):
     (headline,) = heads(name, offer, second, moves=moves)
     assert headline.tag == expected_tag
     assert expected_cause in QuotableText(headline.sentence)
@@ -232,7 +234,7 @@ def test_cheap_stale_answers_are_counted_and_not_called_good():
 
 
 @pytest.mark.slow
-def test_wrong_answers_that_are_more_than_stale_say_what_they_are():
+def test_anomaly_other_than_a_stale_read_is_explained():
     headline = head(level("crdt", "tickets", faults=("at: 2s, cut: us | eu",), rates=("40/s", "40/s")), 16)
     assert headline.tag == tag("wrong", "US")
     assert quote("harm.oversold.means") in QuotableText(headline.sentence)
@@ -255,7 +257,7 @@ def test_two_clusters_made_by_force_are_not_said_to_merge():
     assert quote("headline.stay-apart") in QuotableText(headline.sentence)
 
 
-def test_a_cut_is_the_headline_until_a_request_fails_and_all_is_good_only_once_none_does():
+def test_cut_headline_yields_to_failures_and_all_clear_waits_for_none():
     fresh, failing, healed, well = heads("two-rooms", "pb-sync", 15.3, 15.5, 30.5, 31.5)
     cut = tr("headline.cut-off", count=1, nodes="SOUTH", others="NORTH")
     assert (fresh.tag, fresh.sentence) == (tr("headline.tag-cut"), f"{cut}. {tr('headline.none-missed', seconds=2)}")
@@ -298,7 +300,7 @@ def test_a_restarted_node_is_not_called_paused_because_its_fault_still_holds_ano
     assert head(shift, 9, "1.1s restart n3", "1.2s reconfigure n1 n3 n4 n5", "1.3s drain n2").mood == "calm"
 
 
-def test_customers_who_still_ask_a_removed_node_are_told_so():
+def test_headline_says_that_clients_still_use_a_removed_node():
     shift, removed = busy("chain", "at: 1s, disk-full: n3"), tr("trouble.is-removed", who="n3")
     assert removed in head(shift, 9, "2s reconfigure n1 n2", "2s route b n3").sentence
     assert removed not in head(shift, 9, "2s route b n3").sentence
@@ -311,7 +313,7 @@ def test_a_routed_group_is_called_served_only_once_no_request_fails():
     assert served.sentence.startswith(f"{tr('headline.routed-to', node='n1', region='US')}: {detour}.")
 
 
-def test_a_route_within_a_region_is_no_detour():
+def test_route_within_a_region_is_not_called_a_detour():
     (served,) = heads(DEAF, "pb-async", 70, moves=("20s fence n1", "21s promote n2", "24s route west n2"))
     assert served.sentence.startswith(tr("headline.routed-to", node="n2", region="WEST") + ".")
 
@@ -352,14 +354,14 @@ def test_no_node_is_blamed_for_shedding(faults):
     assert headline.sentence.startswith(tr("headline.shed", percent=50, rate=10))
 
 
-def test_shedding_does_not_hide_the_queue_that_it_is_too_little_for():
+def test_shedding_does_not_hide_a_remaining_backlog():
     shift = busy("primary-backup", "at: 1s, load: n1, rate: 50/s, unseen: 1m", "60/s")
     headline = head(shift, 5, "1s shed a 60", "1s shed b 60", "1s route b n1")
     assert headline.tag == tag("shed", "B")
     assert cause("has-backlog", who="n1") in QuotableText(headline.sentence)
 
 
-def test_customers_whom_the_operator_sheds_are_no_outage():
+def test_shed_requests_do_not_count_as_an_outage():
     assert not groups_below_half(run_until(level("raft"), 9 * S, moves=("4s shed eu 100",)))
     cut = level("raft", faults=("at: 2s, cut: us | eu",))
     assert list(groups_below_half(run_until(cut, 9 * S, moves=("4s shed eu 30",)))) == ["EU"]
@@ -391,7 +393,7 @@ def test_a_stopped_lock_holder_is_blamed_only_if_that_is_known(faults, is_named)
     assert (cause("with-lock") in QuotableText(head(locks(*faults), 5).sentence)) is is_named
 
 
-def test_survivors_are_no_minority_once_they_are_forced_to_be_the_cluster():
+def test_forced_survivors_are_not_called_a_minority():
     shift = level("raft", faults=("at: 1s, crash: [n1, n2, n3]",))
     before, after = heads(shift, "it", 4.5, 5.5, moves=("1s route us n4", "2s force n4 n5"))
     assert cause("no-majority") in QuotableText(before.sentence)
@@ -405,7 +407,7 @@ def test_an_error_is_shown_in_plain_words_with_its_regions_capitalized():
     assert describe_error("out of tea") == "out of tea"
 
 
-def test_a_link_that_is_cut_is_not_back_to_normal() -> None:
+def test_degraded_link_that_is_also_cut_is_not_reported_as_normal() -> None:
     for cut, id_ in (
         (", {at: 3s, cut: us | eu}", "faults.link-over-still-cut"),
         (", {at: 3s, for: 2s, cut: us | eu}", "faults.link-over"),  # both end at once

@@ -1,4 +1,4 @@
-"""What home offers follows from what was won."""
+"""The home view follows from the player's progress."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ WON = LevelRecord(861, 3, "raft", 1, 756, 1000, 4, fewest_moves=1)
 
 
 def past(*won: str, **more: int) -> CampaignRecord:
-    """Three stars in each of these, and whatever else was played."""
+    """Return a record with three stars in these levels, plus other results."""
     return CampaignRecord(dict.fromkeys(won, 3) | more)
 
 
-def test_a_win_shows_its_stars_its_moves_and_what_was_learnt() -> None:
-    """The lesson is told to nobody who has not won; the level's own number of moves to who has all stars."""
+def test_win_shows_stars_moves_lesson_and_par() -> None:
+    """The lesson needs a win, and par needs all stars."""
     won = home_view(CAMPAIGN, {LEVEL.id: WON}, past(LEVEL.id), chosen=LEVEL.id)
     assert (won.stars, won.max_stars) == (3, 12)
     assert (won.stations[0].score, won.stations[0].fewest_moves) == (861, 1)
@@ -45,8 +45,8 @@ def open_ones(levels: list[Level], behind: CampaignRecord) -> list[str]:
     return [station.id for station in home.stations if station.open]
 
 
-def test_a_level_opens_with_a_win_of_the_one_before() -> None:
-    """The first of every act is open; a loss opens nothing; a locked level says what opens it."""
+def test_level_unlocks_with_a_win_of_the_previous_one() -> None:
+    """Each act's first level is open, and a locked level says what unlocks it."""
     assert open_ones(CAMPAIGN, past()) == ["small-cut", "fourth"]
     assert open_ones(CAMPAIGN, past(**{"small-cut": 0})) == ["small-cut", "fourth"]
     assert open_ones(CAMPAIGN, past("small-cut")) == ["small-cut", "second", "fourth"]
@@ -55,24 +55,23 @@ def test_a_level_opens_with_a_win_of_the_one_before() -> None:
     assert home_view(CAMPAIGN, {}, past("small-cut"), chosen="second").unlocks == "Third"
 
 
-def test_what_was_open_once_stays_open() -> None:
-    """Played in an earlier game, or open in one; and a level of one's own is always open."""
+def test_unlocked_level_stays_unlocked() -> None:
+    """The player's own levels are always open."""
     assert "third" in open_ones(CAMPAIGN, past(third=0))
     assert "third" in open_ones(CAMPAIGN, CampaignRecord(opened=("third",)))
     mine = replace(LEVEL, id="mine", number=2)
     assert open_ones([OURS, mine, *CAMPAIGN[1:]], past()) == ["small-cut", "mine", "fourth"]
 
 
-def test_the_next_level_is_one_that_is_open() -> None:
-    """After the last open one there is none."""
+def test_next_level_is_the_next_unlocked_one() -> None:
     assert next_level(CAMPAIGN, past("small-cut"), "small-cut") is CAMPAIGN[1]
     assert next_level(CAMPAIGN, past(), "small-cut") is CAMPAIGN[3]
     assert next_level(CAMPAIGN, past(), "fourth") is None
     assert next_level(CAMPAIGN, past(), "elsewhere") is None
 
 
-def test_who_comes_back_goes_on_where_they_left_off() -> None:
-    """The level that was lost last; after a win the next that is not won; with everything won the last one again."""
+def test_resume_picks_the_last_lost_or_next_unwon_level() -> None:
+    """With everything won, it picks the last one played."""
 
     def on(last: str, *won: str) -> str:
         return level_to_resume(CAMPAIGN, replace(past(*won), last=last)).id
@@ -84,8 +83,7 @@ def test_who_comes_back_goes_on_where_they_left_off() -> None:
     assert on("") == "small-cut"
 
 
-def test_who_has_won_every_level_is_told_what_is_left() -> None:
-    """Offers that never won a level; the levels that are not won are still the thing to do before that."""
+def test_finished_campaign_lists_offers_that_have_not_won() -> None:
     records = {level.id: WON for level in CAMPAIGN} | {"third": replace(WON, won_with=("raft", "pb-async"))}
     home = home_view(CAMPAIGN, records, past(*records), chosen="third")
     assert home.finished

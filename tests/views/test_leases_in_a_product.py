@@ -1,4 +1,4 @@
-"""A bank whose primary has its lease in another product: no quorum there, no primary here."""
+"""A bank whose primary holds a lease in another product, so that it depends on that product's quorum."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def test_the_bank_serves_while_the_directory_has_a_quorum() -> None:
     assert in_time > 0.95 * offered
 
 
-def test_a_directory_without_a_quorum_takes_the_primary_along() -> None:
+def test_bank_stops_when_the_directory_loses_its_quorum() -> None:
     """Two of five are down and one is cut off; the primary itself is well."""
     in_time, offered = served(played(), range(40, 60))
     assert offered > 100
@@ -40,14 +40,14 @@ def test_a_directory_without_a_quorum_takes_the_primary_along() -> None:
     assert any(tr_reason("the lease of c3 is over") in sentence for sentence in why)
 
 
-def test_when_three_of_five_meet_again_both_serve() -> None:
+def test_bank_serves_again_when_the_directory_regains_a_quorum() -> None:
     _, offered = served(played(), range(75, 90))
     in_time = served(played(), range(75, 90))[0]
     assert in_time > 0.3 * offered  # c1 and c2 stay down, and their region's customers with them
 
 
 @pytest.mark.soak
-def test_both_kernels_play_the_same_run() -> None:
+def test_kernels_give_equal_results_with_leases() -> None:
     assert played().result == played("live").result
 
 
@@ -61,8 +61,8 @@ NIGHT = """
 
 
 @pytest.mark.slow
-def test_no_clock_that_jumps_ends_a_lease() -> None:
-    """Whoever replaces a primary that only customers reach waits until it has surely stopped, whatever time it is."""
+def test_clock_jump_does_not_end_a_lease() -> None:
+    """The failover waits until the old primary has certainly stopped, whatever the wall clock says."""
     text = (LEVELS / "leased-bank.yaml").read_text(encoding="utf-8")
     watched = text.replace("lease: directory}", "lease: directory, failover: auto, fencing: off, detect: 1s}")
     level = load_text(

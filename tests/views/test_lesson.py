@@ -81,7 +81,7 @@ def test_endings_do_not_change_the_hash():
 
 
 @pytest.mark.slow
-def test_a_lucky_win_says_how_other_nights_go():
+def test_lucky_win_ending_says_how_other_seeds_go():
     level = find_level("not-for-the-boss")
     run = run_level(level, strategy="eventual", seed="DERI6")
     summary = summarize_run(level, run)

@@ -1,4 +1,4 @@
-"""Locks with leases, workers that sleep or die with one in hand, and a resource that may check tokens."""
+"""Locks with leases, workers that pause or crash while holding one, and fencing tokens."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def operations(run: HeadlessRun, f: str) -> list[Operation]:
     return [op for op in run.session.judge.history.operations if op.f == f]
 
 
-def test_a_sleeper_whose_lease_ran_out_writes_over_its_successor() -> None:
+def test_paused_holder_with_an_expired_lease_causes_a_double_execution() -> None:
     run = played("raft")
     assert run.result.counts == {"double-execution": 1}
     assert run.result.anomalies[0].sentence == (
@@ -43,20 +43,20 @@ def test_a_sleeper_whose_lease_ran_out_writes_over_its_successor() -> None:
 
 
 @pytest.mark.slow
-def test_a_lease_that_outlives_the_sleep_protects_and_makes_the_dead_be_waited_for() -> None:
+def test_long_lease_prevents_double_execution_but_lowers_uptime() -> None:
     short, long = played("raft").result, played("long").result
     assert long.counts == {}
     assert long.uptime.value < short.uptime.value - 0.02
 
 
-def test_a_resource_that_checks_tokens_refuses_the_sleeper() -> None:
+def test_fencing_resource_refuses_the_paused_holder() -> None:
     run = played("fenced")
     assert run.result.counts == {}
     (refused,) = (op for op in operations(run, "job") if op.completion is Completion.FAIL)
     assert "has seen token" in refused.why
 
 
-def test_tokens_of_a_lock_only_rise() -> None:
+def test_lock_tokens_strictly_increase() -> None:
     tokens: dict[str, list[int]] = {}
     for op in sorted(operations(played("raft"), "acquire"), key=lambda op: op.returned or 0):
         if op.completion is Completion.OK and not op.no:
@@ -65,7 +65,7 @@ def test_tokens_of_a_lock_only_rise() -> None:
     assert all(given == sorted(set(given)) for given in tokens.values())
 
 
-def test_what_a_dead_worker_held_is_free_when_its_lease_is_over() -> None:
+def test_lock_of_a_dead_worker_is_freed_when_its_lease_expires() -> None:
     run = played("raft")
     dead = next(note for note in run.session.nemesis.begun if note.fault.word == "crash")
     grants = [op for op in operations(run, "acquire") if op.completion is Completion.OK and not op.no]
@@ -74,7 +74,7 @@ def test_what_a_dead_worker_held_is_free_when_its_lease_is_over() -> None:
     assert 4.9 * S <= (following.ended or 0) - (held.ended or 0) <= 6 * S
 
 
-def test_work_is_offered_once_however_many_steps_it_takes() -> None:
+def test_job_counts_as_one_request_whatever_its_steps() -> None:
     run = played("raft")
     works = operations(run, "work")
     assert run.result.uptime.offered == len(works)
@@ -103,8 +103,8 @@ score: {{uptime: 50%}}
 
 
 @pytest.mark.parametrize("offer", ["is: raft, leader: n1", "is: chain", "is: primary-backup, primary: n1"])
-def test_a_clock_that_jumps_ends_no_lease(offer: str) -> None:
-    """Nobody sleeps here, and the time of day of whoever is in charge goes ten seconds ahead."""
+def test_clock_jump_does_not_end_a_lease(offer: str) -> None:
+    """No worker pauses here, and the leader's wall clock jumps ten seconds ahead."""
     run = run_level(load_text(AWAKE.format(offer=offer)))
     assert run.result.counts == {}
     assert len(operations(run, "job")) > 20
@@ -133,8 +133,7 @@ score: {uptime: 50%}
 """
 
 
-def test_a_grant_that_was_not_shipped_is_given_again_and_no_token_tells() -> None:
-    """Who takes over has not heard of the newest holder, and counts tokens from where it stands."""
+def test_unreplicated_grant_is_reissued_with_the_same_token_after_failover() -> None:
     lost, kept = (run_level(load_text(HANDED), strategy=way, moves=["6.6s promote n2"]) for way in ("async", "sync"))
     assert lost.result.counts == {"double-execution": 1}
     assert kept.result.counts == {}
@@ -167,7 +166,7 @@ score: {uptime: 50%}
 """
 
 
-def test_without_the_resource_nobody_could_have_served_and_no_replica_was_silent() -> None:
+def test_resource_outage_lowers_every_bound_and_blames_no_replica() -> None:
     """All replicas answer. Some jobs wait for r1; the others for a lock that one of those holds."""
     run = run_level(load_text(NO_RESOURCE))
     away = [op for op in operations(run, "work") if 8 * S <= op.at < 13 * S]
@@ -182,22 +181,20 @@ def test_without_the_resource_nobody_could_have_served_and_no_replica_was_silent
     }
 
 
-def test_only_the_resource_that_jobs_go_to_has_to_be_there() -> None:
-    """A second one that is down keeps nobody from working."""
+def test_unused_resource_outage_does_not_lower_the_bounds() -> None:
     spare = NO_RESOURCE.replace("n3 r1", "n3 r1 r2").replace("[r1]", "[r1, r2]").replace("crash: r1", "crash: r2")
     within_reach = run_level(load_text(spare)).result.uptime.ceilings
     assert set(astuple(within_reach)) == {1.0}
 
 
-def test_a_job_that_takes_longer_than_its_deadline_is_within_nobodys_reach() -> None:
-    """However fast the lock is."""
+def test_job_longer_than_its_deadline_makes_every_bound_zero() -> None:
     long = NO_RESOURCE.replace("locks: 4}", "locks: 4, hold: 600ms}")
     assert set(astuple(run_level(load_text(long)).result.uptime.ceilings)) == {0.0}
 
 
 @pytest.mark.parametrize("offer", ["raft", "fenced"])
-def test_nobody_holds_what_somebody_else_was_told_to_hold(offer: str) -> None:
-    """Two grants of one lock are a release or a lease apart."""
+def test_grants_of_one_lock_never_overlap(offer: str) -> None:
+    """A release or a full lease lies between them."""
     grants: dict[str, list[Operation]] = {}
     for op in operations(played(offer), "acquire"):
         if op.completion is Completion.OK and not op.no:
@@ -211,7 +208,7 @@ def test_nobody_holds_what_somebody_else_was_told_to_hold(offer: str) -> None:
 
 
 def after_amnesia() -> Session:
-    """A lock service that has forgotten a release has just said "held" to a job, which goes on asking."""
+    """Return a session in which the lock service has forgotten a release and just answered "held" to a job."""
     forgets = "  - {at: 2s, lose-sync: [n1, n2, n3]}\n  - {at: 8s, for: 200ms, crash: [n1, n2, n3], disk: lose}\n"
     level = load_text(WHOLE.source.replace("faults:\n", f"faults:\n{forgets}"))
     session = Session(configure_run(replace(level, faults=level.faults[:2], duration_us=24 * S), offer="raft"))
@@ -220,7 +217,7 @@ def after_amnesia() -> Session:
     return session
 
 
-def test_a_job_whose_step_was_answered_wrongly_pays_once_when_it_has_ended() -> None:
+def test_job_with_a_wrong_step_is_charged_once_when_it_ends() -> None:
     session = after_amnesia()
     run_stepped(session.advance(24 * S))
 
@@ -229,7 +226,7 @@ def test_a_job_whose_step_was_answered_wrongly_pays_once_when_it_has_ended() -> 
     assert len({one.part_of for one in steps}) == len(steps)
 
 
-def test_a_job_that_never_ends_pays_for_its_wrong_step_at_settle() -> None:
+def test_unfinished_job_is_charged_for_its_wrong_step_at_settle() -> None:
     judge = after_amnesia().judge
     judge.settle({}, ())
     assert {one.anomaly.kind for one in judge.charges} == {"stale-read"}

@@ -35,7 +35,7 @@ def screen(seen, look=None):
 
 
 def statuses(session, start, end):
-    """Every status that a node has in those seconds."""
+    """Return every status that a node has in those seconds."""
     found = set()
     for tenth in range(start * 10, end * 10, 3):
         run_stepped(session.advance(tenth * SECOND // 10))
@@ -57,11 +57,11 @@ def test_a_node_that_accepts_writes_is_blamed_only_for_its_reads():
     assert screen(build_shift_view(session)).count("reads failing") == 3
 
 
-def test_where_customers_only_write_a_node_that_fails_them_is_refusing():
+def test_failing_node_is_shown_as_refusing_in_a_write_only_workload():
     assert build_shift_view(run("sold-out", "raft", "KIWI", 12)).nodes[2].data.status is ReplicaStatus.REFUSING
 
 
-def test_shares_are_offered_for_moving_only_while_there_are_some():
+def test_rebalance_is_suggested_only_while_shares_remain():
     session = run("home-crowd", "escrow", "TEVO4", 5, "rebalance n1 n3 213")
     assert [verb.verb for verb in moves_for_alert(build_shift_view(session))] == ["rebalance"]
     assert tr("display.shares-used-up") not in build_shift_view(session).headline.sentence
@@ -72,7 +72,7 @@ def test_shares_are_offered_for_moving_only_while_there_are_some():
     assert tr("display.shares-used-up") in seen.headline.sentence
 
 
-def test_what_is_at_risk_stands_beside_what_is_used():
+def test_at_risk_count_is_shown_beside_the_used_budget():
     night = "one-cart-two-phones", "siblings", "RAMO6", 9.3
     projection = run_stepped(project_run(run(*night)))
     seen = build_shift_view(run(*night), lambda _: projection)
@@ -97,7 +97,7 @@ def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():
 
 
 @pytest.mark.parametrize(("name", "offer"), [("two-out-of-three", "one"), ("scan-now-ask-later", "loose")])
-def test_messages_do_not_fly_over_a_region_s_title(name, offer):
+def test_messages_do_not_cover_a_region_title(name, offer):
     session = run(name, offer, "", 6)
     for tick in range(120, 200):
         run_stepped(session.advance(tick * SECOND // 20))

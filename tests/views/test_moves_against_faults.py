@@ -1,4 +1,4 @@
-"""What moves do about faults: mending links, booting machines, setting clocks, sparing machines their customers."""
+"""Moves that counter faults: mending links, restarting machines, setting clocks, and draining or shedding load."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def down(run: HeadlessRun) -> set[tuple[str, str]]:
 # ── mend
 
 
-def test_a_mended_cut_between_regions_is_over_for_nodes_customers_and_console() -> None:
+def test_mending_a_region_cut_restores_all_its_links() -> None:
     run = play(level("raft", faults=("at: 5s, cut: us | eu",)), "6s mend us eu", until_s=18.5)
     assert move_status(run) == "done"
     assert not down(run)
@@ -37,8 +37,8 @@ def test_a_mended_link_leaves_the_rest_of_the_cut() -> None:
 
 
 @pytest.mark.parametrize("at", ["5.2s", "6.4s"])
-def test_a_mended_flapping_cut_never_closes_again(at: str) -> None:
-    """Whether the crew is done while it is open or while it is closed."""
+def test_mended_flapping_cut_does_not_return(at: str) -> None:
+    """Whether the mend finishes while the link is up or down."""
     faults = ("at: 5s, for: 18s, cut: us | eu, flap: {down: 1s, every: 2s}",)
     seen: list[set[int]] = []
 
@@ -57,7 +57,7 @@ def test_a_flapping_cut_goes_on_where_it_was_not_mended() -> None:
     assert ("n1", "n4") not in down(run)
 
 
-def test_a_bad_line_is_mended_and_what_else_is_wrong_with_it_stays() -> None:
+def test_mending_a_degraded_link_leaves_other_links_unchanged() -> None:
     faults = ("at: 4s, link: us <-> eu, delay: 100ms", "at: 5s, link: n1 -> n4, loss: 30%", "at: 6s, cut: n1 | n5")
     run = play(level("raft", faults=faults), "7s mend n1 n4", until_s=19.5)
     links = run.session.cluster.network.links
@@ -67,7 +67,7 @@ def test_a_bad_line_is_mended_and_what_else_is_wrong_with_it_stays() -> None:
     assert [active.fault.word for active in run.session.nemesis.active] == ["link", "cut"]
 
 
-def test_what_two_faults_cut_is_mended_of_both() -> None:
+def test_mend_clears_both_faults_that_cut_a_link() -> None:
     run = play(level("raft", faults=("at: 4s, cut: us | eu", "at: 5s, cut: n1 | *")), "6s mend n1 n4", until_s=18.5)
     assert run.session.cluster.network.links["n1", "n4"].down == 0
     assert ("n1", "n5") in down(run)
@@ -80,8 +80,7 @@ def test_a_mended_link_can_be_cut_again() -> None:
     assert not down(play(cut, "5s mend us eu", until_s=24.5))
 
 
-def test_ceilings_count_a_mended_link() -> None:
-    """With the eu cut off from 5 s on, a majority could have served more once the line was mended."""
+def test_availability_bounds_count_a_mended_link() -> None:
     cut = level("raft", faults=("at: 5s, cut: us | eu",))
     alone, mended = (play(cut, *moves).result.uptime.ceilings for moves in ((), ("6s mend us eu",)))
     assert mended.majority > alone.majority + 0.1
@@ -92,7 +91,7 @@ def test_ceilings_count_a_mended_link() -> None:
 
 @pytest.mark.parametrize("word", ["crash: n5", "crash: n5, disk: lose", "crash: n5, disk: wipe", "pause: n5"])
 @pytest.mark.parametrize("verb", ["restart", "replace"])
-def test_a_machine_that_a_fault_holds_is_booted(word: str, verb: str) -> None:
+def test_restart_or_replace_ends_a_crash_or_pause(word: str, verb: str) -> None:
     held = level("raft", faults=(f"at: 3s, for: 20s, {word}",))
     run = play(held, f"4s {verb} n5", until_s=13)
     machine = run.session.cluster.machines["n5"]
@@ -104,19 +103,19 @@ def test_a_machine_that_a_fault_holds_is_booted(word: str, verb: str) -> None:
     assert not again.session.judge.charges
 
 
-def test_a_restart_of_one_leaves_the_others_to_the_fault() -> None:
+def test_restarting_one_node_leaves_the_others_paused() -> None:
     run = play(level("raft", faults=("at: 3s, for: 20s, pause: n4 n5",)), "4s restart n5", until_s=9)
     machines = run.session.cluster.machines
     assert (machines["n5"].up, machines["n4"].up) == (True, False)
     assert len(run.session.nemesis.active) == 1
 
 
-def test_a_restarted_machine_is_as_slow_as_it_was() -> None:
+def test_restart_does_not_fix_a_slow_machine() -> None:
     run = play(level("raft", faults=("at: 3s, for: 20s, slow: n5, factor: 10",)), "4s restart n5", until_s=9)
     assert run.session.cluster.machines["n5"].slowness == 10
 
 
-def test_a_clock_that_jumped_is_set_right_and_its_fault_takes_nothing_back() -> None:
+def test_corrected_clock_stays_correct_when_its_fault_ends() -> None:
     run = play(level("raft", faults=("at: 3s, for: 10s, clock: n5, jump: 8s",)), "4s clock n5", until_s=15)
     clock = run.session.cluster.machines["n5"].clock
     assert move_status(run) == "done"
@@ -131,7 +130,7 @@ def test_a_clock_whose_time_server_is_wrong_cannot_be_set_right() -> None:
 # ── customers
 
 
-def test_a_drained_node_finishes_and_is_asked_no_more() -> None:
+def test_drained_node_gets_no_new_requests_until_undrained() -> None:
     run = play(level("majority"), "4s drain n4", "20s undrain n4")
     asked = [op.at for op in run.session.judge.offered if op.asked == "n4"]
     assert any(at < 4.5 * S for at in asked)
@@ -140,8 +139,7 @@ def test_a_drained_node_finishes_and_is_asked_no_more() -> None:
     assert all(op.in_time for op in run.session.judge.offered if op.group == "eu")
 
 
-def test_nobody_else_changes_places_for_a_drained_node() -> None:
-    """Sessions of n2 stay there when n1 is drained; those of n1 go one on."""
+def test_drain_moves_only_the_sessions_of_that_node() -> None:
     run = play(level("majority"), "10s drain n1", until_s=20)
     homes: dict[int, list[str]] = {}
     for op in run.session.judge.offered:
@@ -164,13 +162,13 @@ def test_a_region_whose_nodes_are_all_drained_is_refused() -> None:
     )
 
 
-def test_a_drain_sends_home_who_was_sent_there() -> None:
+def test_drain_resets_routes_to_that_node() -> None:
     run = play(level("majority"), "4s route eu n1", "8s drain n1", until_s=12)
     assert run.session.clients["eu"].route is None
     assert {op.asked for op in run.session.judge.offered if op.group == "eu" and op.at > 9 * S} == {"n4", "n5"}
 
 
-def test_a_share_of_a_group_is_refused_at_once_and_nobody_else() -> None:
+def test_shed_refuses_that_share_of_one_group_at_once() -> None:
     run = play(level("majority"), "2s shed eu 50", until_s=28)
     later = [op for op in run.session.judge.offered if op.at > 2.5 * S]
     shed = [op for op in later if op.why == "shed by the operator"]
@@ -199,7 +197,7 @@ MOVES = ("4s shed eu 30", "5s restart n2", "6s drain n3", "8s mend n1 n4", "24s 
 
 
 @pytest.mark.parametrize("strategy", ["raft"])
-def test_both_kernels_play_the_same_moves(strategy: str) -> None:
+def test_kernels_give_equal_results_with_moves(strategy: str) -> None:
     storm = level(strategy, faults=STORM, budget=9)
     stepped, live = (play(storm, *MOVES, kernel=kernel).result for kernel in ("stepped", "live"))
     assert stepped == live
@@ -209,8 +207,7 @@ def test_both_kernels_play_the_same_moves(strategy: str) -> None:
 
 
 @pytest.mark.parametrize("strategy", ["raft", "chain"])
-def test_others_go_on_without_a_fenced_leader(strategy: str) -> None:
-    """It serves nothing any more; that must not keep the rest from serving."""
+def test_others_serve_after_the_leader_is_fenced(strategy: str) -> None:
     run = play(level(strategy, rates=("0/s", "10/s")), "5s fence n1", until_s=20)
     assert move_status(run) == "done"
     late = [op for op in run.session.judge.history.operations if op.at > 12 * S]
@@ -220,8 +217,8 @@ def test_others_go_on_without_a_fenced_leader(strategy: str) -> None:
 
 
 @pytest.mark.parametrize(("strategy", "move"), [("raft", "transfer n1"), ("raft", "reconfigure n3 n4 n5")])
-def test_whoever_leads_behind_a_cut_hears_no_order(strategy: str, move: str) -> None:
-    """The console stands in the us, and the majority has made itself another leader elsewhere."""
+def test_move_fails_if_the_console_cannot_reach_the_leader(strategy: str, move: str) -> None:
+    """The console is in the US, and the majority has elected a leader elsewhere."""
     shift = level(strategy, faults=("at: 5s, cut: n1 n2 ops | n3 n4 n5",))
     assert move_status(play(shift, f"12s {move}", until_s=16)) in (
         quote("console.reaches-none"),
@@ -230,21 +227,18 @@ def test_whoever_leads_behind_a_cut_hears_no_order(strategy: str, move: str) -> 
     )
 
 
-def test_a_chain_is_asked_through_whoever_hears_the_console() -> None:
-    """It happens by agreement: n1 hears of it from the others."""
+def test_chain_reconfiguration_goes_through_any_reachable_node() -> None:
     shift = level("chain", faults=("at: 5s, cut: ops | n1",))
     assert move_status(play(shift, "12s reconfigure n1 n2 n3", until_s=16)) == "done"
 
 
-def test_a_scripted_order_needs_no_console() -> None:
-    """The operator is cut off from the leader; the script is not."""
+def test_scripted_transfer_does_not_need_the_console() -> None:
     run = play(level("raft", faults=("at: 5s, cut: ops | n1 n2 n3 n4 n5", "at: 8s, transfer: n1")), until_s=12)
     assert run.session.service.leader_name() == "n1"
 
 
 @pytest.mark.parametrize("cut", ["ops | n1", "n1 | n4"])
-def test_a_backup_is_repaired_where_its_primary_can_be_asked_and_reach_it(cut: str) -> None:
-    """Else nothing would happen."""
+def test_backup_repair_fails_if_the_primary_is_unreachable_or_cut_from_it(cut: str) -> None:
     shift = level("primary-backup", faults=(f"at: 5s, cut: {cut}",))
     assert move_status(play(shift, "8s repair n4", until_s=12)) in (
         tr("strategies.pb-no-source"),

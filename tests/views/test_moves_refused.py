@@ -1,4 +1,4 @@
-"""Moves that cannot be: each says why, at once or at its effect, and costs nothing."""
+"""A refused move says why, at once or when it would take effect, and costs nothing."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def served(run: HeadlessRun) -> int:
         ("8s mend us eu", "done"),
     ],
 )
-def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str) -> None:
+def test_move_on_a_node_that_the_console_cannot_reach_is_refused(move: str, why: str) -> None:
     run = play(level("raft", faults=CUT), move, until_s=21)
     assert move_status(run) == why
     assert left(run) == (6 if why != "done" else min(6, 6 - parse_move(move).cost))
@@ -86,8 +86,7 @@ def test_a_console_that_is_cut_off_reaches_no_machine_there(move: str, why: str)
         ),
     ],
 )
-def test_what_would_change_nothing_or_cannot_be_is_refused_and_costs_nothing(moves: tuple[str, ...], why: str) -> None:
-    """Attention is what the moves before it have left."""
+def test_pointless_or_impossible_move_is_refused_at_no_cost(moves: tuple[str, ...], why: str) -> None:
     few = level("raft", budget=4) if {"mend", "reconfigure"} & {*moves[-1].split()} else level("raft", budget=3)
     at, move = moves[-1].split("s ", 1)
     until_s = min(29, int(at) + 1 + parse_move(move).row.takes_us // S)
@@ -97,13 +96,12 @@ def test_what_would_change_nothing_or_cannot_be_is_refused_and_costs_nothing(mov
     assert served(run) == served(alone)
 
 
-def test_who_has_one_node_is_not_sent_there() -> None:
-    """It has no other to ask, and asks it already."""
+def test_route_to_the_only_node_of_a_group_is_refused() -> None:
     run = play(edition("two-rooms"), "17s route south n2", until_s=20)
     assert move_status(run) == tr("console.asks-already", group="SOUTH", node="n2")
 
 
-def test_the_player_hears_why_a_move_came_to_nothing() -> None:
+def test_pager_reports_why_a_move_failed() -> None:
     run = play(level("raft", faults=("at: 5s, cut: us | eu",)), "4.8s freeze n4", until_s=6)
     assert any(
         tr("console.move-failed", text="freeze n4", why=tr("console.cannot-reach", far="n4")) in line.text
@@ -111,8 +109,8 @@ def test_the_player_hears_why_a_move_came_to_nothing() -> None:
     )
 
 
-def test_a_move_that_failed_has_done_nothing() -> None:
-    """Refused at once or at its effect: a result tells no difference, and the clock is as wrong as before."""
+def test_failed_move_has_no_effect() -> None:
+    """The result lists immediate and late refusals alike."""
     faults = ("at: 1s, clock: n4, jump: 1h", "at: 5s, cut: us | eu")
     run = play(level("raft", faults=faults), "4.8s clock n4", "5.6s thaw n1", until_s=6)
     assert [record.fate for record in run.session.operator.records] == [MoveStatus.FAILED, MoveStatus.REFUSED]
@@ -131,8 +129,7 @@ def test_a_move_that_failed_has_done_nothing() -> None:
         ("chain", "reconfigure n1 n2 n3 n4 n5", tr("strategies.chain-already", args="n1 n2 n3 n4 n5")),
     ],
 )
-def test_what_would_change_nothing_is_refused_at_once(strategy: str, move: str, why: str) -> None:
-    """Not at its effect: nothing is paid meanwhile, and the run is the one without it."""
+def test_no_op_move_is_refused_at_once_and_leaves_the_digest_unchanged(strategy: str, move: str, why: str) -> None:
     said: list[MoveResponse] = []
     shift = level(strategy)
     asked = run_until(shift, 3 * S, hooks=[(2 * S, lambda session: said.append(session.submit(move)))])
@@ -150,19 +147,17 @@ def test_what_would_change_nothing_is_refused_at_once(strategy: str, move: str, 
         (("2s route eu n1", "2.2s route us n1"), ["done", "done"]),
     ],
 )
-def test_what_is_under_way_counts_as_done(moves: tuple[str, ...], fates: list[str]) -> None:
-    """The same once more is refused; taking it back is not, though nothing has changed yet."""
+def test_duplicate_of_a_pending_move_is_refused_but_its_undo_is_not(moves: tuple[str, ...], fates: list[str]) -> None:
     run = play(level("raft"), *moves, until_s=6)
     assert [move_status(run, place) for place in (0, 1)] == fates
 
 
-def test_shares_may_be_moved_twice_at_once() -> None:
+def test_rebalance_can_be_repeated_while_pending() -> None:
     run = play(level("escrow", "tickets"), "2s rebalance n1 n4 5", "2.1s rebalance n1 n4 5", until_s=4)
     assert [move_status(run, place) for place in (0, 1)] == ["done", "done"]
 
 
-def test_who_is_out_of_reach_is_not_known_to_be_primary() -> None:
-    """The console would have to ask it: it learns so when it tries."""
+def test_promoting_an_unreachable_primary_fails_only_when_attempted() -> None:
     cut_off = level("primary-backup", faults=("at: 2s, cut: ops | n1",))
     answers: list[MoveResponse] = []
     session = run_until(cut_off, 6 * S, hooks=[(3 * S, lambda s: answers.append(s.submit("promote n1")))])
@@ -171,14 +166,14 @@ def test_who_is_out_of_reach_is_not_known_to_be_primary() -> None:
 
 
 @pytest.mark.parametrize("verb", ["promote n4", "transfer n4", "repair n4"])
-def test_a_machine_that_is_down_or_stands_still_does_not_answer(verb: str) -> None:
+def test_move_on_a_crashed_or_paused_node_fails(verb: str) -> None:
     strategy = "raft" if "transfer" in verb else "primary-backup"
     for word in ("crash", "pause"):
         down = level(strategy, faults=(f"at: 3s, for: 20s, {word}: n4",))
         assert move_status(play(down, f"5s {verb}", until_s=9)) == tr("console.silent", node="n4")
 
 
-def test_customers_are_not_sent_to_what_locks_protect() -> None:
+def test_node_moves_are_refused_for_a_lock_resource() -> None:
     run = play(level("raft", "lock"), "2s route eu r1", "3s drain r1", "4s transfer r1", until_s=6)
     assert {move_status(run, place) for place in range(3)} == {tr("console.is-resource", name="r1")}
 
@@ -186,14 +181,14 @@ def test_customers_are_not_sent_to_what_locks_protect() -> None:
 # ── attention and time
 
 
-def test_attention_is_taken_at_once_and_given_back_at_the_effect() -> None:
+def test_attention_is_spent_at_once_and_refunded_if_the_move_fails() -> None:
     moved = level("raft")
     assert left(play(moved, "4s mend us eu", until_s=5)) == 2
     assert left(play(moved, "4s mend us eu", until_s=16.5)) == 6
 
 
 @pytest.mark.parametrize("nothing", ["0", "00"])
-def test_to_shed_nobody_any_more_is_free(nothing: str) -> None:
+def test_shed_zero_is_free(nothing: str) -> None:
     run = play(level("raft"), "2s shed eu 70", f"4s shed eu {nothing}", until_s=6)
     assert (move_status(run), left(run)) == ("done", 5)
     assert run.session.clients["eu"].shed_ppm == 0
@@ -205,8 +200,8 @@ def test_moves_of_one_instant_apply_in_the_order_given() -> None:
         assert run.session.clients["eu"].route == asks
 
 
-def test_moves_whose_effects_fall_together_apply_in_the_order_they_were_given() -> None:
-    """A fence takes a second, a drain half of one."""
+def test_simultaneous_effects_apply_in_the_order_given() -> None:
+    """A fence takes a second, and a freeze half a second."""
     run = play(level("raft"), "4s fence n2", "4.5s freeze n2", until_s=5)
     texts = [
         entry.text for entry in run.session.log.lines if QuotableText(entry.text).endswith(quote("console.move-done"))
@@ -223,7 +218,7 @@ def test_an_effect_at_the_very_end_of_the_shift_still_happens() -> None:
     assert run.session.cluster.machines["n5"].fenced
 
 
-def test_what_an_operator_set_stays_through_settle() -> None:
+def test_operator_settings_persist_through_settling() -> None:
     run = play(level("raft"), "20s fence n5", "22s freeze n4", "24s drain n2", "25s shed eu 40")
     machines = run.session.cluster.machines
     assert (machines["n5"].fenced, machines["n4"].frozen, machines["n2"].drained) == (True, True, True)
@@ -236,13 +231,13 @@ def test_what_an_operator_set_stays_through_settle() -> None:
 TWO = load_file(Path(__file__).parent.parent / "levels" / "two-products.yaml")
 
 
-def test_a_verb_of_one_product_leaves_the_other_alone() -> None:
+def test_move_for_one_product_leaves_the_other_unchanged() -> None:
     run = run_level(TWO, strategy="bank=raft", moves=["5s transfer n2"], until_us=8 * S)
     assert move_status(run) == "done"
     assert [service.leader_name() for service in run.session.services] == ["n1", "n2"]
 
 
-def test_what_no_product_knows_is_refused_in_the_name_of_all() -> None:
+def test_move_that_no_product_supports_names_all_strategies() -> None:
     run = run_level(TWO, strategy="prices=pb-async,bank=majority", moves=["5s transfer n2"], until_us=8 * S)
     assert move_status(run) == tr(
         "console.no-such-verb",

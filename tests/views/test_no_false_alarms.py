@@ -1,4 +1,4 @@
-"""What the screen says during a shift is true: of what is at risk, of what is over, and of what it cannot see."""
+"""During a shift, the screen is right about what is at risk, what is over and what is hidden."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def test_replacing_a_slow_primary_risks_only_what_it_really_loses(cut: str, at: 
 
 
 def sloppy(faults: str, knobs: str = "handoff-every: 10m") -> Level:
-    """n2 is every key's one home, across the cut; n1 stands in."""
+    """Return a sloppy quorum level in which n2, across the cut, is every key's only home and n1 stands in."""
     offer = f"quorum: {{n: 1, r: 1, w: 1, sloppy: on, {knobs}}}"
     rest = ONE % (offer, "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
     return small(faults, rest, cluster="prefer: [n2]")
@@ -101,25 +101,25 @@ def sloppy(faults: str, knobs: str = "handoff-every: 10m") -> Level:
 
 @pytest.mark.parametrize("knobs", ["handoff-every: 10m", "handoff-every: 10s, read-repair: off"])
 @pytest.mark.parametrize("lasts", ["3s", "9s"])
-def test_a_write_that_a_hint_holds_is_not_lost_whenever_the_shift_ends(lasts, knobs) -> None:
+def test_hinted_write_is_not_lost_whenever_the_shift_ends(lasts, knobs) -> None:
     shift = sloppy(f"{{at: 1s, for: {lasts}, cut: a | b}}", knobs)
     assert [run_level(shift, until_us=at * S).result.counts for at in (3, 6, 12)] == [{}] * 3
 
 
 @pytest.mark.slow
-def test_hints_that_go_home_during_the_final_reads_are_not_lost() -> None:
+def test_hints_delivered_during_the_final_reads_are_not_lost() -> None:
     shift = sloppy("{at: 1s, for: 3s, cut: a | b}", "handoff-every: 10s")
     assert not any(run_level(shift, until_us=at).result.counts for at in (9_400_000, 9_700_000, 10_200_000))
 
 
-def test_hints_that_go_home_while_another_product_hands_off_are_not_lost() -> None:
+def test_hints_of_several_products_are_delivered_at_settle() -> None:
     product = "{share: 50%, strategies: {quorum: {n: 1, r: 1, w: 1}}, deadline: 400ms, score: {uptime: 50%}"
     product += ", workload: {kind: register, keys: fresh, reads: 0%}}"
     text = TEXT % ("prefer: [n2]", "{at: 1s, for: 3s, cut: a | b}") + f"products:\n  x: {product}\n  y: {product}\n"
     assert [one.counts for one in run_level(load_text(text), until_us=7 * S).result.products] == [{}, {}]
 
 
-def test_hints_are_handed_off_until_all_are_home(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_settling_continues_until_all_hints_are_delivered(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("capgame.game.settling.HAND_OFF_US", S // 10)
     monkeypatch.setattr("capgame.strategies.quorum.handoff.HINTS_PER_HEARTBEAT", 5)
     assert not run_level(sloppy("{at: 1s, for: 3s, cut: a | b}"), until_us=6 * S).result.counts
@@ -132,7 +132,7 @@ def test_a_hint_that_loses_to_a_timestamp_is_counted_once() -> None:
     assert at_risk == run_level(shift, until_us=5 * S).result.counts["lost-write"]
 
 
-def test_a_write_that_a_hint_holds_is_lost_with_its_keepers_disk() -> None:
+def test_hinted_write_is_lost_if_the_disk_of_its_holder_is_wiped() -> None:
     shift = sloppy("{at: 1s, for: 3s, cut: a | b}, {at: 5s, for: 1s, crash: n1, disk: wipe}")
     risked = foreseen(shift, 4500_000, []).products[0].losses[0].count
     assert run_level(shift).result.counts == {"lost-write": risked}
@@ -141,7 +141,7 @@ def test_a_write_that_a_hint_holds_is_lost_with_its_keepers_disk() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("more", ["", ", {at: 5s, crash: n1}", ", {at: 5900ms, pause: n2}"])
 @pytest.mark.parametrize("lasts", ["3s", "9s"])
-def test_a_write_that_only_a_hint_holds_is_at_risk_and_costs_nothing_yet(lasts, more) -> None:
+def test_write_held_only_as_a_hint_is_at_risk_but_not_charged(lasts, more) -> None:
     shift = sloppy(f"{{at: 1s, for: {lasts}, cut: a | b}}{more}")
     ahead = foreseen(shift, 6 * S, [])
     seen = build_shift_view(run_until(shift, 6 * S), lambda _: ahead)
@@ -150,13 +150,13 @@ def test_a_write_that_only_a_hint_holds_is_at_risk_and_costs_nothing_yet(lasts, 
     assert not ahead.products[0].broken
 
 
-def test_nothing_is_at_risk_once_hints_are_home() -> None:
+def test_nothing_is_at_risk_once_hints_are_delivered() -> None:
     shift = sloppy("{at: 1s, for: 3s, cut: a | b}", "handoff-every: 1s")
     assert not foreseen(shift, 7 * S, []).products[0].losses
 
 
 @pytest.mark.parametrize(("price", "hurt"), [("0.001", False), ("1", True)])
-def test_another_product_is_hurt_by_stale_reads_only_where_they_cost_something(price: str, hurt: bool) -> None:
+def test_other_product_is_flagged_for_stale_reads_only_if_they_are_costly(price: str, hurt: bool) -> None:
     cart = "workload: {kind: cart, carts: 2, add: 40%, remove: 20%, view: 40%}, deadline: 400ms, share: 50%"
     score = f"score: {{uptime: 50%, truth: 95%, prices: {{stale-read: {price}}}}}"
     offers = {"bank": "raft: {leader: n1}", "cart": "crdt: {gossip: 4s}"}
@@ -181,14 +181,14 @@ def test_another_product_is_hurt_by_stale_reads_only_where_they_cost_something(p
         ("slow: n3, factor: 2", "slow: n3, factor: 3"),
     ],
 )
-def test_nothing_is_back_to_normal_that_an_unseen_fault_takes_over(first: str, then: str) -> None:
+def test_recovery_is_not_announced_if_an_unseen_fault_takes_over(first: str, then: str) -> None:
     ends = f"{{at: 1s, for: 3s, {first}}}"
     assert len(pager(ends, 5)) == 1
     assert not pager(f"{ends}, {{at: 4s, unseen: 9s, {then}}}", 5)
 
 
 @pytest.mark.parametrize(("page", "told"), [("1s", 1), ("10m", 0)])
-def test_a_link_is_back_to_normal_once_and_only_if_the_pager_said_that_it_was_not(page: str, told: int) -> None:
+def test_link_recovery_is_announced_once_and_only_after_a_page(page: str, told: int) -> None:
     link = f"link: n3 <-> *, delay: 20ms, page: {page}"
     assert len(pager(f"{{at: 1s, for: 3s, {link}}}, {{at: 2s, for: 2s, {link}}}", 5)) == told
 
@@ -197,7 +197,7 @@ def test_a_link_is_back_to_normal_once_and_only_if_the_pager_said_that_it_was_no
 
 
 @pytest.mark.parametrize("cause", ["hidden", "harmless"])
-def test_pages_warn_of_the_unseen_and_offer_a_probe_on_every_cause_alike(cause: str) -> None:
+def test_unseen_fault_warning_and_probe_suggestion_do_not_depend_on_the_cause(cause: str) -> None:
     more = """
 causes: {hidden: {was: A cable., third-star: 900}, harmless: {was: Nothing.}}
 pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: Meanwhile.}, {at: 10s, say: After.}]
@@ -211,7 +211,7 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
         assert any(cap.label == "probe" for cap in told.suggestions) is hides
 
 
-def test_how_to_go_on_is_the_last_key_to_give_way_to_a_long_page() -> None:
+def test_resume_key_hint_is_the_last_to_be_dropped_for_a_long_page() -> None:
     session = run_until(small("{at: 1s, cut: n2 | n3, unseen: 4s}", WRITES), 2 * S)
     run: Any = SimpleNamespace(pause_reason=SimpleNamespace(kind="page", message="Smoke. " * 17), session=session)
     seen = build_shift_view(session)
@@ -224,7 +224,7 @@ def test_how_to_go_on_is_the_last_key_to_give_way_to_a_long_page() -> None:
 
 @pytest.mark.parametrize("cause", ["dear", "cheap"])
 @pytest.mark.parametrize(("at", "stars"), [(S, 3), (3 * S, 2), (12 * S, 2)])
-def test_the_third_star_is_undecided_on_every_cause_alike(cause: str, at: int, stars: int) -> None:
+def test_undecided_third_star_does_not_depend_on_the_cause(cause: str, at: int, stars: int) -> None:
     rest = WRITES.replace("uptime: 10%", "uptime: 10%, stars: [600, 850]")
     causes = "causes: {dear: {was: A cable.}, cheap: {was: Nothing., third-star: 990}}"
     shift = small("{at: 1s, crash: n1}", rest + causes)
@@ -258,7 +258,7 @@ FOG = "monitor: {sites: [a], at: a}\n  fog: on"
         ("{at: 1s, cut: n2 | n3, page: 1m, if: b}", "", FOG, (), (850, 990)),
     ],
 )
-def test_the_third_star_narrows_by_what_the_player_was_shown_and_by_nothing_else(faults, more, cluster, moves, third):
+def test_third_star_range_narrows_only_by_what_the_player_has_seen(faults, more, cluster, moves, third):
     shift = small(faults, THREE_BARS + more, cluster)
     session = run_until(shift, 3 * S, seed=next(seeds_with_cause(shift, "b")), moves=moves)
     tally = SimpleNamespace(stars=3, score=950)
@@ -280,7 +280,7 @@ def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
         ("cut: n1 | *, unseen: 9s", "console.repair-begun"),
     ],
 )
-def test_a_repair_says_whom_it_is_known_not_to_reach(fault: str, told: str) -> None:
+def test_repair_reports_the_peers_that_it_is_known_not_to_reach(fault: str, told: str) -> None:
     shift = small(
         f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter, add: 70%, read: 30%, keys: 2", "no-lost-writes")
     )
@@ -290,14 +290,14 @@ def test_a_repair_says_whom_it_is_known_not_to_reach(fault: str, told: str) -> N
 
 @pytest.mark.parametrize("way", [[], ["1s route a n2"]])
 @pytest.mark.parametrize(("probed", "known"), [("n1", True), ("n3", False)])
-def test_in_fog_a_full_disk_that_a_probe_has_found_stays_the_reason(probed: str, known: bool, way: list[str]) -> None:
+def test_probed_full_disk_stays_the_stated_cause_in_fog(probed: str, known: bool, way: list[str]) -> None:
     shift = small("{at: 1s, disk-full: n1}", cluster="monitor: {sites: [b], at: b}\n  fog: on")
     seen = build_shift_view(run_until(shift, 12 * S, moves=[*way, f"2s probe {probed}"]))
     assert (seen.nodes[0].disk == "full") is known
     assert ("disk" in seen.headline.sentence) is known
 
 
-def test_no_probe_is_offered_while_none_would_be_taken() -> None:
+def test_probe_is_not_suggested_before_moves_are_allowed() -> None:
     session = run_until(find_level("odd-one-out"), page_times(draw_night(find_level("odd-one-out")))[0] - 1)
     assert may_hide_fault(session.level, session.now)
     run: Any = SimpleNamespace(pause_reason=None, session=session)
@@ -307,7 +307,7 @@ def test_no_probe_is_offered_while_none_would_be_taken() -> None:
 
 
 @pytest.mark.slow
-def test_a_leader_is_not_said_to_be_old_because_a_follower_showed_a_concurrent_write() -> None:
+def test_leader_is_not_called_stale_when_a_follower_read_a_concurrent_write() -> None:
     moves = ["8.1s reads n2 stale", "8.1s reads n3 stale"]
     service = run_level(find_level("speed-of-light"), moves=moves, until_us=16 * S).service
     (anomaly,) = (one.anomaly for one in service.judge.charges if one.anomaly.nodes[0] == "n1")

@@ -1,4 +1,4 @@
-"""The postmortem's numbers are the result's own, and its sentences say how it ended."""
+"""The postmortem's numbers come from the result, and its sentences say how the run ended."""
 
 from __future__ import annotations
 
@@ -37,15 +37,14 @@ def refused(count: int, group: str = "eu") -> dict[str, Any]:
 
 
 @given(st.integers(0, 1000), st.lists(st.integers(0, 10_000), max_size=9))
-def test_points_lost_add_up(whole: int, parts: list[int]) -> None:
-    """Shares are whole, sum to the loss, and are off by less than a point each."""
+def test_apportioned_points_add_up(whole: int, parts: list[int]) -> None:
+    """Each share is whole and off by less than a point."""
     shares = apportion(whole, parts)
     assert sum(shares) == (whole if sum(parts) else 0)
     assert all(abs(share - whole * part / sum(parts)) < 1 for share, part in zip(shares, parts, strict=True) if part)
 
 
-def test_wrong_answers_are_told_by_kind() -> None:
-    """One line a kind, the dearest first, with its span, its points and the first of its sentences."""
+def test_wrong_answers_are_grouped_by_kind_with_the_costliest_first() -> None:
     lost = stale(9_000_000, 30, "n1") | {"kind": "lost-write"}
     causes = wrong_answer_causes(
         result("lost", half(900, 1, 9), half(100, 34, 18), anomalies=[stale(1_000_000), stale(4_000_000), lost])
@@ -59,8 +58,7 @@ def test_wrong_answers_are_told_by_kind() -> None:
     assert causes[1].sentence == tr("causes.the-first", sentence="at 1000000.") + " " + prices
 
 
-def test_who_gave_wrong_answers_is_counted_when_there_are_many() -> None:
-    """One node is named; more are a number, and nobody is nobody."""
+def test_attribution_names_one_node_and_counts_several() -> None:
     two = [stale(1), stale(2, node="n4")]
     assert wrong_answer_causes(result("lost", half(900, 1, 9), half(1, 4, 1), anomalies=two))[0].attribution == tr(
         "causes.by-many", count=2
@@ -69,14 +67,12 @@ def test_who_gave_wrong_answers_is_counted_when_there_are_many() -> None:
     assert wrong_answer_causes(result("lost", half(900, 1, 9), half(1, 4, 1), anomalies=alone))[0].attribution == ""
 
 
-def test_what_costs_nothing_takes_no_points() -> None:
-    """A lost write whose stale reads paid for it is listed, and loses nothing."""
+def test_anomaly_with_price_zero_is_listed_without_points() -> None:
     causes = wrong_answer_causes(result("won", half(900, 1, 9), half(1000, 0, 18), anomalies=[stale(1, 0)]))
     assert (causes[0].count, causes[0].points) == (1, 0)
 
 
-def test_refusals_keep_their_order_and_class() -> None:
-    """What was not answered is told as the result has it."""
+def test_refusals_keep_their_order_and_attribution() -> None:
     refusals = [refused(250), refused(8, "us")]
     causes = unserved_causes(result("lost", half(241, 258, 125), half(1000, 0, 18), refusals=refusals))
     assert [(c.mark, c.label, c.count, c.attribution, c.points) for c in causes] == [
@@ -85,8 +81,8 @@ def test_refusals_keep_their_order_and_class() -> None:
     ]  # fmt: skip
 
 
-def test_causes_that_differ_in_a_name_are_one() -> None:
-    """In the words of the largest, with the other names after it; it comes first if they are the most together."""
+def test_causes_that_differ_only_in_node_names_are_merged() -> None:
+    """The merged cause has the text of the largest, and is ranked by the total."""
 
     def says(count: int, why: str, group: str = "eu") -> dict[str, Any]:
         words = {"cause": f"refused: {why}", "sentence": f"writes were refused: {why}.", "group": group}
@@ -156,13 +152,13 @@ def test_causes_that_differ_in_a_name_are_one() -> None:
     ],
     ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "whole", "pending"],
 )  # fmt: skip
-def test_an_ending_is_one_plain_sentence(document: RunResult, lead: str, sentence: str) -> None:
-    """It says which promise, how much, and whose."""
+def test_ending_sentence_names_the_promise_the_amount_and_the_group(
+    document: RunResult, lead: str, sentence: str
+) -> None:
     assert describe_ending(document) == (lead, sentence)
 
 
-def test_kinds_are_words() -> None:
-    """As a sentence has them."""
+def test_anomaly_kinds_have_display_names() -> None:
     assert [anomaly_name("stale-read", 2), anomaly_name("new-old-inversion", 1)] == [
         tr("harm.stale-read.name", count=2),
         tr("harm.new-old-inversion.name", count=1),

@@ -142,7 +142,7 @@ def test_promoting_beside_a_running_primary_makes_two():
 
 
 @pytest.mark.slow
-def test_a_move_that_is_under_way_counts():
+def test_preview_accounts_for_a_pending_move():
     session = at("two-rooms", "pb-async", 19.2, "19s freeze n1")
     assert quote("preview.risk-primary-running") not in sentence(instant_preview(session, "promote n2"))
     assert quote("preview.two-primaries") not in sentence(tried_preview(session, "promote n2"))
@@ -155,7 +155,7 @@ def test_a_risky_move_needs_confirmation_even_if_its_trial_loses_nothing():
 
 
 @pytest.mark.slow
-def test_what_only_a_dead_primary_had_is_counted():
+def test_writes_held_only_by_a_dead_primary_count_as_lost():
     lagging = level("primary-backup", faults=("at: 2s, cut: n1 | n2 n3 n4 n5", "at: 5s, crash: n1"))
     fresh = load_text(re.sub(r"keys: \d+", "keys: fresh", lagging.source))
     assert tried_preview(at(fresh, "it", 6), "promote n2").text == quote("preview.tag-loses")
@@ -196,7 +196,7 @@ def test_a_drain_that_leaves_customers_no_node_is_harmful():
     assert (last.sentence, last.harmful) == (tr("preview.stranded", groups="EU", count=1), True)
 
 
-def test_before_the_first_page_a_level_may_accept_no_move():
+def test_preview_says_when_moves_are_not_yet_accepted():
     shift = edition("first-cut")
     shift = replace(shift, moves=replace(shift.moves, from_page=True))
     early, late = (instant_preview(at(shift, "raft", second), "route eu n1") for second in (5, 16))

@@ -1,4 +1,4 @@
-"""A preview says what is known, in the numbers that the map has, and warns of a move that is bound to fail."""
+"""Previews use the map's numbers, and don't promise success without a trial."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ S = 1_000_000
 
 
 @pytest.mark.slow
-def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
+def test_shed_preview_gives_the_request_rate_before_and_after():
     session = run_until(find_edition("stampede", "73a29dda71ecf846"), 23 * S, moves=["22s shed dc 100"])
     assert quote("preview.shed-leaves", group="DC", rate=30, left=12) in QuotableText(
         instant_preview(session, "shed dc 60").sentence
@@ -25,7 +25,7 @@ def test_a_shed_tells_how_many_requests_come_now_and_how_many_would_be_left():
 
 
 @pytest.mark.slow
-def test_a_route_is_no_go_ahead_without_a_trial():
+def test_route_gets_no_check_mark_without_a_trial():
     session = run_until(find_level("unfriend-then-post"), 5 * S, seed="JEVI4")
     route = instant_preview(session, "route eu us-lists")
     assert route.unsure

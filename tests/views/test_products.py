@@ -1,4 +1,4 @@
-"""Several products on one cluster: one fate for all, and a strategy, customers and a judge for each."""
+"""Several products on one cluster share its faults, but each has its own strategy, clients and checker."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 def played(**choices: Any) -> HeadlessRun:
-    """The plain run is played once."""
+    """Run the level; the run without choices is cached."""
     return run_level(LEVEL, **choices) if choices else left_alone()
 
 
@@ -39,7 +39,7 @@ def left_alone() -> HeadlessRun:
     return run_level(LEVEL)
 
 
-def test_every_choice_of_one_offer_a_product_is_an_offer() -> None:
+def test_offers_are_all_combinations_of_the_product_offers() -> None:
     assert [offer.name for offer in LEVEL.offers] == [
         "prices=pb-async,bank=raft", "prices=pb-async,bank=majority",
         "prices=raft,bank=raft", "prices=raft,bank=majority",
@@ -47,7 +47,7 @@ def test_every_choice_of_one_offer_a_product_is_an_offer() -> None:
 
 
 @pytest.mark.slow
-def test_the_level_is_worth_its_worst_product() -> None:
+def test_level_result_is_that_of_its_worst_product() -> None:
     result = played().result
     prices, bank = result.products
     assert (prices.name, prices.strategy, bank.name, bank.strategy) == (
@@ -58,12 +58,12 @@ def test_the_level_is_worth_its_worst_product() -> None:
         assert getattr(result, key) == getattr(prices, key)
 
 
-def test_customers_are_shared_out() -> None:
+def test_traffic_is_split_by_product_share() -> None:
     prices, bank = (each.uptime.offered for each in played().result.products)
     assert prices / (prices + bank) == pytest.approx(0.6, abs=0.05)
 
 
-def test_a_product_that_is_named_alone_leaves_the_others_their_first() -> None:
+def test_unnamed_products_default_to_their_first_offer() -> None:
     assert configure_run(LEVEL, offer="bank=majority").offer.name == "prices=pb-async,bank=majority"
 
 
@@ -74,7 +74,7 @@ def test_a_knob_belongs_to_its_product() -> None:
     assert (one, other) == ("primary", "index")
 
 
-def test_a_fault_and_a_fence_befall_all_products_of_a_machine() -> None:
+def test_faults_and_fences_affect_all_products_of_a_machine() -> None:
     run = played(moves=["5s fence n2"], until_us=15_000_000)
     for service in run.session.services:
         assert service.cluster.machines["n2"].fenced
@@ -102,8 +102,8 @@ faults: [{at: 5s, crash: WORD}]
 
 @pytest.mark.parametrize("turned", [False, True])
 @pytest.mark.parametrize(("word", "node"), [("leader", "n2"), ("primary", "n3")])
-def test_a_leader_or_primary_is_that_of_the_first_product_that_has_one(word: str, node: str, turned: bool) -> None:
-    """Nobody is in charge of a merging counter, and Raft's leader is no primary. Faults and claims mean the same."""
+def test_leader_or_primary_refers_to_the_first_product_that_has_one(word: str, node: str, turned: bool) -> None:
+    """A CRDT has neither, and Raft's leader isn't a primary. Faults and expectations agree on this."""
     claims, lines = ExpectationChecker([f"4s {word} is {node}"]), LED.replace("WORD", word).splitlines()
     place = next(place for place, line in enumerate(lines) if "config:" in line)
     if turned:
@@ -113,8 +113,8 @@ def test_a_leader_or_primary_is_that_of_the_first_product_that_has_one(word: str
     assert [name for name, machine in run.session.cluster.machines.items() if not machine.up] == [node]
 
 
-def test_a_wrong_answer_is_explained_by_its_own_leader_whatever_is_shown() -> None:
-    """n1 has lost the leader of one product, n2, and not that of the other, n3."""
+def test_anomaly_is_explained_by_the_leader_of_its_own_product() -> None:
+    """n1 is cut off from one product's leader, n2, but not from the other's, n3."""
     text = LED.replace("crdt: {}", "raft: {leader: n3}").replace("crash: WORD", "cut: n1 | n2")
     session = run_level(load_text(text), until_us=5_100_000).session
     for session.shown in range(3):
@@ -127,13 +127,13 @@ def test_a_wrong_answer_is_explained_by_its_own_leader_whatever_is_shown() -> No
 
 
 @pytest.mark.slow
-def test_both_kernels_play_the_same_run() -> None:
+def test_kernels_give_equal_results_with_several_products() -> None:
     stepped, live = (played(kernel=kernel, moves=["13s route eu n1"]).result for kernel in ("stepped", "live"))
     assert stepped == live
 
 
 @pytest.mark.slow
-def test_the_choice_for_one_product_does_not_shift_the_customers_of_the_other() -> None:
+def test_offer_of_one_product_does_not_change_the_requests_of_another() -> None:
     one, other = (played(strategy=f"prices={name}") for name in ("pb-async", "raft"))
     banks = [run.session.services[1].judge.history.operations for run in (one, other)]
     assert [(op.at, op.f, op.key, op.value) for op in banks[0] if op.f != "balance"] == [
@@ -150,12 +150,12 @@ def test_the_choice_for_one_product_does_not_shift_the_customers_of_the_other() 
         ({"knobs": {"bank.reads": "lease"}}, quote("console.open-in-plan").pattern),
     ],
 )
-def test_what_is_no_choice_is_refused(choice: dict[str, object], complaint: str) -> None:
+def test_invalid_product_choice_is_rejected(choice: dict[str, object], complaint: str) -> None:
     with pytest.raises(BadInput, match=complaint):
         configure_run(LEVEL, **choice)  # type: ignore[arg-type]
 
 
-def test_the_page_names_the_other_product_too() -> None:
+def test_text_report_lists_every_product() -> None:
     page = QuotableText(postmortem_text(played().result, LEVEL))
     prices, bank = played().result.products
     assert (
@@ -178,7 +178,7 @@ def test_each_product_has_its_own_knobs() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("spell", "until_us"), [(format_replay, None), (encode_run, 20_500_001)])
-def test_a_replay_and_a_code_of_products_verify(spell: Callable[..., str], until_us: int | None) -> None:
+def test_replay_and_share_code_with_several_products_verify(spell: Callable[..., str], until_us: int | None) -> None:
     run = played(
         strategy="prices=raft,bank=majority",
         moves=["13s route eu n1", "14s tune prices.reads lease"],
@@ -196,7 +196,7 @@ def test_a_replay_of_locks_verifies() -> None:
         assert verify(read_replay_or_code(text, "mine")).result == run.result
 
 
-def test_a_hash_is_of_all_products() -> None:
+def test_level_hash_covers_all_products() -> None:
     assert load_text(LEVEL.source.replace("share: 60%", "share: 50%").replace("share: 40%", "share: 50%")).hash != (
         LEVEL.hash
     )

@@ -1,4 +1,4 @@
-"""What the shift shows at any second is what the run would get if its faults ended there."""
+"""At any second, the shift shows what the run would score if its faults ended then."""
 
 from contextlib import closing
 
@@ -30,7 +30,7 @@ def until(moves: TimedMoves, at: int) -> TimedMoves:
 
 
 def on_screen(level: Level, offer: str, moves: list[str], at: int) -> tuple:
-    """Both promises in ppm, score and stars, as a screen has them while the clock stands."""
+    """Return uptime and correctness in ppm, score and stars, as shown while paused."""
     setting = configure_run(level, offer=offer)
     session, asked = Session(setting), tuple(build_move_script(setting, moves))
     for when, move in until(asked, at):
@@ -43,8 +43,8 @@ def on_screen(level: Level, offer: str, moves: list[str], at: int) -> tuple:
 
 
 @pytest.mark.slow
-def test_a_run_that_was_looked_at_ahead_has_not_gone_there() -> None:
-    """It was asked about a moment that was yet to come, and before that the player did something."""
+def test_projecting_ahead_does_not_advance_the_run() -> None:
+    """A move is then made before the projected instant."""
     setting, moves = configure_run(find_level("two-rooms")), ((19 * SECOND_US, parse_move("promote n2")),)
     with closing(create_keeper(setting)) as ahead, closing(create_keeper(setting)) as there:
         ahead.follow((), 18 * SECOND_US, project_run, 4 * SECOND_US)
@@ -61,7 +61,7 @@ def test_a_run_that_was_looked_at_ahead_has_not_gone_there() -> None:
         pytest.param("odd-one-out", "pb-async", [], 70_000_000, marks=pytest.mark.soak),
     ],
 )
-def test_a_stopped_run_gets_what_the_screen_said(level: str, offer: str, moves: list[str], at: int) -> None:
+def test_stopped_run_scores_what_the_screen_showed(level: str, offer: str, moves: list[str], at: int) -> None:
     """`run --until 25s --json` has the figures of the screen at 0:25."""
     result = run_level(find_level(level), strategy=offer, moves=moves, until_us=at).result
     ppm = [int(half.value * 1_000_000) for half in (result.uptime, result.truth)]
@@ -73,8 +73,8 @@ def test_a_stopped_run_gets_what_the_screen_said(level: str, offer: str, moves: 
     "steps", [17 * SECOND_US, pytest.param(5 * SECOND_US, marks=pytest.mark.soak)], ids=["few", "all"]
 )
 @pytest.mark.parametrize("name", sample_cases(PLAYS, 1))
-def test_a_figure_of_a_second_ago_is_still_true(name: str, steps: int) -> None:
-    """Within two points of truth and one of uptime in every play; won or lost agree, or it is that close."""
+def test_projection_from_a_second_ago_is_still_accurate(name: str, steps: int) -> None:
+    """Within two points of correctness and one of uptime. Win or loss agrees, unless it is that close."""
     level, play = PLAYS[name]
     setting = configure_run(level, offer=play.strategy, knobs=dict(play.knobs), seed=play.seed)
     asked = tuple(build_move_script(setting, play.moves))
@@ -108,8 +108,8 @@ def _uptime(tally: Tally) -> int:
 
 
 @pytest.mark.slow
-def test_what_is_lost_is_told_before_anybody_meets_it() -> None:
-    """Two primaries: writes of the old one are charged from the moment it confirmed them."""
+def test_writes_that_will_be_lost_are_projected_before_any_read_sees_it() -> None:
+    """With two primaries, the old one's writes are charged from the moment that it acknowledged them."""
     setting = configure_run(find_level("two-rooms"), offer="pb-async")
     with closing(create_keeper(setting)) as keeper:
         moves = ((19 * SECOND_US, parse_move("promote n2")),)
@@ -120,8 +120,8 @@ def test_what_is_lost_is_told_before_anybody_meets_it() -> None:
 
 
 @pytest.mark.slow
-def test_what_is_lost_stays_lost_on_the_screen_when_a_fault_ends() -> None:
-    """Until the next answer is there the last one holds: without it, all writes that are to go would count as kept."""
+def test_projected_loss_stays_on_screen_when_a_fault_ends() -> None:
+    """The last projection holds until the next arrives; otherwise doomed writes would count as kept."""
     setting, promote = configure_run(find_level("two-rooms"), offer="pb-async"), parse_move("promote n2")
     with closing(create_keeper(setting)) as keeper:
         found = keeper.follow(((19 * SECOND_US, promote),), 26 * SECOND_US, project_run)
@@ -136,7 +136,7 @@ def test_what_is_lost_stays_lost_on_the_screen_when_a_fault_ends() -> None:
     assert max(left) < 0
 
 
-def test_beside_a_score_that_counts_what_is_at_risk_stands_the_one_without() -> None:
+def test_score_with_writes_at_risk_also_gives_the_score_if_they_are_saved() -> None:
     played, settled = (Session(configure_run(find_level("two-rooms"), offer="pb-async")) for _ in range(2))
     for session in (played, settled):
         run_stepped(session.advance(19 * SECOND_US))
@@ -149,7 +149,7 @@ def test_beside_a_score_that_counts_what_is_at_risk_stands_the_one_without() -> 
 
 
 @pytest.mark.slow
-def test_nothing_is_said_to_be_savable_once_a_disk_was_wiped() -> None:
+def test_no_score_if_saved_is_shown_after_a_disk_wipe() -> None:
     played, settled = (Session(configure_run(find_level("somebody-elses-disk"), offer="sloppy")) for _ in range(2))
     for session in (played, settled):
         run_stepped(session.advance(session.duration - SECOND_US))

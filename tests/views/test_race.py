@@ -1,4 +1,4 @@
-"""A run beside the one that it left."""
+"""Comparing the current run with a rival: an abandoned branch, the best run or another player's."""
 
 from __future__ import annotations
 
@@ -50,8 +50,8 @@ def run(race: Race, first: int, last: int, score: int, moves: TimedMoves = ()) -
     return race
 
 
-def test_the_run_that_went_furthest_stays_beside() -> None:
-    """A few steps on another way do not take its place."""
+def test_longest_abandoned_run_stays_the_rival() -> None:
+    """A short detour doesn't replace it."""
     race = run(Race(), 0, 40, 500)
     race = run(race.branch(RewindableRun(SETTING, (), 40 * S), 17 * S), 17, 20, 900, ROUTED)
     race = run(race.branch(RewindableRun(SETTING, ROUTED, 20 * S), 18 * S), 18, 41, 800, ROUTED)
@@ -61,8 +61,8 @@ def test_the_run_that_went_furthest_stays_beside() -> None:
     assert race.rival_at(45 * S) is None
 
 
-def test_until_another_move_comes_or_is_left_out_both_are_even() -> None:
-    """Also where what was known of the old run by then was something else."""
+def test_runs_are_tied_until_their_moves_differ() -> None:
+    """Even if the old run's recorded score at that time was different."""
     for old, new in (((), ROUTED), (ROUTED, ())):
         race = run(Race(), 0, 40, 500, old).branch(RewindableRun(SETTING, old, 40 * S), 10 * S)
         for second in range(10, 25):
@@ -71,8 +71,8 @@ def test_until_another_move_comes_or_is_left_out_both_are_even() -> None:
             assert even is (second <= 18)
 
 
-def test_what_is_compared_stood_so_at_the_same_instant() -> None:
-    """However often either was looked at: a run that does the same a moment later is no better for it."""
+def test_rival_score_is_taken_at_the_same_instant() -> None:
+    """However often either run was sampled."""
     race = Race()
     for now in range(0, 20 * S, 70_000):  # it loses 20 points a second
         half = SimpleNamespace(left_ppm=0)
@@ -84,8 +84,8 @@ def test_what_is_compared_stood_so_at_the_same_instant() -> None:
 
 
 @pytest.mark.slow
-def test_a_recorded_run_stays_beside_the_one_that_leaves_it() -> None:
-    """Nobody watched it; its result tells how it stood."""
+def test_recorded_run_becomes_the_rival_of_its_branch() -> None:
+    """Its samples come from its result."""
     result = run_level(SETTING.level, moves=["18s route eu n1"]).result
     race = Race()
     race.samples = samples_from_result(result)
@@ -97,7 +97,7 @@ def test_a_recorded_run_stays_beside_the_one_that_leaves_it() -> None:
     assert (beside.name, beside.sample.score) == (OLD_RUN_NAME, result.score)
 
 
-def test_the_best_run_is_kept_as_text() -> None:
+def test_samples_round_trip_as_text() -> None:
     course = run(Race(), 0, 9, 700).samples
     assert parse_samples(format_samples(course)) == tuple(course)
     assert Race(BEST_RUN_NAME, parse_samples(format_samples(course))).rival_at(5 * S).sample.score == 695
@@ -105,8 +105,8 @@ def test_the_best_run_is_kept_as_text() -> None:
         assert parse_samples(strange) == ()
 
 
-def test_the_best_run_of_a_level_stands_beside_the_next_try(tmp_path: Path) -> None:
-    """Also in a later game; a try that came to less does not take its place."""
+def test_best_run_is_the_rival_of_the_next_attempt(tmp_path: Path) -> None:
+    """It persists across games, and a worse attempt doesn't replace it."""
     moves = [SimpleNamespace(at_us=at, text=move.text) for at, move in ROUTED]
     for score in (700, 500):
         campaign = Campaign(SETTING.level, Progress(tmp_path))
@@ -121,14 +121,14 @@ def test_the_best_run_of_a_level_stands_beside_the_next_try(tmp_path: Path) -> N
     assert run(again, 18, 25, 713).rival_at(25 * S).sample.score == 675
 
 
-def test_a_loss_is_nobody_s_best_and_stands_only_beside_its_own_night(tmp_path: Path) -> None:
+def test_lost_run_is_a_rival_only_on_its_own_seed(tmp_path: Path) -> None:
     campaign = Campaign(SETTING.level, Progress(tmp_path))
     campaign.save_course(SimpleNamespace(score=499, seed="KIWI", moves_done=[]), run(Race(), 0, 30, 499).samples)
     assert campaign.race("KIWI").rival_at(5 * S).name == LOST_RUN_NAME
     assert campaign.race("MANGO").rival_at(5 * S) is None
 
 
-def test_where_the_third_star_depends_on_the_cause_no_other_night_is_compared(tmp_path: Path) -> None:
+def test_other_seeds_are_not_compared_if_the_third_star_depends_on_the_cause(tmp_path: Path) -> None:
     campaign = Campaign(find_level("somebody-elses-disk"), Progress(tmp_path))
     campaign.save_course(SimpleNamespace(score=866, seed="DAVA6", moves_done=[]), run(Race(), 0, 30, 866).samples)
     assert campaign.race("DAVA6").rival_at(5 * S).name == BEST_RUN_NAME
@@ -136,7 +136,7 @@ def test_where_the_third_star_depends_on_the_cause_no_other_night_is_compared(tm
 
 
 @pytest.mark.slow
-def test_a_refused_move_sets_no_runs_apart(tmp_path: Path) -> None:
+def test_refused_move_does_not_make_runs_diverge(tmp_path: Path) -> None:
     result = run_level(SETTING.level, moves=["18s route eu n1", "19s route eu n1"]).result
     assert len(result.moves) > len(result.moves_done) == 1
     campaign = Campaign(SETTING.level, Progress(tmp_path))
@@ -145,8 +145,7 @@ def test_a_refused_move_sets_no_runs_apart(tmp_path: Path) -> None:
     assert again.rival_at(30 * S).sample.score == 713 - 30
 
 
-def test_a_knob_that_was_turned_back_makes_no_other_plan(tmp_path: Path) -> None:
-    """It stands in the plan from then on, with the value that it has anyway."""
+def test_knob_set_back_to_its_default_counts_as_the_same_plan(tmp_path: Path) -> None:
     campaign = Campaign(replace(SETTING.level, plan_knobs=("reads",)), Progress(tmp_path))
     result = SimpleNamespace(score=700, seed="KIWI", moves_done=[])
     campaign.save_course(result, run(Race(), 0, 30, 700).samples)
@@ -159,7 +158,7 @@ def test_a_knob_that_was_turned_back_makes_no_other_plan(tmp_path: Path) -> None
     assert scores == [700 - 17, 713 - 17]  # alike until a move is another
 
 
-def test_two_runs_tell_where_they_part_and_what_it_was_worth() -> None:
+def test_comparison_gives_the_divergence_and_its_effect_on_the_score() -> None:
     level = find_level("first-cut")
     old, new = run_level(level).result, run_level(level, moves=["16s route eu n1"]).result
     both = comparison_view(old, new, level, OLD_RUN_NAME)
@@ -186,8 +185,8 @@ def test_two_runs_tell_where_they_part_and_what_it_was_worth() -> None:
 
 
 @pytest.mark.slow
-def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> None:
-    """Also after one has gone back, and with another strategy."""
+def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
+    """Also after a rewind, and with another strategy."""
     level = find_level("first-cut")
     theirs = run_level(level, strategy="pb-async", moves=["16s route eu n1"]).result
     campaign = Campaign(level, Progress(tmp_path), offer="raft")
@@ -214,7 +213,7 @@ def test_somebody_elses_run_stands_beside_those_of_its_night(tmp_path: Path) -> 
     )
 
 
-def test_the_run_that_is_kept_to_be_played_again_is_the_one_with_most_stars(tmp_path: Path) -> None:
+def test_stored_best_run_is_the_one_with_most_stars(tmp_path: Path) -> None:
     campaign, result = Campaign(SETTING.level, Progress(tmp_path)), run_level(SETTING.level).result
     for stars, score in ((2, 974), (3, 943), (2, 960)):
         campaign.record_result(replace(result, outcome="won", stars=stars, score=score), samples_from_result(result))

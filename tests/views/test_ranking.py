@@ -1,4 +1,4 @@
-"""Many runs of many people: each is played again, and the order is by what came of it."""
+"""`capgame rank`: every run is replayed, and ranked by its verified result."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def short(*moves: str, seed: str = "", us: int = 1_200_000) -> RunResult:
 
 @pytest.fixture(scope="module")
 def evening(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with a chat, the table of a form, replays, and what has nothing to do with it."""
+    """A folder with a chat, a form's table, replays and unrelated files."""
     folder = tmp_path_factory.mktemp("evening")
     moved, calm = short("1s route eu n1"), short(seed="LEMON")
     lie = replace(calm, score=31)
@@ -59,8 +59,10 @@ def evening(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-def test_an_evening_is_ranked(evening: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Equals share a place, what is double is named, and a lie comes last and exits with 1."""
+def test_ranking_handles_ties_duplicates_and_forgeries(
+    evening: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """Ties share a rank, duplicates are noted, and a forgery comes last and sets exit code 1."""
     table, page = tmp_path / "o.csv", tmp_path / "o.html"
     assert run(["rank", str(evening), "--csv", str(table), "--html", str(page), "--json", "--jobs", "1"]) == 1
     runs = json.loads(capsys.readouterr().out)["runs"]
@@ -80,8 +82,8 @@ def test_an_evening_is_ranked(evening: Path, tmp_path: Path, capsys: pytest.Capt
     assert quote("pages.rank-verified", good=5, count=6) in QuotableText(page.read_text(encoding="utf-8"))
 
 
-def test_a_ranking_compares_what_customers_got() -> None:
-    """Its place says nothing of the messages between nodes, so they are not put into words for it."""
+def test_ranking_checks_the_history_digest_but_not_the_trace_digest() -> None:
+    """Skipping the trace is faster, and the rank doesn't depend on it."""
     claimed = replace(short(), digest="0" * 16, digests=("0" * 16,))
     assert judge_recording(extract_recordings(format_replay(claimed, FIRST), "a")[0]).result
     refused = judge_recording(
@@ -90,18 +92,16 @@ def test_a_ranking_compares_what_customers_got() -> None:
     assert quote("records.claim-differs", key="history_digest", claimed="0000000000000000") in QuotableText(refused.why)
 
 
-def test_a_table_of_excel_keeps_its_names(tmp_path: Path) -> None:
-    """It is in the encoding of its Windows."""
+def test_excel_csv_in_a_windows_encoding_keeps_its_names(tmp_path: Path) -> None:
     table = tmp_path / "form.csv"
     table.write_bytes(f"Zoë;{encode_run(short(), FIRST)}\r\n".encode("cp1252"))
     for meant in (table, tmp_path):
         assert [(one.said, one.replay.level) for one in load_recordings([str(meant)])] == [("Zoë", "first-cut")]
 
 
-def test_a_workbook_is_refused_with_the_way_out(
+def test_xlsx_is_rejected_with_advice_to_export_csv(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """Its cells are packed: nobody could read a code there."""
     monkeypatch.chdir(tmp_path)  # a longer path would be told shortened
     Path("class.xlsx").write_bytes(b"PK\x03\x04\x14\x00\x00\x00\x08\x00\xc3\xa9\x81\xff")
     assert run(["rank", "class.xlsx"]) == 2
@@ -115,8 +115,8 @@ def test_a_workbook_is_refused_with_the_way_out(
     )
 
 
-def test_the_best_come_first() -> None:
-    """Then those with fewer moves; who stopped early comes last."""
+def test_runs_are_ranked_by_score_then_by_fewer_moves() -> None:
+    """Stopped runs come last."""
 
     def judged(name: str, score: int, moves: int, outcome: str = "won") -> JudgedRecording:
         made_moves = [{"text": f"{name} {number}"} for number in range(moves)]
@@ -142,9 +142,7 @@ def test_the_best_come_first() -> None:
     ]
 
 
-def test_a_night_from_a_name_is_that_players() -> None:
-    """Their own, or that of somebody else in the list; other nights are nobody's."""
-
+def test_seed_derived_from_a_name_is_attributed_to_that_player() -> None:
     def judged(said: str, file: str, seed: str) -> JudgedRecording:
         return JudgedRecording(Recording(file, BadInput(), said), make_result(seed=seed))
 
@@ -160,7 +158,7 @@ def test_a_night_from_a_name_is_that_players() -> None:
     assert [place.night_of for place in places] == ["Ada Lovelace", "Ben", "Jean-Luc"]
 
 
-def test_names_are_text_in_a_page_and_on_a_terminal(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_names_are_escaped_in_html_and_on_the_terminal(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     chat, page = tmp_path / "chat.txt", tmp_path / "o.html"
     chat.write_text(f"<script>alert(1)</script>\x1b[31m: {encode_run(short(us=20_000), FIRST)}", encoding="utf-8")
     assert run(["rank", str(chat), "--html", str(page)]) == 0
@@ -169,8 +167,7 @@ def test_names_are_text_in_a_page_and_on_a_terminal(tmp_path: Path, capsys: pyte
     assert "\x1b" not in said.out + said.err
 
 
-def test_what_cannot_be_judged_here_is_no_lie(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Exit 3, as for one; and where there is nothing at all, 2."""
+def test_undecidable_run_exits_3_and_no_runs_exits_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (tmp_path / "a.txt").write_text("cap9:00")
     assert run(["rank", str(tmp_path)]) == 3
     assert quote("cli.refused") in QuotableText(capsys.readouterr().out)
@@ -178,10 +175,9 @@ def test_what_cannot_be_judged_here_is_no_lie(tmp_path: Path, capsys: pytest.Cap
     assert run(["rank", str(tmp_path)]) == 2
 
 
-def test_a_level_of_ones_own_is_not_taken_for_the_shipped_one(
+def test_custom_level_with_a_shipped_id_is_ranked_separately(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:  # fmt: skip
-    """An easier one, under the same name."""
     own = load_text(FIRST.source.replace("deadline: 400ms", "deadline: 900ms"))
     easy = run_level(own, until_us=20_000).result
     (tmp_path / "a.txt").write_text(f"{encode_run(easy, own)} {encode_run(short(us=20_000), FIRST)}")
@@ -191,17 +187,15 @@ def test_a_level_of_ones_own_is_not_taken_for_the_shipped_one(
 
 
 @pytest.mark.slow
-def test_a_run_of_an_earlier_edition_says_so() -> None:
-    """Its scores are not those of today's level."""
+def test_run_of_an_earlier_edition_is_labelled() -> None:
     sample = Path(__file__).parents[1] / "released/bfe882b/two-rooms-won.capreplay"
     (recording,) = extract_recordings(sample.read_text(encoding="ascii"), "old")
     assert judge_recording(recording).level == tr("records.earlier", id="two-rooms", hash="97e5")
 
 
-def test_a_level_that_takes_long_does_not_hold_up_an_evening(
+def test_oversized_level_is_skipped_as_undecided(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
-    """Who brought it may have a good reason: it is not judged, and no lie."""
     (tmp_path / "a.txt").write_text(encode_run(short(us=20_000), FIRST))
     monkeypatch.setattr(ranking, "JUDGED_EVENTS_MAX", 1_000)
     monkeypatch.setattr(ranking, "verify", lambda _: pytest.fail("it is played"))
@@ -210,8 +204,7 @@ def test_a_level_that_takes_long_does_not_hold_up_an_evening(
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="it has no alarm")
-def test_a_run_that_takes_longer_than_it_looks_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
-    """In the middle of the simulation, which goes on to judge others."""
+def test_verification_times_out_and_later_runs_are_still_judged(monkeypatch: pytest.MonkeyPatch) -> None:
     (long,) = extract_recordings(encode_run(short(us=6_000_000), FIRST), "Ann")
     monkeypatch.setattr(ranking, "JUDGE_TIMEOUT_S", 0.02)
     late = judge_recording(long)
@@ -223,7 +216,9 @@ def test_a_run_that_takes_longer_than_it_looks_is_given_up(monkeypatch: pytest.M
     assert judge_recording(extract_recordings(encode_run(short(us=20_000), FIRST), "Ben")[0]).result
 
 
-def test_a_table_that_cannot_be_written_loses_no_ranking(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_ranking_is_printed_even_if_the_csv_cannot_be_written(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     code = encode_run(short(us=20_000), FIRST)
     assert run(["rank", code, "--csv", str(tmp_path / "nowhere" / "o.csv")]) == 2
     assert "first-cut" in capsys.readouterr().out
@@ -238,8 +233,10 @@ def test_a_ranking_page_has_a_translated_title_and_can_be_replaced_in_any_langua
     assert run(rank) == 0
 
 
-def test_only_an_earlier_ranking_is_written_over(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Also one that a spreadsheet has saved; anything else is refused before a run, unless it is asked for."""
+def test_output_overwrites_only_an_earlier_ranking_unless_replace_is_given(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """A ranking that a spreadsheet has saved again counts as one."""
     table, page, code = tmp_path / "o.csv", tmp_path / "o.html", encode_run(short(us=20_000), FIRST)
     rank = ["rank", code, "--jobs", "1", "--csv", str(table), "--html", str(page)]
     assert run(rank) == 0
@@ -256,7 +253,7 @@ def test_only_an_earlier_ranking_is_written_over(tmp_path: Path, capsys: pytest.
 
 
 class Fragile(InlinePool):
-    """A pool that one recording costs its workers."""
+    """A pool whose workers die on one recording."""
 
     def submit(self, task: Any) -> Any:
         (recording,) = task.args
@@ -267,8 +264,7 @@ class Fragile(InlinePool):
         return lost
 
 
-def test_a_lost_process_loses_one_run_at_most(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Whichever it played: all others are judged, and each once."""
+def test_dead_worker_loses_only_its_own_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ranking, "judge_recording", lambda recording: JudgedRecording(recording, make_result()))
     names = ["a", "b", "bomb", "c", "d"]
     judged = list(judge_recordings([Recording(name, BadInput()) for name in names], Fragile()))
@@ -277,7 +273,7 @@ def test_a_lost_process_loses_one_run_at_most(monkeypatch: pytest.MonkeyPatch) -
     assert quote("pool.killed") in QuotableText(judged[2].why)
 
 
-def test_ctrl_c_ranks_what_is_done(
+def test_ctrl_c_ranks_the_finished_runs(
     evening: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:  # fmt: skip
     done: list[Recording] = []

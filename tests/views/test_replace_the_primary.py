@@ -1,4 +1,4 @@
-"""Who replaces the only primary is told beforehand that none is left: copies make nobody primary by themselves."""
+"""Replacing the only primary warns that none will be left, since backups don't promote themselves."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ LEFT = tr("console.only-primary", node="n1")
 
 
 def changed(*faults: str, **cluster: object) -> Level:
-    """Primary-backup with another cluster."""
+    """Return a primary-backup level with these faults and cluster settings."""
     clear = level("primary-backup", faults=faults)
     return replace(clear, cluster=replace(clear.cluster, **cluster))  # type: ignore[arg-type]
 
 
 def asked(level: Level, move: str, *before: str) -> tuple[MoveResponse, MovePreview | None]:
-    """What the console says to a move, and what the map says while it is picked; and to those before."""
+    """Return the response and the preview for a move that follows the moves in `before`."""
     said: list[tuple[MoveResponse, MovePreview | None]] = []
 
     def ask(session: Session) -> None:
@@ -41,7 +41,7 @@ def asked(level: Level, move: str, *before: str) -> tuple[MoveResponse, MovePrev
 
 
 @pytest.mark.slow
-def test_the_console_and_the_map_say_so() -> None:
+def test_response_and_preview_warn_that_no_primary_is_left() -> None:
     answer, fact = asked(level("primary-backup"), "replace n1")
     assert (answer.accepted, answer.why) == (True, LEFT)
     assert fact.harmful
@@ -52,7 +52,7 @@ def test_the_console_and_the_map_say_so() -> None:
 @pytest.mark.parametrize(
     ("strategy", "move"), [("primary-backup", "replace n2"), ("primary-backup", "restart n1"), ("raft", "replace n1")]
 )
-def test_nothing_is_said_where_somebody_is_left_or_comes(strategy: str, move: str) -> None:
+def test_no_warning_if_a_leader_remains_or_will_be_elected(strategy: str, move: str) -> None:
     answer, fact = asked(level(strategy), move)
     assert (answer.accepted, answer.why) == (True, "")
     assert fact is not None
@@ -60,7 +60,7 @@ def test_nothing_is_said_where_somebody_is_left_or_comes(strategy: str, move: st
 
 
 @pytest.mark.slow
-def test_nothing_is_said_where_the_monitor_makes_another() -> None:
+def test_no_warning_if_the_monitor_will_fail_over() -> None:
     robot = changed(monitor=MonitorConfig(auto=True))
     answer, fact = asked(robot, "replace n1")
     assert (answer.accepted, answer.why) == (True, "")
@@ -68,8 +68,8 @@ def test_nothing_is_said_where_the_monitor_makes_another() -> None:
     assert NO_PRIMARY not in QuotableText(fact.sentence)
 
 
-def test_in_fog_the_console_does_not_tell_who_leads() -> None:
-    """Its seat in the eu has last seen n1 lead, and it is n2 since: the answer to a move is not to give that away."""
+def test_warning_does_not_reveal_the_primary_in_fog() -> None:
+    """The monitor last saw n1 lead, but n2 has been promoted since."""
     fogged = changed("at: 3s, cut: us | eu", monitor=MonitorConfig(sites=("eu",)), fog=True)
     answer, fact = asked(fogged, "replace n2", "4s promote n2")
     assert (answer.accepted, answer.why) == (True, "")
@@ -78,8 +78,8 @@ def test_in_fog_the_console_does_not_tell_who_leads() -> None:
 
 
 @pytest.mark.slow
-def test_it_is_so_and_a_promotion_ends_it() -> None:
-    """Then the one that was wiped gets everything from the new primary."""
+def test_cluster_has_no_primary_until_a_promotion() -> None:
+    """The wiped node then gets the data from the new primary."""
     leading: dict[int, list[str]] = {}
 
     def look(session: Session) -> None:

@@ -1,4 +1,4 @@
-"""Replays: written, read, and never believed."""
+"""Replay files: writing, parsing and verification."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ MOVES = ("16s route eu n1", "30.000001s route us n2", "30.000001s route us home"
 
 @pytest.fixture(scope="module")
 def run() -> HeadlessRun:
-    """A shift with moves, two of them in one instant."""
+    """Return a shift with moves, two of them simultaneous."""
     return run_level(find_level("first-cut"), moves=MOVES)
 
 
@@ -36,7 +36,7 @@ def text(run: HeadlessRun) -> str:
 
 
 def changed(text: str, pattern: str, by: str) -> str:
-    """The text with the one line that begins like `pattern` changed."""
+    """Return the text with the one line that starts with `pattern` replaced."""
     found, count = re.subn(rf"(?m)^{pattern}.*$", by, text)
     assert count == 1, pattern
     return found
@@ -46,15 +46,13 @@ def changed(text: str, pattern: str, by: str) -> str:
 
 
 @pytest.mark.slow
-def test_own_replay_verifies(run: HeadlessRun, text: str) -> None:
-    """Nothing in it differs, and the result is the run's."""
+def test_written_replay_verifies(run: HeadlessRun, text: str) -> None:
     verified = verify(parse_replay(text, "mine"))
     assert verified.result == run.result
     assert verified.level.shipped
 
 
-def test_what_is_written_reads_back(run: HeadlessRun, text: str) -> None:
-    """Times to the microsecond, moves in their order, numbers as the result has them."""
+def test_replay_round_trips(run: HeadlessRun, text: str) -> None:
     read = parse_replay(text, "mine")
     assert read.moves == MOVES
     assert read.claims == claims_of_result(run.result)
@@ -63,7 +61,7 @@ def test_what_is_written_reads_back(run: HeadlessRun, text: str) -> None:
     assert (read.until_us, read.source) == (None, None)
 
 
-def test_a_stopped_run_is_verified_up_to_there() -> None:
+def test_stopped_run_is_verified_up_to_where_it_stopped() -> None:
     level = find_level("first-cut")
     stopped = run_level(level, moves=["13s route eu n1"], until_us=20_500_001)
     read = parse_replay(format_replay(stopped.result, level), "mine")
@@ -71,16 +69,15 @@ def test_a_stopped_run_is_verified_up_to_there() -> None:
     assert verify(read).result.outcome == "pending"
 
 
-def test_a_move_that_the_run_never_came_to_is_refused() -> None:
-    """It would be told as played; nothing of it is in any digest."""
+def test_move_after_the_end_of_a_stopped_run_fails_verification() -> None:
+    """No digest covers it, so it would pass as played."""
     stopped = run_level(find_level("first-cut"), until_us=5_000_000)
     text = format_replay(stopped.result, stopped.config.level).replace("until:", "move: 40s route eu n1\nuntil:")
     with pytest.raises(NotVerified, match=quote("records.move-differs", move="40s route eu n1").pattern):
         verify(parse_replay(text, "mine"))
 
 
-def test_refused_moves_belong_to_a_replay() -> None:
-    """They cost nothing and change nothing, and the result lists them."""
+def test_replay_with_refused_moves_verifies() -> None:
     level = find_level("first-cut")
     moves = [f"{second}s route us n{1 + second % 2}" for second in range(15, 21)]
     spent = run_level(level, moves=moves)
@@ -92,13 +89,13 @@ def test_refused_moves_belong_to_a_replay() -> None:
 
 
 @pytest.mark.parametrize("key", ["score", "stars", "uptime.spent", "uptime.budget", "truth.spent", "truth.charged"])
-def test_a_changed_claim_is_named_beside_the_truth(run: HeadlessRun, text: str, key: str) -> None:
+def test_changed_claim_is_reported_with_the_true_value(run: HeadlessRun, text: str, key: str) -> None:
     true = claims_of_result(run.result)[key]
     with pytest.raises(NotVerified, match=quote("records.claim-differs", key=key, claimed="999.5", found=true).pattern):
         verify(parse_replay(changed(text, f"{key}: ", f"{key}: 999.5"), "mine"))
 
 
-def test_a_loss_called_a_win_is_named() -> None:
+def test_loss_claimed_as_a_win_fails_verification() -> None:
     lost = run_level(find_level("first-cut"))
     lie = changed(format_replay(lost.result, lost.config.level), "outcome: ", "outcome: won")
     with pytest.raises(
@@ -107,8 +104,7 @@ def test_a_loss_called_a_win_is_named() -> None:
         verify(parse_replay(lie, "mine"))
 
 
-def test_a_count_left_out_is_named() -> None:
-    """Nothing claimed is not the same as nothing wrong."""
+def test_omitted_anomaly_count_fails_verification() -> None:
     liar = run_level(find_level("first-cut"), strategy="pb-async")
     stale = liar.result.counts["stale-read"]
     text = re.sub(r"counts\..*\n", "", format_replay(liar.result, liar.config.level))
@@ -119,14 +115,14 @@ def test_a_count_left_out_is_named() -> None:
         verify(parse_replay(text, "mine"))
 
 
-def test_a_changed_move_names_the_second_where_the_runs_part(text: str) -> None:
-    """One microsecond, within the 17th second."""
+def test_changed_move_reports_the_first_differing_second(text: str) -> None:
+    """The move is one microsecond later, in the 17th second."""
     with pytest.raises(NotVerified, match=quote("records.second-differs", second=17).pattern):
         verify(parse_replay(changed(text, "move: 16s", "move: 16.000001s route eu n1"), "mine"))
 
 
 @pytest.mark.slow
-def test_a_move_left_out_or_added_is_noticed(text: str) -> None:
+def test_removed_or_added_move_is_detected(text: str) -> None:
     for other in (
         text.replace("move: 16s route eu n1\n", ""),
         text.replace("move: 16s", "move: 15s route eu n2\nmove: 16s"),
@@ -135,7 +131,7 @@ def test_a_move_left_out_or_added_is_noticed(text: str) -> None:
             verify(parse_replay(other, "mine"))
 
 
-def test_moves_of_one_instant_in_another_order_are_noticed(text: str) -> None:
+def test_reordered_simultaneous_moves_are_detected(text: str) -> None:
     lines = text.split("\n")
     at = lines.index(f"move: {MOVES[1]}")
     lines[at], lines[at + 1] = lines[at + 1], lines[at]
@@ -144,31 +140,30 @@ def test_moves_of_one_instant_in_another_order_are_noticed(text: str) -> None:
 
 
 @pytest.mark.parametrize("second", [1, 33, 46])
-def test_a_changed_digest_names_its_second(text: str, second: int) -> None:
+def test_changed_per_second_digest_reports_its_second(text: str, second: int) -> None:
     with pytest.raises(NotVerified, match=quote("records.second-differs", second=second, one="0" * 16).pattern):
         verify(parse_replay(changed(text, f"second: {second} ", f"second: {second} {'0' * 16}"), "mine"))
 
 
 @pytest.mark.parametrize("key", ["digest", "history_digest"])
-def test_a_changed_sum_is_named(text: str, key: str) -> None:
+def test_changed_final_digest_is_reported(text: str, key: str) -> None:
     with pytest.raises(NotVerified, match=r"\b" + quote("records.claim-differs", key=key, claimed="0" * 16).pattern):
         verify(parse_replay(changed(text, f"{key}: ", f"{key}: {'0' * 16}"), "mine"))
 
 
-def test_missing_seconds_are_counted(text: str) -> None:
+def test_missing_per_second_digests_are_reported(text: str) -> None:
     cut = re.sub(r"second: (4[1-9]|5.) .*\n", "", text)
     with pytest.raises(NotVerified, match=quote("records.seconds-differ", claimed=40, found=48).pattern):
         verify(parse_replay(cut, "mine"))
 
 
 @pytest.mark.parametrize(("key", "by"), [("seed", "MANGO"), ("offer", "pb-async")])
-def test_another_seed_or_offer_is_another_run(text: str, key: str, by: str) -> None:
+def test_changed_seed_or_offer_fails_verification(text: str, key: str, by: str) -> None:
     with pytest.raises(NotVerified, match=quote("records.second-differs", second=1).pattern):
         verify(parse_replay(changed(text, f"{key}: ", f"{key}: {by}"), "mine"))
 
 
-def test_an_edition_of_a_level_that_is_not_here_cannot_be_judged(text: str) -> None:
-    """Levels change; who played another edition has forged nothing."""
+def test_unknown_edition_is_unverified_not_forged(text: str) -> None:
     with pytest.raises(
         Unverified, match=quote("records.other-edition", level="first-cut", level_hash="0" * 16).pattern
     ):
@@ -179,13 +174,13 @@ def test_an_edition_of_a_level_that_is_not_here_cannot_be_judged(text: str) -> N
 
 
 def own(by: tuple[str, str] = ("KIWI", "MANGO")) -> HeadlessRun:
-    """A run of a level that is not shipped, although it calls itself like one."""
+    """Return a run of a custom level that has a shipped level's id."""
     return run_level(load_text(find_level("first-cut").source.replace(*by), "own.yaml"), moves=["16s route eu n1"])
 
 
 @pytest.mark.slow
-def test_a_level_of_ones_own_travels_along() -> None:
-    """It verifies anywhere, and is not taken for the shipped one of that name."""
+def test_replay_embeds_a_custom_level() -> None:
+    """It verifies anywhere, and isn't taken for the shipped level."""
     played = own()
     verified = verify(parse_replay(format_replay(played.result, played.config.level), "mine"))
     assert verified.result == played.result
@@ -193,8 +188,8 @@ def test_a_level_of_ones_own_travels_along() -> None:
 
 
 @pytest.mark.slow
-def test_a_level_changed_on_its_way_is_refused() -> None:
-    """An easier deadline has another hash, and prose has not."""
+def test_embedded_level_with_changed_rules_fails_verification() -> None:
+    """Changing its prose doesn't change the hash."""
     played = own()
     text = format_replay(played.result, played.config.level)
     with pytest.raises(NotVerified, match=quote("records.other-level").pattern):
@@ -202,14 +197,14 @@ def test_a_level_changed_on_its_way_is_refused() -> None:
     assert verify(parse_replay(text.replace("|title: The First Cut", "|title: Der erste Schnitt"), "mine"))
 
 
-def test_a_level_under_anothers_name_is_refused() -> None:
+def test_embedded_level_with_a_different_id_fails_verification() -> None:
     played = own()
     text = format_replay(played.result, played.config.level).replace("level: first-cut", "level: harbour")
     with pytest.raises(NotVerified, match=quote("records.brings-other", level="harbour", id="first-cut").pattern):
         verify(parse_replay(text, "mine"))
 
 
-def test_a_broken_level_is_bad_input() -> None:
+def test_invalid_embedded_level_is_bad_input() -> None:
     played = own()
     text = format_replay(played.result, played.config.level).replace("|deadline: 400ms", "|deadline: soon")
     with refusal(quote("records.its-level", name="mine") + ":…:…: deadline: 'soon'"):
@@ -220,21 +215,19 @@ def test_a_broken_level_is_bad_input() -> None:
 
 
 @pytest.mark.parametrize("rules", [RULES_VERSION + 1, 99999999999999])
-def test_newer_rules_cannot_be_judged(text: str, rules: int) -> None:
-    """Exit 3, whatever else stands in it."""
+def test_replay_from_newer_rules_is_undecided(text: str, rules: int) -> None:
     other = changed(text, "rules: ", f"rules: {rules}") + "weather: fine\n"
     with pytest.raises(Undecided, match=quote("records.newer").pattern):
         parse_replay(other, "mine")
 
 
-def test_a_newer_form_cannot_be_judged() -> None:
+def test_replay_in_a_newer_format_is_undecided() -> None:
     with pytest.raises(Undecided, match=quote("records.newer").pattern):
         parse_replay("capgame replay 2\nanything", "mine")
 
 
-def test_what_older_rules_judged_is_played_again(run: HeadlessRun, text: str) -> None:
-    """It verifies where it comes out as it claims; where not, nobody is called a liar. But a level that was changed on
-    its way is one under any rules."""
+def test_replay_from_older_rules_verifies_or_is_unverified(run: HeadlessRun, text: str) -> None:
+    """A different result isn't called a forgery, but a tampered level is under any rules."""
     older = changed(text, "rules: ", f"rules: {RULES_VERSION - 1}")
     assert verify(parse_replay(older, "mine")).result == run.result
     with pytest.raises(
@@ -252,7 +245,7 @@ def test_what_older_rules_judged_is_played_again(run: HeadlessRun, text: str) ->
 
 
 def bad(text: str) -> str:
-    """What is said about a text that is refused."""
+    """Return the error for a rejected text."""
     with pytest.raises(BadInput) as refused:
         parse_replay(text, "mine")
     said = QuotableText(refused.value)
@@ -264,14 +257,14 @@ def bad(text: str) -> str:
 @pytest.mark.parametrize(
     "rubbish", ["", "\n", "PK\x03\x04", "\x1b[2J\x1b]0;gone\x07", "{}", "capgame: 1\nid: first-cut"]
 )
-def test_what_is_no_replay_says_how_one_begins(rubbish: str) -> None:
+def test_non_replay_error_says_how_a_replay_starts(rubbish: str) -> None:
     said = bad(rubbish)
     assert said.startswith("mine:1: file: ")
     assert quote("records.replay-advice", magic="capgame replay", format=1) in said
 
 
-def test_a_truncated_replay_is_refused_wherever_it_ends(text: str) -> None:
-    """Between two lines it lacks a key, within one it lacks a value; but seconds are counted only when it is played."""
+def test_truncated_replay_is_rejected_at_any_length(text: str) -> None:
+    """Missing per-second digests are noticed only when it is played."""
     end = text.index("second: 1 ")
     for length in range(0, end, 7):
         bad(text[:length])
@@ -280,13 +273,13 @@ def test_a_truncated_replay_is_refused_wherever_it_ends(text: str) -> None:
     )
 
 
-def test_ten_megabytes_are_refused_unread() -> None:
+def test_oversized_replay_is_rejected_before_parsing() -> None:
     assert quote("records.within-bytes", bytes_max=BYTES_MAX) in bad(
         f"capgame replay 1\nrules: {RULES_VERSION}\n" + "x" * 10_000_000
     )
 
 
-def test_a_million_bad_lines_are_refused_in_a_few(text: str) -> None:
+def test_number_of_reported_problems_is_limited(text: str) -> None:
     assert (
         bad(f"capgame replay 1\nrules: {RULES_VERSION}\n" + "x: y\n" * 700_000).count("\n")
         == replay_file.PROBLEMS_MAX - 1
@@ -294,7 +287,7 @@ def test_a_million_bad_lines_are_refused_in_a_few(text: str) -> None:
 
 
 @pytest.mark.parametrize("character", ["\0", "\x1b", "\t", "\x85", "\u202e", "é", "\ud800", "\r"])
-def test_strange_characters_are_named_with_their_line(text: str, character: str) -> None:
+def test_non_ascii_or_control_character_is_reported_with_its_line(text: str, character: str) -> None:
     said = bad(text.replace("seed: KIWI", f"seed: KI{character}WI"))
     assert said == "mine:6: character: " + is_not(f"U+{ord(character):04X}", "records.ascii") + " — " + tr(
         "records.copy-advice"
@@ -343,18 +336,17 @@ def test_strange_characters_are_named_with_their_line(text: str, character: str)
         ),
     ],
 )
-def test_bad_lines_are_refused_with_their_number(text: str, old: str, new: str, says: str) -> None:
+def test_bad_line_is_reported_with_its_number(text: str, old: str, new: str, says: str) -> None:
     assert says in bad(text.replace(old, new, 1))
 
 
-def test_other_ends_of_lines_do_no_harm(text: str) -> None:
-    """A replay may have come through a mail, and its level too."""
+def test_crlf_line_endings_are_accepted(text: str) -> None:
     played = own()
     for sent in (text, format_replay(played.result, played.config.level)):
         assert verify(parse_replay(sent.replace("\n", "\r\n"), "mine"))
 
 
-def test_everything_wrong_comes_out_at_once(text: str) -> None:
+def test_all_problems_are_reported_at_once(text: str) -> None:
     said = bad(text.replace("outcome: won", "outcome: glory").replace("seed: KIWI", "sead: KIWI"))
     assert [line.split(": ")[:2] for line in said.split("\n")] == [["mine:6", "key"], ["mine:10", "outcome"]]
 
@@ -369,15 +361,13 @@ def test_everything_wrong_comes_out_at_once(text: str) -> None:
         ({"moves": ("999s route eu n1",)}, quote("console.within-shift")),
     ],
 )
-def test_what_the_level_does_not_have_is_bad_input(text: str, change: dict[str, object], thing: str) -> None:
-    """Nothing is simulated for it."""
+def test_unknown_level_offer_or_knob_is_bad_input(text: str, change: dict[str, object], thing: str) -> None:
     replayed: Replay = replace(parse_replay(text, "mine"), **change)
     with pytest.raises(BadInput, match=verbatim(thing).pattern):
         verify(replayed)
 
 
-def test_no_text_ever_ends_in_a_traceback(text: str) -> None:
-    """Bytes knocked out and doubled, all over it."""
+def test_corrupted_text_raises_only_user_errors(text: str) -> None:
     for at in range(0, text.index("second: 3 "), 11):
         for other in (text[:at] + text[at + 1 :], text[:at] + text[at] + text[at:], text[:at] + "\n" + text[at:]):
             with suppress(BadInput, Undecided):

@@ -1,4 +1,4 @@
-"""The refusals, previews, map and postmortem name one thing in one way."""
+"""Refusals, previews, the map and the postmortem use the same names."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def test_the_postmortem_blames_the_side_that_the_map_marked():
     ("name", "offer", "seed", "second"),
     [("odd-one-out", "majority", "VADE4", 14), ("r-plus-w", "one-and-one", "SOSI7", 5)],
 )
-def test_a_leaderless_replicas_count_and_lag_add_up(name, offer, seed, second):
+def test_leaderless_replica_count_and_lag_add_up(name, offer, seed, second):
     nodes = build_shift_view(run_until(find_level(name), second * SECOND_US, offer=offer, seed=seed)).nodes
     assert any(node.lag for node in nodes)
     assert len({node.newest - node.lag for node in nodes}) == 1

@@ -1,4 +1,4 @@
-"""A shift as a whole: its sums, its lesson, and what the operator's moves cost and do."""
+"""A whole shift: its totals, its outcome, and the cost and effect of moves."""
 
 from __future__ import annotations
 
@@ -50,8 +50,8 @@ RUNS = {
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_sums_add_up(name: str) -> None:
-    """Offered is in time, late, refused or unanswered, in each second and in all; causes cover what was not served."""
+def test_request_totals_add_up(name: str) -> None:
+    """Per second and overall, and the causes cover all unserved requests."""
     result = RUNS[name]().result
     uptime, rows = result.uptime, result.timeline
     for row in (*rows, uptime):
@@ -69,8 +69,8 @@ def test_sums_add_up(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_the_score_can_be_recomputed_from_what_is_printed(name: str) -> None:
-    """From spent and budget alone; what did not win shows at most 499."""
+def test_score_can_be_recomputed_from_spent_and_budget(name: str) -> None:
+    """A run that doesn't win scores at most 499."""
     result = RUNS[name]().result
     uptime, truth = result.uptime, result.truth
     amounts = (uptime.spent, uptime.budget, truth.spent, truth.budget)
@@ -83,8 +83,8 @@ def test_the_score_can_be_recomputed_from_what_is_printed(name: str) -> None:
         assert (result.outcome, result.stars) == ("won" if holds else "lost", stars)
 
 
-def test_prices_are_what_truth_spends() -> None:
-    """Each anomaly names an operation and a sentence, in the order of their instants."""
+def test_anomaly_prices_sum_to_the_correctness_spent() -> None:
+    """Anomalies are in time order, and each has its own operation and a sentence."""
     result = play(strategy="pb-async").result
     anomalies = result.anomalies
     assert sum(anomaly.price for anomaly in anomalies) == result.truth.spent == result.truth.charged
@@ -97,23 +97,22 @@ def test_prices_are_what_truth_spends() -> None:
 # ── the lesson
 
 
-def test_raft_left_alone_tells_no_lie_and_loses() -> None:
+def test_idle_raft_stays_correct_and_loses_on_uptime() -> None:
     result = play().result
     assert (result.outcome, result.truth.value, result.counts) == ("lost", 1.0, {})
     assert {cause.group for cause in result.refusals} == {"eu"}
 
 
-def test_one_move_in_time_wins_three_stars() -> None:
+def test_timely_route_wins_three_stars() -> None:
     result = play("16s route eu n1").result
     assert (result.outcome, result.stars, result.truth.value) == ("won", 3, 1.0)
 
 
-def test_eight_seconds_after_the_page_still_wins() -> None:
+def test_route_eight_seconds_after_the_page_still_wins() -> None:
     assert play("22s route eu n1").result.outcome == "won"
 
 
-def test_answering_without_asking_is_charged() -> None:
-    """Asynchronous copies answer nearly everybody, and tell eu what the us no longer believes."""
+def test_async_replication_gains_uptime_and_loses_on_stale_reads() -> None:
     result = play(strategy="pb-async").result
     assert result.counts["stale-read"] >= 20
     assert result.outcome == "lost"
@@ -121,8 +120,7 @@ def test_answering_without_asking_is_charged() -> None:
 
 
 @pytest.mark.slow
-def test_the_frontier_is_every_offer_left_alone() -> None:
-    """On one seed, here and in a worker process alike."""
+def test_frontier_is_the_idle_result_of_every_offer() -> None:
     found = compute_frontier(FIRST_CUT, seed="MANGO")
     assert (found.level, found.seed) == ("first-cut", "MANGO")
     assert [point.offer for point in found.offers] == ["raft", "pb-async"]
@@ -133,8 +131,7 @@ def test_the_frontier_is_every_offer_left_alone() -> None:
 # ── moves
 
 
-def test_a_move_takes_its_time() -> None:
-    """Asked for at 16 s, eu's customers ask n1 from 16.5 s on."""
+def test_move_takes_effect_after_its_duration() -> None:
     run = play("16s route eu n1")
     asked = {op.at: op.asked for op in run.session.judge.history.operations if op.group == "eu"}
     assert {node for at, node in asked.items() if at < 16_500_000} == {"n3"}
@@ -142,15 +139,13 @@ def test_a_move_takes_its_time() -> None:
 
 
 def test_moves_of_one_instant_apply_in_the_order_given() -> None:
-    """The last one holds."""
     for first, last in (("n1", "n2"), ("n2", "n1")):
         run = play(f"16s route eu {first}", f"16s route eu {last}")
         asked = [op.asked for op in run.session.judge.history.operations if op.group == "eu" and op.at > 16_500_000]
         assert set(asked) == {last}
 
 
-def test_a_refused_move_costs_nothing_and_does_nothing() -> None:
-    """Not one event differs, and the rest of the attention is still there."""
+def test_refused_move_changes_neither_digest_nor_attention() -> None:
     alone = play("14s route us n2", "15s route us n1", "16s route us n2")
     run = play("14s route us n2", "15s route us n1", "16s route us n2", "17s route us n3")
     refused = run.result.moves[3]
@@ -162,8 +157,7 @@ def test_a_refused_move_costs_nothing_and_does_nothing() -> None:
     assert run.session.operator.attention == alone.session.operator.attention
 
 
-def test_what_is_no_move_is_refused_with_the_reason() -> None:
-    """As it is typed into the game; nothing is remembered of it."""
+def test_invalid_move_text_is_refused_with_a_reason_and_not_recorded() -> None:
     session = play(until_us=5 * S).session
     for text, why in (
         ("rout eu n1", quote("errors.did-you-mean", names="route")),
@@ -180,8 +174,8 @@ def test_what_is_no_move_is_refused_with_the_reason() -> None:
     assert session.operator.records == []
 
 
-def test_attention_returns_when_a_move_is_refused_at_its_effect() -> None:
-    """n3 is cut off when the console's order would reach it: 3 - 2 for the fence, and 2 back."""
+def test_attention_is_refunded_when_a_move_fails_at_its_effect() -> None:
+    """n3 is cut off by the time that the fence would reach it."""
     session = run_level(CONSOLE, moves=["13s fence n3"], until_us=13_900_000).session
     assert session.operator.attention.have == 1
     run = run_level(CONSOLE, moves=["13s fence n3"], until_us=14_100_000)
@@ -191,14 +185,14 @@ def test_attention_returns_when_a_move_is_refused_at_its_effect() -> None:
 
 
 @pytest.mark.slow
-def test_a_strategy_refuses_the_verbs_that_mean_nothing_to_it() -> None:
+def test_strategy_refuses_moves_that_it_does_not_support() -> None:
     for strategy, move, verb in (("raft", "5s promote n2", "promote"), ("pb-async", "5s transfer n2", "transfer")):
         run = run_level(CONSOLE, strategy=strategy, moves=[move], until_us=10 * S)
         assert quote("console.no-such-verb", verb=verb, count=1) in QuotableText(run.result.moves[0].why)
         assert run.session.operator.attention.have == 3
 
 
-def test_nothing_is_accepted_after_the_shift() -> None:
+def test_no_move_is_accepted_after_the_shift() -> None:
     assert play().session.submit("route eu n1").why == tr("game.shift-over")
 
 
@@ -209,20 +203,18 @@ def test_a_move_that_would_end_after_the_shift_is_refused() -> None:
     assert (move.result, move.why) == ("refused", tr("console.too-late", verb="route", takes="500ms"))
 
 
-def test_a_move_whose_time_is_not_up_is_pending_when_a_run_is_stopped() -> None:
+def test_unfinished_move_is_pending_in_a_stopped_run() -> None:
     run = run_level(find_level("first-cut"), moves=["16s route eu n1"], until_us=16 * S + 100_000)
     assert [move.result for move in run.result.moves] == ["pending"]
 
 
-def test_a_page_names_whom_a_script_meant() -> None:
-    """Its `leader` was n3 when the cut began."""
+def test_page_resolves_leader_to_a_node_name() -> None:
     run = played(level("raft", faults=("at: 5s, for: 5s, cut: leader | *",)), until_s=8)
     cut = tr("faults.out-of-reach", side="n3", other=tr("faults.all-others"))
     assert tr("faults.cut-say", target=cut) + "." in [line.text for line in run.session.log.lines]
 
 
-def test_the_pager_tells_what_came_of_an_order_that_took_long() -> None:
-    """The console has been told that it takes effect; a leader that gives up later says so."""
+def test_pager_reports_an_abandoned_leader_transfer() -> None:
     run = played(level("raft", faults=("at: 5s, cut: n1 | *",)), "6s transfer n1", until_s=12)
     assert "n3 " + tr("strategies.raft-gave-up-transfer", to="n1") + "." in [
         line.text for line in run.session.log.lines

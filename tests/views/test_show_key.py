@@ -53,7 +53,7 @@ def data(session):
     return {node.name: node.data for node in build_shift_view(session).nodes}
 
 
-def test_the_key_changes_neither_the_hash_nor_the_run():
+def test_show_key_changes_neither_the_hash_nor_the_run():
     with_key, without = prices(), prices(SHOW, "")
     assert with_key.hash == without.hash
     watched, plain = run(with_key, "eventual", 0), run(without, "eventual", 8)
@@ -111,7 +111,7 @@ def test_replicas_show_their_own_copy_and_the_banner_quotes_the_map():
     assert any(re.search(r"saw \$\d+, which was out of date", line.text) for line in build_shift_view(session).log)
 
 
-def test_replicas_that_hear_each_other_are_not_marked():
+def test_connected_replicas_are_not_marked_as_differing():
     assert not any(replica.differs for replica in data(run(prices(), "strong", 1.9)).values())
 
 
@@ -216,6 +216,6 @@ def test_after_the_partition_an_alert_offers_to_undo_a_move():
     ]
 
 
-def test_the_simple_screen_looks_as_it_did():
+def test_simple_screen_matches_its_golden():
     golden = Path(__file__).parents[1] / "golden/draw/simple_shift.txt"
     check_golden_with_messages(golden, lambda: screen(run(prices(), "strong", 6), (80, 24)) + "\n")

@@ -1,4 +1,4 @@
-"""Three lines for whoever has just lost: what they say is what another run of the same night comes to."""
+"""The postmortem's three-line summary. Its statements are checked against other runs of the same seed."""
 
 from __future__ import annotations
 
@@ -46,15 +46,15 @@ def told(level: str, *moves: str, strategy: str = "") -> PostmortemSummary:
 
 
 def last_seat() -> Level:
-    """The edition in which all cables go down at once, and stay down."""
+    """Return the edition in which all links go down at once and stay down."""
     level = find_edition("the-last-seat", "1eff9480a27cc339")
     assert level is not None
     return level
 
 
 @pytest.mark.slow
-def test_a_move_that_led_to_the_loss_is_named_first() -> None:
-    """The promotion during the cut, what became of it, and what the night comes to without it."""
+def test_move_that_caused_the_loss_is_named_first() -> None:
+    """With its mechanism, and the score without it."""
     lines = told("two-rooms", "19s promote n2")
     alone = run_level(find_level("two-rooms")).result.score
     assert lines.happened == (
@@ -76,8 +76,7 @@ def test_a_move_that_led_to_the_loss_is_named_first() -> None:
 
 
 @pytest.mark.slow
-def test_a_broken_contract_comes_first_with_the_move_that_broke_it() -> None:
-    """Whatever else was lost, and whatever other moves there were: no score buys it back."""
+def test_broken_contract_is_named_first_with_the_move_that_broke_it() -> None:
     lines = told("the-leap", "page 1 + 5s force c5")
     assert lines.happened == tr("summary.move-led", move=tr("summary.move-at", move="force c5", at="0:16")) + " " + tr(
         "summary.copies-differ"
@@ -91,8 +90,8 @@ def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
     assert QuotableText(lines.advice).startswith(quote("advice.another-wins"))
 
 
-def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
-    """And what to look for, but neither the node to ask nor the move."""
+def test_idle_loss_names_the_fault_and_the_affected_group() -> None:
+    """The advice hints, but names neither the node nor the move."""
     lines = told("first-cut")
     assert lines.happened == (
         tr("summary.fault", at="0:12", fault=tr("faults.cut-off-from", side="n3", other="n1 and n2", count=1))
@@ -107,7 +106,7 @@ def test_an_idle_loss_names_the_fault_and_whom_it_hurt() -> None:
 
 
 @pytest.mark.slow
-def test_who_ran_out_of_a_share_is_told_who_had_plenty() -> None:
+def test_advice_for_an_exhausted_share_names_a_node_with_plenty() -> None:
     level = last_seat()
     lines = summarize_run(level, run_level(level))
     assert QuotableText(lines.advice).startswith(quote("advice.ran-out", short="n2", rich="n3"))
@@ -123,8 +122,7 @@ def test_the_best_runs_move_is_suggested_if_one_transfer_of_shares_does_not_help
 
 
 @pytest.mark.slow
-def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
-    """Whoever chose it is told so, and finds the other one alone; whoever plays one that can win is not sent away."""
+def test_only_an_unwinnable_strategy_gets_advice_to_change_it() -> None:
     assert told("first-cut", strategy="pb-async").advice == (
         quote("advice.another-wins")
         + " "
@@ -136,28 +134,28 @@ def test_a_strategy_that_cannot_win_is_there_to_be_seen() -> None:
 
 
 @pytest.mark.slow
-def test_no_strategy_is_recommended_for_a_night_that_it_was_not_seen_to_win() -> None:
-    """No copy reaches another one from its beginning to its end."""
+def test_no_strategy_is_recommended_without_a_winning_replay() -> None:
+    """All replicas are partitioned from each other for the whole shift."""
     level = find_level("first-cut")
     hopeless = replace(level, faults=(replace(level.faults[0], at=0, for_us=None, target="n1 | n2 | n3", chance=None),))
     alone = run_level(hopeless, strategy="pb-async")
     assert summarize_run(hopeless, alone).advice == explain_unwinnable_offer(alone.result)
 
 
-def test_a_preset_of_the_strategy_is_nothing_to_try() -> None:
-    """Nobody can turn it: after three seconds too it is the strategy that is to be another."""
+def test_fixed_preset_is_not_suggested_as_a_knob_to_change() -> None:
+    """Even for a run stopped after three seconds, the advice is another strategy."""
     run = run_level(find_level("first-cut"), strategy="pb-async", until_us=3_000_000)
     assert QuotableText(summarize_run(find_level("first-cut"), run).advice).startswith(quote("advice.another-wins"))
 
 
 @pytest.mark.slow
-def test_moves_that_win_with_another_strategy_are_right() -> None:
+def test_advice_says_when_the_same_moves_win_with_another_strategy() -> None:
     moves = ("45.5s promote n2", "46s route north n2")
     assert told("two-rooms", *moves, strategy="pb-sync").advice == tr("advice.same-moves-win")
 
 
-def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
-    """Of two faults the second: without it there is hardly any impact, and the first came nearer to its start."""
+def test_summary_blames_the_fault_that_caused_the_harm() -> None:
+    """It is the second of two, although the first began nearer to the start of the harm."""
     assert QuotableText(told("two-rooms").happened).startswith(
         quote("summary.fault", at="0:46", fault=quote("faults.crash-past", target="n1"))
         + " "
@@ -168,13 +166,12 @@ def test_the_fault_that_is_named_is_the_one_that_did_it() -> None:
 
 
 @pytest.mark.slow
-def test_the_right_move_that_came_late_is_said_to_be_right() -> None:
+def test_correct_but_late_move_is_called_too_late() -> None:
     assert told("first-cut", "36s route eu n1").advice == tr("summary.too-late")
 
 
 @pytest.mark.slow
-def test_a_win_says_which_moves_it_needed() -> None:
-    """Each of them: without either of two the night is lost."""
+def test_win_names_the_moves_that_it_needed() -> None:
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2")
     assert lines.happened == (
         tr("summary.kept")
@@ -197,13 +194,13 @@ def test_moves_of_one_second_share_their_time() -> None:
 
 
 @pytest.mark.slow
-def test_several_groups_share_the_word_for_their_requests() -> None:
+def test_cost_sentence_joins_several_groups() -> None:
     cost = QuotableText(told("two-rooms", "49s promote n2", "50s route north n2").cost)
     assert quote("summary.of-group", group="SOUTH") + " and " + quote("summary.of-next-group", group="NORTH") in cost
 
 
 @pytest.mark.slow
-def test_one_request_short_of_a_star_is_one_request() -> None:
+def test_one_request_short_of_a_star_is_in_the_singular() -> None:
     level, moves = find_level("two-rooms"), ("47s promote n2", "48s route north n2")
     wanted = run_level(level, moves=moves).result.score + 1
     level = load_text(re.sub(r"stars: \[(\d+), \d+\]", rf"stars: [\1, {wanted}]", level.source))
@@ -212,8 +209,8 @@ def test_one_request_short_of_a_star_is_one_request() -> None:
 
 
 @pytest.mark.slow
-def test_what_was_prevented_is_not_what_happened_anyway() -> None:
-    """America runs dry with the move and without it, and that is the most of either night. The move saved Europe."""
+def test_prevented_harm_excludes_harm_that_happened_anyway() -> None:
+    """America runs out with or without the move, and that is the largest harm. The move saved Europe."""
     level, moves = last_seat(), ("33s rebalance n3 n2 115", "34s rebalance n1 n2 70")
     run, without = (run_level(level, seed="NETA8", moves=made) for made in (moves, moves[1:]))
     (ours, *_), (anyway, prevented) = ranked_impacts(run), ranked_impacts(without)
@@ -223,14 +220,13 @@ def test_what_was_prevented_is_not_what_happened_anyway() -> None:
     assert anyway.description not in said
 
 
-def test_a_harm_that_was_only_lessened_is_told_with_both_counts() -> None:
+def test_reduced_harm_is_given_with_both_counts() -> None:
     moves = ("45.5s promote n2", "46s route north n2")
     own = next(it.count for it in ranked_impacts(run_level(find_level("two-rooms"), moves=moves)) if it.kind == "north")
     assert quote("summary.against-yours", count=own) in QuotableText(told("two-rooms", *moves).prevented)
 
 
-def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
-    """Nobody felt anything in it."""
+def test_prevented_harm_can_be_only_a_broken_contract() -> None:
     calm = run_level(replace(find_level("two-rooms"), faults=(), duration_us=5_000_000))
     lost = replace(calm, result=replace(calm.result, outcome=RunOutcome.LOST, contracts={"no-split-brain": "broken"}))
     told = QuotableText(
@@ -240,8 +236,8 @@ def test_a_night_that_only_a_contract_would_have_lost_is_told_too() -> None:
 
 
 @pytest.mark.slow
-def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
-    """Moves that changed nothing are still moves."""
+def test_three_star_summary_gives_the_gap_to_the_best_run() -> None:
+    """Moves without effect still count as moves."""
     lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
     assert lines.advice == join_sentences(
         tr("verdict.behind-the-best", count=10),
@@ -252,7 +248,7 @@ def test_after_all_stars_it_says_how_far_the_best_run_is() -> None:
 
 
 @pytest.mark.parametrize("half", ["uptime", "truth"])
-def test_where_no_count_says_what_the_best_run_does_better_its_better_half_does(half: str) -> None:
+def test_comparison_falls_back_to_the_better_budget_if_no_count_differs(half: str) -> None:
     level = small_level("raft", duration="3s")
     best = run_level(level).result
     own = replace(best, score=best.score - 3, **{half: replace(getattr(best, half), points=0)})
@@ -261,7 +257,7 @@ def test_where_no_count_says_what_the_best_run_does_better_its_better_half_does(
     )
 
 
-def test_all_stars_are_compared_before_the_night_is_played_again(monkeypatch) -> None:
+def test_three_star_comparison_needs_no_rerun(monkeypatch) -> None:
     level = find_level("two-rooms")
     result = run_level(level, moves=("45.5s promote n2", "46s route north n2")).result
     monkeypatch.setattr("capgame.views.postmortem.summary.rerun_night", None)
@@ -287,16 +283,15 @@ score: {uptime: 50%, weights: {add: 2}}
 """
 
 
-def test_a_harm_is_told_as_what_it_did_to_somebody() -> None:
-    """In the words of the workload, with what an operation counts where that is not one."""
+def test_cost_uses_the_terms_and_weights_of_the_workload() -> None:
     carts = load_text(CARTS)
     cost = QuotableText(summarize_run(carts, run_level(carts), 0).cost)
     assert quote("workloads.resurrected-item") in cost
     assert tr("summary.weight", what=tr_term("adds"), weight=2) in cost
 
 
-def test_each_thing_that_it_cost_has_a_sentence_of_its_own() -> None:
-    """A list of groups has an "and" already."""
+def test_each_cost_has_its_own_sentence() -> None:
+    """A list of groups already contains an "and"."""
     wrong = next(
         it for it in ranked_impacts(run_level(find_level("two-rooms"), moves=["19s promote n2"])) if it.is_wrong_answer
     )
@@ -304,8 +299,7 @@ def test_each_thing_that_it_cost_has_a_sentence_of_its_own() -> None:
 
 
 @pytest.mark.slow
-def test_the_next_star_says_how_little_is_missing() -> None:
-    """The number is exact: the score with so many fewer reaches the star."""
+def test_next_star_advice_gives_the_exact_shortfall() -> None:
     level = find_edition("odd-one-out", "1b269db4d5f60b4a")
     assert level is not None
     moves = ("13.8s route a n3", "40.5s route a home", "51s transfer n1")
@@ -313,7 +307,7 @@ def test_the_next_star_says_how_little_is_missing() -> None:
     assert QuotableText(lines.advice).startswith(quote("summary.star-served", wanted=840, stars="★★★", count=46))
 
 
-def test_what_the_next_star_takes_is_known_before_what_saved_the_night() -> None:
+def test_next_star_advice_is_already_in_the_preliminary_summary() -> None:
     level = find_level("two-rooms")
     result = run_level(level, moves=("49s promote n2", "50s route north n2")).result
     early = preliminary_summary(level, result).advice
@@ -322,7 +316,7 @@ def test_what_the_next_star_takes_is_known_before_what_saved_the_night() -> None
     assert summarize_result(level, result).advice == early
 
 
-def test_a_night_is_played_again_once_for_its_first_lines_and_for_all(monkeypatch) -> None:
+def test_preliminary_and_full_summaries_share_one_rerun(monkeypatch) -> None:
     level, plays = small_level("raft", duration="3s"), []
     result = run_level(level).result
     for module in ("postmortem.summary", "analysis.root_cause"):
@@ -335,7 +329,7 @@ def test_a_night_is_played_again_once_for_its_first_lines_and_for_all(monkeypatc
 
 
 @pytest.mark.slow
-def test_a_loss_is_advised_on_before_any_replay_and_again_after_one(monkeypatch) -> None:
+def test_loss_gets_advice_before_any_replay_and_refined_advice_after_one(monkeypatch) -> None:
     """Both are about the rush that spent the budget, though the fireworks cost more."""
     level, runs, real = find_level("chain-gang"), [], RunChoices.run
     moves = ["18s reconfigure n1 n2 n4", "19s route c n1"]
@@ -362,7 +356,7 @@ def test_the_first_advice_is_about_a_broken_contract_or_a_strategy_that_cannot_w
 
 
 @pytest.mark.slow
-def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named() -> None:
+def test_comparison_names_a_move_kind_that_only_the_best_run_makes() -> None:
     level = find_level("two-rooms")
     best = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
     lacking = run_level(level, moves=("45.5s promote n2",))
@@ -371,14 +365,14 @@ def test_a_kind_of_move_that_the_best_run_makes_and_a_lesser_win_lacks_is_named(
     )
 
 
-def test_sooner_is_told_with_its_moves_where_it_gains() -> None:
+def test_comparison_says_sooner_where_earlier_moves_gain() -> None:
     lines = told("two-rooms", "49s promote n2", "50s route north n2")
     moves = join_names([tr("common.quoted", move=move) for move in ("promote n2", "route north n2")])
     assert quote("verdict.sooner", moves=moves, at="0:49", count=3) in QuotableText(lines.advice)
 
 
 @pytest.mark.slow
-def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
+def test_comparison_does_not_say_sooner_if_the_amount_mattered() -> None:
     """Both are in time for the rush, and one moves too few seats."""
     level = last_seat()
     best, run = (
@@ -390,7 +384,7 @@ def test_sooner_is_not_told_where_the_amount_made_the_difference() -> None:
     assert quote("verdict.sooner") not in said
 
 
-def test_sooner_is_not_told_where_the_first_answer_was_in_time_and_wrong() -> None:
+def test_comparison_does_not_say_sooner_if_the_first_move_was_timely_but_wrong() -> None:
     """Moved forward, the correction is in time as well; yet the best run gains nothing by being early."""
     text = every_verb.level(
         "majority", faults=("at: 10s, for: 8s, cut: n1 n2 n3 | n4 n5, page: 10m",), duration="20s"
@@ -406,8 +400,8 @@ PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-roo
 
 
 @pytest.mark.parametrize("name", sample_cases(PLAYS, 3))
-def test_whatever_was_played_is_told_in_three_short_lines(name: str) -> None:
-    """Whole sentences that a small terminal has room for; a loss leaves a question or a direction, and no mere fact."""
+def test_every_play_gets_three_short_summary_lines(name: str) -> None:
+    """After a loss, the advice is a question or a direction, not only a fact."""
     level, play = PLAYS[name]
     lines = told(level, *play.moves, strategy=play.strategy)
     for line in (lines.happened, lines.cost, lines.advice):
@@ -423,13 +417,13 @@ def test_whatever_was_played_is_told_in_three_short_lines(name: str) -> None:
     )
 
 
-def test_a_fault_in_the_middle_of_a_sentence_has_no_capital() -> None:
+def test_fault_is_not_capitalized_mid_sentence() -> None:
     slow = small_level("raft", faults=("at: 1s, link: us <-> eu, delay: 2s",), duration="6s")
     delayed = tr("faults.messages-delay", road=tr("faults.between", sides="US and EU"))
     assert quote("summary.fault", fault=delayed) in QuotableText(summarize_run(slow, run_level(slow)).happened)
 
 
-def test_who_has_beaten_the_reference_is_not_told_what_it_does_better() -> None:
+def test_run_that_beats_the_reference_is_only_told_its_lead() -> None:
     best = run_level(find_level("first-cut"), moves=("14s route eu n1",))
     fewer = replace(best.result.uptime, in_time=best.result.uptime.in_time - 7)
     ahead = replace(best, result=replace(best.result, score=best.result.score + 7, uptime=fewer))
@@ -439,7 +433,7 @@ def test_who_has_beaten_the_reference_is_not_told_what_it_does_better() -> None:
 
 
 @pytest.mark.slow
-def test_a_star_that_the_reference_misses_too_is_said_to_need_another_night() -> None:
+def test_star_that_the_reference_also_misses_is_said_to_need_another_seed() -> None:
     level = find_level("two-rooms")
     level = load_text(re.sub(r"stars: \[(\d+), \d+\]", r"stars: [\1, 999]", level.source))
     run = run_level(level, moves=("45.5s promote n2", "46s route north n2"))
@@ -454,8 +448,8 @@ LONELY = ("14s tune r 1", "19s tune w 1")  # what a night needs on which n4 is a
 
 
 @pytest.mark.slow
-def test_a_write_that_nobody_wrote_over_did_not_lose_to_a_timestamp() -> None:
-    """Every key is written once here. Nor is the knob that wins the level one to change."""
+def test_write_that_was_never_overwritten_is_not_blamed_on_timestamps() -> None:
+    """Every key is written once. The advice must not change the winning knob either."""
     run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY, until_us=50_000_000)
     lines = summarize_run(DISK, run, 0)
     assert quote("mechanisms.lost-disk", by="n5") in QuotableText(lines.happened)
@@ -463,7 +457,7 @@ def test_a_write_that_nobody_wrote_over_did_not_lose_to_a_timestamp() -> None:
 
 
 @pytest.mark.slow
-def test_writes_that_went_with_two_disks_name_both() -> None:
+def test_writes_lost_with_two_disks_name_both_nodes() -> None:
     """Neither node had acknowledged most of them."""
     run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY)
     lost = ranked_impacts(run)[0]
@@ -477,7 +471,7 @@ def test_writes_that_went_with_two_disks_name_both() -> None:
 
 
 @pytest.mark.slow
-def test_a_write_that_was_written_over_lost_to_a_timestamp() -> None:
+def test_overwritten_write_is_blamed_on_timestamps() -> None:
     carts = load_text(
         CARTS.replace("siblings", "lww, r: 1, w: 1").replace("weights: {add: 2}", "prices: {stale-read: 0.001}")
     )
@@ -485,8 +479,8 @@ def test_a_write_that_was_written_over_lost_to_a_timestamp() -> None:
 
 
 @pytest.mark.slow
-def test_a_move_that_hardly_mattered_is_not_blamed() -> None:
-    """Without it the same customers wait in vain instead of being refused, for three points more."""
+def test_move_with_negligible_effect_is_not_blamed() -> None:
+    """Without it the same clients time out instead of being refused, for three more points."""
     run = run_level(DISK, strategy="strict", seed="SAWE5", moves=("11s route right n1", "12s route right n5"))
     lines = summarize_run(DISK, run)
     assert "route" not in lines.happened + lines.advice

@@ -84,12 +84,12 @@ def explained(level, offer, *moves, **how):
         ({"fault": ""}, "crdt", (), "paid-in-consistency"),
     ],
 )
-def test_the_sentence_follows_from_what_happened(level, offer, moves, sentence):
+def test_theorem_sentence_matches_the_run(level, offer, moves, sentence):
     _, explanation = explained(small(**level), offer, *moves)
     assert quote(f"tradeoff.{sentence}") in QuotableText(explanation.theorem)
 
 
-def test_the_sentence_counts_the_requests_that_the_partition_cost():
+def test_theorem_sentence_counts_the_requests_that_the_partition_cost():
     result, explanation = explained(small(), "raft")
     unanswered = result.uptime.refused + result.uptime.unanswered
     counted = next(int(word) for word in explanation.theorem.split() if word.isdigit())
@@ -106,7 +106,7 @@ def test_failures_outside_the_partition_are_not_blamed_on_the_theorem():
 
 
 @pytest.mark.slow
-def test_a_read_that_misses_a_write_from_the_partition_counts_as_the_partition_s():
+def test_read_that_misses_a_write_from_the_partition_is_attributed_to_it():
     result, explanation = explained(find_level("scan-now-ask-later"), "strict", "page 1 + 1s tune w 1")
     assert result.anomalies
     assert quote("tradeoff.gave-up-both") in QuotableText(explanation.theorem)
@@ -143,13 +143,13 @@ def test_a_run_that_was_left_before_the_cut_had_no_partition():
         ({"model": "eventual"}, "crdt", "none-weak", FailureMode.NONE),
     ],
 )
-def test_the_customer_is_one_whom_the_run_failed(level, offer, sentence, harm):
+def test_example_customer_is_one_whom_the_run_failed(level, offer, sentence, harm):
     customer = explained(small(**level), offer)[1].customer
     assert quote(f"tradeoff.customer-{sentence}") in QuotableText(customer.sentence)
     assert customer.harm is harm
 
 
-def test_the_customer_is_the_one_of_a_broken_contract():
+def test_example_customer_comes_from_the_broken_contract():
     result, explanation = explained(find_level("sold-out"), "crdt")
     assert quote("tradeoff.customer-oversold") in QuotableText(explanation.customer.sentence)
     assert result.by_kind["oversold"][0].sentence in explanation.customer.evidence
@@ -168,7 +168,7 @@ LATE_WIN = "{name: late, strategy: raft, moves: [4s route eu n1], expect: [outco
         (f"{{name: a mistake, {ROUTE}, expect: [outcome is lost]}}", PlaySource.ALONE, []),
     ],
 )
-def test_a_rival_plays_the_players_night_with_the_best_play_known(plays, played, moves):
+def test_rival_uses_the_same_seed_and_the_best_known_play(plays, played, moves):
     level = small(NODES_ONLY, plays=plays)
     point = run_rival(level, "", "raft", "MANGO")
     expected = run_level(level, strategy="raft", seed="MANGO", moves=moves).result
@@ -259,14 +259,14 @@ def test_the_theorem_is_not_blamed_for_an_empty_stock_or_a_bad_merge(name, offer
     ("offer", "moves", "sentence"),
     [("loose", [], "missing"), ("strict", ["page 1 + 1s tune r 1"], "wrong"), ("majority", [], None)],
 )
-def test_a_loss_is_put_down_to_the_response_only_if_the_strategy_wins_that_night(offer, moves, sentence):
+def test_loss_is_blamed_on_the_moves_only_if_the_strategy_can_win_that_seed(offer, moves, sentence):
     view, text = debrief("scan-now-ask-later", offer, *moves)
     assert view.lost_by_response == bool(sentence)
     assert not sentence or quote(f"tradeoff.response-{sentence}", offer=offer) in QuotableText(text)
 
 
 @pytest.mark.slow
-def test_the_offers_say_what_a_night_is_where_their_names_leave_room():
+def test_offer_row_explains_the_same_night_if_there_is_room():
     assert tr("tradeoff.same-night-explained") in debrief("sold-out", "raft")[1]
     offer_row = debrief("one-cart-two-phones", "crdt")[1].splitlines()[-3]
     assert tr("tradeoff.same-night-with") in offer_row

@@ -1,4 +1,4 @@
-"""A fault that is `unseen`: symptoms first, the cause by a probe or by waiting."""
+"""An `unseen` fault shows its symptoms first, and its cause after a probe or a delay."""
 
 import re
 from dataclasses import replace
@@ -67,13 +67,13 @@ def at(seconds, fault, *moves):
 
 
 def causes(seen):
-    """All that a map could say of what is wrong."""
+    """Return every sign of a fault that the map could show."""
     marked = [node.name for node in seen.nodes if node.state != "ok" or node.disk or node.clock_us]
     return [*marked, *seen.cuts, *seen.noise, *seen.faults]
 
 
 @pytest.mark.parametrize("fault", FAULTS)
-def test_it_is_on_no_map_until_its_time_is_up(fault):
+def test_unseen_fault_is_hidden_until_its_delay_is_over(fault):
     early, late = build_shift_view(at(7, fault)), build_shift_view(at(8, fault))
     assert early.unseen
     assert not causes(early)
@@ -83,7 +83,7 @@ def test_it_is_on_no_map_until_its_time_is_up(fault):
 
 
 @pytest.mark.parametrize(("fault", "finding"), FAULTS.items())
-def test_a_probe_of_its_machine_finds_it_and_says_what_it_is(fault, finding):
+def test_probe_of_the_node_reveals_the_fault(fault, finding):
     seen = build_shift_view(at(5, fault, "4s probe n1"))
     assert not seen.unseen
     assert causes(seen)
@@ -91,11 +91,11 @@ def test_a_probe_of_its_machine_finds_it_and_says_what_it_is(fault, finding):
 
 
 def with_more(*faults):
-    """The first of them with the level's page, the others beside it."""
+    """Return YAML for several faults, of which only the first has the level's page."""
     return faults[0] + "".join(f"}}\n  - {{at: 2s, unseen: 6s, {one}" for one in faults[1:])
 
 
-def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
+def test_probe_reports_the_worst_first_and_omits_the_delay_of_a_cut_link():
     faults = with_more("link: n1 <-> n2, delay: 300ms", 'link: "c:b -> n1", loss: 15%', "cut: n1 | *")
     ((_, said),) = at(5, faults, "4s probe n1").cluster.news
     cut_off = tr("faults.found-cut-off", peers="n2 and n3", count=2)
@@ -105,7 +105,7 @@ def test_a_probe_tells_the_worst_first_and_no_more_of_a_link_that_is_cut():
     assert said.startswith(tr("console.seen-up", node="n1", role=role, trouble=f"{cut_off}; {bad}"))
 
 
-def test_a_probe_tells_links_apart_by_what_it_measures_on_them():
+def test_probe_reports_each_link_with_its_own_measurements():
     faults = with_more("link: n2 -> n1, delay: 7s", "link: n2 <-> n3, delay: 150ms, loss: 10%")
     ((_, said),) = at(5, faults, "4s probe n2").cluster.news
     far, near = (tr("faults.figure-trip", time=time) for time in ("7,010 ms", "302 ms"))
@@ -114,19 +114,19 @@ def test_a_probe_tells_links_apart_by_what_it_measures_on_them():
     assert tr("faults.found-slow-link", peers="n3", count=1, figures=lossy) in said
 
 
-def test_links_that_suffer_alike_are_one_clause_in_the_cluster_s_order():
+def test_equally_degraded_links_share_a_clause_in_cluster_order():
     faults = with_more("link: n2 <-> n3, delay: 100ms", "link: n2 <-> n1, delay: 100ms")
     ((_, said),) = at(5, faults, "4s probe n2").cluster.news
     trips = tr("faults.figure-trip", time="202–210 ms")
     assert tr("faults.found-slow-link", peers="n1 and n3", count=2, figures=trips) in said
 
 
-def test_a_probe_names_machines_before_customers():
+def test_probe_lists_nodes_before_clients():
     ((_, said),) = at(5, "cut: a | b", "4s probe n1").cluster.news
     assert f"n2, n3 and {tr('faults.customers', group='b')}" in said
 
 
-def test_faults_that_slow_every_link_between_them_are_named_as_one():
+def test_faults_that_together_slow_every_link_share_one_label():
     faults = with_more("link: n1 <-> n2, delay: 35ms", "link: n3 <-> *, delay: 190ms")
     assert {one.label for one in build_shift_view(at(5, faults, "4s probe n1")).faults} == {
         tr("faults.every-delay-label")
@@ -140,13 +140,13 @@ def test_a_probe_elsewhere_or_too_early_finds_nothing():
     assert build_shift_view(at(6, "disk-full: n1", "0s probe n1")).unseen
 
 
-def test_a_dead_and_a_paused_machine_are_silent_alike():
+def test_crashed_and_paused_nodes_look_the_same():
     dead, paused = (build_shift_view(at(5, f"{word}: n1")).nodes[0] for word in ("crash", "pause"))
     assert dead == paused
     assert dead.seen_us_ago == 3 * S
 
 
-def test_the_clock_stops_for_what_is_found():
+def test_clock_pauses_when_a_fault_is_found():
     stops = AutoPause(default_options())
     assert stops.next_page_time(at(4, "disk-full: n1", "4s probe n1"), 14 * S) == 5 * S
     probed = at(5, "disk-full: n1", "4s probe n1")
@@ -157,27 +157,27 @@ def test_the_clock_stops_for_what_is_found():
 
 
 @pytest.mark.parametrize(("then", "stops"), [("a | b", False), ("n2 | n3", True)])
-def test_a_finding_that_a_visible_fault_has_overtaken_does_not_stop_the_clock(then, stops):
+def test_finding_superseded_by_a_visible_fault_does_not_pause(then, stops):
     session = at(8, f"cut: n1 | n2}}\n  - {{at: 5s, cut: {then}")
     assert session.service.has_failing_clients
     assert (AutoPause(default_options()).check_page(session) is not None) is stops
     assert any(line.text == quote("console.found") for line in session.log.lines)
 
 
-def test_a_finding_is_only_a_line_of_the_pager_while_everybody_is_served():
+def test_finding_does_not_pause_while_everybody_is_served():
     session = at(8, "slow: n1, factor: 2")
     assert AutoPause(default_options()).check_page(session) is None
     assert session.log.lines[-1].text == quote("console.found")
 
 
 @pytest.mark.parametrize(("lasts", "told"), [("3s", False), ("7s", True)])
-def test_its_end_is_told_only_if_it_was_found(lasts, told):
+def test_fault_end_is_reported_only_if_the_fault_was_found(lasts, told):
     lines = [line.text for line in at(10, f"slow: n1, factor: 2, for: {lasts}").log.lines]
     assert (tr("faults.slow-over", target="n1", count=1) in lines) is told
 
 
 @pytest.mark.parametrize("fault", [*FAULTS, "link: c:a -> [n2 n3], loss: 5%", "link: n1 <-> *, loss: 5%"])
-def test_the_pager_tells_of_it_and_of_its_end_in_words(fault):
+def test_pager_describes_the_fault_without_target_syntax(fault):
     key, _, rest = fault.partition(": ")
     target, comma, options = rest.partition(",")
     text = LEVEL % f'{key}: "{target.strip(chr(34))}"{comma}{options}, for: 7s'
@@ -186,34 +186,34 @@ def test_the_pager_tells_of_it_and_of_its_end_in_words(fault):
     assert not [line.text for line in lines if re.search(r"->|-/|\*|\[|c:a", line.text)]
 
 
-def test_setting_a_right_clock_is_no_free_probe():
+def test_clock_move_on_a_correct_clock_is_accepted_and_reveals_nothing():
     (record,) = at(5, "clock: n1, jump: 30s", "4s clock n2").operator.records
     assert record.accepted
 
 
-def test_it_pages_only_in_its_author_s_words():
+def test_unseen_fault_pages_only_with_its_authored_text():
     worded = level("crash: n1")
     assert [page.says for page in page_calls(worded)] == [("Something is wrong.",)]
     assert not page_calls(replace(worded, faults=(replace(worded.faults[0], say=""),)))
 
 
-def test_it_changes_nothing_of_the_run():
+def test_unseen_does_not_change_the_digest():
     hidden = level("cut: n1 | *")
     shown = load_bytes(hidden.source.replace("unseen: 6s, ", "").encode(), "unseen.yaml")
     assert run_level(hidden).result.digest == run_level(shown).result.digest
 
 
-def test_a_clock_that_was_set_right_is_blamed_no_more():
+def test_corrected_clock_is_no_longer_blamed():
     session = at(9, "clock: n1, jump: 30s", "4s clock n1")
     assert session.explain(session.service, "n1", 3 * S)
     assert not session.explain(session.service, "n1", 8 * S)
 
 
-def test_its_page_says_that_the_map_does_not_show_it():
+def test_page_says_that_the_fault_is_not_on_the_map():
     assert tr("game.not-on-the-map") in AutoPause(default_options()).check_page(at(4, "disk-full: n1")).message
 
 
-def test_a_fault_that_ends_as_it_would_be_found_stops_no_clock():
+def test_fault_that_ends_as_it_would_be_found_does_not_pause():
     assert AutoPause(default_options()).check_page(at(8, "disk-full: n1, for: 6s")) is None
 
 
@@ -224,13 +224,13 @@ def watched(text, seconds):
 
 
 @pytest.mark.slow
-def test_no_lost_message_and_no_list_of_peers_gives_a_cut_away():
+def test_lost_messages_and_peer_lists_do_not_reveal_an_unseen_cut():
     early, late = (build_shift_view(watched(LEVEL % "cut: n1 | *", seconds)) for seconds in (7, 9))
     assert [any(flight.lost for flight in seen.flights) for seen in (early, late)] == [False, True]
     assert [seen.nodes[0].hears for seen in (early, late)] == [("n2", "n3"), ()]
 
 
-def test_a_wrong_answer_is_told_without_its_reason():
+def test_anomaly_is_shown_without_its_unseen_cause():
     text = (LEVEL % "cut: n1 | *").replace(
         "raft: {leader: n2}", "pb: {is: primary-backup, primary: n2, reads: nearest}"
     )
@@ -242,12 +242,12 @@ def test_a_wrong_answer_is_told_without_its_reason():
     assert early
 
 
-def test_a_step_does_not_stop_where_it_begins():
+def test_single_step_does_not_stop_at_an_unseen_fault():
     texts = LEVEL % "slow: n1, factor: 2", (LEVEL % "slow: n1, factor: 2").replace("unseen: 6s, ", "")
     assert [_has_visible_event(watched(text, 2.1), 19 * S // 10) for text in texts] == [False, True]
 
 
-def test_the_clock_does_not_hurry_while_there_is_something_to_find():
+def test_clock_does_not_fast_forward_while_a_fault_is_unseen():
     text = (LEVEL % "slow: n1, factor: 2").replace("unseen: 6s", "unseen: 8s")
     assert [is_quiet(watched(text, seconds), decision_window_us=4 * S) for seconds in (9, 11)] == [False, True]
 
@@ -261,7 +261,7 @@ def test_headline_timeline_and_blame_agree_whether_a_clock_was_set_right(how, me
     assert (not session.explain(session.service, "n1", session.now)) is mended
 
 
-def test_a_silent_machine_shows_no_epoch():
+def test_silent_node_shows_no_epoch():
     silent, heard = build_shift_view(at(5, "crash: n1")).nodes[:2]
     assert not silent.epoch_letter
     assert heard.epoch_letter
@@ -274,7 +274,7 @@ def test_a_probe_finds_the_full_disk_of_a_machine_that_has_stopped(word):
 
 
 @pytest.mark.parametrize(("node", "rate"), [("n1", "1.5"), ("n2", "60")])
-def test_a_probe_says_how_much_a_machine_can_do_now(node, rate):
+def test_probe_reports_the_current_capacity(node, rate):
     text = (LEVEL % "slow: n1, factor: 40").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
     session = run_level(load_bytes(text.encode(), "slow.yaml"), moves=[f"4s probe {node}"], until_us=5 * S).session
     assert any(quote("console.can-do", rate=rate) in QuotableText(line.text) for line in build_shift_view(session).log)
@@ -283,13 +283,13 @@ def test_a_probe_says_how_much_a_machine_can_do_now(node, rate):
 @pytest.mark.parametrize(
     ("rate", "finding"), [(22, quote("console.load-takes", taken="22", rate="60")), (70, quote("console.is-loaded"))]
 )
-def test_a_probe_says_how_much_a_background_job_takes(rate, finding):
+def test_probe_reports_background_load(rate, finding):
     text = (LEVEL % f"load: n1, rate: {rate}/s").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
     session = run_level(load_bytes(text.encode(), "load.yaml"), moves=["4s probe n1"], until_us=5 * S).session
     assert any(finding in QuotableText(line.text) for line in build_shift_view(session).log)
 
 
-def test_setting_a_clock_does_not_tell_a_right_one_from_one_with_a_wrong_time_server():
+def test_clock_move_does_not_reveal_a_wrong_time_server():
     right, wrong = (at(5, f"clock: {node}, skew: 30s", "4s clock n1").operator.records[0] for node in ("n2", "n1"))
     assert right.why == wrong.why == tr("console.clock-in-step", node="n1")
 
@@ -299,21 +299,21 @@ def test_no_preview_says_that_a_clock_is_right_while_something_is_unseen():
     assert instant_preview(session, "clock n2").sentence == tr("preview.clock-unseen", node="n2")
 
 
-def test_a_probe_that_is_under_way_comes_back_while_the_cluster_settles():
+def test_pending_probe_completes_during_settling():
     text = (LEVEL % "slow: n1, factor: 40").replace("cluster:\n", "cluster:\n  capacity: 60/s\n")
     run = run_level(load_bytes(text.encode(), "slow.yaml"), moves=["4s probe n1"], until_us=4 * S + 1)
     assert run.judged.operator.records[0].done
 
 
 @pytest.mark.parametrize(("refund", "left"), [("", 3), (", refund: off", 2)])
-def test_without_a_refund_a_clock_that_needed_no_setting_costs_what_a_probe_does(refund, left):
+def test_unneeded_clock_move_costs_attention_if_refunds_are_off(refund, left):
     text = (LEVEL % "clock: n2, jump: 30s").replace("[probe, clock]", "[probe, clock]" + refund)
     session = run_level(load_bytes(text.encode(), "paid.yaml"), moves=["4s clock n1"], until_us=5 * S).session
     assert build_shift_view(session).attention.have == left
 
 
 @pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.startswith(("cut", "link", "clock"))])
-def test_a_probe_also_tells_what_is_on_the_map_already(fault):
+def test_probe_also_reports_visible_faults(fault):
     both = f"disk-full: n3}}\n  - {{at: 2s, {fault}"
     ((_, said),) = at(5, both, "4s probe n1").cluster.news
     assert FAULTS[fault] in said
@@ -326,12 +326,12 @@ def test_a_probe_also_tells_what_is_on_the_map_already(fault):
         ("50%", quote("console.drifts-ahead", percent="150", by="1.5 s")),
     ],
 )
-def test_a_probe_tells_how_fast_a_drifting_clock_runs_and_how_far_off_it_is(drift, finding):
+def test_probe_reports_clock_drift_and_offset(drift, finding):
     ((_, said),) = at(5, f"clock: n1, drift: {drift}", "4s probe n1").cluster.news
     assert finding in QuotableText(said)
 
 
-def test_probes_and_the_pager_tell_when_customers_can_reach_a_node_again():
+def test_probe_and_pager_report_when_clients_can_reach_a_node_again():
     session = at(8, 'cut: "c:a -/- n1", for: 4s', "3s probe n1", "6.5s probe n1")
     (_, during), (_, after) = session.cluster.news
     assert tr("faults.found-cut-off", peers=tr("faults.customers", group="a"), count=1) in during

@@ -87,7 +87,9 @@ def test_fencing_before_promoting_is_no_split_brain():
     ("second_epoch", "second_acknowledges", "invoked_us", "split"),
     [(6, False, 30, True), (6, False, 5, False), (4, False, 30, False), (4, True, 30, True)],
 )
-def test_which_acknowledgements_are_a_split_brain(second_epoch, second_acknowledges, invoked_us, split):
+def test_split_brain_is_detected_from_conflicting_acknowledgements(
+    second_epoch, second_acknowledges, invoked_us, split
+):
     checker, history = (
         SplitBrainChecker([Leadership(0, "n1", 5), Leadership(10, "n2", second_epoch)]),
         Recording(key="x"),

@@ -1,4 +1,4 @@
-"""Disks that are wiped: a blank copy vouches for nothing, and what no disk holds any more is lost."""
+"""Wiped disks: an empty replica isn't trusted, and a write that no disk holds is lost."""
 
 from __future__ import annotations
 
@@ -49,13 +49,13 @@ def primaries(run):
     return [reign.node for reign in run.session.cluster.reigns]
 
 
-def test_the_monitor_promotes_a_full_copy_and_not_the_blank_one():
+def test_monitor_promotes_a_full_replica_and_not_the_wiped_one():
     run = played(SURE, wipe("n1"), monitor=ROBOT)
     assert run.result.counts == {}
     assert primaries(run)[1] != "n1"
 
 
-def test_a_blank_copy_counts_again_once_it_was_told_everything():
+def test_wiped_replica_can_be_promoted_once_it_has_caught_up():
     """It is the only one left to take over."""
     run = played(
         SURE,
@@ -69,7 +69,7 @@ def test_a_blank_copy_counts_again_once_it_was_told_everything():
 
 
 @pytest.mark.parametrize("strategy", ["raft", "chain", "primary-backup"])
-def test_what_no_disk_holds_is_lost_though_nobody_answers(strategy):
+def test_write_on_no_disk_is_lost_even_if_no_node_answers(strategy):
     run = played(f"is: {strategy}", wipe("n1 n2 n3"))
     operations = run.session.judge.history.operations
     promised = [op for op in operations if op.f == "write" and op.completion == "ok"]
@@ -80,19 +80,19 @@ def test_what_no_disk_holds_is_lost_though_nobody_answers(strategy):
 
 @pytest.mark.parametrize("workload", WORKLOADS)
 @pytest.mark.parametrize("strategy", ["is: raft", "is: primary-backup, replication: sync"])
-def test_what_one_silent_disk_holds_is_not_lost(strategy, workload):
-    """Also where it has not applied it: it was restarted, and nobody tells it what is committed."""
+def test_write_on_one_unresponsive_disk_is_not_lost(strategy, workload):
+    """Even if that node hasn't applied it, because it restarted and never learns the commit index."""
     run = played(strategy, wipe("n1 n2"), "{at: 4s, for: 1s, crash: n3}", workload=workload)
     assert not any(run.session.service.final_values.values())
     assert run.result.counts == {}
 
 
-def test_a_cluster_without_a_primary_is_at_rest_soon():
+def test_cluster_without_a_primary_settles_quickly():
     assert played("is: primary-backup", wipe("n1")).result.virtual_s <= 14 + 2
 
 
-def test_a_blank_copy_that_answers_alone_does_not_speak_for_a_full_one_that_cannot():
-    """Its reads are stale. The writes are still on n3, and an operator could bring them back."""
+def test_stale_reads_from_a_wiped_replica_do_not_make_writes_lost():
+    """The writes are still on n3, and an operator could recover them."""
     text = LEVEL.format(strategy="is: raft, leader: n1", faults=wipe("[n1, n2]"), workload=REGISTERS, monitor="")
     counts = run_level(
         load_text(f"{text}moves: {{budget: 3, allow: [reads]}}\n"), moves=["6s reads n1 stale"]
@@ -102,7 +102,7 @@ def test_a_blank_copy_that_answers_alone_does_not_speak_for_a_full_one_that_cann
 
 
 @pytest.mark.parametrize(("verb", "faults"), [("force", "{at: 5s, crash: n3, disk: wipe}"), ("reconfigure", "")])
-def test_a_node_that_was_left_out_shows_no_split_although_it_was_told_to_read_its_own_copy(verb, faults):
+def test_removed_node_with_stale_reads_causes_no_diverged_or_lost_write(verb, faults):
     text = LEVEL.format(monitor="", strategy="is: raft", workload=REGISTERS, faults=faults)
     level = load_text(text + "moves: {budget: 6, allow: [reads, force, reconfigure]}\n")
     result = run_level(level, moves=["3s reads n3 stale", f"6s {verb} n1 n2"]).result

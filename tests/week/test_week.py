@@ -1,4 +1,4 @@
-"""A week on call, headless: what a seed brings, what carries over, what mornings and debts do, and its code."""
+"""A week on call, headless: its nights, what carries over, mornings, debts and share codes."""
 
 import json
 import re
@@ -42,7 +42,7 @@ RELEASED = Path(__file__).parents[1] / "released"
 
 
 def only(monkeypatch, *troubles, calls=()):
-    """A week of these troubles, one a night."""
+    """Make the week consist of these troubles, one per night."""
 
     def night_of(trouble):
         lags = (0, 0, 0) if trouble.victims else (2 * SECOND, 3 * SECOND, 4 * SECOND)
@@ -54,7 +54,7 @@ def only(monkeypatch, *troubles, calls=()):
 
 
 def played(week, way=0, pick=""):
-    """A night by the runbook: its safe play, or with -1 its fast one."""
+    """Play a night by the runbook: the safe play, or the fast one if `way` is -1."""
     week.begin_night(pick)
     week.play(week.tonight.runbook_scripts[way])
     return week.end_night()
@@ -62,14 +62,14 @@ def played(week, way=0, pick=""):
 
 @cache
 def plainly(trouble, way):
-    """What a play comes to on a Monday of this trouble, with nothing owned: several tests compare with that."""
+    """Return the result of a play on a Monday with this trouble and no improvements."""
     with pytest.MonkeyPatch.context() as patch:
         only(patch, trouble)
         return played(Week("A"), way)
 
 
 def night(week, *moves, pick=""):
-    """One, with these moves at its first page."""
+    """Play one night, with these moves at its first page."""
     week.begin_night(pick)
     week.advance(week.tonight.first_page_us)
     for move in moves:
@@ -80,7 +80,7 @@ def night(week, *moves, pick=""):
 # ── nights
 
 
-def test_every_night_needs_a_new_answer_and_sunday_two():
+def test_every_night_needs_a_different_remedy_and_sunday_has_two():
     for seed in map(pronounceable_seed, range(200)):
         nights = nights_of(seed)
         assert len({one.troubles[0][1].remedy for one in nights[:-1]} | {nights[-1].troubles[1][1].remedy}) == 7
@@ -90,26 +90,26 @@ def test_every_night_needs_a_new_answer_and_sunday_two():
 
 
 @pytest.mark.parametrize("habit", ["restart {primary}", "promote", "route {here} {far}, tune"])
-def test_no_habit_is_a_play_on_two_weekdays(habit):
+def test_no_single_tactic_solves_two_weekdays(habit):
     for seed in map(pronounceable_seed, range(200)):
         firsts = [one.troubles[0][1] for one in nights_of(seed)[:-1]]
         assert sum(habit in f"{one.safe} {one.fast}" for one in firsts) <= 1
 
 
-def test_blind_scripts_name_parts_and_hold_every_play_of_a_weekday():
+def test_blind_scripts_use_roles_and_cover_every_weekday_play():
     assert not [script for script in BLIND_SCRIPTS if re.search(r"\bn\d|\b(us|eu)\b", script)]
     for _, trouble in (one.troubles[0] for seed in map(pronounceable_seed, range(50)) for one in nights_of(seed)[:-1]):
         for play in filter(None, (trouble.safe, trouble.fast)):
             assert play.replace("{sick}", "{beside}").replace("{also}", "{far}") in BLIND_SCRIPTS
 
 
-def test_behind_one_page_there_are_causes_with_different_answers():
+def test_same_page_can_have_causes_with_different_remedies():
     for page in ("silent", "some"):
         assert len({trouble.remedy for trouble in TROUBLES.values() if trouble.page == page}) > 1
 
 
 @pytest.mark.parametrize("edition", EDITIONS.values(), ids=EDITIONS)
-def test_every_trouble_and_improvement_has_its_words(edition):
+def test_every_trouble_and_improvement_has_its_messages(edition):
     for name, trouble in edition.troubles.items():
         assert (
             bool(describe_trouble(name, weeks.NodeRoles.at("n1", {}))),
@@ -121,7 +121,7 @@ def test_every_trouble_and_improvement_has_its_words(edition):
 
 
 @pytest.mark.parametrize("name", WEEKDAYS)
-def test_the_safe_play_spends_uptime_the_fast_one_truth_and_doing_nothing_loses(name, monkeypatch):
+def test_safe_play_costs_uptime_fast_play_costs_correctness_and_idling_loses(name, monkeypatch):
     only(monkeypatch, name)
     safe = plainly(name, 0)
     assert (safe.won, night(Week("A")).won) == (True, False)
@@ -135,13 +135,13 @@ def test_the_safe_play_spends_uptime_the_fast_one_truth_and_doing_nothing_loses(
 @pytest.mark.parametrize(
     ("name", "move"), [("dead-disk", "promote {other}"), ("dead-disk", READ_NEAREST), ("query", "promote {fresh}")]
 )
-def test_a_wrong_answer_costs_truth_and_loses_the_night(name, move, monkeypatch):
+def test_wrong_move_costs_correctness_and_loses_the_night(name, move, monkeypatch):
     only(monkeypatch, name)
     booked = night(Week("A"), move)
     assert (booked.won, booked.cost.truth > 0) == (False, True)
 
 
-def test_a_restart_is_told_as_one_and_brings_back_no_machine_without_power(monkeypatch):
+def test_restart_is_logged_as_a_boot_and_does_not_fix_a_power_cut(monkeypatch):
     only(monkeypatch, "crash", "blackout")
     week = Week("A", watched=True)
     primary = played(week).aim.primary
@@ -157,7 +157,7 @@ def test_a_restart_is_told_as_one_and_brings_back_no_machine_without_power(monke
     assert not week.end_night().won
 
 
-def test_spared_uptime_pays_for_wrong_answers():
+def test_uptime_under_par_can_offset_wrong_answers():
     pars = ((150, 4), (50, 44))
     costs = [(150, 4), (120, 9), (20, 49), (151, 0), (120, 10), (20, 50)]
     assert [weeks.NightCost(*cost).within(pars, trades=True) for cost in costs] == [True] * 3 + [False] * 3
@@ -165,7 +165,7 @@ def test_spared_uptime_pays_for_wrong_answers():
 
 
 @pytest.mark.slow
-def test_whoever_does_as_well_as_the_runbook_makes_par_however_low_the_table_has_it(monkeypatch):
+def test_matching_the_runbook_makes_par_even_if_the_table_is_stricter(monkeypatch):
     monkeypatch.setitem(TROUBLES, "door", replace(TROUBLES["door"], par=((40, 0),)))
     only(monkeypatch, "door")
     other_node, slow = night(Week("A"), "route {here} {other}", SLOPPY_QUORUM), Week("A")
@@ -175,7 +175,7 @@ def test_whoever_does_as_well_as_the_runbook_makes_par_however_low_the_table_has
     assert other_node.par == played(Week("A")).par
 
 
-def test_no_early_move_gets_round_a_second_trouble(monkeypatch):
+def test_early_move_does_not_avoid_a_second_trouble(monkeypatch):
     only(monkeypatch, "rollout")
     both = night(Week("A"), "drain {sick}", "drain {also}")
     assert (both.won, both.aim.also) == (False, both.aim.other)
@@ -197,7 +197,7 @@ def test_the_page_says_how_many_orders_a_failover_loses(monkeypatch):
     assert quote("week.page.lacks", count=booked.lost_orders, node=fresh) in QuotableText(page)
 
 
-def test_the_console_opens_with_each_nights_page_and_attention_is_full_again(monkeypatch):
+def test_console_opens_at_each_page_with_full_attention(monkeypatch):
     only(monkeypatch, "blackout", "cable")
     week = Week("A")
     first = night(week, "promote {far}", "route {here} {far}")
@@ -209,7 +209,7 @@ def test_the_console_opens_with_each_nights_page_and_attention_is_full_again(mon
     assert week.submit(READ_NEAREST).accepted
 
 
-def test_one_budget_pays_for_all_nights_and_then_customers_count_half(monkeypatch):
+def test_nights_share_one_budget_and_score_half_once_it_is_spent(monkeypatch):
     only(monkeypatch, "freeze", "freeze")
     week = Week("A")
     first, second = night(week), night(week)
@@ -243,7 +243,7 @@ def test_a_deposed_primary_that_boots_is_no_split_brain(monkeypatch):
         ("tracing", "freeze", 0), ("upkeep", "freeze", -1), ("colleague", "freeze", -1),
     ],
 )  # fmt: skip
-def test_an_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypatch):
+def test_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypatch):
     only(monkeypatch, trouble)
     assert played(Week("A", owned=[name]), way).cost.damage + 5 < plainly(trouble, way).cost.damage
 
@@ -252,7 +252,7 @@ def test_an_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypa
 @pytest.mark.parametrize(
     ("kit", "trouble"), [("circuit", "cable"), ("rollback", "query"), ("rollback", "rollout"), ("hands", "freeze")]
 )
-def test_a_kit_ends_a_trouble_of_its_field_once(kit, trouble, monkeypatch):
+def test_kit_ends_one_matching_trouble_and_is_used_up(kit, trouble, monkeypatch):
     only(monkeypatch, "door" if kit == "hands" else "crash", trouble, trouble)
     week = Week("A", owned=[kit])
     week.begin_night()
@@ -270,20 +270,20 @@ def test_a_kit_ends_a_trouble_of_its_field_once(kit, trouble, monkeypatch):
     assert not week.submit(f"use {kit}").accepted
 
 
-def test_nothing_is_offered_whose_troubles_are_past():
+def test_improvements_are_offered_only_for_troubles_still_to_come():
     for seed in map(pronounceable_seed, range(100)):
         for day in range(1, 7):
             coming = {trouble.id for one in nights_of(seed)[day:] for _, trouble in one.troubles}
             assert all(coming & {*IMPROVEMENTS[name]} for name in morning_offers(seed, day, ()) if IMPROVEMENTS[name])
 
 
-def test_what_is_not_on_offer_is_refused():
+def test_improvement_that_is_not_on_offer_is_rejected():
     with refusal(is_not("robot", "week.on-offer")):
         Week("A").begin_night("robot")
 
 
 @pytest.mark.slow
-def test_repairs_that_are_left_come_due_and_those_that_are_paid_do_not(monkeypatch):
+def test_unpaid_debts_come_due_and_paid_ones_do_not(monkeypatch):
     only(monkeypatch, "cable", "near-door", calls=("n1", "n2", "n3", "n4"))
     week = Week("A")
     left = played(week)
@@ -296,7 +296,7 @@ def test_repairs_that_are_left_come_due_and_those_that_are_paid_do_not(monkeypat
     assert night(by_night, *(debt.fix for debt in left.debts)).debts == ()
 
 
-def test_a_loan_is_attention_now_for_two_wrong_clocks(monkeypatch):
+def test_borrowing_gives_attention_now_and_two_clock_debts(monkeypatch):
     only(monkeypatch, "door")
     week = Week("A")
     week.begin_night()
@@ -308,7 +308,7 @@ def test_a_loan_is_attention_now_for_two_wrong_clocks(monkeypatch):
 
 
 @pytest.mark.slow
-def test_the_story_says_which_morning_saved_which_night_and_dawn_what_each_play_costs(monkeypatch):
+def test_improvement_is_credited_with_the_night_it_saved(monkeypatch):
     only(monkeypatch, "door", "door", "cable")
     monkeypatch.setattr(lifecycle, "morning_offers", lambda *_: ("cable", "watchdog"))
     week = Week("A")
@@ -325,7 +325,7 @@ def test_the_story_says_which_morning_saved_which_night_and_dawn_what_each_play_
 
 
 @pytest.mark.slow
-def test_the_story_follows_a_morning_that_has_made_another_machine_primary(monkeypatch):
+def test_improvement_is_measured_even_if_it_changed_the_primary(monkeypatch):
     only(monkeypatch, "door", "dead-disk", "dead-disk")
     monkeypatch.setattr(lifecycle, "morning_offers", lambda *_: ("robot",))
     week = Week("A")
@@ -339,7 +339,7 @@ def test_the_story_follows_a_morning_that_has_made_another_machine_primary(monke
 # ── the same to the last byte
 
 
-def test_a_trial_leaves_nothing_behind_and_is_the_same_without_fork(monkeypatch):
+def test_trial_leaves_the_week_unchanged_with_or_without_fork(monkeypatch):
     week = Week("A")
     week.begin_night()
     week.advance(week.tonight.first_page_us)
@@ -350,7 +350,7 @@ def test_a_trial_leaves_nothing_behind_and_is_the_same_without_fork(monkeypatch)
 
 
 @pytest.mark.slow
-def test_a_code_verifies_and_its_lines_give_nothing_away():
+def test_week_share_text_verifies_and_has_no_spoilers():
     week = Week("KIWI")
     played(week)
     assert not night(week, "drain n1", "drain n2", pick=week.offers[0]).won
@@ -374,7 +374,7 @@ def test_a_code_verifies_and_its_lines_give_nothing_away():
             weeks.verify_week_code(code, before=forged)
 
 
-def test_a_code_that_claims_more_is_refused():
+def test_week_code_with_an_inflated_score_is_rejected():
     week = Week("A")
     night(week)
     record = WeekRecord("A").updated_from(week)
@@ -384,7 +384,7 @@ def test_a_code_that_claims_more_is_refused():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("edition", "name"), [(1, "KIWI/1"), (2, "KIWI")])
-def test_a_released_week_still_verifies_and_goes_on(edition, name, tmp_path):
+def test_released_week_verifies_and_resumes(edition, name, tmp_path):
     assert run(["replay", str(RELEASED / f"week-{edition}.txt")]) == 0
     shutil.copy(RELEASED / f"week-{edition}.json", tmp_path / "progress.json")
     record = weeks.find_record_to_resume(Progress(tmp_path), "KIWI")
@@ -392,7 +392,7 @@ def test_a_released_week_still_verifies_and_goes_on(edition, name, tmp_path):
     assert (found, found.name, week.edition.number, week.day, week.is_night) == (record, name, edition, 1, True)
 
 
-def test_released_lines_in_chinese_still_verify():
+def test_released_chinese_share_text_verifies():
     assert run(["replay", str(RELEASED / "week-1.zh.txt")]) == 0
 
 
@@ -402,7 +402,7 @@ def test_released_weeks_of_every_trouble_still_verify_and_are_ranked(capsys):
     assert [row["rank"] for row in json.loads(capsys.readouterr().out)["weeks"]] == [1] * 7
 
 
-def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
+def test_code_with_nights_that_are_not_open_yet_is_rejected(monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 21))
     for record in (WeekRecord("2026-12-21", (("", ()),) * 2), WeekRecord("2027-03-01")):
         with pytest.raises(NotVerified, match=quote("week.code.early").pattern):
@@ -412,14 +412,14 @@ def test_nights_that_are_not_open_yet_do_not_verify(monkeypatch):
 # ── dates and the save
 
 
-def test_the_seeds_of_dates_stay_and_differ():
+def test_seeds_of_dated_weeks_are_stable_and_distinct():
     seeds = [weeks.week_seed(str(date(2026, 11, 30) + timedelta(weeks=on))) for on in range(520)]
     assert seeds[:5] == ["SATE9/1", "JENO8/1", "VIJE7/1", "NIWO6/1", _checked_seeds(2)[0]]
     assert len(set(seeds)) == len(seeds)
     assert len(_checked_seeds(2)) >= 104
 
 
-def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, monkeypatch):
+def test_dated_week_started_in_an_earlier_edition_keeps_that_edition(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 29))
     progress = Progress(tmp_path)
     progress.choose(weeks={"2026-12-28/1": '[1,"2026-12-28",[],["",[]],5,null,false,false,"pending",0,"",""]'})
@@ -428,7 +428,7 @@ def test_a_date_that_was_played_in_the_edition_before_stays_that_week(tmp_path, 
     assert (weeks.count_open_nights(record), record.updated_from(weeks.resume_week(record)[0]).late) == (2, False)
 
 
-def test_a_name_says_its_edition_only_where_that_is_not_the_usual_one():
+def test_week_name_shows_its_edition_only_if_it_is_not_the_default():
     names = ["kiwi/1", "kiwi/2", "2026-12-08/1"]
     assert list(map(weeks.parse_week_name, names)) == ["KIWI/1", "KIWI", "2026-12-07"]
     with refusal("week.edition-since", edition=2):
@@ -437,7 +437,7 @@ def test_a_name_says_its_edition_only_where_that_is_not_the_usual_one():
         weeks.parse_week_name("KIWI/9")
 
 
-def test_a_night_opens_on_its_day_and_practice_goes_no_further(tmp_path, monkeypatch):
+def test_night_opens_on_its_day_and_practice_is_limited_to_played_nights(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 23))
     progress, record = Progress(tmp_path), WeekRecord(weeks.parse_week_name("2026-12-22", "--date"))
     assert (record.name, weeks.count_open_nights(record, progress)) == ("2026-12-21", 3)
@@ -451,7 +451,7 @@ def test_a_night_opens_on_its_day_and_practice_goes_no_further(tmp_path, monkeyp
         weeks.parse_week_name("2026-12-28", "--date")
 
 
-def test_a_week_goes_on_from_the_save_in_the_middle_of_a_night(tmp_path):
+def test_week_resumes_from_a_save_in_the_middle_of_a_night(tmp_path):
     week = Week("A")
     night(week)
     week.begin_night(week.offers[0])
@@ -461,13 +461,13 @@ def test_a_week_goes_on_from_the_save_in_the_middle_of_a_night(tmp_path):
     assert (again.tonight.now, again.moves, again.digest) == (week.tonight.now, week.moves, week.digest)
 
 
-def test_what_is_no_week_in_a_save_is_passed_over(tmp_path):
+def test_invalid_week_records_in_a_save_are_skipped(tmp_path):
     progress = Progress(tmp_path)
     progress.choose(weeks={"A": "[1,2]", "B": 7, "C": '[1,"C",[[1]],null,0,null,false,false,"won",1,"",""]'})
     assert weeks.load_records(progress) == []
 
 
-def test_a_week_of_another_edition_is_named_and_stays_in_the_save(tmp_path):
+def test_week_of_an_unknown_edition_is_reported_and_kept_in_the_save(tmp_path):
     progress = Progress(tmp_path)
     weeks.save_record(progress, WeekRecord("KIWI", score=7))
     assert weeks.describe_unreadable_records(progress) == ""
@@ -485,7 +485,7 @@ def test_a_crash_in_a_week_advises_a_command_that_exists():
 
 
 @pytest.mark.soak
-def test_the_policy_that_searches_wins_a_week_that_the_simple_ones_lose():
+def test_searching_policy_wins_a_week_that_simple_policies_lose():
     assert [play_week(Week("VIJE7"), load_policy(name)).won for name in weeks.SHIPPED_POLICIES] == [False, False, True]
 
 
@@ -501,7 +501,7 @@ def test_a_policy_finds_the_slow_region_in_the_page(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_policy_of_ones_own_plays_and_what_it_prints_stays_out_of_the_json(tmp_path, capsys):
+def test_custom_policy_plays_and_its_output_stays_out_of_the_json(tmp_path, capsys):
     (tmp_path / "mine.py").write_text("def page(desk):\n    print(desk.page)\n    desk.move('promote n3')\n")
     assert run(["week", "--seed", "kiwi", "--policy", str(tmp_path / "mine.py"), "--json"]) == 0
     found = json.loads(capsys.readouterr().out)
@@ -517,13 +517,13 @@ def test_a_policy_of_ones_own_plays_and_what_it_prints_stays_out_of_the_json(tmp
         ("def page(desk):\n    desk.move('promot n2')", "promote"),
     ],
 )
-def test_a_policy_that_fails_is_told_why(source, said, tmp_path, capsys):
+def test_policy_error_is_explained(source, said, tmp_path, capsys):
     (tmp_path / "mine.py").write_text(source)
     assert run(["week", "--seed", "A", "--policy", str(tmp_path / "mine.py")]) == 2
     assert said in QuotableText(capsys.readouterr().err)
 
 
-def test_a_policy_for_the_first_edition_finds_its_causes_and_its_debts_in_their_order():
+def test_policy_api_still_supports_the_first_edition():
     assert all(Desk(Week("A")).plays(cause) for cause in EDITIONS[1].troubles)
     week = Week("A/1")
     debts = tuple(weeks.Debt("hints", node, 1) for node in ("n1", "n2", "n3", "n4"))
@@ -533,7 +533,7 @@ def test_a_policy_for_the_first_edition_finds_its_causes_and_its_debts_in_their_
     assert Desk(week).may_help("cable") == [1, 2, 3, 4, 5, 6]
 
 
-def test_an_edition_that_is_spelt_out_reaches_the_screen(monkeypatch):
+def test_explicit_edition_is_passed_to_the_week_screen(monkeypatch):
     opened = []
     monkeypatch.setattr("capgame.cli.commands.week.open_week", lambda _, name: opened.append(name) or 0)
     for seed in ("kiwi", "kiwi/1", "kiwi/2"):
@@ -541,12 +541,12 @@ def test_an_edition_that_is_spelt_out_reaches_the_screen(monkeypatch):
     assert opened == ["KIWI", "KIWI/1", "KIWI/2"]
 
 
-def test_an_edition_that_is_spelt_out_reaches_a_class():
+def test_explicit_edition_is_kept_in_a_class_assignment():
     asked = [Namespace(week=week, level=None, seed=None, seed_per=None) for week in ("kiwi", "kiwi/2")]
     assert [_parse_assignment(options, ()).week for options in asked] == ["KIWI", "KIWI/2"]
 
 
-def test_no_policy_tells_of_nights_that_are_not_open_yet(monkeypatch, capsys):
+def test_policy_cannot_play_nights_that_are_not_open_yet(monkeypatch, capsys):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 23))
     for week in ([], ["--date", "2026-12-22"]):
         assert run(["week", "--policy", "spare", *week]) == 2
@@ -574,7 +574,7 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
 
 
 @pytest.mark.soak
-def test_the_weeks_of_dates_are_fit():
+def test_dated_weeks_pass_the_fitness_check():
     for on in (4,) if SHORT_SOAKS else (4, 5, 40):
         assert is_fit_for_date(
             weeks.run_measurement("check", weeks.week_seed(str(date(2026, 11, 30) + timedelta(weeks=on))))
@@ -582,7 +582,7 @@ def test_the_weeks_of_dates_are_fit():
 
 
 @pytest.mark.soak
-def test_measuring_goes_on_where_it_was_ended(tmp_path, capsys, monkeypatch):
+def test_interrupted_week_measurement_resumes(tmp_path, capsys, monkeypatch):
     if SHORT_SOAKS:  # these two measurements take minutes
         monkeypatch.setattr("capgame.week.measurement.POLICY_WEEKS", 0)
         monkeypatch.setattr("capgame.week.measurement.IMPROVEMENT_WEEKS", 0)
@@ -595,6 +595,6 @@ def test_measuring_goes_on_where_it_was_ended(tmp_path, capsys, monkeypatch):
     assert (path.read_text(), capsys.readouterr().out) == (whole, found)
 
 
-def test_the_first_edition_has_the_budgets_that_it_was_released_with():
+def test_first_edition_keeps_its_released_budgets():
     tally = Week("KIWI/1").session.tally
     assert (int(tally.uptime.size), int(tally.truth.size)) == (509, 100)

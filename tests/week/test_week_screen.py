@@ -1,4 +1,4 @@
-"""A week on the screen: the same as headless, saved all along, with one coffee and one night a day."""
+"""A week on the screen: it matches the headless run, saves continuously, and allows one coffee and one night a day."""
 
 import asyncio
 from datetime import date
@@ -45,7 +45,7 @@ async def to_dawn(player, *, by_the_runbook=True):
 
 
 def a_week_of(tmp_path, name, nights):
-    """In the save, with so many nights left alone."""
+    """Save a week with this many idle nights."""
     week = Week(weeks.week_seed(name))
     for _ in range(nights):
         week.begin_night()
@@ -55,7 +55,7 @@ def a_week_of(tmp_path, name, nights):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("nights", [2, pytest.param(7, marks=pytest.mark.soak)])
-def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
+def test_week_played_on_screen_matches_its_verified_code(nights, tmp_path):
     async def play():
         async with playing(tmp_path, size=(80, 24), first_screen=partial(opening_screen, "KIWI")) as player:
             assert quote("week.brief.budgets") in player.text
@@ -81,7 +81,7 @@ def test_the_screen_plays_the_same_week_as_its_code(nights, tmp_path):
 
 
 @pytest.mark.slow
-async def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_back(tmp_path):
+async def test_night_is_saved_at_each_page_and_move_and_cannot_be_rewound(tmp_path):
     def saved():
         return weeks.load_record(Progress(tmp_path), "KIWI")
 
@@ -101,7 +101,7 @@ async def test_a_night_is_saved_at_its_page_and_with_each_move_and_has_no_way_ba
         assert player.app.screen.week_attempt.week.tonight.now == paged
 
 
-async def test_the_runbook_opens_at_the_page_that_has_rung(tmp_path, monkeypatch):
+async def test_runbook_opens_at_the_current_page(tmp_path, monkeypatch):
     nights = [NightPlan(((4_000_000, TROUBLES["cable"]),), (0, 0, 0), 1)] * 7
     monkeypatch.setattr("capgame.week.lifecycle.nights_of", lambda _: nights)
 
@@ -136,7 +136,7 @@ def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
     assert [move for _, move in weeks.load_record(Progress(tmp_path), "KIWI").tonight.moves] == ["use circuit"]
 
 
-async def test_the_clock_stops_at_a_page_that_was_not_known_when_a_long_frame_began(tmp_path, monkeypatch):
+async def test_clock_stops_at_a_page_that_arises_during_a_long_frame(tmp_path, monkeypatch):
     rollout = TROUBLES["rollout"]
     nights = [
         NightPlan(((2_000_000, rollout), (14_000_000, rollout.follow_up)), (0, 0, 0), 1, victims="beside far")
@@ -155,7 +155,7 @@ async def test_the_clock_stops_at_a_page_that_was_not_known_when_a_long_frame_be
 
 
 @pytest.mark.slow
-def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
+def test_stale_window_continues_from_the_progress_of_another_window(tmp_path):
     async def play():
         async with playing(tmp_path, first_screen=partial(opening_screen, "KIWI")) as player:
             await player.press("question_mark")
@@ -172,7 +172,7 @@ def test_a_forgotten_window_goes_on_where_another_has_come_to(tmp_path):
 
 
 @pytest.mark.slow
-def test_one_coffee_gives_one_night_again(tmp_path):
+def test_coffee_replays_one_night_once(tmp_path):
     a_week_of(tmp_path, "KIWI", 1)
 
     async def play():
@@ -191,7 +191,7 @@ def test_one_coffee_gives_one_night_again(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_week_of_the_date_waits_for_tomorrow_and_practice_leaves_the_first_go_alone(tmp_path, monkeypatch):
+def test_dated_week_waits_for_tomorrow_and_practice_keeps_the_first_attempt(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 21))
     a_week_of(tmp_path, "2026-12-21", 1)
     first = weeks.load_record(Progress(tmp_path), "2026-12-21")
@@ -210,7 +210,7 @@ def test_the_week_of_the_date_waits_for_tomorrow_and_practice_leaves_the_first_g
 
 
 @pytest.mark.slow
-async def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
+async def test_link_and_pasted_code_open_their_week(tmp_path):
     a_week_of(tmp_path / "theirs", "MANGO", 1)
     code = weeks.encode_week(weeks.load_record(Progress(tmp_path / "theirs"), "MANGO"))
 
@@ -225,7 +225,7 @@ async def test_a_link_and_a_pasted_code_lead_to_their_week(tmp_path):
         await player.until(lambda: quote("week.title.seed", name="MANGO") in player.text)
 
 
-def test_home_shows_the_nights_of_this_week_that_were_begun_in_an_earlier_edition(tmp_path, monkeypatch):
+def test_home_shows_this_week_even_if_it_began_in_an_earlier_edition(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 30))
     a_week_of(tmp_path, "2026-12-28/1", 1)
 

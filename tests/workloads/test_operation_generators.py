@@ -1,4 +1,4 @@
-"""What customers of counters, carts, banks, box offices and feeds ask for: by two draws, and by what they have seen."""
+"""The operations that the counter, cart, bank, tickets and feed workloads generate."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def workload(kind: str, **more: Any) -> Workload:
 
 
 def arrivals_of(kind: str, shares: dict[str, int] | None = None) -> list[Arrival]:
-    """A minute of a group that asks for everything alike, or as is said."""
+    """Return a minute of arrivals, with equal shares of all operations unless `shares` is given."""
     names = list(WORKLOADS[kind].operations)
     even = [(f, S // len(names)) for f in names]
     rest = S - sum(ppm for _, ppm in even)
@@ -54,22 +54,21 @@ def done(
 
 
 @every
-def test_an_arrival_takes_four_draws_whatever_it_turns_out_to_be(kind: str) -> None:
-    """So shares change what is asked, and never when, nor the draws that pick keys."""
+def test_operation_mix_does_not_change_arrival_times_or_key_draws(kind: str) -> None:
     names = list(WORKLOADS[kind].operations)
     alike, otherwise = arrivals_of(kind), arrivals_of(kind, {names[0]: S - 1, names[1]: 1})
     assert [arrival._replace(f="") for arrival in alike] == [arrival._replace(f="") for arrival in otherwise]
 
 
 @every
-def test_the_same_arrivals_ask_the_same(kind: str) -> None:
+def test_same_arrivals_give_the_same_operations(kind: str) -> None:
     found = arrivals_of(kind)
     runs = [[asked(it, arrival) for arrival in found] for it in (workload(kind), workload(kind))]
     assert runs[0] == runs[1]
 
 
 @every
-def test_keys_are_asked_for_alike_and_questions_have_no_argument(kind: str) -> None:
+def test_keys_are_uniform_and_only_updates_have_arguments(kind: str) -> None:
     it, found = workload(kind), arrivals_of(kind)
     told = [(arrival.f, *asked(it, arrival)) for arrival in found]
     tally = Tally(key for f, key, _ in told if f != "post")
@@ -79,7 +78,7 @@ def test_keys_are_asked_for_alike_and_questions_have_no_argument(kind: str) -> N
 
 
 @every
-def test_a_hot_key_is_asked_for_as_often_as_is_said_and_the_others_alike(kind: str) -> None:
+def test_hot_key_gets_its_share_and_other_keys_are_uniform(kind: str) -> None:
     it, found = workload(kind, hot=700_000), arrivals_of(kind)
     tally = Tally(key for f, key in ((arrival.f, asked(it, arrival)[0]) for arrival in found) if f != "post")
     assert tally[f"{it.letter}0"] / tally.total() == pytest.approx(0.7, abs=0.04)
@@ -88,7 +87,7 @@ def test_a_hot_key_is_asked_for_as_often_as_is_said_and_the_others_alike(kind: s
 
 
 @every
-def test_where_customers_roam_every_region_has_keys_of_its_own(kind: str) -> None:
+def test_roaming_gives_each_region_its_own_keys(kind: str) -> None:
     it, found = workload(kind, roaming=250_000), arrivals_of(kind)
     keys = {group: {asked(it, arrival, group=group)[0] for arrival in found} for group in GROUPS}
     assert keys["us"].isdisjoint(keys["eu"])
@@ -96,7 +95,7 @@ def test_where_customers_roam_every_region_has_keys_of_its_own(kind: str) -> Non
 
 
 @every
-def test_with_fewer_keys_than_regions_they_are_everybodys(kind: str) -> None:
+def test_regions_share_keys_if_there_are_fewer_keys_than_regions(kind: str) -> None:
     first = {"counter": "keys", "cart": "carts", "bank": "accounts", "tickets": "events", "feed": "users"}[kind]
     it = workload(kind, roaming=250_000, **{first: 1})
     assert {asked(it, arrival, group=group)[0] for arrival in arrivals_of(kind)[:50] for group in GROUPS} == {
@@ -105,7 +104,7 @@ def test_with_fewer_keys_than_regions_they_are_everybodys(kind: str) -> None:
 
 
 @every
-def test_its_object_knows_every_operation_that_is_asked(kind: str) -> None:
+def test_sequential_model_accepts_every_generated_operation(kind: str) -> None:
     it = workload(kind)
     for arrival in arrivals_of(kind):
         key, argument = asked(it, arrival)
@@ -116,7 +115,7 @@ def test_its_object_knows_every_operation_that_is_asked(kind: str) -> None:
 # ── one by one
 
 
-def test_every_like_counts_one() -> None:
+def test_counter_adds_are_always_one() -> None:
     it = workload("counter")
     assert {asked(it, arrival)[1] for arrival in arrivals_of("counter") if arrival.f == "add"} == {1}
 
@@ -124,14 +123,14 @@ def test_every_like_counts_one() -> None:
 @pytest.mark.parametrize(
     ("kind", "f"), [("cart", "add"), ("tickets", "reserve"), ("feed", "post"), ("feed", "set-acl")]
 )
-def test_what_is_new_is_new_in_the_whole_run(kind: str, f: str) -> None:
+def test_generated_values_are_unique_in_a_run(kind: str, f: str) -> None:
     it = workload(kind)
     told = [asked(it, arrival, process)[1] for process, arrival in enumerate(arrivals_of(kind)) if arrival.f == f]
     assert len(set(told)) == len(told) > 100
     assert 0 not in told
 
 
-def test_who_takes_out_of_a_cart_has_seen_it_there() -> None:
+def test_session_removes_only_cart_items_that_it_has_seen() -> None:
     it, take = workload("cart"), Arrival(0, "remove", 0)
     assert asked(it, take) == ("k0", 0)
     it.completed(done("add", "k0", 7))
@@ -144,14 +143,14 @@ def test_who_takes_out_of_a_cart_has_seen_it_there() -> None:
     assert [asked(it, take, process=2)[1] for _ in range(3)] == [3, 9, 0]
 
 
-def test_nothing_is_taken_out_twice() -> None:
+def test_cart_item_is_removed_only_once() -> None:
     it, take = workload("cart"), Arrival(0, "remove", 0)
     for process in (1, 2):
         it.completed(done("view", "k0", (3,), process=process))
     assert [asked(it, take, process)[1] for process in (1, 2)] == [3, 0]
 
 
-def test_who_gives_a_seat_back_was_given_it() -> None:
+def test_session_cancels_only_its_own_reservations() -> None:
     it, back = workload("tickets"), Arrival(0, "cancel", 0)
     assert asked(it, back) == ("e0", 0)
     it.completed(done("reserve", "e0", 1))
@@ -162,7 +161,7 @@ def test_who_gives_a_seat_back_was_given_it() -> None:
     assert asked(it, back, process=2) == ("e0", 3)
 
 
-def test_sums_of_money_are_within_their_span() -> None:
+def test_bank_amounts_cover_exactly_their_range() -> None:
     it = workload("bank")
     told = [(arrival.f, asked(it, arrival)[1]) for arrival in arrivals_of("bank")]
     sums = {argument for f, argument in told if f in ("deposit", "withdraw")}
@@ -172,7 +171,7 @@ def test_sums_of_money_are_within_their_span() -> None:
     assert {to for to, _ in moved} == {f"k{n}" for n in range(4)}
 
 
-def test_who_has_changed_a_list_posts_for_that_user_next() -> None:
+def test_session_posts_for_the_user_whose_acl_it_just_changed() -> None:
     it = workload("feed")
     set_acl, post = Arrival(0, "set-acl", 3 << 30), Arrival(0, "post", 0)
     assert asked(it, set_acl) == ("u3", 1)
@@ -181,8 +180,8 @@ def test_who_has_changed_a_list_posts_for_that_user_next() -> None:
     assert asked(it, post) == ("u0", 4)
 
 
-def test_who_writes_for_themselves_has_one_user_of_their_region() -> None:
-    """They read whom they like."""
+def test_with_own_set_a_session_writes_to_one_user_of_its_region() -> None:
+    """It may read any user."""
     it = workload("feed", own=True)
     draws = [Arrival(0, "post", draw << 29) for draw in range(8)]
     written = {

@@ -1,4 +1,4 @@
-"""Arrivals are a Poisson process in steps, drawn before anything is asked."""
+"""Arrivals are a Poisson process with stepwise rates, drawn before the run."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def offered(steps: list[tuple[int, int]], seconds: int = 200, seed: str = "KIWI"
     return draw_arrivals(RandomStreams(seed), "us", steps, seconds * S, (("read", 700_000), ("write", 300_000)))
 
 
-def test_the_mean_rate_is_what_the_level_says() -> None:
+def test_mean_arrival_rate_matches_the_configured_rate() -> None:
     assert len(offered(STEADY, 1000)) == pytest.approx(20_000, rel=0.03)
 
 
@@ -30,7 +30,7 @@ def test_gaps_are_exponential() -> None:
     assert p99 == pytest.approx(50_000 * 4.605, rel=0.1)
 
 
-def test_a_rate_changes_in_steps_and_may_be_nothing() -> None:
+def test_arrival_rate_changes_in_steps_and_may_be_zero() -> None:
     found = offered([(0, 10_000), (50 * S, 0), (100 * S, 40_000)])
     counts = [
         sum(a <= arrival.at < b for arrival in found) for a, b in ((0, 50 * S), (50 * S, 100 * S), (100 * S, 200 * S))
@@ -40,27 +40,27 @@ def test_a_rate_changes_in_steps_and_may_be_nothing() -> None:
     assert counts[2] == pytest.approx(4_000, rel=0.1)
 
 
-def test_a_group_that_never_asks_has_no_arrivals() -> None:
+def test_zero_rate_gives_no_arrivals() -> None:
     assert offered([(0, 0)]) == []
 
 
-def test_the_same_seed_offers_the_same() -> None:
+def test_arrivals_depend_only_on_the_seed() -> None:
     assert offered(STEADY) == offered(STEADY)
     assert offered(STEADY) != offered(STEADY, seed="MOSS")
 
 
-def test_shares_of_reads_and_writes_hold() -> None:
+def test_read_share_matches_the_configured_mix() -> None:
     found = offered(STEADY, 1000)
     assert sum(arrival.f == "read" for arrival in found) / len(found) == pytest.approx(0.7, abs=0.02)
 
 
-def test_written_values_are_new_in_the_whole_run() -> None:
+def test_written_values_are_unique_in_a_run() -> None:
     register = RegisterWorkload(WorkloadConfig({"keys": 8}))
     values = [register.question(Arrival(0, "write", n << 20), "us", 1)[1] for n in range(50)]
     assert values == list(range(1, 51))
 
 
-def test_keys_spread_over_all_there_are() -> None:
+def test_reads_cover_all_keys() -> None:
     register = RegisterWorkload(WorkloadConfig({"keys": 8}))
     assert {register.question(Arrival(0, "read", n << 24), "us", 1)[0] for n in range(256)} == {
         f"k{n}" for n in range(8)
@@ -77,8 +77,7 @@ def test_fresh_keys_are_never_written_twice_and_only_acknowledged_ones_are_read(
     assert {register.question(Arrival(0, "read", n << 28), "us", 1)[0] for n in range(16)} == {keys[3]}
 
 
-def test_who_roams_leaves_a_region_its_own_keys() -> None:
-    """Without roaming all regions share all keys."""
+def test_roaming_gives_each_region_its_own_registers() -> None:
     register = RegisterWorkload(WorkloadConfig({"keys": 8, "roaming": 250_000}, ("us", "eu")))
     asked = {
         group: {register.question(Arrival(0, "read", n << 24), group, 1)[0] for n in range(256)}
@@ -87,7 +86,7 @@ def test_who_roams_leaves_a_region_its_own_keys() -> None:
     assert asked == {"us": {"k0", "k2", "k4", "k6"}, "eu": {"k1", "k3", "k5", "k7"}}
 
 
-def test_a_cas_expects_what_somebody_saw_last() -> None:
+def test_cas_expects_the_last_observed_value() -> None:
     register = RegisterWorkload(WorkloadConfig({"keys": 1}))
     register.completed(Operation(1, 1, "us", "read", "k0", 7, 0, 0, completion=Completion.OK))
     assert register.question(Arrival(0, "cas", 0), "us", 1) == ("k0", (7, 1))

@@ -1,4 +1,4 @@
-"""A level may ask registers for one order of everything: what only shows at the end is charged then."""
+"""Registers checked for sequential consistency. Violations that show only at the end are charged then."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from capgame.workloads.register import RegisterWorkload
 
 
 def told(*events: tuple[int, str, str, int]) -> tuple[RegisterWorkload, list[Operation], list[object]]:
-    """Operations one after the other (process, f, key, value), judged live as sequential."""
+    """Run (process, f, key, value) operations one after another through the live sequential checker."""
     workload = RegisterWorkload(WorkloadConfig({"keys": 2}, ("us",), {"read": 500_000, "write": 500_000}))
     referee = workload.referee("sequential", no_context)
     history, charges = History(), []
@@ -32,7 +32,7 @@ MISSED = ((1, "write", "k0", 1), (2, "write", "k1", 2), (1, "read", "k1", 0), (2
 FINALS = {"k0": {"n1": 1, "n2": 1}, "k1": {"n1": 2, "n2": 2}}
 
 
-def test_what_no_one_order_explains_is_charged_at_the_end() -> None:
+def test_violation_of_sequential_order_is_charged_at_the_end() -> None:
     workload, operations, live = told(*MISSED)
     assert live == [None] * 4
     (wrong,) = workload.finish(FinalState(operations, FINALS))
@@ -40,21 +40,21 @@ def test_what_no_one_order_explains_is_charged_at_the_end() -> None:
     assert quote("judge.no-interleaving") in QuotableText(wrong.sentence)
 
 
-def test_what_was_charged_in_the_run_is_not_charged_again() -> None:
-    """A session that does not see its own write is wrong at once, and the rest is in order."""
+def test_anomaly_charged_live_is_not_charged_again_at_the_end() -> None:
+    """A session that misses its own write is charged at once, and the rest of the history is sequential."""
     workload, operations, live = told((1, "write", "k0", 1), (1, "read", "k0", 0))
     assert [charge.kind for charge in live if charge] == [AnomalyKind.LOST_OWN_WRITE]
     assert workload.finish(FinalState(operations, {"k0": {"n1": 1}})) == []
 
 
-def test_a_late_answer_is_in_order() -> None:
-    """Real time plays no part."""
+def test_stale_read_is_allowed_under_sequential_consistency() -> None:
+    """Real-time order doesn't matter."""
     workload, operations, live = told((1, "write", "k0", 1), (2, "read", "k0", 0), (2, "read", "k0", 1))
     assert live == [None] * 3
     assert workload.finish(FinalState(operations, {"k0": {"n1": 1}})) == []
 
 
-def test_other_models_ask_for_no_order() -> None:
+def test_causal_model_does_not_require_a_total_order() -> None:
     workload, operations, _ = told(*MISSED)
     workload.referee("causal", no_context)
     assert workload.finish(FinalState(operations, FINALS)) == []

@@ -1,0 +1,262 @@
+"""Following an error's advice fixes that error. The advice is parsed from the message and applied mechanically."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from capgame.errors import BadInput
+from capgame.i18n import catalogue, tr
+from capgame.levels.loader import load_text
+from capgame.levels.yaml.reader import read_yaml
+from capgame.levels.yaml.tree import YamlMapping, YamlSequence
+from capgame.levels.yaml.writer import format_block
+
+HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
+LEVEL = """\
+capgame: 1
+id: night-watch
+title: Night Watch
+story: One hall.
+cluster:
+  regions:
+    us: {nodes: n1 n2, clients: 4/s}
+    eu: {nodes: n3}
+strategies:
+  raft: {pre-vote: on}
+workload: {kind: register, keys: 8, reads: 60%}
+duration: 20s
+faults:
+  - at: 2s
+    for: 6s
+    cut: n3 | n1 n2
+    say: Europe calls.
+  - {at: 9s, crash: n1, page: 3s}
+moves: {allow: [route]}
+score: {uptime: 79%, model: linearizable}
+plays:
+  - {name: idle, expect: [outcome is lost]}
+lesson: {without: [route]}
+"""
+
+
+def problems_of(text):
+    try:
+        load_text(text, "x")
+    except BadInput as error:
+        return error.problems
+    return ()
+
+
+def parameters(advice, message_id):
+    """Return the parameters with which the message gives this advice, or None."""
+    parts = re.split(r"\{(\w+)\}", catalogue(message_id.partition(".")[0])[message_id][0])
+    pattern = "".join(f"(?P<{part}>.+?)" if index % 2 else re.escape(part) for index, part in enumerate(parts))
+    match = re.fullmatch(pattern, str(advice))
+    return match.groupdict() if match else None
+
+
+def first_of(names):
+    return (parameters(names, "words.or") or {"others": names})["others"]
+
+
+def follow(problem, text, mistake=""):
+    """Return the text with the problem's advice applied, or None if the advice names no exact edit."""
+    line, column = map(int, problem.where.split(":")[1:])
+    offset = sum(map(len, text.splitlines(keepends=True)[: line - 1])) + column - 1
+    before, after = text[:offset], text[offset:]
+    wrong = problem.value or problem.thing.rpartition(".")[2]
+
+    if found := parameters(problem.advice, "loader.quote-this"):
+        return text.replace(mistake, found["text"])
+    if found := parameters(problem.advice, "loader.add"):
+        if after.startswith("{"):
+            return f"{before}{{{found['example']}, {after[1:]}"
+        return f"{before}{found['example']}\n{' ' * (column - 1)}{after}"
+    for message_id, name in (
+        ("errors.did-you-mean", "names"),
+        ("spelling.either", "first"),
+        ("spelling.anchor-holder", "key"),
+        ("moves.write-usage", "usage"),
+        ("loader.write", "example"),
+        ("loader.example", "example"),
+    ):
+        if (found := parameters(problem.advice, message_id)) and after.startswith(wrong):
+            return before + first_of(found[name]) + after.removeprefix(wrong)
+    return move_or_remove(problem, text, line, column)
+
+
+def move_or_remove(problem, text, line, column):
+    tree = read_yaml(text.encode(), "x")
+    owners = [(mapping, key) for mapping, key, mark in keys_in(tree) if (mark.line, mark.column) == (line, column)]
+    moved = parameters(problem.advice, "spelling.belongs-under") or parameters(problem.advice, "spelling.top")
+    removed = parameters(problem.advice, "spelling.remove-or") or parameters(problem.advice, "spelling.same-key")
+    if not owners or not (moved or removed):
+        return None
+    value = owners[0][0].pop(owners[0][1])
+    if moved:
+        home = tree
+        for step in filter(None, moved.get("parent", "").split(".")):
+            home = next(iter(home.values())) if step == "*" else home.setdefault(step, {})
+        home[moved["key"]] = value
+    return "\n".join(format_block(json.loads(json.dumps(tree)))) + "\n"
+
+
+def keys_in(node):
+    if isinstance(node, YamlMapping):
+        for key, value in node.items():
+            yield node, key, node.key_marks[key]
+            yield from keys_in(value)
+    elif isinstance(node, YamlSequence):
+        for item in node:
+            yield from keys_in(item)
+
+
+def repair(text, mistake=""):
+    """Follow advice until the level loads, and return its text. A misspelled key goes before the missing one."""
+    for _ in range(4):
+        problems = problems_of(text)
+        if not problems:
+            return text
+        problem = min(problems, key=lambda problem: parameters(problem.advice, "loader.add") is not None)
+        fixed = follow(problem, text, mistake)
+        assert fixed is not None, f"no exact advice: {problem}"
+        assert problem not in problems_of(fixed), f"the advice did not help: {problem}"
+        text = fixed
+    raise AssertionError(f"still invalid: {problems_of(text)}")
+
+
+@pytest.mark.parametrize(
+    ("right", "mistake"),
+    [
+        ("title:", "name:"),
+        ("story:", "description:"),
+        ("id:", "name:"),
+        ("capgame:", "version:"),
+        ("duration:", "Duration:"),
+        ("strategies:", "strategy:"),
+        ("faults:", "nemesis:"),
+        ("nodes: n1", "servers: n1"),
+        ("clients:", "qps:"),
+        ("model:", "consistency:"),
+        ("linearizable", "strong"),
+        ("linearizable", "CP"),
+        ("raft:", "cp:"),
+        ("raft:", "Raft:"),
+        ("raft:", "paxos:"),
+        ("pre-vote", "pre_vote"),
+        ("pre-vote: on", "pre-vote: yes"),
+        ("kind:", "type:"),
+        ("register", "kv"),
+        ("for:", "duration:"),
+        ("say:", "message:"),
+        ("at: 2s", "start: 2s"),
+        ("crash:", "kill:"),
+        ("cut:", "partiton:"),
+        ("uptime:", "availabilty:"),
+        ("allow: [route]", "allow: route"),
+        ("without: [route]", "without: route"),
+        ("[outcome is lost]", "outcome is lost"),
+        ("keys: 8", "keys: [8]"),
+        ("cut: n3 | n1 n2", "cut: [n3, n1, n2]"),
+        ("cut: n3 | n1 n2", "cut: [n3] | [n1, n2]"),
+        ("for: 6s", "for: 6"),
+        ("{nodes: n3}", "n3"),
+    ],
+)
+def test_following_error_advice_restores_the_intended_level(right, mistake):
+    text = LEVEL.replace(right, mistake, 1)
+    assert problems_of(text)
+    meant, repaired = load_text(LEVEL), load_text(repair(text, mistake))
+    assert (repaired.title, repaired.story) == (meant.title, meant.story)
+    assert repaired.hash == meant.hash or "] | [" in mistake  # the brackets remain, and targets are hashed as text
+
+
+@pytest.mark.parametrize(
+    ("right", "mistake"),
+    [
+        ("duration: 20s", "consistency: strong"),
+        ("duration: 20s", "latency: {us~eu: 5ms}"),
+        ("duration: 20s", "author: me"),
+        ("duration: 20s", "name: Another"),
+        ("duration: 20s", "defaults: &d {for: 2s}"),
+        ("duration: 20s", "duration: 1:30"),
+        ("duration: 20s", "deadline: &long 20s\nduration: *lng"),
+        ("keys: 8", "keys: 8, colour: red"),
+        ("uptime: 79%", "uptime: 79%, availability: 80%"),
+        ("uptime: 79%", "uptime: 79%, deadline: 1s"),
+        ("uptime: 79%", "uptime: 0.79"),
+        ("page: 3s", "page: false"),
+        ("page: 3s", "colour: red"),
+        ("cut: n3 | n1 n2", "cut: n3 | n1\n    partition: n3 | n2"),
+        ("cut: n3 | n1 n2", "cut: [n1 n2]"),
+        ("cut: n3 | n1 n2", "cut: [n1]"),
+        ("cut: n3 | n1 n2", "cut: * -/> n1"),
+        ("cut: n3 | n1 n2", "partition: *|n1"),
+        ("cut: n3 | n1 n2", "link: [n1, n3]\n    loss: 5%"),
+        ("say: Europe calls.", "say: Europe: down"),
+        ("say: Europe calls.", "say: *urgent*"),
+        ("{uptime: 79%, model: linearizable}", "79%"),
+        ("{name: idle, expect: [outcome is lost]}", "idle"),
+        ("cluster:", "cluster:\n  rtt: 80ms"),
+        ("cluster:", "cluster:\n  lag: 1s"),
+    ],
+)
+def test_following_error_advice_gives_a_valid_level(right, mistake):
+    text = LEVEL.replace(right, mistake, 1)
+    assert problems_of(text)
+    repair(text, mistake)
+
+
+@pytest.mark.parametrize(
+    ("right", "mistake"),
+    [
+        ("nodes: n1 n2", "nodes: n1, n2"),
+        ("crash: n1", "crash: n1, n2"),
+        ("{allow: [route]}", "[route]"),
+        ("{without: [route]}", "[route]"),
+    ],
+)
+def test_error_advice_shows_how_to_write_a_list_of_names(right, mistake):
+    text = LEVEL.replace(right, mistake, 1)
+    example = parameters(problems_of(text)[0].advice, "loader.write")["example"]
+    assert problems_of(LEVEL.replace(right, example, 1)) == ()
+
+
+def test_prose_split_by_a_comma_gets_advice_about_the_comma():
+    (problem,) = problems_of(LEVEL.replace("page: 3s", "say: Down, again"))
+    assert problem.advice == tr("loader.comma-advice")
+
+
+def test_node_count_in_place_of_names_gets_a_warning():
+    (warning,) = load_text(LEVEL.replace("    eu:", "    ap: {nodes: 3}\n    eu:")).warnings
+    assert warning.expected == tr("unused.node-count", name="3")
+
+
+@pytest.mark.slow
+def test_the_advice_restores_any_misspelled_key():
+    lines = HARBOUR.splitlines(keepends=True)
+    names = ("plain", "inside", "us~eu")  # chosen by the author, or checked as a table
+    keys = [(key, mark) for _, key, mark in keys_in(read_yaml(HARBOUR.encode(), "x")) if len(key) > 3]
+    assert len(keys) > 40
+    for key, mark in (pair for pair in keys if pair[0] not in names):
+        typo = key[:-2] + key[-1] + key[-2] if key[-1] != key[-2] else key[:-1]
+        line = lines[mark.line - 1]
+        misspelled = line[: mark.column - 1] + typo + line[mark.column - 1 + len(key) :]
+        text = "".join([*lines[: mark.line - 1], misspelled, *lines[mark.line :]])
+        (problem,) = (
+            problem
+            for problem in problems_of(text)
+            if problem.where == f"x:{mark.line}:{mark.column}"
+            and typo in (problem.value, problem.thing.rpartition(".")[2])
+        )
+        assert follow(problem, text) == HARBOUR, problem
+
+
+@pytest.mark.slow
+def test_the_advice_fills_in_an_almost_empty_file():
+    text = "id: bare\n"
+    for problem in problems_of(text):
+        text += parameters(problem.advice, "loader.add")["example"] + "\n"
+    assert problems_of(text) == ()

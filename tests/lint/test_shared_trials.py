@@ -1,0 +1,69 @@
+"""Trials that share a simulation give the same results as separate runs."""
+
+from __future__ import annotations
+
+from operator import attrgetter
+from pathlib import Path
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_file
+from capgame.lint import runner
+from capgame.lint.trials import LintTrial, make_trial
+from capgame.runtime.pools import fork
+
+LEVEL = load_file(Path(__file__).parent / "small.yaml")
+MOVES = (
+    (),
+    ("7s route eu n1",),
+    ("7s route eu n1", "12s route eu n2"),
+    ("7s route eu n2", "20s route eu home"),
+    ("2s route eu n1",),  # refused: nobody has been called
+    ("7s route eu n3", "8s route eu n1"),  # the first is refused: eu asks it already
+    ("7s route us n1", "7s route eu n1"),
+)
+
+
+told = attrgetter("offer", "seed", "knobs", "moves", "outcome", "score", "stars", "uptime", "truth", "contracts")
+
+
+def trials() -> dict[LintTrial, bool]:
+    bare = make_trial(LEVEL, offer="raft")
+    return {LintTrial(bare.offer, bare.seed, (), moves): True for moves in MOVES}
+
+
+@pytest.mark.parametrize("copies", [True, False], ids=["with copies", "without"])
+def test_shared_trials_match_separate_runs(copies: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Including refused moves and false claims."""
+    monkeypatch.setattr(runner, "CAN_FORK", copies and fork.CAN_FORK)
+    claims = ("stars is 3", "10s served(eu, 2s) >= 90%", "22s served(eu, 2s) >= 90%")
+    asked = trials()
+    found = runner.run_trials(LEVEL, asked, dict.fromkeys(asked, claims))
+    assert set(found) == set(asked)
+    for one, outcome in found.items():
+        alone = run_level(LEVEL, strategy=one.offer, moves=one.moves).result
+        assert told(outcome.result) == told(alone), one
+        assert ("stars is 3" in [failed.expected for failed in outcome.failed]) == (alone.stars != 3)
+    assert any(move.result == "refused" for outcome in found.values() for move in outcome.result.moves)
+
+
+@pytest.mark.slow
+def test_lost_trials_may_stop_early() -> None:
+    """The verdicts stay the same, and a win has its full result."""
+    whole = runner.run_trials(LEVEL, trials(), {})
+    hasty = runner.run_trials(LEVEL, dict.fromkeys(trials(), False), {})
+    assert {one: outcome.won for one, outcome in hasty.items()} == {one: outcome.won for one, outcome in whole.items()}
+    assert {outcome.won for outcome in whole.values()} == {True, False}
+    for one, outcome in hasty.items():
+        assert outcome.ended_early != outcome.won
+        assert outcome.ended_early or outcome == whole[one]
+
+
+def test_trial_is_traced_only_if_a_claim_needs_its_digest() -> None:
+    (one,) = [one for one in trials() if one.moves == MOVES[1]]
+    digest = run_level(LEVEL, strategy=one.offer, moves=one.moves).result.digest
+    (claimed,) = runner.run_trials(LEVEL, {one: True}, {one: [f"digest is {digest}"]}).values()
+    assert (claimed.result.digest, claimed.failed) == (digest, ())
+    (unclaimed,) = runner.run_trials(LEVEL, {one: True}, {}).values()
+    assert unclaimed.result.digest != digest

@@ -1,0 +1,114 @@
+"""The pager reports when a slow move finishes, and how far a clock was moved."""
+
+from __future__ import annotations
+
+import pytest
+from every_verb import level, run_until
+from quotes import QuotableText, Quote, quote
+
+from capgame.game.session import Session
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.views.shift.builder import build_shift_view
+
+S = 1_000_000
+CUT = "at: 1s, for: 3s, cut: n5 | *"
+SWAPPED, UNFINISHED = quote("console.repair-swapped", node="n5"), quote("console.move-unfinished")
+
+
+def when(session: Session, said: Quote) -> list[int]:
+    return [line.at for line in build_shift_view(session).log if said in QuotableText(line.text)]
+
+
+@pytest.mark.parametrize(
+    ("strategy", "workload", "end"),
+    [
+        ("quorum", "register", SWAPPED),
+        ("crdt", "cart", SWAPPED),
+        ("escrow", "tickets", SWAPPED),
+        ("causal", "register", SWAPPED),
+        ("primary-backup", "register", quote("console.repair-caught-up", node="n5")),
+    ],
+)
+def test_repair_is_reported_finished_once_despite_ongoing_writes(strategy, workload, end):
+    session = run_until(level(strategy, workload, faults=(CUT,)), 13 * S, moves=["4s repair n5"])
+    (begun,), (ended,) = when(session, quote("console.repair-begun")), when(session, end)
+    assert begun <= ended <= begun + 2 * S
+    assert not when(session, UNFINISHED)
+
+
+@pytest.mark.parametrize(("strategy", "workload"), [("quorum", "register"), ("crdt", "cart")])
+def test_blocked_repair_is_reported_unfinished(strategy, workload):
+    apart = level(strategy, workload, faults=("at: 1s, cut: n1 n2 n3 | n4 n5",))
+    session = run_until(apart, 13 * S, moves=["4s repair n1"])
+    assert not when(session, quote("console.repair-swapped"))
+    assert len(when(session, UNFINISHED)) == 1
+
+
+@pytest.mark.slow
+def test_unfinished_repair_reports_unsent_writes_and_later_their_delivery():
+    cuts = ("at: 1s, for: 8s, cut: n4 | n1 n2 n3 n5", "at: 1s, cut: n1 | n2 n3 n4 n5")
+    session = run_until(level("crdt", "cart", faults=cuts), 13 * S, moves=["2s repair n4"])
+    (held,), (out,) = (when(session, quote(f"console.repair-{how}", node="n4")) for how in ("not-out", "out"))
+    assert held < 9 * S < out
+
+
+@pytest.mark.parametrize(("strategy", "workload"), [("quorum", "register"), ("crdt", "cart")])
+def test_repair_without_a_live_peer_is_not_reported_finished(strategy, workload):
+    session = run_until(
+        level(strategy, workload, faults=("at: 1s, crash: n1 n2 n3 n4",)), 8 * S, moves=["4s repair n5"]
+    )
+    assert not when(session, SWAPPED)
+
+
+def test_repair_is_not_reported_finished_during_the_resync():
+    moves = ["3s shed dc 100", "6s shed dc 0", "19s tune resync-slots 1", "22s repair n3"]
+    (ended,) = when(
+        run_until(find_level("stampede"), 34 * S, moves=moves), quote("console.repair-caught-up", node="n3")
+    )
+    assert build_shift_view(run_until(find_level("stampede"), ended, moves=moves)).nodes[2].lag > -10
+
+
+def test_chain_rejoin_is_reported_once_the_node_has_caught_up():
+    moves = ["1s reconfigure n1 n2 n3 n4", "6s reconfigure n1 n2 n3 n4 n5"]
+    session = run_until(level("chain"), 14 * S, moves=moves)
+    (ended,) = when(session, quote("console.move-finished"))
+    assert ended >= when(session, quote("console.move-begun"))[0]
+    assert build_shift_view(run_until(level("chain"), ended, moves=moves)).nodes[4].place == 5
+
+
+@pytest.mark.parametrize(("jump", "id_"), [("30s", "console.clock-set-back"), ("-30s", "console.clock-set-forward")])
+def test_clock_move_reports_the_adjustment(jump, id_):
+    session = run_until(level("quorum", faults=(f"at: 1s, clock: n2, jump: {jump}",)), 4 * S, moves=["2s clock n2"])
+    assert when(session, quote(id_, text="clock n2", by="30.0 s"))
+
+
+def test_repaired_replica_shows_no_lag_for_overwritten_writes():
+    down = load_text(
+        level("quorum", faults=("at: 1s, for: 8s, crash: n1",)).source.replace("is: quorum", "is: quorum, n: 5")
+    )
+    lags = []
+    hooks = [(at * S, lambda session: lags.append(build_shift_view(session).nodes[0].lag)) for at in (9, 12)]
+    run_until(down, 12 * S, moves=["10s repair n1"], hooks=hooks)
+    assert lags[0] < -20
+    assert lags[1] > -3
+
+
+def test_repair_is_not_reported_finished_after_the_node_is_wiped():
+    cut, wipe = "at: 1s, for: 6s, cut: 'n2 -/> *'", "at: 4s, for: 1s, crash: n1, disk: wipe"
+    swapped = quote("console.repair-swapped")
+    told = [
+        bool(when(run_until(level("crdt", faults=faults), 12 * S, moves=["2s repair n1"]), swapped))
+        for faults in ((cut,), (cut, wipe))
+    ]
+    assert told == [True, False]
+
+
+def test_repair_report_ignores_wiped_writes_and_does_not_reveal_an_unseen_crash():
+    def told(*faults):
+        session = run_until(level("crdt", "cart", faults=faults), 12 * S, moves=["4s repair n1"])
+        return [bool(when(session, quote(f"console.repair-{how}", node="n1"))) for how in ("not-out", "out")]
+
+    assert told("at: 1s, cut: n1 n2 | n3 n4 n5", "at: 6s, crash: n2, unseen: 1m") == [False, True]
+    alone = "at: 1s, cut: n1 | n2 n3 n4 n5", "at: 1s, cut: c:us -/- n1"
+    assert told(*alone, "at: 2s, for: 1s, crash: n1, disk: wipe") == [False, False]
