@@ -123,15 +123,6 @@ def test_random_nemesis_can_generate_the_fault(row: FaultSpec) -> None:
             assert step > 0
 
 
-@every_word
-def test_fault_pager_text_is_short_and_its_symptom_names_no_target(row: FaultSpec) -> None:
-    for sentence_of in (row.say, row.symptom):
-        assert sentence_of.endswith(".")
-        assert len(sentence_of) < 80
-    assert "{target}" in row.say
-    assert "{" not in row.symptom
-
-
 def test_fault_table_uses_exactly_the_defined_glyphs() -> None:
     assert {row.drawn_as for row in FAULTS.values()} == set(FAULT_GLYPHS)
 

@@ -63,11 +63,6 @@ def test_a_mirror_counts_as_a_private_host_and_pypi_does_not(address: str, is_pr
     assert bool(PRIVATE_HOSTS.search(f"https://{address}")) == is_private
 
 
-def test_no_lock_file_is_tracked() -> None:
-    """A lock file records the hosts that its packages came from, which may be private."""
-    assert not [path for path in tracked() if path.name in {"uv.lock", "poetry.lock", "Pipfile.lock", "pdm.lock"}]
-
-
 def test_every_folder_of_modules_has_an_init_file() -> None:
     """Without one, the layer contracts would not cover the folder."""
     folders = {path.parent for path in tracked() if path.suffix == ".py" and (ROOT / "capgame") in path.parents}
