@@ -198,7 +198,7 @@ def test_a_claim_may_say_availability():
     assert Expectation.parse("availability.late is 0").subject == "uptime.late"
 
 
-def test_page_never_does_not_fire_in_the_longest_shift():
+def test_fault_with_page_set_to_never_pages_at_no_time():
     text = TICKETS % "raft" + "duration: 15m\nfaults: [{at: 0s, crash: n2, page: never}]\n"
     assert page_times(load_text(text)) == ()
     assert page_times(load_text(text.replace("never", "10m"))) == (600_000_000,)

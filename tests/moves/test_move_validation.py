@@ -123,7 +123,7 @@ BOARDS = st.builds(
 
 
 @given(BOARDS)
-def test_what_is_listed_is_legal_and_can_be_typed_word_by_word(board: LegalMoves) -> None:
+def test_every_listed_move_is_legal_and_completes_word_by_word(board: LegalMoves) -> None:
     for move in enumerate_moves(board):
         validate_move(move, board)
         words = move.text.split()

@@ -111,7 +111,7 @@ async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tm
     assert not is_first_launch(Progress(tmp_path))
 
 
-async def test_it_is_played_and_skipped_by_mouse_and_repeated_from_home(tmp_path):
+async def test_tutorial_is_played_and_skipped_by_mouse_and_repeated_from_home(tmp_path):
     async with playing(tmp_path, tutorial=None) as player:
         await player.click("Write $10")
         await player.frames(4, real_us=1_000_000)
