@@ -49,12 +49,12 @@ def hold(level: Level, plays: Sequence[Play]) -> None:
     for _, trials in groupby(sorted(claimed, key=setting_of), key=setting_of):
         found |= run_trials(level, dict.fromkeys(trials, True), claimed)
     assert set(found) == set(claimed)
-    told = [
+    lines = [
         f"{play.name}: {failure}\nagain: {rerun_command_for_play(level, play.name)}"
         for play in plays
         for failure in found[trial_of_play(level, play)].failed
     ]
-    assert not told, "\n".join(told)
+    assert not lines, "\n".join(lines)
 
 
 @pytest.mark.parametrize("name", level_names())

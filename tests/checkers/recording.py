@@ -62,5 +62,5 @@ class Recording:
         return [str(anomaly.kind) for anomaly in self.charges]
 
     @property
-    def said(self):
+    def findings(self):
         return self.charges[-1].sentence

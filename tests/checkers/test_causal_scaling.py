@@ -11,11 +11,11 @@ from tests.checkers.recording import Recording
 
 def lines_for_a_read(sessions: int) -> int:
     """Return how many lines of Python it takes to check one read of a key that `sessions` sessions have written."""
-    told = Recording(CausalChecker())
+    recording = Recording(CausalChecker())
     for process in range(sessions):
-        told.did("write", process + 1, process=process)
-    told.did("write", sessions + 1, process=0)
-    read = told.begin("read", process=0)
+        recording.did("write", process + 1, process=process)
+    recording.did("write", sessions + 1, process=0)
+    read = recording.begin("read", process=0)
     lines = 0
 
     def count(_frame: FrameType, event: str, _: object) -> object:
@@ -26,10 +26,10 @@ def lines_for_a_read(sessions: int) -> int:
     before = sys.gettrace()
     sys.settrace(count)
     try:
-        told.end(read, sessions + 1)
+        recording.end(read, sessions + 1)
     finally:
         sys.settrace(before)
-    assert told.charges == []
+    assert recording.charges == []
     return lines
 
 

@@ -50,7 +50,7 @@ def cas_mismatch_from_a_failed_write(shift):
 )
 def test_online_and_offline_checks_charge_the_same_operation_once(happen):
     shift = Recording(CasRegisterChecker(), key="x")
-    said = happen(shift)
+    outcome = happen(shift)
     after = MODELS["cas-register"].check(shift.recorded(), CheckBudget()).anomalies
     assert [it.sentence for it in after] == [it.sentence for it in shift.charges]
-    assert [QuotableText(it.sentence).startswith(said) for it in after] == [True]
+    assert [QuotableText(it.sentence).startswith(outcome) for it in after] == [True]

@@ -14,12 +14,12 @@ from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
 
 
-def history(*said: tuple[int, str, object]) -> RecordedHistory:
+def history(*steps: tuple[int, str, object]) -> RecordedHistory:
     """Build a sequential history from (process, f, value) triples."""
     return RecordedHistory(
         [
             Operation(n, process, "eu", f, "u0", value, 10 * n, 2 * n, 100, Completion.OK, 10 * n + 5, 2 * n + 1)
-            for n, (process, f, value) in enumerate(said, 1)
+            for n, (process, f, value) in enumerate(steps, 1)
         ],
         workload="feed",
     )

@@ -69,13 +69,13 @@ def left_over(operations, seed):
 def beginning_as(operations, values):
     """Rewrite the history for keys that start at 0, by swapping 0 with each key's initial value."""
 
-    def told(value, began):
+    def relabel(value, began):
         return 0 if value == began else ELSE if value == 0 else value
 
     return [
-        replace(op, value=tuple(told(it, values[op.key]) for it in op.value))
+        replace(op, value=tuple(relabel(it, values[op.key]) for it in op.value))
         if op.f == "cas"
-        else replace(op, value=told(op.value, values[op.key]))
+        else replace(op, value=relabel(op.value, values[op.key]))
         for op in operations
     ]
 
@@ -165,7 +165,7 @@ def test_a_nil_read_is_checked_against_the_given_initial_value():
 
 
 @pytest.mark.parametrize(
-    ("beginnings", "model", "said"),
+    ("beginnings", "model", "expected"),
     [
         (
             InitialValueOptions({"z": 1}),
@@ -181,8 +181,8 @@ def test_a_nil_read_is_checked_against_the_given_initial_value():
         ),
     ],
 )
-def test_an_inapplicable_initial_option_is_rejected(beginnings, model, said):
+def test_an_inapplicable_initial_option_is_rejected(beginnings, model, expected):
     shift = Recording(key="x")
     shift.did("write", 1)
-    with pytest.raises(BadInput, match=said):
+    with pytest.raises(BadInput, match=expected):
         judged(model, shift.operations, beginnings)

@@ -69,13 +69,13 @@ class FaultyServer:
         if self.model == "long-fork":
             seen = set(self.rng.sample(KEYS, self.rng.randint(0, 3))) if wrong else set(KEYS[: self.number // 3])
             return tuple((f, key, 1 if f == "w" or key in seen else None) for f, key, _ in steps)
-        told = []
+        lines = []
         for f, key, value in steps:
             if f == "w" and not wrong:
                 self.values[key] = value
             found = self.rng.randint(1, self.number) if wrong else self.values.get(key)
-            told.append((f, key, value if f == "w" else found))
-        return tuple(told)
+            lines.append((f, key, value if f == "w" else found))
+        return tuple(lines)
 
     def lock(self, op, wrong):
         """Return a fencing token, or None for a refusal."""
@@ -147,15 +147,15 @@ def _of(element, there, op):
 @pytest.mark.parametrize("few", seeds(100, 1_000))
 @pytest.mark.parametrize("model", DEFINITIONS)
 def test_verdict_matches_the_reference_checker(model, few):
-    said = Counter()
+    verdicts = Counter()
     for seed in few:
         operations = history(model, seed)
         expected = DEFINITIONS[model](operations)
         found = judged(model, operations)
         assert found.verdict.value == SAID[expected], seed
         assert bool(found.anomalies) == (expected is False)
-        said[expected] += 1
-    assert min(said[True], said[False]) >= len(few) // 20, said
+        verdicts[expected] += 1
+    assert min(verdicts[True], verdicts[False]) >= len(few) // 20, verdicts
 
 
 def read_at_the_end(seed):
@@ -175,14 +175,14 @@ def view(number, at, shown):
 @pytest.mark.parametrize("few", seeds(100, 1_000))
 def test_set_full_agrees_with_jepsens_set_checker_on_a_final_read(few):
     """It is undecided only if the final read shows no added element."""
-    said = Counter()
+    verdicts = Counter()
     for seed in few:
         operations = read_at_the_end(seed)
         found, expected = judged("set-full", operations).verdict.value, set_(operations)
         added = {op.value for op in operations if op.f == "add"} & set(operations[-1].value)
         assert found == (SAID[expected] if added or not expected else "unknown"), seed
-        said[expected] += 1
-    assert min(said[True], said[False]) >= len(few) // 20, said
+        verdicts[expected] += 1
+    assert min(verdicts[True], verdicts[False]) >= len(few) // 20, verdicts
 
 
 def test_elements_that_were_never_added_are_charged_once():

@@ -31,7 +31,7 @@ KINDS = 14  # that there are
 
 def history(*lines: str) -> str:
     """Return the EDN of sequential operations, each given as "PROCESS [TYPE] F INVOKED [COMPLETED]"."""
-    told = []
+    texts = []
     for line in lines:
         process, *words = line.split(maxsplit=2)
         type_ = "ok"
@@ -41,8 +41,8 @@ def history(*lines: str) -> str:
             f, values = words
         asked, answered = halves(values)
         for name, value in (("invoke", asked), (type_, answered)):
-            told.append(f"{{:index {len(told)}, :process {process}, :type :{name}, :f :{f}, :value {value}}}")
-    return "\n".join(told)
+            texts.append(f"{{:index {len(texts)}, :process {process}, :type :{name}, :f :{f}, :value {value}}}")
+    return "\n".join(texts)
 
 
 def halves(values: str) -> tuple[str, str]:
@@ -219,11 +219,11 @@ def test_a_lost_write_report_names_process_key_offset_value_and_line(tmp_path) -
     """The command also suggests the model if none is given."""
     path = tmp_path / "logs.edn"
     path.write_text(history(f"0 {SENT}", '1 poll [[:poll]] [[:poll {"x" [[1 2] [2 3]]}]]'))
-    said = capgame("check", str(path), "--workload", "kafka")
+    completed = capgame("check", str(path), "--workload", "kafka")
     who, when = tr("judge.process", number=0), tr("judge.event", number=1)
     where = tr("checkers.log-key", key="x") + tr("checkers.log-offset", offset=0)
-    assert said.returncode == 1
-    assert tr("check.line", line=1) + quote("checkers.log-lost", clause=f"{who}…1 ({where})…{when}") in said.stdout
+    assert completed.returncode == 1
+    assert tr("check.line", line=1) + quote("checkers.log-lost", clause=f"{who}…1 ({where})…{when}") in completed.stdout
     assert (
         tr("check.line", line=3)
         + tr("judge.process", number=1)
@@ -231,7 +231,7 @@ def test_a_lost_write_report_names_process_key_offset_value_and_line(tmp_path) -
         + tr("checkers.log-polled")
         + " x: 1=2 2=3, "
         + tr("checkers.answered", when=tr("judge.at", instant=tr("judge.event", number=3)))
-        in said.stdout
+        in completed.stdout
     )
     assert quote("check.fitting", fitting="kafka") in capgame("check", str(path)).stderr
 
@@ -246,7 +246,7 @@ def test_malformed_steps_are_rejected() -> None:
 
 @pytest.mark.parametrize("f", ["send", "txn"])
 @pytest.mark.parametrize(
-    "told",
+    "result",
     [
         '[[:send "x" [0 2]] [:poll {}]]',
         '[[:send "y" [0 1]] [:poll {}]]',
@@ -256,35 +256,37 @@ def test_malformed_steps_are_rejected() -> None:
         "[]",
     ],
 )
-def test_an_ok_whose_steps_differ_from_its_invocation_is_rejected(f: str, told: str) -> None:
+def test_an_ok_whose_steps_differ_from_its_invocation_is_rejected(f: str, result: str) -> None:
     with refusal(verbatim("logs.edn:2:…") + Quote(r"\b1\b", "1")):
-        judged(history(f'0 {f} [[:send "x" 1] [:poll]] {told}'))
+        judged(history(f'0 {f} [[:send "x" 1] [:poll]] {result}'))
 
 
-@pytest.mark.parametrize("told", ['[[:send "x" [0 1]]]', '[[:send "x" [0 7]]]'])
-def test_an_info_completion_with_other_steps_falls_back_to_the_invocation(told: str) -> None:
+@pytest.mark.parametrize("expected", ['[[:send "x" [0 1]]]', '[[:send "x" [0 7]]]'])
+def test_an_info_completion_with_other_steps_falls_back_to_the_invocation(expected: str) -> None:
     asked = '[[:send "x" 1] [:send "x" 2]]'
-    assert not kinds(history(f"0 info send {asked} {told}", '1 poll [[:poll]] [[:poll {"x" [[0 1] [1 2]]}]]'))
+    assert not kinds(history(f"0 info send {asked} {expected}", '1 poll [[:poll]] [[:poll {"x" [[0 1] [1 2]]}]]'))
 
 
 def as_json(text: str) -> str:
     """Convert the history to JSON lines, in which object keys are strings."""
     recorded = read_history(io.BytesIO(text.encode()), "logs.edn")
-    told = []
+    lines = []
     for op in recorded.operations:
         line = {"process": op.process, "f": op.f}
-        told.append((op.called, {**line, "type": "invoke", "value": asked(op)}))
+        lines.append((op.called, {**line, "type": "invoke", "value": asked(op)}))
         if op.completion is not None:
-            told.append((op.returned, {**line, "type": op.completion.value, "value": [*map(step, op.value)]}))
-    return "\n".join(json.dumps(line) for _, line in sorted(told, key=lambda it: it[0]))
+            lines.append((op.returned, {**line, "type": op.completion.value, "value": [*map(step, op.value)]}))
+    return "\n".join(json.dumps(line) for _, line in sorted(lines, key=lambda it: it[0]))
 
 
 def asked(op):
-    return [["poll"] if str(name) == ":poll" else ["send", told[0], told[1][1]] for name, *told in op.value]
+    return [
+        ["poll"] if str(name) == ":poll" else ["send", step_args[0], step_args[1][1]] for name, *step_args in op.value
+    ]
 
 
-def step(told):
-    name, *rest = told
+def step(step_args):
+    name, *rest = step_args
     return ["poll", {str(key): pairs for key, pairs in rest[0]}] if str(name) == ":poll" else ["send", *rest]
 
 

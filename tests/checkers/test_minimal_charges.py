@@ -30,45 +30,45 @@ def right_without(model, recorded, aside):
 
 @pytest.mark.parametrize("model", SERVED)
 def test_minimum_anomaly_count_matches_brute_force(model):
-    told = 0
+    reported = 0
     for seed in range(HISTORIES):
         recorded = history(model, seed)
         count = fewest(model, recorded)
         if not count:
             continue
-        told += 1
+        reported += 1
         questions = [op.id for op in recorded.operations if op.f in READ_OPERATIONS]
         for size in range(count + 1):
             suffices = any(right_without(model, recorded, set(aside)) for aside in combinations(questions, size))
             assert suffices is (size == count), (model, seed)
-    assert told >= 2
+    assert reported >= 2
 
 
 def test_greedy_charges_may_exceed_the_minimum():
     """Greedy blame accepts one early read of the new value, and charges all the later reads."""
-    told = Recording(key="x", group="")
-    told.did("write", 1, process=0)
-    slow = told.begin("write", 2, process=1)
-    told.did("read", 2, process=2)
+    recording = Recording(key="x", group="")
+    recording.did("write", 1, process=0)
+    slow = recording.begin("write", 2, process=1)
+    recording.did("read", 2, process=2)
     for process in (3, 4, 5):
-        told.did("read", 1, process=process)
-    told.end(slow)
-    recorded = told.recorded()
+        recording.did("read", 1, process=process)
+    recording.end(slow)
+    recorded = recording.recorded()
     assert len(MODELS["register"].judge(recorded, CheckBudget()).anomalies) == 3
     assert fewest("register", recorded) == 1
 
 
 def test_a_valid_history_has_a_minimum_of_zero():
-    told = Recording(key="x")
-    told.did("write", 1, process=0)
-    told.did("read", 1, process=1)
-    assert fewest("register", told.recorded()) == 0
+    recording = Recording(key="x")
+    recording.did("write", 1, process=0)
+    recording.did("read", 1, process=1)
+    assert fewest("register", recording.recorded()) == 0
 
 
 def test_the_minimum_is_none_if_an_update_is_at_fault():
-    told = Recording(key="x")
-    told.did("withdraw", 7, process=0)
-    assert fewest("bank", told.recorded(opening=5)) is None
+    recording = Recording(key="x")
+    recording.did("withdraw", 7, process=0)
+    assert fewest("bank", recording.recorded(opening=5)) is None
 
 
 def test_minimum_hitting_set_picks_shared_elements():

@@ -26,7 +26,7 @@ OWN = {  # (operation, argument, answer) of each object
 }
 
 
-def told(operations):
+def to_edn_history(operations):
     """Return the EDN of sequential operations by one process."""
     lines = []
     for f, argument, answer in operations:
@@ -49,17 +49,17 @@ def refused(model, text):
 
 @pytest.mark.parametrize("model", OWN)
 def test_each_model_accepts_its_own_operations_and_rejects_the_others(model):
-    assert checked(model, told(OWN[model])).verdict is Verdict.VALID
+    assert checked(model, to_edn_history(OWN[model])).verdict is Verdict.VALID
     for other, operations in OWN.items():
         if other != model:
-            said = refused(model, told(operations))
-            assert said.startswith("h.edn:")
-            assert f"{model}: " in said
-            assert f"--model {other}" in said or (model, other) in {("counter", "set"), ("set", "counter")}
+            message = refused(model, to_edn_history(operations))
+            assert message.startswith("h.edn:")
+            assert f"{model}: " in message
+            assert f"--model {other}" in message or (model, other) in {("counter", "set"), ("set", "counter")}
 
 
 def test_the_error_names_the_line_and_the_operation():
-    text = told([("add", "1", "1"), ("write", "1", "1")])
+    text = to_edn_history([("add", "1", "1"), ("write", "1", "1")])
     assert refused("counter", text) == (
         "h.edn:3: "
         + tr("checkers.operation-of", model="counter", id=2)
@@ -73,29 +73,31 @@ def test_the_error_names_the_line_and_the_operation():
 def test_an_argument_of_the_wrong_type_is_named():
     assert "h.edn:1: " + quote("checkers.argument-of", model="counter", f="add", id=1) + ": " + is_not(
         '":a"', "records.a-number"
-    ) in QuotableText(refused("counter", told([("add", '":a"', "nil")])))
+    ) in QuotableText(refused("counter", to_edn_history([("add", '":a"', "nil")])))
     assert quote("checkers.argument-of", f="cas", id=1) + ": " + quote(
         "errors.is-not", value="'3'", expected="[old new]"
-    ) in QuotableText(refused("sequential", told([("cas", "3", "3")])))
+    ) in QuotableText(refused("sequential", to_edn_history([("cas", "3", "3")])))
 
 
 def test_the_type_of_read_results_distinguishes_a_set_from_a_counter():
     added = ("add", "1", "1")
     assert "h.edn:3: " + quote("checkers.answer-of", model="counter", f="read", id=2) + ": " + is_not(
         "[1]", "records.a-number"
-    ) in QuotableText(refused("counter", told([added, ("read", "nil", "#{1}")])))
+    ) in QuotableText(refused("counter", to_edn_history([added, ("read", "nil", "#{1}")])))
     assert quote("errors.is-not", expected=quote("models.its-elements")) in QuotableText(
-        refused("set", told([added, ("read", "nil", "1")]))
+        refused("set", to_edn_history([added, ("read", "nil", "1")]))
     )
 
 
 def test_a_single_result_of_the_wrong_type_is_an_anomaly_not_an_input_error():
-    text = told([("add", "1", "1"), ("read", "nil", "1"), ("read", "nil", '"x"')])
+    text = to_edn_history([("add", "1", "1"), ("read", "nil", "1"), ("read", "nil", '"x"')])
     assert checked("counter", text).verdict is Verdict.INVALID
 
 
 def test_a_parameter_of_the_wrong_type_is_rejected():
-    recorded = replace(read_history(io.BytesIO(told(OWN["tickets"]).encode()), "h.edn"), parameters={"seats": "many"})
+    recorded = replace(
+        read_history(io.BytesIO(to_edn_history(OWN["tickets"]).encode()), "h.edn"), parameters={"seats": "many"}
+    )
     with refusal(
         quote("checkers.parameter", name="seats")
         + ": "
@@ -108,5 +110,5 @@ def test_a_parameter_of_the_wrong_type_is_rejected():
 def test_an_initial_value_of_the_wrong_type_still_gives_a_verdict(initial):
     """Sums then start at 0, and sets and strings start empty."""
     for model in ("counter", "set", "append-kv", "bank"):
-        recorded = replace(read_history(io.BytesIO(told(OWN[model]).encode()), "h.edn"), initial=initial)
+        recorded = replace(read_history(io.BytesIO(to_edn_history(OWN[model]).encode()), "h.edn"), initial=initial)
         assert MODELS[model].check(recorded, CheckBudget()).verdict is not Verdict.UNKNOWN

@@ -212,7 +212,7 @@ class Story:
         ladder = ("sequential", "causal-convergence", "causal", "sessions")
         return [verdict(model, self.operations) is Verdict.VALID for model in ladder]
 
-    def said(self, model="causal"):
+    def findings(self, model="causal"):
         return [
             (it.kind, it.sentence)
             for it in MODELS[model].check(RecordedHistory(self.operations), CheckBudget()).anomalies
@@ -223,9 +223,9 @@ def test_two_sessions_that_miss_each_others_writes_are_causal_and_not_sequential
     """The store buffer: each writes, and does not see what the other wrote."""
     story = Story()(1, "w x 1")(2, "w y 2")(1, "r y 0")(2, "r x 0")
     assert story.verdicts() == [False, True, True, True]
-    ((kind, said),) = story.said("sequential")
+    ((kind, message),) = story.findings("sequential")
     assert kind is AnomalyKind.STALE_READ
-    assert said == quote(
+    assert message == quote(
         "judge.although", answer=f"eu2…x=v0 {answer_time('0.4 s', from_='n2')}", proof=quote("judge.no-interleaving")
     )
 
@@ -233,10 +233,10 @@ def test_two_sessions_that_miss_each_others_writes_are_causal_and_not_sequential
 def test_writes_read_in_opposite_orders_violate_causal_convergence_only():
     story = Story()(1, "w x 1")(2, "w x 2")(3, "r x 1")(3, "r x 2")(4, "r x 2")(4, "r x 1")
     assert story.verdicts() == [False, False, True, True]
-    ((kind, said),) = story.said("causal-convergence")
+    ((kind, message),) = story.findings("causal-convergence")
     assert kind is AnomalyKind.WENT_BACK
     lost = quote("judge.conflicting-order", count=1, reads=f"eu3…x=v2 {answer_time('0.4 s', from_='n3')}")
-    assert said == although(f"eu4…x=v1 {answer_time('0.6 s', from_='n4')}", lost)
+    assert message == although(f"eu4…x=v1 {answer_time('0.6 s', from_='n4')}", lost)
 
 
 def test_a_session_alternating_between_concurrent_writes_is_causal_but_not_convergent():
@@ -248,7 +248,7 @@ def test_an_effect_without_its_cause_is_a_leak_but_keeps_session_guarantees():
     story = Story()(1, "w acl 1")(1, "w post 2")(3, "r post 2")(3, "r acl 0")
     assert story.verdicts() == [False, False, False, True]
     knew = quote("judge.missing-cause", effect="post=v2", when=answer_time("0.3 s", from_="n3"), cause="acl=v1")
-    assert story.said() == [(AnomalyKind.LEAK, although(f"eu3…acl=v0 {answer_time('0.4 s', from_='n3')}", knew))]
+    assert story.findings() == [(AnomalyKind.LEAK, although(f"eu3…acl=v0 {answer_time('0.4 s', from_='n3')}", knew))]
 
 
 def test_causality_is_transitive_across_sessions():
@@ -260,7 +260,7 @@ def test_missing_ones_own_write_violates_every_model():
     story = Story()(1, "w x 1")(1, "r x 0")
     assert story.verdicts() == [False, False, False, False]
     own = quote("judge.own-acknowledged", value="v1", when=answer_time("0.1 s", by="n1"))
-    assert story.said("sessions") == [
+    assert story.findings("sessions") == [
         (AnomalyKind.LOST_OWN_WRITE, although(f"eu1…x=v0 {answer_time('0.2 s', from_='n1')}", own))
     ]
 
@@ -269,7 +269,7 @@ def test_a_non_monotonic_read_violates_every_model():
     story = Story()(1, "w x 1")(1, "w x 2")(2, "r x 2")(2, "r x 1")
     assert story.verdicts() == [False, False, False, False]
     back = quote("judge.it-had-read", value="v2", when=answer_time("0.3 s", from_="n2"))
-    assert story.said("sessions") == [
+    assert story.findings("sessions") == [
         (AnomalyKind.WENT_BACK, although(f"eu2…x=v1 {answer_time('0.4 s', from_='n2')}", back))
     ]
 
@@ -277,18 +277,18 @@ def test_a_non_monotonic_read_violates_every_model():
 def test_writes_follow_reads():
     """A session that has seen v2 may not go back to the v1 that v2's writer had read."""
     story = Story()(1, "w x 1")(2, "r x 1")(2, "w x 2")(3, "r x 2")(3, "r x 1")
-    assert [kind for kind, _ in story.said("sessions")] == [AnomalyKind.WENT_BACK]
+    assert [kind for kind, _ in story.findings("sessions")] == [AnomalyKind.WENT_BACK]
 
 
 def test_an_unwritten_value_is_a_phantom_read_in_every_weak_model():
     story = Story()(1, "w x 1")(2, "r x 9")
-    said = quote(
+    text = quote(
         "judge.although",
         answer=f"eu2…x=v9…{answer_time('0.2 s', from_='n2')}",
         proof=quote("judge.unwritten", value="v9", key="x"),
     )
     for model in ("causal", "sessions", "sequential"):
-        assert story.said(model) == [(AnomalyKind.PHANTOM_READ, said)]
+        assert story.findings(model) == [(AnomalyKind.PHANTOM_READ, text)]
 
 
 def test_a_causal_cycle_is_a_phantom_read():
@@ -297,7 +297,9 @@ def test_a_causal_cycle_is_a_phantom_read():
     story = Story()(1, "r x 2")(1, "w y 1")(2, "r y 1")(2, "w x 2")
     assert story.verdicts() == [False, False, False, True]
     later = quote("judge.future-read", value="v2", at="0.3 s")
-    assert story.said() == [(AnomalyKind.PHANTOM_READ, although(f"eu1…x=v2 {answer_time('0.1 s', from_='n1')}", later))]
+    assert story.findings() == [
+        (AnomalyKind.PHANTOM_READ, although(f"eu1…x=v2 {answer_time('0.1 s', from_='n1')}", later))
+    ]
 
 
 def test_an_indeterminate_write_constrains_nothing_until_it_is_read():

@@ -23,7 +23,7 @@ def test_a_counter_read_below_the_acknowledged_sum_is_stale():
     shift.did("read", 3, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.read", who="eu1", value="k2=3", when=answer_time("0.3 s", from_="n3")
     ) + ", " + quote("judge.sum-at-least", sum=7)
 
@@ -33,7 +33,7 @@ def test_a_counter_read_above_the_sum_of_all_adds_is_a_double_add():
     shift.did("add", 7)
     shift.did("read", 14)
     assert shift.kinds == ["double-add"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.read", who="eu1", value="k2=14", when=answer_time("0.3 s", from_="n1")
     ) + ", " + quote("judge.sum-at-most", sum=7)
 
@@ -54,7 +54,7 @@ def test_a_read_is_a_phantom_once_the_add_that_it_counted_has_failed():
     assert shift.kinds == ["phantom-read"]
     assert anomaly.operations == (read.id, add.id)
     assert anomaly.at == add.ended
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.read", who="eu1", value="k2=7", when=answer_time("0.2 s", from_="n1")
     ) + ", " + quote("judge.add-then-refused", who="eu0", value=7, when=answer_time("0.3 s", by="n2"))
 
@@ -86,7 +86,7 @@ def test_fault_context_is_appended_to_the_message():
     shift = Recording(CounterChecker(lambda node, _: f"{node} had been cut off since 0.0 s"))
     shift.did("add", 7)
     shift.did("read", 3, node="n3")
-    assert shift.said.endswith(tr("judge.sum-at-least", sum=7) + "; n3 had been cut off since 0.0 s")
+    assert shift.findings.endswith(tr("judge.sum-at-least", sum=7) + "; n3 had been cut off since 0.0 s")
 
 
 # ── set
@@ -107,7 +107,7 @@ def test_a_view_without_an_acknowledged_element_is_stale():
     shift.did("add", 7, node="n2")
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
-    assert shift.said == viewed("eu1", "0.3 s", "n1", "without", its("add", "was-acknowledged", "0.1 s", "n2"))
+    assert shift.findings == viewed("eu1", "0.3 s", "n1", "without", its("add", "was-acknowledged", "0.1 s", "n2"))
 
 
 def test_an_element_that_was_seen_must_stay_even_if_its_add_is_indeterminate():
@@ -116,7 +116,7 @@ def test_an_element_that_was_seen_must_stay_even_if_its_add_is_indeterminate():
     shift.did("view", (7,), node="n2")  # recovered
     shift.did("view", ())
     assert shift.kinds == ["stale-read"]
-    assert shift.said == viewed(
+    assert shift.findings == viewed(
         "eu2", "0.5 s", "n1", "without", quote("judge.seen-there", who="eu1", when=answer_time("0.3 s", from_="n2"))
     )
 
@@ -127,7 +127,7 @@ def test_a_view_with_a_removed_element_is_stale():
     shift.did("remove", 7, node="n2")
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == viewed("eu2", "0.5 s", "n3", "with", its("remove", "was-acknowledged", "0.3 s", "n2"))
+    assert shift.findings == viewed("eu2", "0.5 s", "n3", "with", its("remove", "was-acknowledged", "0.3 s", "n2"))
 
 
 def test_an_element_that_was_seen_gone_does_not_come_back():
@@ -138,7 +138,7 @@ def test_an_element_that_was_seen_gone_does_not_come_back():
     shift.did("view", ())
     shift.did("view", (7,), node="n3")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == viewed(
+    assert shift.findings == viewed(
         "eu4", "0.8 s", "n3", "with", quote("judge.seen-gone", who="eu3", when=answer_time("0.6 s", from_="n1"))
     )
 
@@ -147,7 +147,7 @@ def test_an_element_that_nobody_added_is_a_phantom():
     shift = Recording(SetChecker())
     shift.did("view", (7,))
     assert shift.kinds == ["phantom-read"]
-    assert shift.said == viewed("eu0", "0.1 s", "n1", "with", quote("judge.never-added"))
+    assert shift.findings == viewed("eu0", "0.1 s", "n1", "with", quote("judge.never-added"))
 
 
 def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
@@ -156,7 +156,7 @@ def test_an_element_whose_add_fails_after_it_was_seen_was_a_phantom():
     view = shift.did("view", (7,))
     shift.fail(add, node="n2")
     assert shift.charges[0].operations == (view.id, add.id)
-    assert shift.said == viewed("eu1", "0.2 s", "n1", "with", its("add", "then-refused", "0.3 s", "n2"))
+    assert shift.findings == viewed("eu1", "0.2 s", "n1", "with", its("add", "then-refused", "0.3 s", "n2"))
 
 
 def test_a_view_that_relied_on_a_removal_is_charged_when_that_fails():
@@ -174,7 +174,7 @@ def test_a_duplicate_element_is_a_double_add():
     shift.did("add", 7)
     shift.did("view", (7, 7))
     assert shift.kinds == ["double-add"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.twice",
         answer=quote("judge.viewed", who="eu1", key="k2", when=answer_time("0.3 s", from_="n1")),
         element=7,
@@ -232,7 +232,7 @@ def test_a_withdrawal_is_an_overdraft_once_the_deposit_that_covered_it_has_faile
     shift.fail(deposit)
     assert shift.kinds == ["overdraft"]
     assert shift.charges[0].amount == 10
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.acknowledged-but",
         who="eu1",
         act="…10…a4",
@@ -247,7 +247,7 @@ def test_a_balance_without_an_acknowledged_deposit_is_stale():
     shift.did("balance", 100, node="n3")
     assert shift.kinds == ["stale-read"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.found", who="eu1", value=100, account="a4", when=answer_time("0.3 s", from_="n3")
     ) + ", " + quote("judge.balance-at-least", sum=130)
 
@@ -257,7 +257,7 @@ def test_a_balance_above_the_upper_bound_is_money_made():
     shift.did("deposit", 30)
     shift.did("balance", 160)
     assert shift.kinds == ["money-made"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.found", who="eu1", value=160, account="a4", when=answer_time("0.3 s", from_="n1")
     ) + ", " + quote("judge.balance-at-most", sum=130)
 
@@ -274,7 +274,7 @@ def test_a_low_balance_after_a_retried_withdrawal_is_a_double_charge():
     shift.did("withdraw", 30, attempts=2)
     shift.did("balance", 40)
     assert shift.kinds == ["double-charge"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.found", who="eu1", value=40, account="a4", when=answer_time("0.3 s", from_="n1")
     ) + ", " + quote("judge.balance-at-least", sum=70)
 
@@ -310,14 +310,14 @@ DECLINED = quote("judge.declined", no="insufficient", when=answer_time("0.4 s", 
 
 
 @pytest.mark.parametrize(
-    ("known", "refused", "answer", "said"),
+    ("known", "refused", "answer", "expected"),
     [
         ("withdraw", "deposit", ("balance", 100), FOUND + AT_MOST),
         ("deposit", "withdraw", ("balance", 100), FOUND + AT_LEAST),
         ("deposit", "withdraw", ("withdraw", 101), DECLINED + AT_LEAST),
     ],
 )
-def test_a_result_explained_by_a_pending_update_becomes_stale_when_that_update_fails(known, refused, answer, said):
+def test_a_result_explained_by_a_pending_update_becomes_stale_when_that_update_fails(known, refused, answer, expected):
     shift = Recording(BankChecker(100), key="a4")
     shift.did(known, 30)
     excuse = shift.begin(refused, 31)
@@ -325,7 +325,7 @@ def test_a_result_explained_by_a_pending_update_becomes_stale_when_that_update_f
     assert shift.kinds == []
     shift.fail(excuse)
     assert shift.kinds == ["stale-read"]
-    assert said in QuotableText(shift.said)
+    assert expected in QuotableText(shift.findings)
 
 
 def test_insufficient_funds_explained_only_by_a_failed_withdrawal_is_a_phantom():
@@ -352,7 +352,7 @@ def test_snapshots_sum_to_one_total():
         when=answer_time("0.5 s", from_="n1"),
         why=quote("judge.total-changed", total=13, who="eu0", expected=10),
     )
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.read-balances",
         who="eu4",
         when=answer_time("0.9 s", from_="n1"),
@@ -365,7 +365,7 @@ def test_a_given_total_applies_to_the_first_snapshot_too():
     shift.did("read", (("a", 5), ("b", 5)))
     shift.did("read", (("a", 25), ("b", -5)))
     assert shift.kinds == ["money-lost"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.read-balances",
         who="eu0",
         when=answer_time("0.1 s", from_="n1"),
@@ -382,7 +382,7 @@ def test_one_reservation_too_many_is_oversold():
     shift.did("reserve", 2, node="n3")
     assert shift.kinds == ["oversold"]
     assert shift.charges[0].operations == (1, 0)
-    assert shift.said == (
+    assert shift.findings == (
         tr("judge.reserved", who="eu1", ticket=2, key="e1", when=answer_time("0.3 s", by="n3"))
         + ", "
         + tr("judge.no-seat", seats=1)
@@ -429,7 +429,7 @@ def test_a_seat_that_was_sold_before_its_cancellation_failed_is_oversold():
     shift.did("reserve", 2)
     shift.fail(cancel)
     assert shift.kinds == ["oversold"]
-    assert shift.said == (
+    assert shift.findings == (
         tr("judge.reserved", who="eu2", ticket=2, key="e1", when=answer_time("0.4 s", by="n1"))
         + ", "
         + tr("judge.cancellation-refused", ticket=1, when=answer_time("0.5 s", by="n1"))
@@ -441,7 +441,7 @@ def test_reserving_one_ticket_twice_is_oversold():
     shift.did("reserve", 12)
     shift.did("reserve", 12, node="n2")
     assert shift.kinds == ["oversold"]
-    assert shift.said == tr(
+    assert shift.findings == tr(
         "judge.reserved", who="eu1", ticket=12, key="e1", when=answer_time("0.3 s", by="n2")
     ) + ", " + tr("judge.ticket-given", who="eu0", when=answer_time("0.1 s", by="n1"))
 
@@ -451,7 +451,7 @@ def test_a_list_without_an_acknowledged_reservation_is_stale():
     shift.did("reserve", 1)
     shift.did("list", (), node="n2")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.although",
         answer=quote(
             "judge.without",
@@ -467,7 +467,7 @@ def test_a_cancel_that_misses_an_acknowledged_reservation_is_stale():
     shift.did("reserve", 1)
     shift.did("cancel", 1, no="absent", node="n2")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.although",
         answer=quote("judge.told-absent", who="eu1", ticket=1, key="e1", when=answer_time("0.3 s", from_="n2")),
         proof=its("reserve", "was-acknowledged", "0.1 s", "n1"),
@@ -480,7 +480,7 @@ def test_a_list_with_more_tickets_than_seats_is_oversold():
     shift.begin("reserve", 2)
     shift.did("list", (1, 2))
     assert shift.kinds == ["oversold"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.too-many-listed",
         answer=quote("judge.listed", who="eu2", key="e1", when=answer_time("0.3 s", from_="n1")),
         count=2,
@@ -530,7 +530,7 @@ def test_a_job_after_a_newer_holders_job_is_a_double_execution():
     job_of(shift, 3, node="r1")
     assert shift.kinds == ["double-execution"]
     assert shift.charges[0].operations == (3, 1, 2, 0)
-    assert shift.said == (
+    assert shift.findings == (
         tr("judge.job-done", who="dc3", key="l1", when=answer_time("0.7 s", by="r1"))
         + ", "
         + tr("judge.newer-job", who="dc5", when=answer_time("0.3 s", by="n2"), done=answer_time("0.5 s"))
@@ -568,7 +568,7 @@ def test_two_holders_of_a_mutex_are_a_double_execution():
     shift.did("acquire", process=1)
     shift.did("acquire", process=2, node="n2")
     assert shift.kinds == ["double-execution"]
-    assert shift.said == (
+    assert shift.findings == (
         tr("judge.acquired", who="eu2", key="l1", when=answer_time("0.3 s", by="n2"))
         + ", "
         + tr("judge.lock-held", who="eu1", when=answer_time("0.1 s", by="n1"))
@@ -592,7 +592,7 @@ def test_a_held_response_for_a_free_lock_is_stale():
     shift.did("release", process=1)
     shift.did("acquire", process=2, no="held")
     assert shift.kinds == ["stale-read"]
-    assert shift.said == quote(
+    assert shift.findings == quote(
         "judge.was-told",
         who="eu2",
         no="held",
@@ -639,7 +639,7 @@ def test_fencing_tokens_must_increase():
     shift.did("acquire", 7, process=1)
     shift.did("acquire", 7, process=2)
     assert shift.kinds == ["stale-read"]
-    assert shift.said == (
+    assert shift.findings == (
         tr(
             "judge.with-token",
             answer=tr("judge.acquired", who="eu2", key="l1", when=answer_time("0.3 s", by="n1")),

@@ -69,9 +69,9 @@ def planted():
         while (case := plant(name, recorded.operations, rng)) is None:  # no room for it: another history gets it
             model, recorded = next(made)
         assert MODELS[model].check(recorded, CheckBudget()).verdict is Verdict.VALID
-        operations, told = case
+        operations, expected = case
         if not right(model, operations):
-            found.append((model, name, replace(recorded, operations=operations), told))
+            found.append((model, name, replace(recorded, operations=operations), expected))
     return found
 
 
@@ -88,9 +88,9 @@ def test_every_planted_anomaly_that_brute_force_confirms_is_caught(planted):
 
 def test_the_message_or_witness_names_the_planted_operation(planted):
     unnamed = []
-    for model, name, recorded, told in planted:
+    for model, name, recorded, expected in planted:
         explanation = explain_first_anomaly(MODELS[model], recorded, MODELS[model].check(recorded, CheckBudget()))
         named = {*explanation.anomaly.operations, *(op.id for op in explanation.witness.operations)}
-        if not named & set(told):
+        if not named & set(expected):
             unnamed.append((model, name, explanation.sentence))
     assert 1 - len(unnamed) / len(planted) >= NAMED_LEAST, unnamed

@@ -12,7 +12,7 @@ from tests.checkers.recording import Recording
 
 
 @pytest.mark.parametrize(
-    ("before", "shown", "after", "kind", "said"),
+    ("before", "shown", "after", "kind", "expected"),
     [
         (
             [],
@@ -49,7 +49,7 @@ from tests.checkers.recording import Recording
         ),
     ],
 )
-def test_a_wrong_view_of_a_readded_element_names_its_proof(before, shown, after, kind, said):
+def test_a_wrong_view_of_a_readded_element_names_its_proof(before, shown, after, kind, expected):
     shift = Recording()
     for f in before:
         shift.did(f, 1)
@@ -58,4 +58,4 @@ def test_a_wrong_view_of_a_readded_element_names_its_proof(before, shown, after,
         shift.did(f, 1)
     (anomaly,) = MODELS["set"].check(shift.recorded(), CheckBudget()).anomalies
     assert str(anomaly.kind) == kind
-    assert said in QuotableText(anomaly.sentence)
+    assert expected in QuotableText(anomaly.sentence)

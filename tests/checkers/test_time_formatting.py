@@ -34,7 +34,7 @@ def test_every_model_prints_times_as_rounded_seconds(model, did):
 
 
 @pytest.mark.parametrize(
-    ("instants_us", "said"),
+    ("instants_us", "expected"),
     [
         ((16_310_000, 12_000_000), "16.3 s, 12.0 s"),
         ((16_331_000, 16_328_999, 12_000_000), "16.33 s, 16.32 s, 12.0 s"),
@@ -43,8 +43,10 @@ def test_every_model_prints_times_as_rounded_seconds(model, did):
     ],
     ids=["far apart", "two of three are close", "a microsecond", "at once"],
 )
-def test_different_times_in_one_message_get_enough_decimals_to_differ(instants_us: tuple[int, ...], said: str) -> None:
-    assert disambiguate_times(join_names([format_seconds(at) for at in instants_us], "")) == said
+def test_different_times_in_one_message_get_enough_decimals_to_differ(
+    instants_us: tuple[int, ...], expected: str
+) -> None:
+    assert disambiguate_times(join_names([format_seconds(at) for at in instants_us], "")) == expected
 
 
 def test_times_in_a_clause_differ_from_those_in_the_rest_of_the_message():

@@ -41,11 +41,11 @@ def _failed(op, rng):
 @pytest.mark.parametrize("few", seeds(50, 1_000))
 @pytest.mark.parametrize("model", sorted({*random_models.ALL, *DEFINITIONS}))
 def test_an_untested_history_is_never_invalid(model, few) -> None:
-    said = Counter()
+    verdicts = Counter()
     for seed in few:
         recorded = history(model, seed)
         untested = bool(MODELS[model].untested(recorded))
         found = MODELS[model].judge(recorded, CheckBudget())
         assert not (untested and found.verdict is Verdict.INVALID), (seed, found.anomalies)
-        said[untested] += 1
-    assert min(said[True], said[False]) >= len(few) // 10, said
+        verdicts[untested] += 1
+    assert min(verdicts[True], verdicts[False]) >= len(few) // 10, verdicts

@@ -11,7 +11,7 @@ from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
 
 
-def told(model, *did):
+def first_anomaly(model, *did):
     """Return the kind and message of the first anomaly in one client's operations."""
     operations = [
         Operation(
@@ -26,21 +26,21 @@ def told(model, *did):
 
 @pytest.mark.parametrize("value", ["x", (1,), True])
 def test_a_non_numeric_counter_read_is_a_phantom(value):
-    kind, said = told("pn-counter", ("add", 1), ("read", 1), ("read", value))
-    assert (kind, quote("checkers.read-no-sum") in QuotableText(said)) == ("phantom-read", True)
+    kind, message = first_anomaly("pn-counter", ("add", 1), ("read", 1), ("read", value))
+    assert (kind, quote("checkers.read-no-sum") in QuotableText(message)) == ("phantom-read", True)
 
 
 def test_a_duplicate_set_element_is_a_double_add():
-    assert told("set-full", ("add", 1), ("read", (1, 1)))[0] == "double-add"
+    assert first_anomaly("set-full", ("add", 1), ("read", (1, 1)))[0] == "double-add"
 
 
 def test_a_fencing_token_must_exceed_all_earlier_ones():
     taken = [("acquire", 2), ("release", None), ("acquire", 1)]
-    assert told("fenced-mutex", *taken)[0] == "double-execution"
+    assert first_anomaly("fenced-mutex", *taken)[0] == "double-execution"
 
 
 def test_durability_handles_decimal_amounts():
-    kind, _ = told("durability", ("deposit", 5), ("withdraw", 2.5), ("balance", 5))
+    kind, _ = first_anomaly("durability", ("deposit", 5), ("withdraw", 2.5), ("balance", 5))
     assert kind == "money-made"
 
 
@@ -53,4 +53,4 @@ def test_durability_handles_decimal_amounts():
     ],
 )
 def test_messages_name_an_object_without_a_key_by_its_type(model, did, name):
-    assert name in QuotableText(told(model, *did)[1])
+    assert name in QuotableText(first_anomaly(model, *did)[1])

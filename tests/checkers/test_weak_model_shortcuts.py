@@ -13,7 +13,7 @@ from tests.checkers.recording import Recording
 WEAKER = ("sequential", "causal", "causal-convergence", "sessions")
 
 
-def told(last):
+def history_ending_with(last):
     shift = Recording()
     shift.info(shift.begin("cas", (5, 4), process=2))
     for value in (1, 2, 1):
@@ -26,20 +26,20 @@ def told(last):
 
 @pytest.mark.parametrize("model", WEAKER)
 def test_a_linearizable_history_satisfies_every_weaker_model(model):
-    assert MODELS[model].check(told(3), CheckBudget()).verdict is Verdict.VALID
+    assert MODELS[model].check(history_ending_with(3), CheckBudget()).verdict is Verdict.VALID
 
 
 @pytest.mark.parametrize("model", WEAKER)
 def test_a_sequential_history_satisfies_every_weaker_model(model):
     """The last read is stale, but can be ordered before the cas."""
-    assert MODELS[model].check(told(1), CheckBudget()).verdict is Verdict.VALID
+    assert MODELS[model].check(history_ending_with(1), CheckBudget()).verdict is Verdict.VALID
 
 
 @pytest.mark.parametrize("model", WEAKER)
 @pytest.mark.parametrize("last", [7, 4])
 def test_a_value_that_no_update_can_have_written_is_a_phantom(model, last):
     """A cas writes its new value only if it finds the expected one."""
-    result = MODELS[model].check(told(last), CheckBudget())
+    result = MODELS[model].check(history_ending_with(last), CheckBudget())
     assert [str(it.kind) for it in result.anomalies] == ["phantom-read"]
     assert quote("judge.did-read", value=f"k2=v{last}") in QuotableText(result.anomalies[0].sentence)
 

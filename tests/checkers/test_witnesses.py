@@ -127,7 +127,7 @@ def test_the_walkthrough_is_a_legal_linearization(explained):
     model, found = explained
     if model not in OBJECTS:
         pytest.skip("its story is not one order of one copy")
-    told = 0
+    reported = 0
     for _, explanation in found:
         states, story = {}, [line.operation for line in explanation.story.lines]
         assert explanation.story.how is WalkthroughKind.ORDER
@@ -138,8 +138,8 @@ def test_the_walkthrough_is_a_legal_linearization(explained):
             open_ = op.completion in (None, Completion.INFO) or op.returned >= end
             assert open_ or brute.fits(op, answer)
             assert not any(later.returned is not None and later.returned < op.called for later in story[place + 1 :])
-        told += explanation.story.whole
-    assert told == len(found)
+        reported += explanation.story.whole
+    assert reported == len(found)
 
 
 def test_a_witness_is_marked_incomplete_when_the_budget_runs_out():
@@ -166,11 +166,11 @@ def test_a_long_history_has_a_small_witness():
 
 
 def test_a_counter_witness_folds_many_adds_into_a_base_value():
-    told = Recording(key="c", group="")
+    recording = Recording(key="c", group="")
     for number in range(3_000):
-        told.did("add", 2, process=number % 3)
-    told.did("read", 5_990, process=4)
-    recorded = told.recorded()
+        recording.did("add", 2, process=number % 3)
+    recording.did("read", 5_990, process=4)
+    recorded = recording.recorded()
     explanation = explain_first_anomaly(
         MODELS["counter"], recorded, MODELS["counter"].judge(recorded, CheckBudget()), work=20_000
     )

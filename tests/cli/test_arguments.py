@@ -26,10 +26,10 @@ CAPGAME = [sys.executable, "-m", "capgame"]
 
 def test_unknown_command_exits_2_and_suggests_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["fault"]) == 2
-    said = capsys.readouterr()
-    assert not said.out
+    output = capsys.readouterr()
+    assert not output.out
     assert (
-        said.err
+        output.err
         == "capgame: " + is_not("fault", "cli.a-command") + " — " + quote("errors.did-you-mean", names="faults") + "\n"
     )
 
@@ -73,11 +73,13 @@ def test_malformed_or_repeated_knob_is_rejected(pair: str) -> None:
 @pytest.mark.slow
 def test_play_without_a_terminal_exits_2_and_suggests_run() -> None:
     for words in ([], ["play", "first-cut"]):
-        said = subprocess.run([*CAPGAME, *words], cwd=ROOT, stdin=subprocess.DEVNULL, capture_output=True, check=False)
-        assert said.returncode == 2
-        assert not said.stdout
-        assert said.stderr.count(b"\n") == 1
-        assert b"capgame run" in said.stderr
+        completed = subprocess.run(
+            [*CAPGAME, *words], cwd=ROOT, stdin=subprocess.DEVNULL, capture_output=True, check=False
+        )
+        assert completed.returncode == 2
+        assert not completed.stdout
+        assert completed.stderr.count(b"\n") == 1
+        assert b"capgame run" in completed.stderr
 
 
 @pytest.mark.parametrize("words", [[], ["play", "first-cut"]])
@@ -96,32 +98,34 @@ def test_a_folder_with_a_broken_level_is_refused_before_the_game_opens(
 
 def test_closed_stdin_is_not_treated_as_a_terminal() -> None:
     """`sys.stdin` is None when the shell closes it."""
-    said = subprocess.run(["sh", "-c", f"{sys.executable} -m capgame <&-"], cwd=ROOT, capture_output=True, check=False)
-    assert (said.returncode, said.stdout) == (2, b"")
+    completed = subprocess.run(
+        ["sh", "-c", f"{sys.executable} -m capgame <&-"], cwd=ROOT, capture_output=True, check=False
+    )
+    assert (completed.returncode, completed.stdout) == (2, b"")
 
 
 def test_broken_pipe_prints_no_error() -> None:
     reader, writer = os.pipe()
     os.close(reader)
-    said = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=writer, stderr=subprocess.PIPE, check=False)
+    completed = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=writer, stderr=subprocess.PIPE, check=False)
     os.close(writer)
-    assert said.stderr == b""
+    assert completed.stderr == b""
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no device that is always full")
 def test_full_disk_exits_2_with_one_line() -> None:
     with Path("/dev/full").open("w") as full:
-        said = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=full, stderr=subprocess.PIPE, check=False)
-    assert said.returncode == 2
-    assert QuotableText(said.stderr.decode()).startswith(quote("cli.stdout-failed"))
-    assert said.stderr.count(b"\n") == 1
+        completed = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=full, stderr=subprocess.PIPE, check=False)
+    assert completed.returncode == 2
+    assert QuotableText(completed.stderr.decode()).startswith(quote("cli.stdout-failed"))
+    assert completed.stderr.count(b"\n") == 1
 
 
 def test_output_works_in_an_ascii_locale() -> None:
     environment = os.environ | {"PYTHONIOENCODING": "ascii", "PYTHONUTF8": "0"}
-    said = subprocess.run([*CAPGAME, "fault"], cwd=ROOT, env=environment, capture_output=True, check=False)
-    assert said.returncode == 2
-    assert quote("errors.did-you-mean", names="faults") in QuotableText(said.stderr.decode())
+    completed = subprocess.run([*CAPGAME, "fault"], cwd=ROOT, env=environment, capture_output=True, check=False)
+    assert completed.returncode == 2
+    assert quote("errors.did-you-mean", names="faults") in QuotableText(completed.stderr.decode())
 
 
 @pytest.mark.parametrize("name", ["faults", "moves", "strategies", "levels"])

@@ -52,9 +52,9 @@ def test_sweep_prints_its_results_before_failing_on_a_full_disk(
         assert run([*sweep, "--out", str(tmp_path / "o.csv")]) == 2
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
-    said = capsys.readouterr()
-    assert "small" in said.out
-    assert quote("errors.is-not", value="…o.csv'", expected=quote("errors.a-writable-file")) in QuotableText(said.err)
+    output = capsys.readouterr()
+    assert "small" in output.out
+    assert quote("errors.is-not", value="…o.csv'", expected=quote("errors.a-writable-file")) in QuotableText(output.err)
 
 
 def test_full_disk_leaves_no_partial_new_level(tmp_path: Path) -> None:

@@ -59,34 +59,34 @@ def broken(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, dict[s
 
 
 def test_violation_is_written_as_a_level_that_reproduces_it(capsys: pytest.CaptureFixture[str]) -> None:
-    code, said = broken(capsys, "--most", "5")
-    assert (code, said["held"], said["broken"]["price"], said["broken"]["kind"]) == (1, 4, 5, "stale-read")
-    assert [fault["price"] for fault in said["broken"]["script"]] == [2, 3]
-    assert said["broken"]["nights"]["OWL"]
-    assert said["broken"]["command"] == "capgame run watch-broken.yaml"
+    code, output = broken(capsys, "--most", "5")
+    assert (code, output["held"], output["broken"]["price"], output["broken"]["kind"]) == (1, 4, 5, "stale-read")
+    assert [fault["price"] for fault in output["broken"]["script"]] == [2, 3]
+    assert output["broken"]["nights"]["OWL"]
+    assert output["broken"]["command"] == "capgame run watch-broken.yaml"
     assert run(["run", "watch-broken.yaml", "--json", "--expect", "counts.stale-read > 0"]) == 0
 
 
 def test_claim_that_holds_exits_0_and_writes_no_level(capsys: pytest.CaptureFixture[str]) -> None:
-    code, said = broken(capsys, "--knob", "reads=log", "--most", "5")
-    assert (code, said["held"], said["broken"], said["knobs"]["reads"]) == (0, 5, None, "log")
+    code, output = broken(capsys, "--knob", "reads=log", "--most", "5")
+    assert (code, output["held"], output["broken"], output["knobs"]["reads"]) == (0, 5, None, "log")
     assert not Path("watch-broken.yaml").exists()
 
 
 @pytest.mark.slow
 def test_exhausted_run_limit_exits_3_and_says_where_to_resume(capsys: pytest.CaptureFixture[str]) -> None:
-    code, said = broken(capsys, "--knob", "reads=log", "--most", "5", "--runs", "4")
-    assert (code, said["tried"], said["held"]) == (3, 4, 4)
+    code, output = broken(capsys, "--knob", "reads=log", "--most", "5", "--runs", "4")
+    assert (code, output["tried"], output["held"]) == (3, 4, 4)
     assert run(["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5", "--runs", "4"]) == 3
-    assert quote("cli.break-undecided-from", place=said["place"]) in QuotableText(capsys.readouterr().out)
+    assert quote("cli.break-undecided-from", place=output["place"]) in QuotableText(capsys.readouterr().out)
 
 
 def test_loaded_strategy_is_attacked_by_default(capsys: pytest.CaptureFixture[str]) -> None:
     """The printed command loads the strategy again."""
     Path("mine.py").write_text(MINE, encoding="utf-8")
-    code, said = broken(capsys, "--load", "mine.py", "--most", "2")
-    assert (code, said["strategy"], said["broken"]["kind"]) == (1, "first-come", "new-old-inversion")
-    assert said["broken"]["command"] == "capgame run watch-broken.yaml --load mine.py"
+    code, output = broken(capsys, "--load", "mine.py", "--most", "2")
+    assert (code, output["strategy"], output["broken"]["kind"]) == (1, "first-come", "new-old-inversion")
+    assert output["broken"]["command"] == "capgame run watch-broken.yaml --load mine.py"
     assert run(["run", "watch-broken.yaml", "--load", "mine.py", "--json", "--expect", "truth < 100%"]) == 0
 
 

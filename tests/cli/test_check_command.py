@@ -49,10 +49,10 @@ def fake(monkeypatch, check_, *things):
 
 def test_valid_history_exits_0(at, capsys) -> None:
     assert run(["check", at(VALID), "--model", "register"]) == 0
-    said = capsys.readouterr()
-    assert QuotableText(said.out).startswith(quote("check.headline-valid"))
-    assert quote("check.headline-valid", count=2, model="register") in QuotableText(said.out)
-    assert not said.err
+    output = capsys.readouterr()
+    assert QuotableText(output.out).startswith(quote("check.headline-valid"))
+    assert quote("check.headline-valid", count=2, model="register") in QuotableText(output.out)
+    assert not output.err
 
 
 def test_invalid_history_exits_1_and_describes_each_anomaly(at, capsys) -> None:
@@ -129,10 +129,10 @@ def test_no_escape_sequence_of_a_history_reaches_the_terminal(at, capsys, monkey
     fake(monkeypatch, shout)
     evil = r'{:process 1, :type :invoke, :f :write, :key "\u001b[31m", :value "\u001b]0;x\u0007 \u202e \ud800"}'
     assert run(["check", at(evil), "--model", "register"]) == 1
-    told = capsys.readouterr().out
+    output = capsys.readouterr().out
     assert run(["check", at(evil), "--model", "register", "--json"]) == 1
-    assert "\x1b" not in told + capsys.readouterr().out
-    assert "\u202e" not in told
+    assert "\x1b" not in output + capsys.readouterr().out
+    assert "\u202e" not in output
     assert run(["check", at("{:process 1, :type :\x1b[31m"), "--model", "register"]) == 2
     assert "\x1b" not in capsys.readouterr().err
 
@@ -175,7 +175,7 @@ LEFT_OVER = """
 
 
 @pytest.mark.parametrize(
-    ("words", "code", "said"),
+    ("words", "code", "expected"),
     [
         ([], 1, quote("judge.although", proof=quote("judge.unwritten", value=71, key="b"))),
         (["--initial", "unknown"], 0, quote("checkers.from-beginning", shown="b=71")),
@@ -195,10 +195,12 @@ LEFT_OVER = """
         (["--initial", "1", "--initial", "2"], 2, "--initial: " + is_not("2", "cli.with-another")),
     ],
 )
-def test_initial_option_covers_a_store_that_was_not_empty(at, capsys, words: list[str], code: int, said: str) -> None:
+def test_initial_option_covers_a_store_that_was_not_empty(
+    at, capsys, words: list[str], code: int, expected: str
+) -> None:
     assert run(["check", at(LEFT_OVER), "--model", "register", *words]) == code
-    told = capsys.readouterr()
-    assert said in QuotableText(told.out + told.err)
+    output = capsys.readouterr()
+    assert expected in QuotableText(output.out + output.err)
 
 
 def test_stale_read_of_an_unknown_initial_value_is_detected(at, capsys) -> None:
@@ -228,7 +230,7 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "expected"),
     [
         (
             ["--model", "registr"],
@@ -278,9 +280,9 @@ def test_parameters_reach_the_model(at, capsys, monkeypatch) -> None:
         ),
     ],
 )
-def test_bad_options_exit_2(at, capsys, words: list[str], said: str) -> None:
+def test_bad_options_exit_2(at, capsys, words: list[str], expected: str) -> None:
     assert run(["check", at(VALID), *words]) == 2
-    assert said in QuotableText(capsys.readouterr().err)
+    assert expected in QuotableText(capsys.readouterr().err)
 
 
 def test_unsupported_history_error_lists_its_operations(at, capsys) -> None:
@@ -312,10 +314,10 @@ def test_history_exported_by_run_can_be_checked(tmp_path, capsys) -> None:
         assert run(["run", "first-cut", "--strategy", "raft", "--until", "2s", "--history", path]) == 0
         assert run(["check", path, "--model", "register"]) == 0
         assert run(["check", path]) == 0
-    told = QuotableText(capsys.readouterr().out)
+    output = QuotableText(capsys.readouterr().out)
     assert (
-        told.count(quote("check.headline-valid", model="register"))
-        == told.count(quote("check.headline-valid", model="cas-register"))
+        output.count(quote("check.headline-valid", model="register"))
+        == output.count(quote("check.headline-valid", model="cas-register"))
         == 2
     )
 

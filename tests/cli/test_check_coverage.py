@@ -85,18 +85,18 @@ def test_cases_cover_every_model() -> None:
 @pytest.mark.parametrize("model", ASKED)
 def test_history_without_a_successful_operation_is_unknown(model, check) -> None:
     for ending in ("fail", "info", ""):
-        code, said = check(ended(ASKED[model], ending, ending), "--model", model)
-        assert code == 3, said
-        assert QuotableText(said).startswith(quote("check.headline-unknown"))
-        assert QuotableText(said.splitlines()[1]).startswith(
+        code, output = check(ended(ASKED[model], ending, ending), "--model", model)
+        assert code == 3, output
+        assert QuotableText(output).startswith(quote("check.headline-unknown"))
+        assert QuotableText(output.splitlines()[1]).startswith(
             tuple("  " + quote(why) for why in ("txn.none-ok", "checkers.log-unpolled", "checkers.untested-failed"))
         )
 
 
 @pytest.mark.parametrize("model", ASKED)
 def test_correct_answers_are_valid(model, check) -> None:
-    code, said = check(ended(ASKED[model], "ok", "ok"), "--model", model)
-    assert code == 0, said
+    code, output = check(ended(ASKED[model], "ok", "ok"), "--model", model)
+    assert code == 0, output
 
 
 @pytest.mark.parametrize("model", ASKING)
@@ -114,43 +114,43 @@ def test_lock_verdict_needs_a_successful_job(check) -> None:
 
 def test_unknown_verdict_names_the_operation_that_never_succeeded(check) -> None:
     failed = ended(REGISTER, "fail", "fail").replace(":fail, :f :read", ":fail, :error :no-leader, :f :read")
-    _, said = check(failed, "--model", "register")
+    _, output = check(failed, "--model", "register")
     assert quote(
         "checkers.untested-failed",
         name="read",
         look=quote("checkers.see-failed", line=quote("checkers.line", line=3), f="read") + ": no-leader",
-    ) in QuotableText(said)
-    _, said = check(ended(REGISTER[:1], "ok"), "--model", "register")
-    assert quote("checkers.untested-none", name="read") in QuotableText(said)
+    ) in QuotableText(output)
+    _, output = check(ended(REGISTER[:1], "ok"), "--model", "register")
+    assert quote("checkers.untested-none", name="read") in QuotableText(output)
 
 
 def test_nil_read_of_a_set_or_counter_does_not_count_as_a_read(check) -> None:
     """A register may hold nil, and a set cannot."""
     asked = ("add 1 1", "read nil nil")
     for model in ("set", "set-full", "counter"):
-        code, said = check(ended(asked, "ok", "ok"), "--model", model)
+        code, output = check(ended(asked, "ok", "ok"), "--model", model)
         assert code == 3
-        assert quote("checkers.untested-nil", name="read", line=quote("checkers.line", line=3)) in QuotableText(said)
+        assert quote("checkers.untested-nil", name="read", line=quote("checkers.line", line=3)) in QuotableText(output)
     assert check(ended(("write 1 1", "read nil nil"), "ok", "ok"), "--model", "register")[0] == 0
 
 
 def test_operation_that_never_succeeded_gets_a_warning(check) -> None:
     """Also when the verdict is invalid."""
     right = ended((*REGISTER, "cas [1 2] nil"), "ok", "ok", "info")
-    code, said = check(right, "--model", "cas-register")
+    code, output = check(right, "--model", "cas-register")
     assert code == 0
-    assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in QuotableText(said)
-    code, said = check(right.replace(":f :read, :value 1", ":f :read, :value 7"), "--model", "cas-register")
+    assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in QuotableText(output)
+    code, output = check(right.replace(":f :read, :value 1", ":f :read, :value 7"), "--model", "cas-register")
     assert code == 1
-    assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in QuotableText(said)
+    assert quote("checkers.never-ok", f="cas", rates=quote("checkers.rate-unsure", count=1)) in QuotableText(output)
 
 
 def test_completions_are_counted_per_operation(check) -> None:
     """A read of nil counts as ok, and an operation that never completed as info."""
     asked = ("write 1 1", "read nil 1", "read nil nil", "read nil nil", "write 2 2")
     history = ended(asked, "ok", "ok", "ok", "", "fail")
-    _, said = check(history, "--model", "register")
-    assert said.splitlines()[-3:] == [
+    _, output = check(history, "--model", "register")
+    assert output.splitlines()[-3:] == [
         "  "
         + tr("check.column-operation")
         + "  "
@@ -162,8 +162,8 @@ def test_completions_are_counted_per_operation(check) -> None:
         "  read        2       0       1",
         "  write       1       1       0",
     ]
-    _, said = check(history, "--model", "register", "--json")
-    assert json.loads(said)["by_f"] == {
+    _, output = check(history, "--model", "register", "--json")
+    assert json.loads(output)["by_f"] == {
         "read": {"ok": 2, "fail": 0, "info": 1},
         "write": {"ok": 1, "fail": 1, "info": 0},
     }
@@ -196,7 +196,7 @@ def test_completion_counts_appear_in_summary_lines_and_junit_cases(tmp_path, cap
 def test_verdict_that_depends_on_the_failed_cas_option_says_so(check) -> None:
     """By default a failed cas carries no information; with `--failed-cas differs` it saw another value."""
     history = ended(("write 1 1", "cas [1 2] nil"), "ok", "fail")
-    code, said = check(history, "--model", "cas-register")
+    code, output = check(history, "--model", "cas-register")
     assert code == 3
-    assert quote("checkers.cas-did-nothing", verdict=tr("pages.verdict-invalid")) in QuotableText(said)
+    assert quote("checkers.cas-did-nothing", verdict=tr("pages.verdict-invalid")) in QuotableText(output)
     assert check(history, "--model", "cas-register", "--failed-cas", "differs")[0] == 1

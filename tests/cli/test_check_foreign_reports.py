@@ -20,9 +20,9 @@ CODES = {"valid": 0, "invalid": 1, "unknown": 3}
 
 
 def check(paths, options=""):
-    said = capgame("check", *map(str, paths), *options.split(), "--json")
-    document = json.loads(said.stdout)
-    assert said.returncode == CODES[document["verdict"]]
+    completed = capgame("check", *map(str, paths), *options.split(), "--json")
+    document = json.loads(completed.stdout)
+    assert completed.returncode == CODES[document["verdict"]]
     return document
 
 
@@ -79,8 +79,8 @@ def test_unchecked_revisions_are_reported_with_the_verdict_of_the_stricter_model
 
 
 def test_a_guess_about_final_reads_is_stated() -> None:
-    said = capgame("check", str(HISTORIES / "counter-lagging-read.txt"), "--workload", "g-counter")
-    assert quote("verdict.finals-guessed", count=2) in said.stdout
+    completed = capgame("check", str(HISTORIES / "counter-lagging-read.txt"), "--workload", "g-counter")
+    assert quote("verdict.finals-guessed", count=2) in completed.stdout
 
 
 def test_single_client_file_of_a_report_is_unknown() -> None:
@@ -289,8 +289,11 @@ def test_operations_read_and_skipped_add_up_to_those_in_the_file(write, content,
 
 
 def test_a_file_with_nothing_but_skipped_operations_names_them(write) -> None:
-    said = capgame("check", str(write(DEFRAGMENT)[0]))
-    assert (said.returncode, quote("formats.skipped-operation", name="defragment", count=1) in said.stderr) == (2, True)
+    completed = capgame("check", str(write(DEFRAGMENT)[0]))
+    assert (
+        completed.returncode,
+        quote("formats.skipped-operation", name="defragment", count=1) in completed.stderr,
+    ) == (2, True)
 
 
 def test_porcupines_key_value_files_are_counted_and_renamed_too(write) -> None:
@@ -386,8 +389,8 @@ def test_following_the_advice_on_operation_codes_gives_a_verdict(write, exchange
 
 
 def test_an_initial_value_for_a_key_needs_a_history_with_keys(write) -> None:
-    said = capgame("check", str(write(edn(WRITTEN + SEEN))[0]), "--model", "register", "--initial", "x=5")
-    assert (said.returncode, quote("verdict.no-keys", value=5) in said.stderr) == (2, True)
+    completed = capgame("check", str(write(edn(WRITTEN + SEEN))[0]), "--model", "register", "--initial", "x=5")
+    assert (completed.returncode, quote("verdict.no-keys", value=5) in completed.stderr) == (2, True)
 
 
 def test_wrong_version_refusal_reports_the_actual_version(write) -> None:

@@ -62,5 +62,5 @@ def test_random_history_gets_a_verdict_or_an_error_message(model, kind, rounds, 
         asked = ["check", str(path), "--model", model, "--steps", "20000", *dice.choice([[], ["--json"]])]
         code = run(asked)
         assert code in (0, 1, 2, 3)
-        told = capsys.readouterr()
-        assert told.err if code == 2 else told.out
+        output = capsys.readouterr()
+        assert output.err if code == 2 else output.out

@@ -38,10 +38,10 @@ def files(tmp_path: Path):
 )
 def test_exit_code_is_the_worst_of_all_files(files, capsys, texts, code) -> None:
     assert run(["check", *files(*texts), "--model", "register"]) == code
-    told = capsys.readouterr().out.splitlines()
-    assert len(told) == len(texts) + 1
-    assert QuotableText(told[0]).startswith(quote("check.headline-valid"))
-    assert told[-1] == quote("check.histories", count=len(texts))
+    output = capsys.readouterr().out.splitlines()
+    assert len(output) == len(texts) + 1
+    assert QuotableText(output[0]).startswith(quote("check.headline-valid"))
+    assert output[-1] == quote("check.histories", count=len(texts))
 
 
 def test_summary_line_gives_the_anomaly_and_its_line(files, capsys) -> None:
@@ -94,7 +94,7 @@ def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) ->
 
 
 @pytest.mark.parametrize(
-    ("text", "words", "said"),
+    ("text", "words", "expected"),
     [
         (LATE, ["--model", "set"], quote("checkers.late-reads", able="set-full or durability")),
         (
@@ -115,9 +115,9 @@ def test_junit_is_written_for_a_file_that_is_refused(files, tmp_path, capsys) ->
         ),
     ],
 )
-def test_assumptions_behind_a_verdict_are_printed(files, capsys, text, words, said) -> None:
+def test_assumptions_behind_a_verdict_are_printed(files, capsys, text, words, expected) -> None:
     run(["check", *files(text), *words])
-    assert said in QuotableText(capsys.readouterr().out)
+    assert expected in QuotableText(capsys.readouterr().out)
     run(["check", *files(text), *words, "--initial", "0", "--failed-cas", "nothing"])
     assert "if " not in capsys.readouterr().out
 

@@ -13,7 +13,7 @@ from capgame.levels.discovery import shipped_folder
 
 
 @pytest.mark.parametrize(
-    ("said", "path", "like"),
+    ("argument", "path", "like"),
     [
         ("first-cut", "my-first-cut.yaml", "first-cut"),
         (str(shipped_folder() / "1-copies" / "first-cut.yaml"), "my-first-cut.yaml", "first-cut"),
@@ -22,13 +22,13 @@ from capgame.levels.discovery import shipped_folder
         ("NIGHT.YAML", "NIGHT.YAML", None),
     ],
 )
-def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | None) -> None:
-    found, level = edit._resolve_file(said)
+def test_a_shipped_level_is_opened_as_a_copy(argument: str, path: str, like: str | None) -> None:
+    found, level = edit._resolve_file(argument)
     assert (str(found), level and level.id) == (path, like)
 
 
 @pytest.mark.parametrize(
-    ("said", "told"),
+    ("expected_text", "expected"),
     [
         ("first-cutt", quote("errors.did-you-mean", names="first-cut") + "; ….yaml"),
         ("My Night.yaml", quote("loader.slug-advice")),
@@ -36,7 +36,7 @@ def test_a_shipped_level_is_opened_as_a_copy(said: str, path: str, like: str | N
     ],
 )
 def test_bad_edit_target_exits_2_with_advice(
-    said: str, told: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    expected_text: str, expected: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run(["edit", said, "--saves", str(tmp_path)]) == 2
-    assert told in QuotableText(capsys.readouterr().err)
+    assert run(["edit", expected_text, "--saves", str(tmp_path)]) == 2
+    assert expected in QuotableText(capsys.readouterr().err)

@@ -23,21 +23,21 @@ TABLES = (
 )
 
 
-def said(capsys: pytest.CaptureFixture[str], words: str) -> str:
+def output_of(capsys: pytest.CaptureFixture[str], words: str) -> str:
     assert run(words.split()) == 0
     return capsys.readouterr().out
 
 
 @pytest.mark.parametrize("words", TABLES)
 def test_tables_fit_80_columns(capsys: pytest.CaptureFixture[str], words: str) -> None:
-    assert max(map(len, said(capsys, words).splitlines())) <= 80
+    assert max(map(len, output_of(capsys, words).splitlines())) <= 80
 
 
 def test_strategies_json_describes_every_strategy_and_knob(capsys: pytest.CaptureFixture[str]) -> None:
-    told = {one["name"]: one for one in json.loads(said(capsys, "strategies --json"))["strategies"]}
-    assert sorted(told) == sorted(STRATEGIES)
-    assert len(told) == 8
-    for name, one in told.items():
+    listed = {one["name"]: one for one in json.loads(output_of(capsys, "strategies --json"))["strategies"]}
+    assert sorted(listed) == sorted(STRATEGIES)
+    assert len(listed) == 8
+    for name, one in listed.items():
         assert all(one[word] for word in ("title", "paper", "promises", "fails")), name
         assert set(one["verbs"]) <= set(VERBS)
         assert one["probes"] == dict(STRATEGIES[name].probes)
@@ -55,23 +55,23 @@ def test_strategies_json_describes_every_strategy_and_knob(capsys: pytest.Captur
 
 def test_faults_and_moves_json_list_every_kind(capsys: pytest.CaptureFixture[str]) -> None:
     """Each move lists the strategies that support it; moves on a machine work with all."""
-    faults = json.loads(said(capsys, "faults --json"))["faults"]
+    faults = json.loads(output_of(capsys, "faults --json"))["faults"]
     assert [row["word"] for row in faults] == list(FAULTS)
     assert all(row["help"] and row["example"] for row in faults)
-    moves = {row["name"]: row for row in json.loads(said(capsys, "moves --json"))["moves"]}
+    moves = {row["name"]: row for row in json.loads(output_of(capsys, "moves --json"))["moves"]}
     assert list(moves) == list(VERBS)
     assert moves["fence"]["strategies"] == list(STRATEGIES)
     assert moves["rebalance"]["strategies"] == ["escrow"]
 
 
 def test_moves_table_names_the_strategies_of_a_strategy_specific_move(capsys: pytest.CaptureFixture[str]) -> None:
-    words = QuotableText(" ".join(said(capsys, "moves").split()))
+    words = QuotableText(" ".join(output_of(capsys, "moves").split()))
     assert quote("moves.rebalance") + " (escrow)" in words
     assert quote("moves.reconfigure") + " (raft, chain)" in words
 
 
 @pytest.mark.parametrize(
-    ("words", "told"),
+    ("words", "expected"),
     [
         ("moves freeze", tr("cli.head-undone") + " thaw NODE"),
         ("faults cut", tr("cli.head-example") + " cut:"),
@@ -79,9 +79,9 @@ def test_moves_table_names_the_strategies_of_a_strategy_specific_move(capsys: py
     ],
 )
 def test_name_argument_prints_details_or_suggests_the_nearest(
-    capsys: pytest.CaptureFixture[str], words: str, told: str
+    capsys: pytest.CaptureFixture[str], words: str, expected: str
 ) -> None:
-    assert told in " ".join(said(capsys, words).split())
+    assert expected in " ".join(output_of(capsys, words).split())
     assert run([*words.split()[:1], words.split()[1][:-1]]) == 2
     assert words.split()[1] in capsys.readouterr().err
 
@@ -89,6 +89,6 @@ def test_name_argument_prints_details_or_suggests_the_nearest(
 @pytest.mark.parametrize("word", FAULTS)
 def test_fault_details_show_the_pager_text_for_the_example_target(word, capsys):
     assert run(["faults", word]) == 0
-    said = capsys.readouterr().out
+    output = capsys.readouterr().out
     spelt = {"link": quote("faults.between", sides="n1 … n3"), "cut": quote("faults.out-of-reach", side="n3")}
-    assert quote(f"faults.{word}-say", target=spelt.get(word, FAULTS[word].example)) in QuotableText(said)
+    assert quote(f"faults.{word}-say", target=spelt.get(word, FAULTS[word].example)) in QuotableText(output)

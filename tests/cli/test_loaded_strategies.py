@@ -36,8 +36,8 @@ def python(*words: str) -> str:
 
 @pytest.mark.slow
 def test_loaded_strategy_is_the_first_offer_of_a_renamed_shipped_level() -> None:
-    said = python("-m", "capgame", "sweep", "first-cut", "--load", MINE, "--seeds", "1", "--jobs", "1", "--json")
-    first, *others = json.loads(said)["runs"]
+    completed = python("-m", "capgame", "sweep", "first-cut", "--load", MINE, "--seeds", "1", "--jobs", "1", "--json")
+    first, *others = json.loads(completed)["runs"]
     assert (first["level"], first["strategy"]) == ("my-first-cut", "read-one-write-all")
     assert others
 

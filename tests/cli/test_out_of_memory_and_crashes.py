@@ -50,9 +50,9 @@ resource.setrlimit(resource.RLIMIT_AS, ({300 * MEGABYTE},) * 2)
 from capgame.__main__ import main
 sys.exit(main())"""
     words = ["check", str(large), histories[0], "--model", "register", "--json", "--junit", str(junit)]
-    said = subprocess.run([sys.executable, "-c", limited, *words], capture_output=True, text=True, check=False)
-    assert (said.returncode, said.stderr) == (3, "")
-    found = json.loads(said.stdout)
+    completed = subprocess.run([sys.executable, "-c", limited, *words], capture_output=True, text=True, check=False)
+    assert (completed.returncode, completed.stderr) == (3, "")
+    found = json.loads(completed.stdout)
     assert [one["verdict"] for one in found["histories"]] == ["unknown", "valid"]
     assert quote("check.no-memory-of", needed=845) in QuotableText(found["histories"][0]["why"])
     wrong = [[it.get("type") for it in case if it.get("type")] for case in ElementTree.parse(junit).getroot()[0]]
@@ -77,9 +77,9 @@ def test_verdict_is_kept_when_its_explanation_fails(error, histories: list[str],
 
     monkeypatch.setattr(pipeline, "explain_first_anomaly", explain)
     assert run(["check", histories[1], "--model", "register"]) == 1
-    told = QuotableText(capsys.readouterr().out)
-    assert told.startswith(quote("check.headline-invalid"))
-    assert quote("check.unexplained") in told
+    output = QuotableText(capsys.readouterr().out)
+    assert output.startswith(quote("check.headline-invalid"))
+    assert quote("check.unexplained") in output
 
 
 def test_crash_on_one_file_exits_3_and_the_others_are_checked(histories: list[str], monkeypatch, capsys) -> None:
@@ -91,11 +91,11 @@ def test_crash_on_one_file_exits_3_and_the_others_are_checked(histories: list[st
     recorded = history_read.read_history
     monkeypatch.setattr(pipeline, "read_history", read)
     assert run(["check", *reversed(histories), "--model", "register"]) == 3
-    said = capsys.readouterr()
-    first, second, _ = said.out.splitlines()
+    output = capsys.readouterr()
+    first, second, _ = output.out.splitlines()
     assert quote("check.crashed", name="RecursionError", error="too deep") in QuotableText(first)
     assert QuotableText(second).startswith(quote("check.headline-valid"))
-    assert "Traceback" in said.err
+    assert "Traceback" in output.err
 
 
 @pytest.mark.parametrize(("error", "code"), [(MemoryError, 3), (RecursionError, 70), (ZeroDivisionError, 70)])
@@ -105,8 +105,8 @@ def test_crash_or_memory_error_has_its_own_exit_code(error, code: int, monkeypat
 
     monkeypatch.setattr(levels, "LEVELS_COMMAND", replace(levels.LEVELS_COMMAND, run=act))
     assert run(["levels"]) == code
-    said = capsys.readouterr().err
-    assert ("Traceback" in said) == (code == 70)
-    assert QuotableText(said.splitlines()[-1]).startswith(
+    output = capsys.readouterr().err
+    assert ("Traceback" in output) == (code == 70)
+    assert QuotableText(output.splitlines()[-1]).startswith(
         quote("cli.no-memory") if code == 3 else quote("cli.crashed", traceback="")
     )

@@ -87,4 +87,4 @@ def test_bar_never_moves_backwards(stderr_is, monkeypatch):
         bar.update_item("first-cut", 9, 10)
         bar.update_item("two-rooms", 5, 10)
         bar.update_item("two-rooms", 5, 20)
-    assert [told.kwargs["completed"] for told in shown.update.call_args_list] == [1, 1, 1.4, 1.4]
+    assert [call.kwargs["completed"] for call in shown.update.call_args_list] == [1, 1, 1.4, 1.4]

@@ -21,15 +21,15 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 def saved(tmp_path_factory: pytest.TempPathFactory) -> str:
     """The text of a replay written by `capgame run --save`."""
     path = tmp_path_factory.mktemp("saved") / "mine.capreplay"
-    said = capgame("run", "first-cut", "--move", "16s route eu n1", "--save", str(path))
-    assert (said.returncode, said.stderr) == (0, "")
+    completed = capgame("run", "first-cut", "--move", "16s route eu n1", "--save", str(path))
+    assert (completed.returncode, completed.stderr) == (0, "")
     return path.read_text(encoding="ascii")
 
 
 def test_verified_replay_prints_its_level_offer_seed_and_outcome(saved: str) -> None:
-    said = capgame("replay", "-", given=saved)
-    assert (said.returncode, said.stderr) == (0, "")
-    assert said.stdout.startswith(
+    completed = capgame("replay", "-", given=saved)
+    assert (completed.returncode, completed.stderr) == (0, "")
+    assert completed.stdout.startswith(
         quote(
             "cli.verified",
             id="first-cut",
@@ -42,9 +42,9 @@ def test_verified_replay_prints_its_level_offer_seed_and_outcome(saved: str) -> 
 
 def test_json_equals_the_result_of_the_run(saved: str) -> None:
     """Except for the wall time."""
-    said = capgame("replay", "-", "--json", "--verify", given=saved)
-    assert (said.returncode, said.stderr) == (0, "")
-    found = json.loads(said.stdout)
+    completed = capgame("replay", "-", "--json", "--verify", given=saved)
+    assert (completed.returncode, completed.stderr) == (0, "")
+    found = json.loads(completed.stdout)
     ran = json.loads(capgame("run", "first-cut", "--play", "reference", "--json").stdout)
     del ran["wall_s"]
     assert found == ran
@@ -69,10 +69,10 @@ def test_json_equals_the_result_of_the_run(saved: str) -> None:
 def test_tampered_replay_fails_with_a_sanitized_reason_on_stderr(
     saved: str, old: str, new: str, code: int, says: str
 ) -> None:
-    said = capgame("replay", "-", "--json", given=saved.replace(old, new))
-    assert (said.returncode, said.stdout) == (code, "")
-    assert says in said.stderr
-    assert not {"\x1b", "\x07"} & set(said.stderr)
+    completed = capgame("replay", "-", "--json", given=saved.replace(old, new))
+    assert (completed.returncode, completed.stdout) == (code, "")
+    assert says in completed.stderr
+    assert not {"\x1b", "\x07"} & set(completed.stderr)
 
 
 def test_custom_level_with_a_shipped_id_is_flagged(tmp_path: Path) -> None:
@@ -82,19 +82,19 @@ def test_custom_level_with_a_shipped_id_is_flagged(tmp_path: Path) -> None:
     kept = tmp_path / "mine.capreplay"
     assert capgame("run", str(level), "--until", "5s", "--save", str(kept)).returncode == 0
     level.unlink()
-    said = capgame("replay", str(kept), "--json")
-    assert said.returncode == 0
-    assert json.loads(said.stdout)["outcome"] == "pending"
-    assert quote("cli.own-level") in said.stderr
+    completed = capgame("replay", str(kept), "--json")
+    assert completed.returncode == 0
+    assert json.loads(completed.stdout)["outcome"] == "pending"
+    assert quote("cli.own-level") in completed.stderr
 
 
 def test_printed_share_code_verifies(saved: str) -> None:
     """As an argument, and on standard input with a chat's quoting and line breaks."""
-    *said, last = capgame("replay", "-", given=saved).stdout.splitlines()
+    *lines, last = capgame("replay", "-", given=saved).stdout.splitlines()
     code = last.removeprefix("as a code: ")
     for again in (capgame("replay", code), capgame("replay", "-", given=f"> look:\n> `{code[:50]}\n> {code[50:]}`\n")):
         assert (again.returncode, again.stderr) == (0, "")
-        assert again.stdout.splitlines() == said
+        assert again.stdout.splitlines() == lines
 
 
 @pytest.mark.parametrize(
@@ -106,9 +106,9 @@ def test_printed_share_code_verifies(saved: str) -> None:
     ],
 )
 def test_invalid_share_code_is_rejected(code: str, exit_code: int, says: str) -> None:
-    said = capgame("replay", code)
-    assert (said.returncode, said.stdout) == (exit_code, "")
-    assert said.stderr.startswith(says)
+    completed = capgame("replay", code)
+    assert (completed.returncode, completed.stdout) == (exit_code, "")
+    assert completed.stderr.startswith(says)
 
 
 @pytest.mark.parametrize("content", [b"", b"\0" * 100, b"\xff\xfe", b"x" * 10_000_000, None], ids=range(5))
@@ -116,7 +116,7 @@ def test_garbage_file_exits_2_with_a_short_error(tmp_path: Path, content: bytes 
     path = tmp_path / "rubbish.capreplay"
     if content is not None:
         path.write_bytes(content)
-    said = capgame("replay", str(path))
-    assert (said.returncode, said.stdout) == (2, "")
-    assert "rubbish.capreplay" in said.stderr
-    assert len(said.stderr) < 1_000
+    completed = capgame("replay", str(path))
+    assert (completed.returncode, completed.stdout) == (2, "")
+    assert "rubbish.capreplay" in completed.stderr
+    assert len(completed.stderr) < 1_000

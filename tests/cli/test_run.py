@@ -22,9 +22,9 @@ SHORT = ["run", "first-cut", "--until", "14s"]
 
 def document(words: list[str], capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
     assert run(words) == 0
-    said = capsys.readouterr()
-    assert not said.err
-    found: dict[str, Any] = json.loads(said.out)
+    output = capsys.readouterr()
+    assert not output.err
+    found: dict[str, Any] = json.loads(output.out)
     return found
 
 
@@ -68,9 +68,9 @@ def test_moves_file_is_merged_with_move_options_in_time_order(
 def test_failed_expectation_exits_1_and_prints_the_command_to_reproduce_it(capsys: pytest.CaptureFixture[str]) -> None:
     """Standard output still has only the JSON."""
     assert run([*SHORT, "--json", "--expect", "13s leader is n3", "--expect", "truth is 100%"]) == 1
-    said = capsys.readouterr()
-    json.loads(said.out)
-    assert said.err.splitlines() == [
+    output = capsys.readouterr()
+    json.loads(output.out)
+    assert output.err.splitlines() == [
         tr("claims.unfinished", text="truth is 100%"),
         tr("loader.expected-got", expected="13s leader is n3", got="n1"),
         "  capgame run first-cut --until 14s",
@@ -127,10 +127,10 @@ def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFix
 def test_bad_input_says_what_was_expected(words: list[str], expected: str, capsys: pytest.CaptureFixture[str]) -> None:
     """Exit 2, one message on standard error, nothing on standard output, no traceback."""
     assert run([*SHORT, *words] if "--until" not in words else ["run", "first-cut", *words]) == 2
-    said = capsys.readouterr()
-    assert expected in QuotableText(said.err)
-    assert "Traceback" not in said.err
-    assert not said.out
+    output = capsys.readouterr()
+    assert expected in QuotableText(output.err)
+    assert "Traceback" not in output.err
+    assert not output.out
 
 
 def test_unknown_level_exits_2_and_suggests_the_nearest(capsys: pytest.CaptureFixture[str]) -> None:
@@ -179,8 +179,8 @@ def test_a_saved_run_verifies_until_it_is_changed(tmp_path: Path, capsys: pytest
     kept.write_text(kept.read_text().replace(score[0], score[0].replace(score[1], "1000")))
     capsys.readouterr()
     assert run(["replay", str(kept)]) == 1
-    said = capsys.readouterr().err
-    assert "1000" in said
-    assert score[1] in said
+    output = capsys.readouterr().err
+    assert "1000" in output
+    assert score[1] in output
     kept.write_text("rubbish")
     assert run(["replay", str(kept)]) == 2

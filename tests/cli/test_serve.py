@@ -70,9 +70,9 @@ def test_host_and_level_file_options_reach_the_server_and_its_links(
     monkeypatch.setattr("capgame.cli.commands.serve.load_and_warn", lambda _: Catalogue((), ()))
     monkeypatch.setattr("capgame.web.server.app.serve", serve)
     assert run(["serve", "--host", "class.example", "--level", str(mine), "--saves", str(tmp_path)]) == 0
-    said, keys = capsys.readouterr().out, PlayerStore(tmp_path / "class").keys
-    assert f"http://class.example:8000/#{keys.play}\n" in said
-    assert f"http://class.example:8000/results#{keys.results}\n" in said
-    assert "--host" not in said
+    output, keys = capsys.readouterr().out, PlayerStore(tmp_path / "class").keys
+    assert f"http://class.example:8000/#{keys.play}\n" in output
+    assert f"http://class.example:8000/results#{keys.results}\n" in output
+    assert "--host" not in output
     assert run(["serve", "--level", str(mine), "--saves", str(tmp_path)]) == 0
     assert quote("cli.serve-only-here") in QuotableText(capsys.readouterr().out)

@@ -13,7 +13,7 @@ from capgame.checkers.verdict import CheckResult
 from capgame.history.read import read_history
 
 
-def told(*answers: tuple[int, str], type_: str = "ok") -> str:
+def format_completions(*answers: tuple[int, str], type_: str = "ok") -> str:
     return "".join(f"{{:process {process}, :type :{type_}, :value [{steps}]}}\n" for process, steps in answers)
 
 
@@ -24,31 +24,45 @@ def judged(text: str, model: str = "list-append") -> CheckResult:
 def test_line_order_is_not_real_time_order_without_invocations() -> None:
     """With invocations, the second transaction is a stale read."""
     answers = (0, "[:append :a 5]"), (1, "[:r :a []]"), (2, "[:r :a [5]]")
-    assert judged(told(*answers)).verdict.value == "valid"
-    asked = "".join(told(it, type_="invoke").replace("[5]", "nil").replace("[]", "nil") + told(it) for it in answers)
+    assert judged(format_completions(*answers)).verdict.value == "valid"
+    asked = "".join(
+        format_completions(it, type_="invoke").replace("[5]", "nil").replace("[]", "nil") + format_completions(it)
+        for it in answers
+    )
     assert judged(asked).verdict.value == "invalid"
 
 
 def test_process_order_still_applies() -> None:
-    found = judged(told((0, "[:append :a 5]"), (1, "[:r :a [5]]"), (1, "[:r :a []]")))
+    found = judged(format_completions((0, "[:append :a 5]"), (1, "[:r :a [5]]"), (1, "[:r :a []]")))
     assert [str(anomaly.kind) for anomaly in found.anomalies] == ["G-single-item-process"]
-    assert judged(told((0, "[:append :a 5]"), (1, "[:r :a [5]]"), (2, "[:r :a []]"))).verdict.value == "valid"
+    assert (
+        judged(format_completions((0, "[:append :a 5]"), (1, "[:r :a [5]]"), (2, "[:r :a []]"))).verdict.value
+        == "valid"
+    )
 
 
 def test_a_dependency_cycle_is_found_without_real_time_order() -> None:
-    found = judged(told((0, "[:append :a 5] [:r :b [7]]"), (1, "[:append :b 7] [:append :a 6]"), (2, "[:r :a [5 6]]")))
+    found = judged(
+        format_completions(
+            (0, "[:append :a 5] [:r :b [7]]"), (1, "[:append :b 7] [:append :a 6]"), (2, "[:r :a [5 6]]")
+        )
+    )
     assert [str(anomaly.kind) for anomaly in found.anomalies] == ["G1c"]
 
 
 def test_an_indeterminate_write_may_be_read() -> None:
-    text = told((0, "[:w :a 5]")) + told((1, "[:w :a 6]"), type_="info") + told((2, "[:r :a 6]"))
+    text = (
+        format_completions((0, "[:w :a 5]"))
+        + format_completions((1, "[:w :a 6]"), type_="info")
+        + format_completions((2, "[:r :a 6]"))
+    )
     assert judged(text, "rw-register").verdict.value == "valid"
 
 
 @pytest.mark.parametrize(
     "text",
     [
-        told((0, "[:w :a 5]")) + told((1, "[:w :a 6]"), type_="invoke"),
+        format_completions((0, "[:w :a 5]")) + format_completions((1, "[:w :a 6]"), type_="invoke"),
         "{:process 0, :type :ok, :f :write, :value 5}",
     ],
     ids=["others were invoked", "no transaction"],

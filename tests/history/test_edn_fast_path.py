@@ -33,7 +33,7 @@ def form(dice, depth=0):
 
 
 def line(dice, number):
-    told = {
+    values = {
         "process": lambda: dice.choice([str(number), ":nemesis"]),
         "type": lambda: ":invoke",
         "f": lambda: ":write",
@@ -45,11 +45,11 @@ def line(dice, number):
         "node": lambda: '"n1"',
         "key": lambda: '"k"',
     }
-    fields = ", ".join(f":{name} {told[name]()}" for name in dice.choice(ORDERS))
+    fields = ", ".join(f":{name} {values[name]()}" for name in dice.choice(ORDERS))
     return f"{dice.choice(['', '', '#jepsen.history.Op'])}{{{fields}}}"
 
 
-def told(text):
+def parse_outcome(text):
     try:
         return repr(list(jepsen_edn.read_entries(HistorySource(io.BytesIO(text.encode()), "h"))))
     except BadInput as error:
@@ -62,8 +62,8 @@ def test_fast_path_matches_the_full_parser(monkeypatch):
     taken = []
     real = edn_fast_path.EdnFastPath.entry
     monkeypatch.setattr(edn_fast_path.EdnFastPath, "entry", lambda *its: taken.append(real(*its)) or taken[-1])
-    short = [told(text) for text in texts]
+    short = [parse_outcome(text) for text in texts]
     monkeypatch.setattr(edn_fast_path.EdnFastPath, "entry", lambda *_: None)
-    assert short == [told(text) for text in texts]
+    assert short == [parse_outcome(text) for text in texts]
     assert sum(entry is not None for entry in taken) >= 800
     assert sum(text.startswith("h:") for text in short) >= 80

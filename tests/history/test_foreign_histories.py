@@ -247,7 +247,7 @@ def of_two(first: str, second: str) -> str:
 
 @pytest.mark.parametrize("json", [True, False], ids=["json", "edn"])
 @pytest.mark.parametrize(
-    ("first", "second", "told"),
+    ("first", "second", "expected"),
     [
         ("1", '"c1"', ("1", "c1#2")),
         ('"c1"', "1", ("c1", "1#2")),
@@ -256,13 +256,19 @@ def of_two(first: str, second: str) -> str:
     ],
 )
 def test_process_ids_with_the_same_numeric_suffix_stay_distinct(
-    first: str, second: str, told: tuple[str, str], json: bool
+    first: str, second: str, expected: tuple[str, str], json: bool
 ) -> None:
     """Merged into one session, they would write 1 and then read 0."""
     text = of_two(first, second)
     if not json:
         text = text.replace('":', " ").replace('{"', "{:").replace(',"', " :")
     recorded = read_history(io.BytesIO(text.encode()), "h")
-    assert [f"{op.group}{op.process}" for op in recorded.operations] == [told[0], told[1], told[0], told[1], told[0]]
+    assert [f"{op.group}{op.process}" for op in recorded.operations] == [
+        expected[0],
+        expected[1],
+        expected[0],
+        expected[1],
+        expected[0],
+    ]
     assert len({op.process for op in recorded.operations}) == 2
     assert judged(text, "sessions") == "valid"

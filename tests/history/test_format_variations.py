@@ -51,13 +51,13 @@ class Client:
         self.written += 1
         old = past[-1]
         past.append(self.written)
-        told = str(self.written) if f == "write" or old is None else f"[{old} {self.written}]"
-        return ("write" if old is None else f), key, told, told
+        text = str(self.written) if f == "write" or old is None else f"[{old} {self.written}]"
+        return ("write" if old is None else f), key, text, text
 
 
-def edn(rows: list[Row], told: Callable[[Row], str]) -> str:
+def edn(rows: list[Row], format_value: Callable[[Row], str]) -> str:
     return "".join(
-        f"{{:process {row[0]}, :type :{row[1]}, :f :{row[2]}, :value {told(row)}, :index {place}}}\n"
+        f"{{:process {row[0]}, :type :{row[1]}, :f :{row[2]}, :value {format_value(row)}, :index {place}}}\n"
         for place, row in enumerate(rows)
     )
 
@@ -77,7 +77,7 @@ def without_keys(rows: list[Row], dice: random.Random) -> str:
     """Drop the key from some lines, but never from both lines of one operation."""
     bare: set[int] = set()
 
-    def told(row: Row) -> str:
+    def format_value(row: Row) -> str:
         if row[1] == "invoke":
             bare.discard(row[0])
         if row[0] in bare or dice.random() > 0.1:
@@ -86,17 +86,17 @@ def without_keys(rows: list[Row], dice: random.Random) -> str:
             bare.add(row[0])
         return row[4]
 
-    return edn(rows, told)
+    return edn(rows, format_value)
 
 
 def with_versions(rows: list[Row], dice: random.Random) -> str:
     """Add a version to the value of some completions."""
 
-    def told(row: Row) -> str:
+    def format_value(row: Row) -> str:
         dated = row[1] == "ok" and row[2] != "cas" and row[4] != "nil" and dice.random() < 0.5
         return f"[{row[3]} {{:value {row[4]}, :version {dice.randrange(99)}}}]" if dated else keyed(row)
 
-    return edn(rows, told)
+    return edn(rows, format_value)
 
 
 SLIPS: dict[str, Callable[[list[Row], random.Random], str]] = {

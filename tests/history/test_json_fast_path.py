@@ -39,16 +39,16 @@ def line(dice, number):
     def value():
         return dice.choice(ODD if dice.random() < 0.05 else VALUES)
 
-    told = dict.fromkeys(("key", "node", "group", "error", "no"), '"n1"')
-    told |= {"index": str(number), "at_us": value(), "process": str(number), "type": '"ok"', "f": '"write"'}
-    told |= {"value": value(), "extra": value(), "attempts": "2"}
+    values = dict.fromkeys(("key", "node", "group", "error", "no"), '"n1"')
+    values |= {"index": str(number), "at_us": value(), "process": str(number), "type": '"ok"', "f": '"write"'}
+    values |= {"value": value(), "extra": value(), "attempts": "2"}
     if dice.random() < 0.05:
-        told[dice.choice(list(told))] = value()
-    fields = [f'"{name}":{dice.choice(["", " "])}{told[name]}' for name in dice.choice(ORDERS)]
+        values[dice.choice(list(values))] = value()
+    fields = [f'"{name}":{dice.choice(["", " "])}{values[name]}' for name in dice.choice(ORDERS)]
     return "{" + dice.choice([",", ", "]).join(fields) + dice.choice(["}"] * 50 + ["", ",}", "}x", "} "])
 
 
-def told(text):
+def parse_outcome(text):
     try:
         return repr(list(json_lines.read_entries(HistorySource(io.BytesIO(text.encode()), "h"))))
     except BadInput as error:
@@ -58,7 +58,7 @@ def told(text):
 def test_fast_path_matches_the_full_decoder(monkeypatch):
     dice = random.Random(6)
     texts = ["\n".join(line(dice, number) for number in range(dice.randint(1, 12))) for _ in range(1_000)]
-    short = [told(text) for text in texts]
+    short = [parse_outcome(text) for text in texts]
     monkeypatch.setattr(json_fast_path.JsonFastPath, "entry", lambda *_: None)
-    assert short == [told(text) for text in texts]
-    assert 100 < sum(said.startswith("h:") for said in short) < 900
+    assert short == [parse_outcome(text) for text in texts]
+    assert 100 < sum(outcome.startswith("h:") for outcome in short) < 900

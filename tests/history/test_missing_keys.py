@@ -139,11 +139,11 @@ def test_pairs_are_values_unless_an_invocation_names_a_key() -> None:
         (who, type_, f, "nil" if (type_, f) == ("invoke", "read") else value) for who, type_, f, value in KEYED[:6]
     ]
     found, model = history(edn(lines)), MODELS["register"]
-    told = model.check(found, CheckBudget())
-    assert told.verdict.value == "invalid"
+    result = model.check(found, CheckBudget())
+    assert result.verdict.value == "invalid"
     assert any(
         quote("checkers.other-values") in QuotableText(line)
-        for line in sensitivity_notes(model, found, told, frozenset())
+        for line in sensitivity_notes(model, found, result, frozenset())
     )
-    assert not any("--values" in line for line in sensitivity_notes(model, found, told, frozenset({"--values"})))
+    assert not any("--values" in line for line in sensitivity_notes(model, found, result, frozenset({"--values"})))
     assert judged(history(edn(lines), keyed=True)) == "valid"

@@ -84,7 +84,7 @@ def test_etcd_robustness_requests_are_read_as_reads_and_writes() -> None:
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "expected"),
     [
         (
             {"Return": -1},
@@ -104,6 +104,6 @@ def test_etcd_robustness_requests_are_read_as_reads_and_writes() -> None:
         ({"Input": 5}, ("Input: " + is_not("5", "formats.an-input")).pattern),
     ],
 )
-def test_a_malformed_operation_is_rejected(change: dict[str, Any], said: str) -> None:
-    with pytest.raises(BadInput, match=said):
+def test_a_malformed_operation_is_rejected(change: dict[str, Any], expected: str) -> None:
+    with pytest.raises(BadInput, match=expected):
         history([operation(0, 0, 1, 0) | change], GET_PUT)

@@ -62,8 +62,8 @@ def test_a_fail_or_info_completion_may_omit_steps(value: str, end: str, form: st
 
 
 def test_a_completion_may_use_long_step_names() -> None:
-    told = "[[:append 7 1] [:read 8 5] [:write 9 2]]"
-    (op,) = read_history(io.BytesIO(written("edn", "ok", told)), "h").operations
+    steps = "[[:append 7 1] [:read 8 5] [:write 9 2]]"
+    (op,) = read_history(io.BytesIO(written("edn", "ok", steps)), "h").operations
     assert [step[2] for step in op.value] == [1, 5, 2]
 
 

@@ -63,8 +63,8 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
 
 def write(path: Path, *entries: tuple[str, str, str]) -> None:
     path.parent.mkdir(exist_ok=True)
-    told = (f'\nmsgctxt "{id_}"\nmsgid "{english}"\nmsgstr "{own}"\n' for id_, english, own in entries)
-    path.write_text(HEAD.format("nplurals=2; plural=(n != 1);") + "".join(told), encoding="utf-8")
+    blocks = (f'\nmsgctxt "{id_}"\nmsgid "{english}"\nmsgstr "{own}"\n' for id_, english, own in entries)
+    path.write_text(HEAD.format("nplurals=2; plural=(n != 1);") + "".join(blocks), encoding="utf-8")
     forget()
 
 
@@ -220,7 +220,7 @@ def in_polish(folder: Path, *forms: str, rule: str = POLISH, encoding: str = "ut
 
 
 @pytest.mark.parametrize(
-    ("forms", "said", "state"),
+    ("forms", "expected", "state"),
     [
         (("ruch", "{count} ruchy", "{count} ruchów"), ["ruch", "2 ruchy", "5 ruchów"], "done"),
         (("ruch", r"ru\'chy", "ruchów"), ["ruch", "ru'chy", "ruchów"], "done"),
@@ -228,8 +228,8 @@ def in_polish(folder: Path, *forms: str, rule: str = POLISH, encoding: str = "ut
         (("ruch", "{count:s} ruchy", "ruchów"), ["ruch", "2 moves", "ruchów"], "faulty"),
     ],
 )
-def test_plural_forms_follow_the_catalogue_header(folder: Path, forms, said: list[str], state: str) -> None:
-    assert in_polish(folder, *forms) == said
+def test_plural_forms_follow_the_catalogue_header(folder: Path, forms, expected: list[str], state: str) -> None:
+    assert in_polish(folder, *forms) == expected
     assert [one for one, room, _ in words.entry_states("pl", words.english_entries()) if room == "any"] == [state]
 
 

@@ -32,15 +32,15 @@ HAN = re.compile("[\u4e00-\u9fff]")
 def test_json_and_saved_files_are_the_same_in_every_language(tmp_path: Path) -> None:
     """The run has pages, refusals, anomalies and a refused move."""
     files = {"--save": "run.capreplay", "--history": "run.edn", "--trace": "trace.jsonl"}
-    written, told = {}, {}
+    written, stdout = {}, {}
     for language in ("en", "zh"):
         (folder := tmp_path / language).mkdir()
         wanted = [word for flag, name in files.items() for word in (flag, str(folder / name))]
-        told[language] = capgame(*RUN, *wanted, "--lang", language).stdout
+        stdout[language] = capgame(*RUN, *wanted, "--lang", language).stdout
         written[language] = [(folder / name).read_bytes() for name in files.values()]
     assert written["en"] == written["zh"]
-    assert HAN.search(told["zh"])
-    assert not HAN.search(told["en"])
+    assert HAN.search(stdout["zh"])
+    assert not HAN.search(stdout["en"])
     english, chinese = (json.loads(capgame(*RUN, "--json", "--lang", language).stdout) for language in ("en", "zh"))
     assert english | {"wall_s": 0} == chinese | {"wall_s": 0}
 

@@ -58,9 +58,9 @@ def run(folder: Path, flags: str, program: list[str]) -> CommandResult:
 
 
 def verdict(folder: Path, flags: str, program: list[str]) -> dict:
-    said = run(folder, f"--json {flags}", program)
-    assert said.stdout, said.stderr
-    return json.loads(said.stdout) | {"exit": said.returncode}
+    completed = run(folder, f"--json {flags}", program)
+    assert completed.stdout, completed.stderr
+    return json.loads(completed.stdout) | {"exit": completed.returncode}
 
 
 class Story:
@@ -78,9 +78,9 @@ class Story:
         self.servers = 0
         self.event("phase", "load")
 
-    def event(self, *told, took_us: int = 100_000) -> None:
+    def event(self, *event, took_us: int = 100_000) -> None:
         self.now += took_us
-        self._recorder.event(*told)
+        self._recorder.event(*event)
         self._recorder.event("tick", self.servers, 0, 0, 0, None)
 
     def op(self, worker: int, f: str, value=None, result=..., *, key=None, final=False, **completion) -> None:

@@ -140,8 +140,8 @@ def test_workloads_that_a_strategy_loses_updates_on_come_last_with_a_warning() -
     ]
     assert supported_workloads("majority")[:2] == ("register", "config")
     form = new_cluster_form()
-    told = {kind: form.rows({"strategy": "majority", "workload": kind})[1].help for kind in ("register", "counter")}
-    assert [quote("sandbox.not-for") in QuotableText(said) for said in told.values()] == [False, True]
+    helps = {kind: form.rows({"strategy": "majority", "workload": kind})[1].help for kind in ("register", "counter")}
+    assert [quote("sandbox.not-for") in QuotableText(text) for text in helps.values()] == [False, True]
 
 
 def test_changing_the_cluster_keeps_region_names() -> None:
@@ -248,18 +248,18 @@ def test_draft_from_another_release_is_kept_but_not_offered(tmp_path: Path) -> N
 def test_failed_save_writes_nothing_and_keeps_the_form_answers(
     title: str, folder: str, wrong: str, tmp_path: Path
 ) -> None:
-    said = {"title": title, "file": str(tmp_path / folder / "mine.yaml"), "story": "Once.", "teaches": ""}
-    stage, saving, told = (
+    answers = {"title": title, "file": str(tmp_path / folder / "mine.yaml"), "story": "Once.", "teaches": ""}
+    stage, saving, notices = (
         PlaygroundState(level_text_from_form({})),
         LevelSaver(lambda: None, DraftStore(tmp_path), Platform().worker),
         [],
     )
-    text = asyncio.run(saving.save(stage, said, lambda note, *, refused=False: told.append((note, refused))))
-    assert (text, saving.initial_answers(stage.level), list(tmp_path.iterdir())) == (stage.text, said, [])
-    assert wrong in told[0][0]
-    assert told[0][1]
+    text = asyncio.run(saving.save(stage, answers, lambda note, *, refused=False: notices.append((note, refused))))
+    assert (text, saving.initial_answers(stage.level), list(tmp_path.iterdir())) == (stage.text, answers, [])
+    assert wrong in notices[0][0]
+    assert notices[0][1]
     assert read_slug(level_id_from_title(title))
-    assert title != "Mine" or wrong in SaveForm(lambda _: False, "").validate(said)
+    assert title != "Mine" or wrong in SaveForm(lambda _: False, "").validate(answers)
 
 
 def test_externally_changed_level_file_is_not_overwritten(tmp_path: Path, monkeypatch: Any) -> None:
@@ -274,10 +274,10 @@ def test_externally_changed_level_file_is_not_overwritten(tmp_path: Path, monkey
     first.save(stage)
     first.record_file(file, file.read_bytes())
     saving = LevelSaver(lambda: None, DraftStore(tmp_path, first.number), Platform().worker)
-    form, said = saving.form(stage.level, web=False)
-    assert (said["file"], form.validate(said)) == ("mine.yaml", "")
+    form, values = saving.form(stage.level, web=False)
+    assert (values["file"], form.validate(values)) == ("mine.yaml", "")
     file.write_text(stage.text + "# A remark.\n")
-    assert quote("sandbox.exists") in QuotableText(form.validate(said))
+    assert quote("sandbox.exists") in QuotableText(form.validate(values))
     assert saving.form(stage.level, web=False)[1]["file"] == "mine-2.yaml"
 
 
@@ -312,9 +312,9 @@ def test_exported_move_comes_at_least_two_seconds_after_the_page() -> None:
 
 
 def test_path_with_a_folder_is_rejected_where_folders_are_unsupported():
-    said = {"title": "Mine", "file": "levels/mine.yaml"}
+    answers = {"title": "Mine", "file": "levels/mine.yaml"}
     assert quote("site.no-folders", name="mine.yaml") in QuotableText(
-        SaveForm(Path.exists, "", folders=False).validate(said)
+        SaveForm(Path.exists, "", folders=False).validate(answers)
     )
 
 

@@ -160,13 +160,13 @@ def test_corrupted_file_is_read_or_rejected_within_time_and_memory_limits(kind: 
     whole, before = samples(), most_memory_kb()
     for seed in tried:
         dice = random.Random(seed)
-        begun, said = process_time(), ""
+        begun, text = process_time(), ""
         try:
             found = read(spoiled(dice, dice.choice(whole)))
-            said = found if isinstance(found, str) else ""
+            text = found if isinstance(found, str) else ""
         except CapgameError as error:
-            said = str(error)
-        assert not set(filter(is_obeyed, said)), (seed, said)
+            text = str(error)
+        assert not set(filter(is_obeyed, text)), (seed, text)
         assert process_time() - begun < SECONDS_MOST, seed
     assert most_memory_kb() - before < MEGABYTES_MOST * 1_000
 

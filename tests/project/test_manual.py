@@ -33,8 +33,8 @@ def test_man_page_is_up_to_date(language: str, page: str) -> None:
 
 def test_level_reference_lists_every_key() -> None:
     """A pipe gets Markdown; on a terminal, wide tables become lists."""
-    said = capgame("docs", "level-reference").stdout
-    assert all(f"`{row.path}`" in said for row in reference_rows())
+    completed = capgame("docs", "level-reference").stdout
+    assert all(f"`{row.path}`" in completed for row in reference_rows())
     assert (
         wide_tables_to_lists("| a | b | c | d |\n|---|---|---|---|\n| `x \\| y` | 1 | 2 | what |\n")
         == "- `x | y`: what  \n  b 1; c 2"
@@ -76,11 +76,11 @@ def test_docs_command_lists_every_topic() -> None:
 )
 def test_tab_completion_offers_the_expected_words(line: str, comes: set[str], tmp_path: Path) -> None:
     """Calls the program as argcomplete's shell scripts do."""
-    told = tmp_path / "told"
-    asked = {"_ARGCOMPLETE": "1", "_ARGCOMPLETE_SHELL": "bash", "_ARGCOMPLETE_STDOUT_FILENAME": str(told)}
+    output_file = tmp_path / "told"
+    asked = {"_ARGCOMPLETE": "1", "_ARGCOMPLETE_SHELL": "bash", "_ARGCOMPLETE_STDOUT_FILENAME": str(output_file)}
     place = {"COMP_LINE": line, "COMP_POINT": str(len(line)), "_ARGCOMPLETE_IFS": "\n"}
     subprocess.run([sys.executable, "-m", "capgame"], env={**os.environ, **asked, **place}, cwd=tmp_path, check=True)
-    assert {word.strip() for word in told.read_text().splitlines()} == comes
+    assert {word.strip() for word in output_file.read_text().splitlines()} == comes
 
 
 @pytest.mark.parametrize("shell", ["bash", "zsh", "fish"])

@@ -31,9 +31,9 @@ S = 1_000_000
 
 def ended(*moves: str, won: bool = True, stars: int = 2, served: int = 950, wrong: int = 3, **more: Any) -> RunResult:
     """Return a result of 1,000 requests; moves are given like `16s route eu n1`."""
-    said = [{"at_us": int(m.split("s ", 1)[0]) * S, "text": m.split("s ", 1)[1]} for m in moves]
+    move_rows = [{"at_us": int(m.split("s ", 1)[0]) * S, "text": m.split("s ", 1)[1]} for m in moves]
     run = {
-        "offer": "pb-async", "strategy": "primary-backup", "moves": said, "outcome": "won" if won else "lost",
+        "offer": "pb-async", "strategy": "primary-backup", "moves": move_rows, "outcome": "won" if won else "lost",
         "stars": stars if won else 0, "truth": {"spent": wrong, "budget": 10, "charged": wrong},
         "uptime": {"in_time": served, "spent": 1000 - served, "ceilings": {"majority": 0.97}},
         "anomalies": [{}] * wrong,
@@ -111,8 +111,8 @@ def test_unearned_achievements_are_hinted_or_hidden() -> None:
     )  # fmt: skip
     hidden = [deed for deed in ACHIEVEMENTS if not deed.hint]
     assert [view.name for view in views[-len(hidden) :]] == [""] * len(hidden)
-    told = repr(views)
-    assert not any(deed.name in told or deed.description in told for deed in hidden)
+    text = repr(views)
+    assert not any(deed.name in text or deed.description in text for deed in hidden)
 
 
 def test_minority_is_not_earned_without_a_partition() -> None:

@@ -15,15 +15,15 @@ GIT = {"vcs_info": {"vcs": "git", "commit_id": "1dcd161"}}
 
 def installed(folder: Path, *urls: str, **origin: object) -> PathDistribution:
     """Return a distribution with these `Project-URL`s and this `direct_url.json`."""
-    said = "".join(f"Project-URL: {url}\n" for url in urls)
-    (folder / "METADATA").write_text(f"Metadata-Version: 2.4\nName: capgame\nVersion: 1\n{said}")
+    url_lines = "".join(f"Project-URL: {url}\n" for url in urls)
+    (folder / "METADATA").write_text(f"Metadata-Version: 2.4\nName: capgame\nVersion: 1\n{url_lines}")
     if origin:
         (folder / "direct_url.json").write_text(json.dumps(origin))
     return PathDistribution(folder)
 
 
 @pytest.mark.parametrize(
-    ("url", "said"),
+    ("url", "expected"),
     [
         ("https://example.org/ann/capgame.git", "https://example.org/ann/capgame.git"),
         ("https://ann:secret@example.org:8443/capgame", "https://example.org:8443/capgame"),
@@ -44,7 +44,7 @@ def installed(folder: Path, *urls: str, **origin: object) -> PathDistribution:
         ("", ""),
     ],
 )
-def test_homepage_is_a_public_url_or_empty(url: str, said: str, tmp_path: Path) -> None:
+def test_homepage_is_a_public_url_or_empty(url: str, expected: str, tmp_path: Path) -> None:
     """From each source: the project's metadata, PEP 610, and the checkout's remote."""
     ways = [tmp_path / way for way in ("said", "direct", "editable")]
     for way in ways:
@@ -55,9 +55,9 @@ def test_homepage_is_a_public_url_or_empty(url: str, said: str, tmp_path: Path) 
     )
     (tmp_path / ".git" / "config").write_text(remote)
     checkout = {"url": tmp_path.as_uri(), "dir_info": {"editable": True}}
-    assert homepage_of(installed(ways[0], f"Homepage, {url}")) == said
-    assert homepage_of(installed(ways[1], url=url, **GIT)) == said
-    assert homepage_of(installed(ways[2], **checkout)) == said
+    assert homepage_of(installed(ways[0], f"Homepage, {url}")) == expected
+    assert homepage_of(installed(ways[1], url=url, **GIT)) == expected
+    assert homepage_of(installed(ways[2], **checkout)) == expected
 
 
 def test_project_url_takes_precedence_over_the_install_origin(tmp_path: Path) -> None:

@@ -45,7 +45,7 @@ def test_link_survives_percent_encoding_and_trailing_text() -> None:
 
 
 @pytest.mark.parametrize(
-    ("fragment", "said"),
+    ("fragment", "expected"),
     [
         ("#level=../secret.yaml", quote("errors.is-not", expected=quote("site.link-id")).pattern),
         ("#level=-", quote("errors.is-not", expected=quote("site.link-id")).pattern),
@@ -57,8 +57,8 @@ def test_link_survives_percent_encoding_and_trailing_text() -> None:
     ],
     ids=lambda text: text[:30],
 )
-def test_invalid_link_is_rejected_with_a_printable_error(fragment: str, said: str) -> None:
-    with pytest.raises(BadInput, match=said) as refused:
+def test_invalid_link_is_rejected_with_a_printable_error(fragment: str, expected: str) -> None:
+    with pytest.raises(BadInput, match=expected) as refused:
         parse_link_fragment(fragment)
     assert str(refused.value).isprintable()
     assert len(str(refused.value)) < 300

@@ -60,8 +60,8 @@ def anything(dice: random.Random) -> RunResult:
 
 def wrapped(text: str) -> str:
     """Return the text after some chat, hard-wrapped at 40 columns."""
-    said = f"have a look {text}"
-    return "\n".join(said[at : at + 40] for at in range(0, len(said), 40))
+    wording = f"have a look {text}"
+    return "\n".join(wording[at : at + 40] for at in range(0, len(wording), 40))
 
 
 WAYS: dict[str, Callable[[str], str]] = {
@@ -139,13 +139,13 @@ def test_replay_verifies_every_code_in_a_text(
     chat.write_text(f"Ann: {code}\nBen: {lie}\n{code} and {code}\nCem: {code[:-3]}\n", encoding="utf-16")
     assert len(find_codes(chat.read_text(encoding="utf-16"))) == 5
     assert run(["replay", str(chat)]) == 1
-    said = capsys.readouterr()
-    verified = [line.split(": ")[0] for line in said.out.splitlines()]
+    output = capsys.readouterr()
+    verified = [line.split(": ")[0] for line in output.out.splitlines()]
     assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", tr("cli.verified-of", count=5, good=3)]
     assert f"{chat}:2: " + quote("records.not-verified") + " " + quote(
         "records.claim-differs", key="score", claimed=31
-    ) in QuotableText(said.err)
-    assert f"{chat}:4: " + quote("errors.is-not-at-all", expected=quote("records.whole")) in QuotableText(said.err)
+    ) in QuotableText(output.err)
+    assert f"{chat}:4: " + quote("errors.is-not-at-all", expected=quote("records.whole")) in QuotableText(output.err)
 
 
 @pytest.mark.parametrize(

@@ -261,12 +261,12 @@ def test_mutated_body_with_a_valid_checksum_is_rejected_or_verified(blink: RunRe
     for _ in range(data.draw(st.integers(1, 3))):
         at = data.draw(st.integers(0, len(body) - 1))
         body[at : at + data.draw(st.integers(0, 2))] = data.draw(st.binary(max_size=2))
-    said = ""
+    text = ""
     try:
         verify(decode_run(spelled(b"\0" + bytes(body))))
     except (BadInput, Undecided, NotVerified) as error:
-        said = str(error)
-    assert "\x1b" not in said
+        text = str(error)
+    assert "\x1b" not in text
 
 
 # ── beside files

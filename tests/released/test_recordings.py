@@ -73,8 +73,8 @@ def test_result_that_differs_under_older_rules_is_reported_with_both_scores(
     path = tmp_path / "old"
     path.write_text(text, encoding="ascii")
     assert run(["replay", str(path), "--json"]) == 3
-    said = capsys.readouterr()
-    assert said.err == (
+    output = capsys.readouterr()
+    assert output.err == (
         f"{path}: "
         + tr(
             "records.own-account",
@@ -93,7 +93,7 @@ def test_result_that_differs_under_older_rules_is_reported_with_both_scores(
         + tr("records.night-again", command="capgame play first-cut --seed KIWI")
         + "\n"
     )
-    document = json.loads(said.out)
+    document = json.loads(output.out)
     assert (document["verified"], document["rules"], document["level"]["id"]) == (False, 4, "first-cut")
     assert (document["seed"], document["moves"]) == ("KIWI", ["16s route eu n1"])
     assert (document["outcome"], document["stars"], document["score"]) == ("pending", 0, 861)
@@ -161,11 +161,11 @@ def test_unknown_edition_is_reported_with_the_recorded_result(
     path = tmp_path / "old.capreplay"
     path.write_text(REPLAYS["two-rooms-won"].replace("97e56a52fa892303", "0123456789abcdef"), encoding="ascii")
     assert run(["replay", str(path)]) == 3
-    said = capsys.readouterr()
-    assert said.out == ""
-    assert quote("records.other-edition", level="two-rooms") in QuotableText(said.err)
-    assert quote("records.came", ended=tr("records.ended-won"), score=868, stars=3) + " " in QuotableText(said.err)
-    assert QuotableText(said.err).endswith(
+    output = capsys.readouterr()
+    assert output.out == ""
+    assert quote("records.other-edition", level="two-rooms") in QuotableText(output.err)
+    assert quote("records.came", ended=tr("records.ended-won"), score=868, stars=3) + " " in QuotableText(output.err)
+    assert QuotableText(output.err).endswith(
         quote("records.night-again", command="capgame play two-rooms --seed MANGO") + " "
     )
 

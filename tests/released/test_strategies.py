@@ -17,6 +17,6 @@ FILES = sorted(Path(__file__).parent.glob("*/*.py"))
 @pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_released_strategy_file_loads_and_passes_a_soak(path: Path) -> None:
     with mock.patch.dict(STRATEGIES):
-        said = capgame("soak", "--load", str(path), "--runs", "3", "--json")
-    assert said.returncode == 0, said.stderr
-    assert json.loads(said.stdout)["runs"] == 3
+        completed = capgame("soak", "--load", str(path), "--runs", "3", "--json")
+    assert completed.returncode == 0, completed.stderr
+    assert json.loads(completed.stdout)["runs"] == 3

@@ -60,7 +60,7 @@ def test_claim_selected_fault_and_violation_are_visible_with_many_faults(
 ) -> None:
     tracks = (*[VIEW.tracks[0]] * 12, VIEW.tracks[1])
     text = draw_attack(size, VIEW._replace(tracks=tracks), RenderState(mode=ink)).text()
-    assert all(said in text for said in ("No confirmed write", "pause n1", tr("chair.tag-broken"), "is par", "0:04.9"))
+    assert all(part in text for part in ("No confirmed write", "pause n1", tr("chair.tag-broken"), "is par", "0:04.9"))
     assert ink is not RenderMode.ASCII or text.isascii()
 
 

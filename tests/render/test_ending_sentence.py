@@ -30,9 +30,9 @@ def test_weighted_requests_are_reported_with_their_weighted_total() -> None:
 
 def test_request_budget_is_shown_as_a_whole_number() -> None:
     lost = lost_by_uptime()
-    said = describe_ending(replace(lost, uptime=replace(lost.uptime, budget=125.9))).sentence
-    assert quote("causes.missed", budget=125) in QuotableText(said)
-    assert "125.9" not in said
+    sentence = describe_ending(replace(lost, uptime=replace(lost.uptime, budget=125.9))).sentence
+    assert quote("causes.missed", budget=125) in QuotableText(sentence)
+    assert "125.9" not in sentence
 
 
 def test_no_sentence_boundary_is_between_two_numbers() -> None:
@@ -52,15 +52,15 @@ def test_three_star_win_does_not_mention_its_weaker_budget() -> None:
 def test_two_star_win_names_the_interval_with_most_unserved_requests() -> None:
     cuts = "at: 2s, for: 1s, cut: us | eu", "at: 10s, for: 4s, cut: us | eu"
     result = run_level(level("majority", faults=cuts, duration="20s")).result
-    said = describe_ending(replace(result, outcome=won().outcome, stars=2)).sentence
+    sentence = describe_ending(replace(result, outcome=won().outcome, stars=2)).sentence
     when = tr("causes.from-to", since="0:10", until="0:14")
-    assert QuotableText(said).startswith(quote("causes.most-unserved", when=when, group="EU"))
-    assert result.refusals[0].sentence[1:] in said
+    assert QuotableText(sentence).startswith(quote("causes.most-unserved", when=when, group="EU"))
+    assert result.refusals[0].sentence[1:] in sentence
 
 
 def test_two_star_win_names_the_interval_with_the_costliest_anomalies() -> None:
     cheap = [{"at_us": second * 1_000_000} for second in (3, 4, 5)]
     dear = [{"at_us": 20_500_000, "kind": "lost-write", "price": 10}]
-    said = describe_ending(make_result(truth={"points": 700}, anomalies=cheap + dear)).sentence
+    sentence = describe_ending(make_result(truth={"points": 700}, anomalies=cheap + dear)).sentence
     when = tr("causes.at-second", at="0:20")
-    assert said == tr("causes.most-charged", when=when, count=1, kind=anomaly_name("lost-write", 1))
+    assert sentence == tr("causes.most-charged", when=when, count=1, kind=anomaly_name("lost-write", 1))

@@ -60,8 +60,8 @@ def test_customer_count_and_target_never_touch(width: int) -> None:
 @pytest.mark.parametrize("nodes", [1, 2])
 def test_node_flags_are_shown_on_narrow_chips(nodes: int) -> None:
     view = many(3, nodes)
-    told = replace(view, nodes=tuple(replace(node, flags=("stale",), load=(2, 3)) for node in view.nodes))
-    assert draw_shift((120, 40), told, look()).text().count(tr_term("stale")) == len(view.nodes)
+    flagged = replace(view, nodes=tuple(replace(node, flags=("stale",), load=(2, 3)) for node in view.nodes))
+    assert draw_shift((120, 40), flagged, look()).text().count(tr_term("stale")) == len(view.nodes)
 
 
 @pytest.mark.parametrize(
@@ -79,8 +79,8 @@ def test_refused_and_unanswered_requests_are_counted_separately(size: tuple[int,
     view = first_cut()
     us, eu = view.groups
     hurt = replace(eu, refused=5, unanswered=15)
-    said = draw_shift(size, replace(view, groups=(us, hurt)), look()).text()
-    assert "5 " + tr_term("refused") + " 15 " + tr_term("unanswered") in " ".join(said.split())
+    text = draw_shift(size, replace(view, groups=(us, hurt)), look()).text()
+    assert "5 " + tr_term("refused") + " 15 " + tr_term("unanswered") in " ".join(text.split())
 
 
 @settings(deadline=None, max_examples=30)

@@ -104,12 +104,12 @@ def test_three_stars_show_a_comparison_instead_of_a_missing_line() -> None:
 
 
 def test_advice_row_is_reserved_after_a_loss_while_waiting() -> None:
-    waiting, told = (
+    waiting, finished = (
         replace(postmortem_view(lost_by_uptime(), HINTED, None, None, lines=lines, deeds=DEEDS), cause=STAR)
         for lines in (None, LONG)
     )
     assert f"{tr('report.to-try')} {tr('report.waiting')}" in read(waiting, (80, 24))
-    assert f"{tr('report.to-try')} {LONG.advice.strip()}" in read(told, (80, 24))
+    assert f"{tr('report.to-try')} {LONG.advice.strip()}" in read(finished, (80, 24))
 
 
 # ── below the best known run

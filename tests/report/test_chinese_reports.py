@@ -71,5 +71,5 @@ def test_browser_script_clips_text_by_cell_width() -> None:
     script = (Path(capgame.__file__).parent / "report/web/common.js").read_text(encoding="utf-8")
     own = script[script.index("const WIDE") : script.index("const calm")]
     asked = 'console.log(JSON.stringify([cells("断n🚨e\\u0301"), clip("断了🚨", 5), clip("abcdef", 4), clip("ab", 4)]))'
-    said = subprocess.run(["node", "-e", own + asked], capture_output=True, text=True, check=True)
-    assert json.loads(said.stdout) == [6, "断了…", "abc…", "ab"]
+    completed = subprocess.run(["node", "-e", own + asked], capture_output=True, text=True, check=True)
+    assert json.loads(completed.stdout) == [6, "断了…", "abc…", "ab"]

@@ -66,19 +66,19 @@ def test_markdown_report_escapes_untrusted_text() -> None:
 def test_refused_move_is_in_the_timeline_with_its_reason() -> None:
     refused = MoveResult(4_000_000, "promote n2", MoveStatus.REFUSED, "n2 leads already")
     run = shot().run
-    told = CapturedRun(replace(run, result=replace(run.result, moves=(refused,))), shot().views)
-    vars(told)["summary"] = shot().summary
+    captured = CapturedRun(replace(run, result=replace(run.result, moves=(refused,))), shot().views)
+    vars(captured)["summary"] = shot().summary
     assert "| 0:04.0 | " + tr(
         "pages.move-refused", text="promote n2", why="n2 leads already"
-    ) + " |" in markdown_report(told)
+    ) + " |" in markdown_report(captured)
 
 
 def test_report_shows_the_first_anomaly_of_each_kind() -> None:
     first, *_, last = shot().result.anomalies
     assert first.kind == last.kind
-    told = markdown_report(shot())
-    assert quote("pages.first-wrong", sentence=escape_markdown(first.sentence)) in QuotableText(told)
-    assert escape_markdown(last.sentence) not in told
+    markdown = markdown_report(shot())
+    assert quote("pages.first-wrong", sentence=escape_markdown(first.sentence)) in QuotableText(markdown)
+    assert escape_markdown(last.sentence) not in markdown
 
 
 def test_report_command_embeds_a_custom_level() -> None:
@@ -100,9 +100,9 @@ def test_rerun_command_omits_a_move_that_was_refused_at_once() -> None:
         == "capgame run first-cut --until 20ms"
     )
     assert run_level(level, until_us=20_000).result.digest == early.digest
-    told = CapturedRun(shot().run, shot().views)
-    vars(told)["code"] = ""
-    assert '--move "3s promote n4"' in told.commands[0]
+    captured = CapturedRun(shot().run, shot().views)
+    vars(captured)["code"] = ""
+    assert '--move "3s promote n4"' in captured.commands[0]
 
 
 def test_recorder_captures_every_product() -> None:

@@ -33,8 +33,8 @@ def test_long_history_shows_the_operations_around_the_first_anomaly(monkeypatch:
 def test_every_operation_has_a_bar_and_the_anomaly_refers_to_them(tmp_path: Path) -> None:
     history, out = tmp_path / "stale.jsonl", tmp_path / "stale.html"
     history.write_text(STALE)
-    said = capgame("report", str(history), "--model", "register", "--out", str(out))
-    assert said.returncode == 1
+    completed = capgame("report", str(history), "--model", "register", "--out", str(out))
+    assert completed.returncode == 1
     page = out.read_text("utf-8")
     packed = re.search(r'id="data">([^<]+)<', page)
     assert packed is not None

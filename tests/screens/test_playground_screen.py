@@ -214,8 +214,8 @@ async def test_new_fault_is_drawn_at_once_and_keys_wait_for_the_replay(tmp_path:
         approach = RewindHistory.prepare
 
         def look(self: RewindHistory, *given: Any) -> bool:
-            told, drawn = screen.workshop.state.banner, screen.workshop.state.script
-            seen.append((told.tag if told else "", bool(drawn)))
+            banner, drawn = screen.workshop.state.banner, screen.workshop.state.script
+            seen.append((banner.tag if banner else "", bool(drawn)))
             assert not screen.check_action("clock", ("pause",))
             keys.append(asyncio.ensure_future(screen.workshop.run_command("fault", "pause")))
             return approach(self, *given)

@@ -37,16 +37,16 @@ async def test_loss_shows_the_summary_with_details_and_hints_one_key_away(tmp_pa
         await player.until(
             lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
         )
-        said = QuotableText(" ".join(player.text.split()))
+        text = QuotableText(" ".join(player.text.split()))
         assert (
             quote(
                 "summary.fault",
                 at="0:12",
                 fault=quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1),
             )
-            in said
+            in text
         )
-        assert quote("report.not-served") not in said
+        assert quote("report.not-served") not in text
         await player.press("d")
         assert quote("report.not-served") in player.text
         await player.press("escape")
@@ -145,8 +145,8 @@ async def test_initial_advice_is_shown_before_the_worker_answers(tmp_path: Path,
         monkeypatch.setattr(player.app.analysis, "run_on_level", lambda *_: asyncio.Event().wait())
         await player.end_with(lost)
         await player.press("w")
-        said = " ".join(player.text.split())
-        assert f"{tr('advice.start-there')} {tr('report.waiting')}" in said
+        text = " ".join(player.text.split())
+        assert f"{tr('advice.start-there')} {tr('report.waiting')}" in text
 
 
 @pytest.mark.slow

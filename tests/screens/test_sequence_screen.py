@@ -33,11 +33,11 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
             + ": "
             + quote("report.one-of")
         )
-        said = player.text
+        text = player.text
         wrong = quote(
             "judge.although", answer=quote("judge.read", who="eu2", value="k2=v91", when="…n3"), proof="v102…n1"
         )
-        assert said.index(wrong) > said.index(quote("checkers.did-write", value="k2=v102"))
+        assert text.index(wrong) > text.index(quote("checkers.did-write", value="k2=v102"))
         await player.press("right")
         await player.pilot.pause()
         assert quote("harm.stale-read.name", count=178) not in QuotableText(player.text.splitlines()[0])

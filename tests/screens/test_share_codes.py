@@ -170,14 +170,14 @@ async def test_text_pasted_at_home_is_verified_or_rejected(
             assert says in QuotableText(" ".join(player.text.split()))
         await player.press("escape")
         assert isinstance(player.app.screen, HomeScreen)
-        said: list[str] = []
-        player.app.notify = lambda words, **_: said.append(words)  # type: ignore[method-assign]
+        notices: list[str] = []
+        player.app.notify = lambda words, **_: notices.append(words)  # type: ignore[method-assign]
         await paste(player, "first-cut")
-        await until(player, lambda: said)
-        assert QuotableText(said[0]).endswith(quote("game.no-code", prefix="cap1:"))
+        await until(player, lambda: notices)
+        assert QuotableText(notices[0]).endswith(quote("game.no-code", prefix="cap1:"))
         await paste(player, "")
-        await until(player, lambda: said[1:])
-        assert quote("game.no-clipboard-text") in QuotableText(said[1])
+        await until(player, lambda: notices[1:])
+        assert quote("game.no-clipboard-text") in QuotableText(notices[1])
 
 
 def test_slow_verification_times_out(result: RunResult) -> None:

@@ -118,10 +118,10 @@ def test_crash_restores_the_terminal_and_writes_a_report(tmp_path: Path) -> None
     code, last = terminal.ended()
     assert code == 70
     assert ALTERNATE_OFF in last
-    said = " ".join(last.partition(ALTERNATE_OFF)[2].decode().split())
-    assert "ValueError: a glyph too many" in said
-    assert str(tmp_path / "crash.txt") in said.replace(" ", "")
-    assert "Traceback" not in said
+    text = " ".join(last.partition(ALTERNATE_OFF)[2].decode().split())
+    assert "ValueError: a glyph too many" in text
+    assert str(tmp_path / "crash.txt") in text.replace(" ", "")
+    assert "Traceback" not in text
     report = (tmp_path / "crash.txt").read_text()
     for words in ("capgame run first-cut --until", "in action_look", "textual 8"):
         assert words in report, words
@@ -182,8 +182,8 @@ SAID = (  # by a terminal, or by somebody's hand
 def press_at_random(terminal: Terminal, dice: random.Random) -> None:
     """Send random key and mouse sequences, and resize at random."""
     for _ in range(40):
-        said = dice.choice(SAID)
-        terminal.type(said % (dice.randrange(1, 99), dice.randrange(1, 30)) if b"%d" in said else said)
+        keys = dice.choice(SAID)
+        terminal.type(keys % (dice.randrange(1, 99), dice.randrange(1, 30)) if b"%d" in keys else keys)
         terminal.type(dice.randbytes(dice.randrange(6)))
         if dice.random() < 0.2:
             terminal.resize(dice.randrange(1, 200), dice.randrange(1, 60))

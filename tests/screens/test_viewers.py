@@ -30,8 +30,8 @@ BETWEEN = 40
 
 
 def event(process: int, kind: str, f: str, key: str, value: int | None) -> str:
-    told = "null" if value is None else value
-    return f'{{"process": {process}, "type": "{kind}", "f": "{f}", "key": "{key}", "value": {told}}}'
+    literal = "null" if value is None else value
+    return f'{{"process": {process}, "type": "{kind}", "f": "{f}", "key": "{key}", "value": {literal}}}'
 
 
 def history() -> str:
@@ -120,7 +120,7 @@ async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "expected"),
     [
         ("check a.edn b.edn --look", "b.edn"),
         ("check - --look", quote("cli.look-stdin")),
@@ -129,7 +129,7 @@ async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
     ],
 )
 def test_look_option_needs_one_history_and_a_terminal(
-    words: str, said: str, capsys: pytest.CaptureFixture[str]
+    words: str, expected: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(words.split()) == 2
-    assert said in QuotableText(capsys.readouterr().err)
+    assert expected in QuotableText(capsys.readouterr().err)

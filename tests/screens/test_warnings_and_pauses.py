@@ -177,16 +177,16 @@ def test_hollow_stars_are_filled_by_a_win_without_rewind_or_an_older_save(tmp_pa
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("went_back", "said"), [(True, quote("verdict.went-back")), (False, quote("verdict.in-one-go")), (None, None)]
+    ("went_back", "expected"), [(True, quote("verdict.went-back")), (False, quote("verdict.in-one-go")), (None, None)]
 )
-def test_share_text_says_whether_rewind_was_used(went_back, said):
+def test_share_text_says_whether_rewind_was_used(went_back, expected):
     result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result
     text = in_a_chat(result, LEVEL, went_back=went_back)
     (recording,) = extract_recordings(text, "chat")
     assert ("✧" in text) == bool(went_back)
     assert verify(recording.replay).result.stars == 3
     how = dict(verify_pasted_code(text).facts).get(tr("verdict.fact-how"))
-    assert how is None if said is None else QuotableText(how).startswith(said)
+    assert how is None if expected is None else QuotableText(how).startswith(expected)
 
 
 @pytest.mark.slow

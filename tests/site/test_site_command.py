@@ -29,7 +29,7 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "expected"),
     [
         (["taken"], quote("site.free", name="index.html")),
         (["two-rooms.yaml"], quote("errors.is-not", expected=quote("site.folder"))),
@@ -39,7 +39,7 @@ ROOT = Path(__file__).parents[2]
         (["new"], quote("site.needs-node")),
     ],
 )
-def test_bad_input_is_refused_before_anything_is_written(words, said, tmp_path: Path, monkeypatch) -> None:
+def test_bad_input_is_refused_before_anything_is_written(words, expected, tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("PATH", "")
     Path("taken").mkdir()
@@ -48,7 +48,7 @@ def test_bad_input_is_refused_before_anything_is_written(words, said, tmp_path: 
     before = sorted(tmp_path.rglob("*"))
     ended = capgame("site", *words)
     assert (ended.returncode, sorted(tmp_path.rglob("*"))) == (2, before)
-    assert said in ended.stderr
+    assert expected in ended.stderr
 
 
 def test_rebuilding_replaces_the_site_and_keeps_other_files(tmp_path: Path) -> None:

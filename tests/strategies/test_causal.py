@@ -30,7 +30,7 @@ class Client:
 
     lab: Lab
     context: Any = None
-    said: list[PendingRequest] = field(default_factory=list)
+    requests: list[PendingRequest] = field(default_factory=list)
 
     def write(self, node: str, value: int, key: str = "k0", f: str = "write", identity: int = 0) -> Any:
         return self._ask(node, Write(key, value, identity or 1_000 + value, f, self.context))
@@ -41,7 +41,7 @@ class Client:
     def _ask(self, node: str, request: Read | Write) -> Any:
         """Send a request and wait half a second. Return the value, or the reply if it isn't `Ok`."""
         asked = self.lab._ask(node, request, "")
-        self.said.append(asked)
+        self.requests.append(asked)
         self.lab.advance(500 * MS)
         if not isinstance(asked.reply, Ok):
             return asked.reply
@@ -312,7 +312,7 @@ def test_a_moved_session_waits_for_its_dependencies() -> None:
     assert isinstance(asked.reply, Ok)
     alice.context = asked.reply.context
     assert alice.read("n3") == 1
-    waited = alice.said[-1].replied - alice.said[-1].at
+    waited = alice.requests[-1].replied - alice.requests[-1].at
     assert 200 * MS < waited < 400 * MS
     assert Client(lab).read("n3") == 1
 

@@ -47,9 +47,9 @@ def slow(lab: Lab, node: str, factor: int) -> None:
 
 
 def test_transcript_matches_the_golden_file() -> None:
-    told = slowest_member(SteppedTimeline).transcript()
+    transcript = slowest_member(SteppedTimeline).transcript()
     golden = GOLDEN / "chain-slowest-member.txt"
-    check_golden(golden, told)
+    check_golden(golden, transcript)
 
 
 def test_stepped_and_live_kernels_give_equal_digests() -> None:

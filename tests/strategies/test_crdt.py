@@ -177,8 +177,8 @@ def test_converged_replicas_stop_gossiping() -> None:
     lab.advance(5 * S)
     before = len(lab.timeline.trace.kept)
     lab.advance(5 * S)
-    said = [line for line in lab.timeline.trace.kept[before:] if "Gossip" in line]
-    assert said == []
+    gossip = [line for line in lab.timeline.trace.kept[before:] if "Gossip" in line]
+    assert gossip == []
 
 
 # ── sets and registers
@@ -618,11 +618,11 @@ def test_gossip_in_flight_is_not_resent_and_lost_gossip_backs_off() -> None:
     """n3's reply takes 80 ms, and n1 has a round every 20 ms."""
     lab = Lab("crdt", sequential=Counter(), gossip="20ms")
     lab.advance(1 * S)
-    for told, cut in ((1, False), (4, True)):
+    for number, cut in ((1, False), (4, True)):
         before = len(lab.timeline.trace.kept)
         if cut:
             lab.cut("n1 n2", "n3")
         lab.update("n1", "add", 1)
         lab.advance(1 * S)
-        said = [line for line in lab.timeline.trace.kept[before:] if " n1>n3 " in line and "Gossip" in line]
-        assert len(said) == told
+        gossip = [line for line in lab.timeline.trace.kept[before:] if " n1>n3 " in line and "Gossip" in line]
+        assert len(gossip) == number

@@ -42,10 +42,10 @@ def test_merging_a_batch_equals_merging_its_deltas_one_by_one() -> None:
         if not ticket % 4:
             lab.update("n1", "cancel", ticket - 1)
         lab.advance(50 * MS)
-    told = tuple(entry.delta for entry in lab.node("n1").log.entries)
-    said_twice = told[:3] + told[2:9] + told[5:]
+    deltas = tuple(entry.delta for entry in lab.node("n1").log.entries)
+    said_twice = deltas[:3] + deltas[2:9] + deltas[5:]
     one, other = lab.node("n2").stocks, lab.node("n3").stocks
     assert one.merge_all(said_twice) == [delta for delta in said_twice if other.merge(delta)]
     assert one.stock("k0") == other.stock("k0") == lab.node("n1").stocks.stock("k0")
     assert one.sales("k0").tickets == other.sales("k0").tickets
-    assert len(told) == 18
+    assert len(deltas) == 18

@@ -118,9 +118,9 @@ SCENARIOS: dict[str, Callable[[Kernel], Lab]] = {
 
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_transcript_matches_the_golden_file(name: str) -> None:
-    told = SCENARIOS[name](SteppedTimeline).transcript()
+    transcript = SCENARIOS[name](SteppedTimeline).transcript()
     golden = GOLDEN / f"merging-{name}.txt"
-    check_golden(golden, told)
+    check_golden(golden, transcript)
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
@@ -157,15 +157,17 @@ def test_an_observed_remove_set_oversells_and_escrow_does_not() -> None:
 
 @pytest.mark.parametrize("strategy", ["crdt", "raft"])
 def test_a_retry_with_a_new_request_id_counts_twice(strategy: str) -> None:
-    told = retries(strategy, SteppedTimeline)
+    transcript = retries(strategy, SteppedTimeline)
     reads = [
-        value for asked, value in zip(told.asked.values(), answers(told), strict=True) if asked.request.f == "read"
+        value
+        for asked, value in zip(transcript.asked.values(), answers(transcript), strict=True)
+        if asked.request.f == "read"
     ]
     assert reads == [1, 3]
 
 
 def test_a_moved_session_waits_or_misses_its_own_write() -> None:
-    told = moves(SteppedTimeline)
-    assert answers(told) == [1, 1, 2, None, 1, 2]
-    waited = told.asked[2].replied - told.asked[2].at
+    transcript = moves(SteppedTimeline)
+    assert answers(transcript) == [1, 1, 2, None, 1, 2]
+    waited = transcript.asked[2].replied - transcript.asked[2].at
     assert 200 * MS < waited < 300 * MS

@@ -293,8 +293,8 @@ def test_stepped_and_live_kernels_give_equal_digests(fate: str) -> None:
 
 def test_a_witness_serves_nothing() -> None:
     lab = Lab("primary-backup", nodes={"n1": "dc", "n2": "dc", "w": "dc"}, witnesses=("w",))
-    asked, told = lab.read("w"), lab.write("w", 7)
+    asked, written = lab.read("w"), lab.write("w", 7)
     lab.advance(1 * S)
-    assert asked.reply == told.reply == Refused(tr("reasons.witness", node="w"))
+    assert asked.reply == written.reply == Refused(tr("reasons.witness", node="w"))
     assert lab.cluster.machines["w"].disk.log("log").slice(0, 10) == ()
     assert lab.operate("promote", "w") == tr("reasons.witness", node="w")

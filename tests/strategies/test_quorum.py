@@ -481,8 +481,8 @@ def test_forecast_latency_matches_measured_latency(nodes: dict[str, str], r: str
                 cluster.advance(200 * MS)
             taken = [one.replied - one.at - geography.client_rtt_us[region, region] for one in asked]
             assert all(isinstance(one.reply, Ok) for one in asked)
-            said = Quorum.asked(geography, cluster.cluster.knobs, node, f).total_us
-            assert said == pytest.approx(sum(taken) / len(taken), rel=0.1, abs=2 * MS), (node, f, median(taken))
+            predicted_us = Quorum.asked(geography, cluster.cluster.knobs, node, f).total_us
+            assert predicted_us == pytest.approx(sum(taken) / len(taken), rel=0.1, abs=2 * MS), (node, f, median(taken))
 
 
 @pytest.mark.parametrize(

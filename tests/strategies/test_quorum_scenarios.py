@@ -106,9 +106,9 @@ SCENARIOS: dict[str, Callable[[Kernel], Lab]] = {
 
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_transcript_matches_the_golden_file(name: str) -> None:
-    told = SCENARIOS[name](SteppedTimeline).transcript()
+    transcript = SCENARIOS[name](SteppedTimeline).transcript()
     golden = GOLDEN / f"quorum-{name}.txt"
-    check_golden(golden, told)
+    check_golden(golden, transcript)
 
 
 @pytest.mark.parametrize("name", SCENARIOS)

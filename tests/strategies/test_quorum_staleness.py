@@ -200,10 +200,10 @@ def misses(setting: Setting, writer_us: list[int], reader_us: list[int], dice: C
 def test_stale_read_rate_matches_the_pbs_model(name: str) -> None:
     """Within two percentage points, and exactly zero if R + W > N."""
     setting = SETTINGS[name]
-    measured, said = Experiment(setting).run(), expected(setting)
-    print(f"{name}: measured {measured:.4f}, expected {said:.4f}")
-    assert measured == pytest.approx(said, abs=CLOSE)
+    measured, predicted = Experiment(setting).run(), expected(setting)
+    print(f"{name}: measured {measured:.4f}, expected {predicted:.4f}")
+    assert measured == pytest.approx(predicted, abs=CLOSE)
     if setting.r + setting.w > len(setting.homes):
-        assert measured == said == 0
+        assert measured == predicted == 0
     else:
-        assert 0.05 < said < 0.95, "a cluster that is never stale, or always, would nearly pass"
+        assert 0.05 < predicted < 0.95, "a cluster that is never stale, or always, would nearly pass"

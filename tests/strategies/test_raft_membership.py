@@ -53,12 +53,12 @@ def test_quorums_intersect_throughout_a_joint_consensus_change(
 
 @given(sets, sets, st.dictionaries(st.sampled_from(NAMES), st.integers(0, 9)))
 def test_the_joint_commit_position_is_the_highest_on_both_majorities(
-    old: tuple[str, ...], new: tuple[str, ...], said: dict[str, int]
+    old: tuple[str, ...], new: tuple[str, ...], positions: dict[str, int]
 ) -> None:
     joint = Membership(new, old)
-    held = min(majority_position([said.get(name, 0) for name in quorum]) for quorum in joint.quorums)
-    reach = [sum(said.get(name, 0) >= held for name in quorum) * 2 > len(quorum) for quorum in joint.quorums]
-    beyond = [sum(said.get(name, 0) > held for name in quorum) * 2 > len(quorum) for quorum in joint.quorums]
+    held = min(majority_position([positions.get(name, 0) for name in quorum]) for quorum in joint.quorums)
+    reach = [sum(positions.get(name, 0) >= held for name in quorum) * 2 > len(quorum) for quorum in joint.quorums]
+    beyond = [sum(positions.get(name, 0) > held for name in quorum) * 2 > len(quorum) for quorum in joint.quorums]
     assert all(reach)
     assert not all(beyond)
 
@@ -177,7 +177,7 @@ def test_a_new_leader_completes_an_interrupted_membership_change() -> None:
     lab.advance(1500)
     lab.crash("n1")
     lab.advance(4 * S)
-    assert {name: said for name, said in voters(lab).items() if name in ("n2", "n3")} == {
+    assert {name: members for name, members in voters(lab).items() if name in ("n2", "n3")} == {
         "n2": "n1+n2+n3",
         "n3": "n1+n2+n3",
     }

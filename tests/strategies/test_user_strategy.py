@@ -33,10 +33,10 @@ class Ledger(NodeComponent):
             self.state.apply(entry.command)
 
     @on(Copy)
-    def copy(self, source: str, told: Copy) -> Copied:
-        if told.index == self.entries.last + 1:
-            self.entries.append(LogEntry(1, told.command))
-            self.state.apply(told.command)
+    def copy(self, source: str, message: Copy) -> Copied:
+        if message.index == self.entries.last + 1:
+            self.entries.append(LogEntry(1, message.command))
+            self.state.apply(message.command)
             self.node.disk.sync()
         return Copied(self.entries.last)
 

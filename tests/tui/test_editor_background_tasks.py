@@ -35,9 +35,9 @@ class Over(Exception):
 def test_draft_is_saved_during_continuous_typing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A full disk is reported once, and the save is retried."""
     file, text = OpenFile(tmp_path / "night.yaml", tmp_path / DRAFTS_FOLDER), SimpleNamespace(text="")
-    said: list[str] = []
+    notices: list[str] = []
     kept: list[int] = []
-    author = FileSync(file, text, said.append)
+    author = FileSync(file, text, notices.append)
     clock = iter(range(1, 100))
 
     async def type_on(_: float) -> None:
@@ -57,7 +57,7 @@ def test_draft_is_saved_during_continuous_typing(tmp_path: Path, monkeypatch: py
     with pytest.raises(Over):
         asyncio.run(author.watch())
     assert len(kept) > 3
-    assert said == [tr("editor.no-draft", why="no space left on device")]
+    assert notices == [tr("editor.no-draft", why="no space left on device")]
 
 
 def test_text_that_kills_the_parser_is_not_retried(tmp_path: Path) -> None:

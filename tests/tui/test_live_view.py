@@ -109,8 +109,8 @@ def seen_with(found, fog="off"):
 
 
 def test_projected_contract_breach_is_shown_as_at_risk():
-    said = loss_headline(seen_with({8: (1, ("no-lost-writes",))}))
-    assert (said.tag, said.sentence) == (tr("game.contract-at-risk").upper(), tr("game.would-lose-missing"))
+    headline = loss_headline(seen_with({8: (1, ("no-lost-writes",))}))
+    assert (headline.tag, headline.sentence) == (tr("game.contract-at-risk").upper(), tr("game.would-lose-missing"))
 
 
 def test_recoverable_budget_is_not_called_spent():
@@ -141,9 +141,9 @@ def test_diverged_replicas_are_shown_with_their_projected_cost():
 
 def test_spent_budget_is_final_whatever_else_is_at_risk():
     seen = seen_with({8: (500, ())})
-    said = loss_headline(replace(seen, savable=False, uptime=replace(seen.uptime, left_ppm=-1)))
-    assert said.tag == tr("game.budget-gone", name=tr("screens.uptime")).upper()
-    assert said.sentence == tr("game.cannot-win")
+    headline = loss_headline(replace(seen, savable=False, uptime=replace(seen.uptime, left_ppm=-1)))
+    assert headline.tag == tr("game.budget-gone", name=tr("screens.uptime")).upper()
+    assert headline.sentence == tr("game.cannot-win")
 
 
 def test_transient_projected_loss_is_not_shown_in_fog():

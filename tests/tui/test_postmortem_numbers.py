@@ -266,10 +266,10 @@ def test_request_counts_match_the_json(case: Case) -> None:
     asked = found(f"{tr('report.counted')} ─+ {figures('report.asked', 'offered')}", text)
     assert sum(counts) == uptime["offered"] == number(asked[1])
     for name, half, spent_on in ("uptime", uptime, "report.unserved"), ("truth", truth, "report.spent-on-wrong"):
-        told = tr(f"common.{name}").lower(), amount(half["spent"])
+        expected = tr(f"common.{name}").lower(), amount(half["spent"])
         budget = int(half["budget"]) if half is uptime else half["budget"]  # requests are missed whole
         spare = tr("report.spare", what=tr(spent_on), budget=amount(budget))
-        assert verbatim(" ".join((*told, spare))) in QuotableText(text)
+        assert verbatim(" ".join((*expected, spare))) in QuotableText(text)
 
 
 # ── the same in the game

@@ -77,7 +77,7 @@ def test_run_with_undos_equals_the_headless_run_of_the_kept_moves(number: int) -
 
 def test_each_undo_goes_back_one_move_or_one_pause() -> None:
     """First this pause's moves one by one, then the previous pause with its moves undone, and finally 0:00."""
-    said, stood = [], []
+    messages, stood = [], []
 
     async def main(bridge: RunHost) -> None:
         attempt = ShiftAttempt(bridge, configure_run(find_level("two-rooms")), PlayerOptions(stop_at_falls=False))
@@ -90,13 +90,13 @@ def test_each_undo_goes_back_one_move_or_one_pause() -> None:
         await attempt.submit(parse_move("promote n2"))
         await attempt.submit(parse_move("fence n9"))  # refused: nothing to come back from
         for _ in range(5):
-            said.append(await attempt.undo())
+            messages.append(await attempt.undo())
             stood.append((attempt.live.session.now // S, given(attempt), attempt.live.pause_reason is not None))
 
     in_textual(main)
     early = ["17s freeze n1", "17s route south n1"]
     assert stood == [(43, early, True), (17, [], True), (0, [], False), (0, [], False), (0, [], False)]
-    assert said == [
+    assert messages == [
         tr("game.back-before", at="0:43", undone="promote n2", others=""),
         tr("game.back-before", at="0:17", undone="freeze n1", others=" " + tr("game.and-more", count=1)),
         tr("game.back-to", at="0:00"),

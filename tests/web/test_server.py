@@ -280,7 +280,7 @@ def test_websocket_relays_validated_input_and_reconnects_to_the_same_game(
         await join(client, players.keys.play)
         headers = {"Origin": str(client.make_url("")).rstrip("/")}
         async with client.ws_connect("/socket", headers=headers) as browser:
-            for said in (
+            for text in (
                 7,
                 ["stdin"],
                 ["ping", "1"],
@@ -288,7 +288,7 @@ def test_websocket_relays_validated_input_and_reconnects_to_the_same_game(
                 ["resize", {"width": 9999, "height": 3}],
                 ["blur"],
             ):
-                await browser.send_json(said)
+                await browser.send_json(text)
             while not wires:
                 await asyncio.sleep(0)
             hears, paints = await asyncio.open_connection(sock=wires[0])

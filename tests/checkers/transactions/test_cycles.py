@@ -55,8 +55,10 @@ def test_each_component_yields_the_shortest_cycles_of_its_most_severe_kinds() ->
                 if start in members:
                     found[kind(relations)] = min(len(relations), found.get(kind(relations), 9))
             expected += worst(found)
-        told = [(cycle.kind.value, len(cycle.transactions)) for cycle in find_cycles(graph, TOGETHER, CheckBudget())]
-        assert sorted(told) == sorted(expected)
+        summaries = [
+            (cycle.kind.value, len(cycle.transactions)) for cycle in find_cycles(graph, TOGETHER, CheckBudget())
+        ]
+        assert sorted(summaries) == sorted(expected)
 
 
 def test_link_all_uses_few_edges_and_adds_no_self_loops() -> None:

@@ -26,7 +26,7 @@ def lines(recorded):
     return sorted(events, key=lambda event: event[0])
 
 
-def told(events) -> io.BytesIO:
+def to_stream(events) -> io.BytesIO:
     text = "".join(
         f"{{:process {process}, :type :{type_}, :f :txn, :value {to_edn(steps)}}}\n"
         for _, process, type_, steps in events
@@ -54,9 +54,9 @@ def test_a_mismatched_completion_is_rejected_with_its_line(some: range) -> None:
     for seed in some:
         rng = random.Random(seed)
         events = lines(run(seed, LEVELS[seed % len(LEVELS)], lists=seed % 2 == 0))
-        assert len(read_history(told(events), "h").operations) == len(events) // 2
+        assert len(read_history(to_stream(events), "h").operations) == len(events) // 2
         line = rng.choice([place for place, event in enumerate(events) if event[2] == "ok"])
         steps = events[line][3]
         events[line][3] = rng.choice((dropped, replaced, of_another_key))(steps, rng.randrange(len(steps)))
         with pytest.raises(BadInput, match=f"^h:{line + 1}:"):
-            read_history(told(events), "h")
+            read_history(to_stream(events), "h")

@@ -66,10 +66,10 @@ class ReadOneWriteAll(Strategy):
         return found
 
     @on(Store)
-    def store(self, source: str, told: Store) -> Stored:
+    def store(self, source: str, store: Store) -> Stored:
         """Take a write, if it is newer than what is here."""
-        if told.version > self.stored(told.key)[0]:
-            self.disk[told.key] = (told.version, told.value)
+        if store.version > self.stored(store.key)[0]:
+            self.disk[store.key] = (store.version, store.value)
             self.disk.sync()
         return Stored()
 
