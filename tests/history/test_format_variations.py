@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Callable
 
 import pytest
-from sampling import seeds
+from sampling import seeds, soak_size
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
@@ -115,7 +115,7 @@ def test_a_format_variation_changes_neither_verdict_nor_charges(slip: str, numbe
         clean = judged(edn(rows, keyed))
         assert judged(SLIPS[slip](rows, random.Random(seed))) == clean, seed
         verdicts[clean[0]] += 1
-    assert min(verdicts["valid"], verdicts["invalid"]) > len(numbers) / 20, verdicts  # about a tenth are invalid
+    assert min(verdicts["valid"], verdicts["invalid"]) > len(numbers) / soak_size(10, 20), verdicts
 
 
 @pytest.mark.parametrize("numbers", seeds(50, 1_000))
