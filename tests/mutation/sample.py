@@ -1,0 +1,113 @@
+"""Draws a seeded sample of cosmic-ray's mutants."""
+
+from __future__ import annotations
+
+import ast
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass
+from difflib import ndiff
+from itertools import islice
+from pathlib import Path
+from random import Random
+
+from cosmic_ray.ast import ast_nodes, get_ast
+from cosmic_ray.mutating import mutate_code
+from cosmic_ray.plugins import get_operator, operator_names
+
+PACKAGES = ("sim", "strategies", "game/scoring", "levels/validation")
+# The checkers that levels use. The others only check histories from other tools.
+CHECKERS = """
+    anomaly budget contracts events final_state online split_brain weak_models
+    numeric/bank* numeric/counter numeric/ledger numeric/reconciliation numeric/repeats numeric/subset_sum
+    registers/diagnosis registers/durability registers/feeds registers/interleaving registers/linearizable
+    registers/phantoms registers/pruning registers/saturation registers/search_spec registers/sequential
+    registers/steps registers/zones reservations/lock reservations/resales reservations/seats reservations/tickets*
+    search/blame search/calls search/linearizability search/order_search search/scheduler
+    sets/final_state sets/flags sets/linearizable sets/repeated_adds
+"""
+# Slips that nobody makes, such as `<<` for `+` or `<` for `is`. Nearly any test kills them, which flatters the result.
+IMPLAUSIBLE = re.compile(
+    r"Binary.*_(Pow|.Shift|BitXor)$|Binary\w+_(Add|Sub|Mul|Div|FloorDiv|Mod|Pow)_Bit\w+$|Unary.*_Invert$"
+    r"|Comparison\w+_(Eq|NotEq|[LG]tE?)_Is(Not)?$|Comparison\w+_Is(Not)?_(Eq|NotEq|[LG]tE?)$|Variable"
+)
+
+Position = tuple[int, int]  # line and column
+
+
+@dataclass(frozen=True, slots=True)
+class Mutant:
+    path: str
+    position: Position
+    operator: str
+    occurrence: int
+
+    def apply(self, source: str) -> str:
+        return mutate_code(source, get_operator(self.operator)(), self.occurrence)
+
+    def diff(self, source: str) -> list[str]:
+        lines = ndiff(source.splitlines(), self.apply(source).splitlines())
+        return [f"{line[0]} {line[1:].strip()}" for line in lines if line[0] in "+-"]
+
+
+def draw(root: Path, seed: int, size: int) -> list[Mutant]:
+    """Draw places in the source with equal probability, and one mutant at each."""
+    package = root / "capgame"
+    paths = [path for name in PACKAGES for path in (package / name).rglob("*.py")]
+    paths += [path for pattern in CHECKERS.split() for path in _match(package / "checkers", f"{pattern}.py")]
+    places = defaultdict(list)
+    for path in sorted(paths):
+        for mutant in _mutants(root, path):
+            places[mutant.path, mutant.position].append(mutant)
+    rng = Random(seed)
+    drawn = (rng.choice(places[place]) for place in rng.sample(sorted(places), len(places)))
+    return list(islice((mutant for mutant in drawn if _compiles(root, mutant)), size))
+
+
+def _compiles(root: Path, mutant: Mutant) -> bool:
+    """Return False for a mutant such as `{/a}` for `{**a}`, where cosmic-ray takes unpacking for an operator."""
+    try:
+        ast.parse(mutant.apply((root / mutant.path).read_text(encoding="utf-8")))
+    except SyntaxError:
+        return False
+    return True
+
+
+def _match(folder: Path, pattern: str) -> list[Path]:
+    if paths := list(folder.glob(pattern)):
+        return paths
+    raise FileNotFoundError(f"no {pattern} in {folder}: update CHECKERS in {__file__}")
+
+
+def _mutants(root: Path, path: Path) -> Iterator[Mutant]:
+    source = path.read_text(encoding="utf-8")
+    skipped = [
+        ((node.lineno, node.col_offset), (node.end_lineno, node.end_col_offset))
+        for node in _declarations(ast.parse(source))
+    ]
+    nodes = list(ast_nodes(get_ast(source)))
+    occurrences = Counter()
+    for name in sorted(operator_names()):
+        if IMPLAUSIBLE.search(name):
+            continue
+        operator = get_operator(name)()
+        for node in nodes:
+            for start, _ in operator.mutation_positions(node):
+                if not any(first <= start < last for first, last in skipped):
+                    yield Mutant(path.relative_to(root).as_posix(), start, name, occurrences[name])
+                occurrences[name] += 1
+
+
+def _declarations(tree: ast.AST) -> Iterator[ast.AST]:
+    """Yield what mypy checks and no run depends on: annotations, `TYPE_CHECKING` and the options of `@dataclass`."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.arg(annotation=ast.expr() as annotation) | ast.AnnAssign(annotation=annotation):
+                yield annotation
+            case ast.FunctionDef(returns=ast.expr() as returns) | ast.AsyncFunctionDef(returns=ast.expr() as returns):
+                yield returns
+            case ast.If(test=ast.Name(id="TYPE_CHECKING")):
+                yield node
+            case ast.Call(func=ast.Name(id="dataclass")):
+                yield from node.keywords
