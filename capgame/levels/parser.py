@@ -11,6 +11,7 @@ from capgame.levels.nights import draw_night, force_cause, resolve_play
 from capgame.levels.spellings import describe_as_written, normalize_level
 from capgame.levels.validation.cross_checks import check_third_stars
 from capgame.levels.validation.endings import check_endings
+from capgame.levels.validation.nouns import check_nouns
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.products import read_products
 from capgame.levels.validation.requests import check_requests
@@ -56,7 +57,14 @@ def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:
 
 def _check_whole_level(level: Level, tree: YamlMapping, name: str) -> None:
     """Run the checks that need a valid level, and raise BadInput with the problems of all of them."""
-    checks = (_check_own_plays, check_third_stars, check_endings, check_requests, _check_size_of_each_cause)
+    checks = (
+        _check_own_plays,
+        check_third_stars,
+        check_endings,
+        check_nouns,
+        check_requests,
+        _check_size_of_each_cause,
+    )
     problems: list[Problem] = []
     for check in checks:
         try:

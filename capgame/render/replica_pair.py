@@ -128,8 +128,9 @@ def _draw_replica(canvas: Canvas, rect: Rect, replica: ReplicaBox) -> None:
         _draw_number(canvas, rect, replica.number, replica.currency)
         return
     lines = [part for line in replica.lines for part in wrap(line, rect.width - 2) or [""]][: rect.height - 2]
+    colour = palette.you if replica.highlighted else palette.data
     for y, line in enumerate(lines, rect.y + (rect.height - len(lines)) // 2):
-        put_centred(canvas, rect, y, Span(line, palette.fault if replica.down else palette.data))
+        put_centred(canvas, rect, y, Span(line, palette.fault if replica.down else colour, replica.highlighted))
 
 
 def _draw_number(canvas: Canvas, rect: Rect, number: int, currency: str) -> None:

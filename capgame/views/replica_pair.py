@@ -1,4 +1,4 @@
-"""A picture of two replicas with a client under each, and its animation. The tutorial and the debrief's cases use it."""
+"""A picture of two replicas with a client under each, and its animation, for the tutorial and the debrief."""
 
 from __future__ import annotations
 
@@ -52,6 +52,7 @@ class ReplicaBox:
     currency: str = ""
     caption: str = ""
     lines: tuple[str, ...] = ()
+    highlighted: bool = False  # the lines show the data that the story is about
     down: bool = False
 
 

@@ -73,6 +73,11 @@ debrief:
   aha: >
     Raft replaces a leader that is cut off only after a timeout, and until then nobody is served. Shorten it to about a
     round trip, and no election ever finishes. Either way no answer is wrong: in Raft, timing affects only uptime.
+  nouns:
+    places: {us: America, eu: Europe, asia: Asia}
+    people: {write: a bidder, read: a rival bidder}
+    others: {write: another bidder}
+    things: {write: the top bid}
   ask: Who chose the timeouts in your own system, and for which network?
   sources:
     - "Ongaro and Ousterhout 2014: In search of an understandable consensus algorithm, on timing and availability"

@@ -61,6 +61,11 @@ debrief:
   aha: >
     A chain passes each write through every member, so it stalls until it drops n3. A CRDT waits for nobody, so its
     sides disagree until n3 is fenced. Either way the island closes: uptime can be high without CAP's availability.
+  nouns:
+    places: {mainland: the warehouse, island: the island}
+    people: {write: a packer, read: a clerk}
+    others: {write: another packer}
+    things: {write: the stock level}
   ask: Why may two of the three replicas form a new chain, but the island may not?
   sources:
     - "van Renesse and Schneider 2004: Chain replication for supporting high throughput and availability"

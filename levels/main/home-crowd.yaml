@@ -59,6 +59,11 @@ debrief:
   aha: >
     Escrow does its coordinating before the partition. Each side then sells its own share, and refuses when that runs
     out. It doesn't beat CAP: "never oversell" is an invariant, not linearizability, and seat maps can be out of date.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {reserve: a fan, list: a visitor}
+    others: {reserve: another fan}
+    things: {reserve: the concert}
   ask: How would you split the seats if you didn't know where the fans were?
   sources:
     - "O'Neil 1986: The escrow transactional method"

@@ -60,6 +60,11 @@ debrief:
     Both ways to win end alike: Europe can look but not book. Its writes give up availability. Its reads give up
     consistency: they aren't linearizable, that is, always as current as a single copy. This airline never promised
     that.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {reserve: a passenger, list: a visitor}
+    others: {reserve: another passenger}
+    things: {reserve: the flight}
   ask: Which operations in your own system could live with an old answer?
   sources:
     - "Brewer 2012: CAP twelve years later, on limiting some operations during a partition"

@@ -63,6 +63,8 @@ debrief:
   aha: >
     Cut off from its backups, async keeps printing receipts, and those payments burn with the primary. Semi-sync prints
     none until a backup has a copy, so a failover to that backup loses nothing. Sync also waits for the dead.
+  nouns:
+    people: {write: a customer, read: a clerk}
   ask: Here n1 was really dead. What if you had promoted n2 while n1 was only cut off?
   sources:
     - "GitHub 2018: October 21 post-incident analysis, on writes that had not been replicated before a failover"

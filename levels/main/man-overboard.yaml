@@ -78,6 +78,10 @@ debrief:
     With W = 1, a lone replica confirms writes that die with it. With a majority, two equal halves both stop. W = 2
     survives the loss of one disk and keeps both halves working; the price is that each half can miss the other's
     writes.
+  nouns:
+    places: {depot: the depot, port: the port, ferry: the ferry}
+    people: {write: a sorter, read: a van driver}
+    others: {write: another sorter}
   ask: What would you choose if the ferry carried two replicas?
   sources:
     - "DeCandia et al. 2007: Dynamo, on tuning N, R and W for durability and availability"

@@ -66,6 +66,9 @@ debrief:
   aha: >
     An asynchronous backup is as far behind as its lag. Promote it early and the gap is lost; promote it late and you
     refuse orders for nothing. Raft hands over without a gap, but pays for that on every write.
+  nouns:
+    places: {office: head office, city: the city, coast: the coast}
+    people: {write: a customer, read: a clerk}
   ask: How long would you wait for a backlog if you couldn't tell whether it was still coming?
   sources:
     - "GitHub 2018: October 21 post-incident analysis, on writes that had not been replicated before a failover"

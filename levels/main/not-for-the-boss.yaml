@@ -70,6 +70,10 @@ debrief:
       say: >
         Eventual consistency let a post overtake the list. It promises that replicas agree in the end, and nothing about
         the order in which changes show.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {set-acl: Alice, post: Alice, read: the boss}
+    things: {set-acl: her friends list, post: what she really thinks, read: Alice's feed}
   ask: If the whole ocean cable were cut, which of the two winners would still serve Europe?
   sources:
     - "Lloyd, Freedman, Kaminsky and Andersen 2011: Don't settle for eventual, scalable causal consistency for wide-area storage with COPS"

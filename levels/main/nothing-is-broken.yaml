@@ -49,6 +49,11 @@ debrief:
   aha: >
     Raft makes every European request wait for a round trip to America. A CRDT answers at once, sometimes with old data.
     That is PACELC: in a Partition, Availability or Consistency; Else, Latency or Consistency.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {write: a player, read: a teammate}
+    others: {write: another player}
+    things: {write: the player's hat}
   ask: If you moved the leader and the majority to Europe, who would wait instead?
   sources:
     - "Abadi 2012: Consistency tradeoffs in modern distributed database system design (PACELC)"

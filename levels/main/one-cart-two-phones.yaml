@@ -56,6 +56,11 @@ debrief:
   aha: >
     Staying available leaves conflicts to resolve. Last-write-wins throws away one side's additions. Merging siblings
     keeps them, but brings removed items back. A CRDT merges both kinds of change, though its views are old meanwhile.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {add: Grandma, remove: Dad, view: Mum}
+    others: {add: Grandpa, remove: Auntie}
+    things: {add: the tea, remove: the drum kit}
   ask: Could any merge rule repair a seat that was sold on both sides?
   sources:
     - "DeCandia et al. 2007: Dynamo, Amazon's highly available key-value store, on carts and deleted items that come back"

@@ -66,6 +66,11 @@ debrief:
   aha: >
     Stale reads are nearly free while the other side is quiet, and mostly wrong once it is busy. So staleness is best
     bounded by how much has changed, not by the clock, and an emergency setting needs somebody to turn it off.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {write: a trader, read: an investor}
+    others: {write: another trader}
+    things: {write: the share's price}
   ask: Which of your emergency settings are still on?
   sources:
     - "Yu and Vahdat 2000: Design and evaluation of a continuous consistency model for replicated services"

@@ -100,6 +100,11 @@ debrief:
   aha: >
     One partition has several right answers: carts merge, seats sell from shares, payments need a majority, and balances
     may be old. CAP only rules out consistency and availability together, for the same data, during a partition.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {reserve: a fan, withdraw: a hungry fan, balance: a thrifty fan}
+    others: {reserve: another fan, withdraw: another hungry fan}
+    things: {add: a T-shirt, remove: a poster, reserve: the festival, withdraw: the wallet}
   ask: Is this festival CP or AP? Is that still a useful question?
   sources:
     - "Brewer 2012: CAP twelve years later, how the rules have changed"

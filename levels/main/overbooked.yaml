@@ -66,6 +66,11 @@ debrief:
   aha: >
     While the seats cover both sides, selling without coordination costs nothing. After that, every sale overbooks. Raft
     stops Europe at once, and escrow at a share that was fixed in advance; with a CRDT you choose the moment.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {reserve: a passenger, list: a visitor}
+    others: {reserve: another passenger}
+    things: {reserve: the flight}
   ask: How much would you hold back if you didn't know when the cable would be repaired?
   sources:
     - "Brewer 2012: CAP twelve years later, on limiting risk during a partition and compensating afterwards"

@@ -91,6 +91,11 @@ debrief:
     A cash machine that is cut off pays out up to a stand-in limit. Too low, and it refuses money that is there; too
     high, and both sides spend the same money. The right limit is what the other side won't use, and it moves when the
     balance does.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {withdraw: a cardholder, balance: a saver, deposit: the employer}
+    others: {withdraw: another cardholder}
+    things: {withdraw: the account}
   ask: Would you give every customer the same limit?
   sources:
     - "Brewer 2012: CAP twelve years later, on cash machines in stand-in mode"

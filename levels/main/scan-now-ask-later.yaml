@@ -67,6 +67,11 @@ debrief:
       say: >
         With W = 1 and R = 2, a lone depot takes every scan and refuses every question: the airline's choice, reversed.
         R + W is 3, no more than N, so after the storm a read can still miss a scan until the replicas catch up.
+  nouns:
+    places: {north: the north, east: the east, south: the south}
+    people: {write: a sorter, read: a van driver}
+    others: {write: another sorter}
+    things: {write: a parcel's last scan}
   ask: With W = 1, what would R have to be for every read to meet every finished write?
   sources:
     - "DeCandia et al. 2007: Dynamo, Amazon's highly available key-value store, on choosing N, R and W"

@@ -52,6 +52,11 @@ debrief:
   aha: >
     Raft chooses consistency: it acts as one copy, so Europe is refused until the cable is back. A CRDT chooses
     availability: both sides keep selling, and can sell the same seat.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {reserve: a fan}
+    others: {reserve: another fan}
+    things: {reserve: the concert}
   ask: Would you choose the same if a wrong answer cost almost nothing?
   sources:
     - "Gilbert and Lynch 2002: Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services"

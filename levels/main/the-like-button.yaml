@@ -54,6 +54,11 @@ debrief:
     A CRDT keeps answering, with some old counts, and loses no like. Raft is never wrong, but refuses Europe. The rule:
     pick consistency (CP) when a wrong answer costs more than a refusal, and availability (AP) when a refusal costs
     more.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {add: a cat lover, read: a viewer}
+    others: {add: another cat lover}
+    things: {add: the video's likes}
   ask: Likes from both sides can simply be added up. Why didn't that work for seats?
   sources:
     - "Shapiro, Preguiça, Baquero and Zawirski 2011: Conflict-free replicated data types"

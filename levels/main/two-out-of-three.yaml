@@ -64,6 +64,11 @@ debrief:
     Any two of three replicas overlap, so a majority read meets every finished write. Waiting for one can miss bids;
     waiting for all stops writes in any partition. Overlap alone isn't linearizable: majority also writes back what it
     reads.
+  nouns:
+    places: {us: America, eu: Europe, asia: Asia}
+    people: {write: a bidder, read: a rival bidder}
+    others: {write: another bidder}
+    things: {write: the vase's top bid}
   ask: Asia's bidders could reach the majority. What if they had been cut off too?
   sources:
     - "Gifford 1979: Weighted voting for replicated data"

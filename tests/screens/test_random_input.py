@@ -80,6 +80,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "comparison": ("ComparisonScreen", "b", 8, "V"),
     "postmortem": ("PostmortemScreen", idle_result),
     "details": ("PostmortemScreen", idle_result, "d"),
+    "case": ("CaseScreen", idle_result, "o"),
     "show me": ("SequenceScreen", idle_result, "v"),
     "code": ("ShareScreen", idle_result, "y"),
     "pasted code": ("ScrollingPageScreen", CODE),

@@ -150,9 +150,13 @@ def test_example_customer_is_one_whom_the_run_failed(level, offer, sentence, har
 
 
 def test_example_customer_comes_from_the_broken_contract():
-    result, explanation = explained(find_level("sold-out"), "crdt")
+    result, explanation = explained(replace(find_level("sold-out"), show=None), "crdt")
     assert quote("tradeoff.customer-oversold") in QuotableText(explanation.customer.sentence)
     assert result.by_kind["oversold"][0].sentence in explanation.customer.evidence
+
+
+def test_level_that_hides_sessions_and_keys_does_not_quote_the_checker():
+    assert explained(find_level("sold-out"), "crdt")[1].customer.evidence == ""
 
 
 ROUTE = "strategy: raft, moves: [3s route eu n1]"

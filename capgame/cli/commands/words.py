@@ -142,6 +142,8 @@ def level_texts(level: Level) -> Iterator[tuple[str, str]]:
     yield from ((f"setting-{setting.name}", setting.say) for setting in settings)
     yield from (("aha", level.debrief.aha), ("ask", level.debrief.ask))
     yield from ((f"ending-{number}", ending.say) for number, ending in enumerate(level.debrief.endings, 1))
+    for key, nouns in level.debrief.nouns.by_key().items():
+        yield from ((f"{key}-{name}", noun) for name, noun in nouns.items())
 
 
 def entry_states(language: str, english: dict[str, list[polib.POEntry]]) -> Iterator[tuple[str, str, polib.POEntry]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from types import GenericAlias
 from typing import TYPE_CHECKING, Annotated, Self
 
@@ -49,6 +49,7 @@ from capgame.levels.schema.vocabulary import (
     MODEL_NAMES,
 )
 from capgame.levels.sections.causes import read_cause_condition
+from capgame.levels.sections.nouns import Nouns
 from capgame.levels.sections.offers import (
     knob_name_schema,
     knob_values_schema,
@@ -328,7 +329,7 @@ class Ending:
         return cls(say, when, knobs)
 
 
-@wire("Debrief", "aha ask sources endings frontier")
+@wire("Debrief", "aha ask sources endings frontier nouns")
 @dataclass(frozen=True, slots=True)
 class Debrief:
     """The closing text of the postmortem: the general lesson (`aha`), a question (`ask`) and further reading."""
@@ -341,3 +342,6 @@ class Debrief:
     ] = ()
     endings: Annotated[tuple[Ending, ...], FileKey("endings", tr_lazy("lesson.endings-key"))] = ()
     frontier: Annotated[SwitchField, FileKey("frontier", tr_lazy("balance.frontier-key"))] = False
+    nouns: Annotated[Nouns, FileKey("nouns", tr_lazy("case.nouns-key"), unset=tr_lazy("reference.none"))] = field(
+        default_factory=Nouns
+    )

@@ -113,7 +113,9 @@ def draw_promise_chart(
         placed.append((x, y, point))
     for x, y, point in (entry for entry in placed if entry[2].label):
         width = text_width(point.label)
-        positions = (x + 2, y), (x - 1 - width, y), (x + 1 - width, y + 1), (x, y - 1)
+        positions = _label_positions(
+            x, y, width, [(column, row) for column, row, other in placed if other is not point]
+        )
         label = Span(point.label, palette.you if point.highlighted else palette.text, meta=point.click_target)
         _draw_label_if_free(canvas, plot, taken, positions, label)
     taken.update(line)
@@ -128,6 +130,21 @@ def marker_span(canvas: Canvas, marker: str, *, highlighted: bool = False) -> Sp
     if marker == PLAYER_MARKER:
         return Span(marker, palette.you, True)
     return Span(marker, palette.background, True, palette.you if highlighted else palette.text)
+
+
+def _label_positions(x: int, y: int, width: int, others: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Return the places for the label of the marker at (x, y) where it cannot be taken for another marker's."""
+    beside = [
+        (left, y)
+        for left in (x + 2, x - 1 - width)
+        if not any(row == y and left - 2 <= column <= left + width + 1 for column, row in others)
+    ]
+    stacked = [
+        (left, top)
+        for left, top in ((x + 1 - width, y + 1), (x, y - 1))
+        if not any(abs(row - top) <= 1 and left - 2 <= column <= left + width + 1 for column, row in others)
+    ]
+    return [*beside, *stacked]
 
 
 def _draw_staircase(canvas: Canvas, plot: Rect, corners: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:

@@ -1,5 +1,5 @@
 """The postmortem shown after a shift.
 
-The pages are `summary`, `trade_off`, `details`, `explanation` and `comparison`. They share the sections in `header`,
-`causes`, `takeaway` and `choices`.
+The pages are `summary`, `trade_off`, `details`, `explanation`, `comparison` and `case`. They share the sections in
+`header`, `causes`, `takeaway` and `choices`.
 """

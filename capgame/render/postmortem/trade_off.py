@@ -181,15 +181,17 @@ def _note_lines(canvas: Canvas, view: TradeOffView, width: int, gap: int) -> lis
 
 def _draw_chart(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
     runs = [(PLAYER_MARKER, view.yours), *((rival.offer.key, rival.point) for rival in view.rivals if rival.point)]
-    points = [_chart_point(marker, point) for marker, point in runs]
+    points = [_chart_point(view, marker, point) for marker, point in runs]
     promised = view.promised_uptime_ppm, view.promised_correctness_ppm
     draw_promise_chart(canvas, rect, points, promised, stale_allowed=view.stale_allowed)
 
 
-def _chart_point(marker: str, point: TradeOffPoint) -> ChartPoint:
+def _chart_point(view: TradeOffView, marker: str, point: TradeOffPoint) -> ChartPoint:
     is_yours = point.played is PlaySource.BY_YOU
     name = tr("tradeoff.you") if is_yours else point.name
-    label = f"{name} ✕" if point.broken else name
+    # Elsewhere the point's position already says that the run lost.
+    in_region = point.uptime_ppm >= view.promised_uptime_ppm and point.correctness_ppm >= view.promised_correctness_ppm
+    label = f"{name} ✕" if point.broken and in_region else name
     return ChartPoint(marker, label, point.uptime_ppm, point.correctness_ppm, highlighted=is_yours)
 
 
@@ -208,7 +210,9 @@ def _draw_table(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
         )
     for index, (marker, name, point, status) in enumerate(entries[: rect.height - 1]):
         y = rect.y + 1 + index * max(1, rows)
-        status = status if point is None else _status_text(point, rect.width - 2 if rows > 1 else rect.width * 2 // 3)
+        status = (
+            status if point is None else _status_text(view, point, rect.width - 2 if rows > 1 else rect.width * 2 // 3)
+        )
         colour = palette.ok if point is not None and point.outcome is RunOutcome.WON else palette.muted
         right: _SpanRow = (Span(status, colour),)
         if rows > 1:
@@ -236,20 +240,33 @@ def _rival_entry(rival: RivalOffer) -> tuple[str, str, TradeOffPoint | None, str
     return rival.offer.key, rival.offer.name, rival.point, status
 
 
-def _status_text(point: TradeOffPoint, width: int) -> str:
+def _status_text(view: TradeOffView, point: TradeOffPoint, width: int) -> str:
+    """Say who played and how it ended. Where room is short, the moves give way to the reason for a loss."""
     played = tr(f"tradeoff.played.{point.played.value}")
     outcome = tr(f"tradeoff.outcome.{point.outcome.value}")
+    if reason := _loss_reason(view, point):
+        outcome = punctuate("{} ({})", outcome, reason)
     count = tr("screens.moves", count=len(point.moves)) if point.moves else tr("screens.no-moves")
     kinds = join_names(list(dict.fromkeys(point.moves)), "")
     moves = tr("tradeoff.moves-of-kinds", moves=count, kinds=kinds) if kinds else count
-    candidates = [punctuate("{}, {}", played, moves), punctuate("{}, {}", played, count), moves, count]
-    broken = join_names([tr(f"briefing.never.{name}") for name in point.broken], "")
+    candidates = [punctuate("{}, {}", played, moves), punctuate("{}, {}", played, count), played]
     statuses = (
-        tr("tradeoff.status", played=candidate, outcome=outcome) + mark
+        tr("tradeoff.status", played=candidate, outcome=outcome)
         for candidate in ([played] if point.played is PlaySource.ALONE else candidates)
-        for mark in ((f" ✕ {broken}", " ✕") if broken else ("",))
     )
-    return first_that_fits(width, *statuses, played)
+    return first_that_fits(width, *statuses, outcome, tr(f"tradeoff.outcome.{point.outcome.value}"))
+
+
+def _loss_reason(view: TradeOffView, point: TradeOffPoint) -> str:
+    """Name the promise that a lost run broke. The mark is the one that the chart gives a broken contract."""
+    if point.outcome is not RunOutcome.LOST:
+        return ""
+    if point.broken:
+        return "✕ " + join_names([tr(f"briefing.never.{name}") for name in point.broken], "")
+    is_down = point.uptime_ppm < view.promised_uptime_ppm
+    if point.correctness_ppm < view.promised_correctness_ppm:
+        return tr("tradeoff.reason-both" if is_down else "tradeoff.reason-correctness")
+    return tr("tradeoff.reason-uptime") if is_down else ""
 
 
 def _percent_spans(canvas: Canvas, view: TradeOffView, point: TradeOffPoint, widths: Sequence[int]) -> _SpanRow:

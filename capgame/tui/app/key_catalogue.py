@@ -32,6 +32,7 @@ SCREEN_MODULES = (
     "playground.form_screen",
     "postmortem.screen",
     "postmortem.detail_screens",
+    "postmortem.case_screen",
     "playground.my_levels_screen",
     "week.tonight_screen",
     "home.tutorial_screen",

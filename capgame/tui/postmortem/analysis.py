@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
     from capgame.records.save_entries import RecentRun
     from capgame.rewind.past import RewindableRun
+    from capgame.views.case.view import CaseOption, CaseSource, CaseStep
 
 
 class PostmortemAnalysis:
@@ -125,6 +126,16 @@ class PostmortemAnalysis:
 
     async def compare_runs(self, old: RewindableRun, name: str) -> ComparisonView | None:
         return await self._worker.compare_runs(self.level, self.result, old, name)
+
+    async def case_options(self) -> tuple[CaseOption, ...] | None:
+        from capgame.views.case.story import list_cases  # imported late, so that the debrief opens at once
+
+        return await self._worker.run_on_level(list_cases, self.level, self.result, tuple(sorted(self._unlocked)))
+
+    async def case_steps(self, source: CaseSource) -> tuple[CaseStep, ...] | None:
+        from capgame.views.case.story import build_case
+
+        return await self._worker.run_on_level(build_case, self.level, self.result, source)
 
     async def sequences(self) -> CauseDiagrams | None:
         """Replay the run for its sequence diagrams, ordered like the report's causes."""

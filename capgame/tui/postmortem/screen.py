@@ -22,6 +22,7 @@ from capgame.rewind.race import Race
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
 from capgame.tui.postmortem.analysis import PostmortemAnalysis
+from capgame.tui.postmortem.case_screen import CaseScreen
 from capgame.tui.postmortem.detail_screens import ComparisonScreen, SequenceScreen
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, SHOW_KEY, KeyHints
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
@@ -35,7 +36,7 @@ COMMON_KEYS = (("d", tr_lazy("keys.details")), ("h", tr_lazy("keys.hint")), SHAR
 TRADE_OFF_KEYS = (("w", tr_lazy("tradeoff.what-happened")), *COMMON_KEYS, HOME_KEY, HELP_KEY)
 SUMMARY_KEYS = (SHOW_KEY, *COMMON_KEYS, HELP_KEY, BACK_KEY)
 PLAYGROUND_KEYS = (SHOW_KEY, ("d", tr_lazy("keys.details")), HELP_KEY, ("esc", tr_lazy("keys.build-on")))
-LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_runs", "share"})
+LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_runs", "share", "case"})
 COMPARE_KEY = ("b", tr_lazy("keys.both-runs"))
 DETAILS_KEYS = (("↑↓", tr_lazy("keys.cause")), SHOW_KEY, ("d", tr_lazy("keys.back")), SHARE_KEY, HELP_KEY)
 
@@ -73,6 +74,7 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="postmortem.look_back"),
         Binding("b", "compare_runs", tr_lazy("keys.compare-with-the-old-run"), id="postmortem.both"),
         Binding("v", "show", tr_lazy("keys.show-me"), id="postmortem.show"),
+        Binding("o", "case", tr_lazy("case.key"), id="postmortem.case"),
         Binding("c", "causes", tr_lazy("keys.other-causes"), id="postmortem.causes"),
         Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="postmortem.servers"),
         Binding("y", "share", tr_lazy("keys.share"), id="postmortem.share"),
@@ -201,28 +203,30 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         screen.action_play()
 
     def _next_step_keys(self) -> KeyHints:
-        """Return the keys for what to do next, the most likely first."""
+        """Return the keys for what to do next, the most likely first. The help lists the other ways to play again."""
         if self._in_playground:
             return (("↵", tr_lazy("keys.build-on")),)
-        same, plan = (
-            ("s", tr_lazy("tradeoff.retry-this-night")),
-            (("p", tr_lazy("tradeoff.choose-again")),) if self._planned else (),
-        )
-        back = () if self._played is None else (("←", tr_lazy("keys.go-back-into-it")),)
-        next_key = (("n", tr_lazy("keys.next-level")),) if self._next_level else ()
+        level = self._findings.level
+        keys = [("↵", self._continue_label), ("o", tr("case.key"))]
+        if self._played is not None and level.moves.allow and self._result.stars < 3:
+            keys.append(("←", tr("keys.go-back-into-it")))
+        if self._planned and level.plan_knobs and not self._needs_another_strategy:
+            keys.append(("p", tr("tradeoff.choose-again")))
+        elif len(self.report.offers) < 2:  # there is no row of offers to replay the night with
+            keys.append(("s", tr("tradeoff.retry-this-night")))
+        if self._next_level and not self._result.won:
+            keys.append(("n", tr("keys.next-level")))
+        return tuple(keys)
+
+    @property
+    def _continue_label(self) -> str:
         if self._needs_another_strategy:
-            return (("↵", tr("tradeoff.choose-again")), ("a", tr_lazy("keys.again")), *back, same, *next_key)
+            return tr("tradeoff.choose-again")
         if not self._result.won:
-            return (
-                ("↵", tr("keys.play-it") if self._findings.watched else tr("keys.again")),
-                *back,
-                same,
-                *plan,
-                *next_key,
-            )
-        following = tr("keys.next-level") if self._next_level else tr("game.what-is-left")
-        first = ("↵", tr("ending.key") if self._ends_act else following)
-        return (first, ("a", tr_lazy("keys.again")), *back, same, *plan)
+            return tr("keys.play-it" if self._findings.watched else "keys.again")
+        if self._ends_act:
+            return tr("ending.key")
+        return tr("keys.next-level" if self._next_level else "game.what-is-left")
 
     @property
     def _needs_another_strategy(self) -> bool:
@@ -287,6 +291,9 @@ class PostmortemScreen(PageScreen, inherit_bindings=False):
         title = tr("verdict.causes-title")
         if self.report.other_causes:
             self.app.push_screen(ScrollingPageScreen("causes", title, partial(draw_cause_outcomes_page, None), fill))
+
+    def action_case(self) -> None:
+        self.app.push_screen(CaseScreen(self._findings))
 
     def action_hint(self) -> None:
         if self._hints_left:

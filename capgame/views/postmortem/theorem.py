@@ -101,6 +101,8 @@ def failed_customer(run: HeadlessRun) -> CustomerExample:
             CUSTOMER_MESSAGE_IDS.get(answer.kind, "tradeoff.customer-wrong"), kind=anomaly_name(answer.kind, 1),
             node=operation.node or operation.asked, **_customer_params(service, operation),
         )  # fmt: skip
+        if service.level.show is not None:  # such a level never shows sessions and keys; its case is the evidence
+            return CustomerExample(sentence, FailureMode.WRONG)
         evidence = tr("tradeoff.evidence", client=session_name(operation), evidence=answer.sentence)
         return CustomerExample(sentence, FailureMode.WRONG, evidence)
     if not result.refusals:

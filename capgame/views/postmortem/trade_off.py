@@ -12,7 +12,7 @@ from enum import Enum
 
 from capgame.errors import BadInput
 from capgame.game.config import build_workload, find_offer, product_level
-from capgame.game.headless import RunChoices
+from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.levels.level import Level
@@ -113,16 +113,19 @@ def trade_off_view(level: Level, result: RunResult, offers: Sequence[OfferView])
 
 
 def run_rival(level: Level, product: str, offer: str, seed: str) -> TradeOffPoint:
+    run, played = play_rival(level, product, offer, seed)
+    return trade_off_point(level, run.result, product, played)
+
+
+def play_rival(level: Level, product: str, offer: str, seed: str) -> tuple[HeadlessRun, PlaySource]:
     """Run an offer on a night with the first of its known plays that fits the night, else with no moves."""
     for play, played in _known_plays(level, product, offer):
         try:
-            result = (
-                replace(RunChoices.of_play(resolve_play(level, play, seed)), seed=seed).run(level, traced=False).result
-            )
+            choices = replace(RunChoices.of_play(resolve_play(level, play, seed)), seed=seed)
+            return choices.run(level, traced=False), played
         except BadInput:  # the play responds to a page that this night does not have
             continue
-        return trade_off_point(level, result, product, played)
-    return trade_off_point(level, RunChoices(offer, seed).run(level, traced=False).result, product, PlaySource.ALONE)
+    return RunChoices(offer, seed).run(level, traced=False), PlaySource.ALONE
 
 
 def explain_trade_off(level: Level, result: RunResult) -> TradeOffExplanation:

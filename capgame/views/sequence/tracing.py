@@ -117,12 +117,13 @@ def _replicas_holding(service: Service, op: Operation) -> tuple[str, ...]:
     holders = []
     for name in service.cluster.copies:
         node = service.cluster.machines[name].node
-        if isinstance(node, Strategy) and _holds_update(node, op):
+        if isinstance(node, Strategy) and holds_update(node, op):
             holders.append(name)
     return tuple(holders)
 
 
-def _holds_update(node: Strategy, op: Operation) -> bool:
+def holds_update(node: Strategy, op: Operation) -> bool:
+    """Return whether a replica shows the effect of one of `TRACEABLE_UPDATES`."""
     keys: Sequence[str] = node.sequential.keys(op.f, op.key, op.value)
     state = node.copy_of(keys[0])
     value = stored_value(op)

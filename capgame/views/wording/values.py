@@ -31,9 +31,9 @@ def format_value(service: Service, value: State) -> str:
     sequential = service.workload.sequential
     match value_subject(service):
         case "price" | "bid" as subject:
-            return tr(f"display.value-{subject}", amount=FIRST_PRICE + value)
+            return tr(f"display.value-{subject}", amount=displayed_number(service, value)[1])
         case "stock":
-            return tr("display.value-stock", amount=FULL_STOCK - value % FULL_STOCK)
+            return tr("display.value-stock", amount=displayed_number(service, value)[1])
         case "order" | "payment" | "scan" | "hat" | "version" as subject:
             return tr(f"display.value-{subject}", number=value) if value else tr("display.nothing-yet")
         case "likes":
@@ -43,7 +43,7 @@ def format_value(service: Service, value: State) -> str:
         case "balance":
             return tr("display.value-price" if value >= 0 else "display.value-overdrawn", amount=abs(value))
         case "post":
-            return _format_feed(*value)
+            return format_feed(*value)
         case "cart":
             return _format_cart(value)
         case "seats" if isinstance(sequential, Tickets):
@@ -52,7 +52,17 @@ def format_value(service: Service, value: State) -> str:
     return str(value)
 
 
-def _format_feed(post: int | None, friends: int | None) -> str:
+def displayed_number(service: Service, value: int) -> tuple[str, int]:
+    """Return a register's value as a sign and a number, such as ("$", 104). The number is 0 for nothing."""
+    match value_subject(service):
+        case "price" | "bid":
+            return "$", FIRST_PRICE + value
+        case "stock":
+            return "", FULL_STOCK - value % FULL_STOCK
+    return "#", value
+
+
+def format_feed(post: int | None, friends: int | None) -> str:
     """Format a feed's post and friend list. None stands for a part that another shard holds."""
     if post is None:
         return tr("display.nothing-yet") if friends is None else tr("display.value-list-only", friends=friends)

@@ -1,0 +1,362 @@
+"""Turns a case into steps: what had happened before, each request with its messages, and what came of it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.request_path import RequestHop
+from capgame.game.scoring.refusals import ResponseStatus, response_status
+from capgame.game.service import Service
+from capgame.history.operation import OK, Operation
+from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_capitalized, tr_prose, tr_reason
+from capgame.nemesis.descriptions import describe_past_fault
+from capgame.nemesis.runner import ActiveFault
+from capgame.sim.cluster import client_endpoint
+from capgame.strategies.strategy import Strategy
+from capgame.values.sequential import READ_OPERATIONS, RESERVE, WRITE
+from capgame.values.units import SECOND_US, format_clock, format_ms
+from capgame.views.case.recording import sample_service, trace_requests
+from capgame.views.case.selection import Case, CaseFinder, is_overtaken_list
+from capgame.views.case.sides import Side
+from capgame.views.case.view import CaseStep
+from capgame.views.case.wording import wording_for
+from capgame.views.replica_pair import (
+    AnimatedMessage,
+    Animation,
+    Exchange,
+    ExchangeOutcome,
+    LinkState,
+    PairFrame,
+    ReplicaBox,
+)
+from capgame.views.sequence.layout import SurroundingEvents, next_invocation_us
+from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
+from capgame.views.sequence.tracing import REPLICATION_GRACE_US, holds_update
+from capgame.views.shift.workload_state import describe_key_share
+
+# Anomalies that the replicas show only when they have caught up, after the night.
+SHOWN_AT_THE_END = (*UNDONE_UPDATE_KINDS, AnomalyKind.OVERSOLD)
+MAX_MOVES_NAMED = 3
+HALFWAY = 0.5
+
+
+@dataclass(frozen=True, slots=True)
+class _Snapshot:
+    picture: PairFrame  # without customers
+    holdings: frozenset[tuple[int, str]]  # (operation id, side) for each update that a side shows
+
+
+@dataclass(frozen=True, slots=True)
+class _Journey:
+    """The messages of one request that are drawn, and the moment that its step's last picture shows."""
+
+    op: Operation
+    side: Side
+    hops: tuple[RequestHop, ...]
+    crossing: RequestHop | None  # the first message to the other side
+    waited: bool  # the other side replied before the customer was answered
+    until_us: int
+
+
+class CaseNarrator:
+    """Narrates one case of one run. `title` names the run in each heading."""
+
+    def __init__(self, finder: CaseFinder, case: Case, title: str) -> None:
+        self._finder, self._case, self._title = finder, case, title
+        self._run, self._service, self._layout = finder.run, finder.service, finder.layout
+        self._wording = wording_for(finder.service, case)
+        self._sides = self._layout.sides(case.ops, case.focus)
+        last_us = max(op.ended or op.at for op in case.ops)
+        paths = trace_requests(self._run, finder.product, case.ops, min(last_us + SECOND_US, finder.end_us))
+        self._journeys = [self._journey(op, paths[op.id]) for op in case.ops]
+        self._start_us = max(0, case.ops[0].at - 1)
+        self._later_faults = self._faults_after_start(min(last_us, finder.end_us))
+        times = [self._start_us, *(active.began for active in self._later_faults)]
+        for journey in self._journeys:
+            times += [journey.until_us, *(min(hop.sent_us, journey.until_us) for hop in journey.hops)]
+        self._snapshots = sample_service(self._run, finder.product, times, self._snapshot)
+
+    def steps(self, opening: str = "", action: str = "") -> list[CaseStep]:
+        """Return the steps. `opening` replaces the faults that came before, which an earlier run has already told."""
+        before = self._faults_between(self._start_us, self._start_us)
+        background = opening or join_sentences(*map(self._describe_fault, before[-1:])) or tr("case.no-fault")
+        sentence = join_sentences(background, self._describe_moves())
+        steps = [replace(self._still_step(self._start_us, {}, sentence), action=action)]
+        exchanges: dict[str, Exchange] = {}
+        events: list[tuple[int, ActiveFault | _Journey]] = [(active.began, active) for active in self._later_faults]
+        events += [(journey.op.at, journey) for journey in self._journeys]
+        for at, event in sorted(events, key=lambda pair: pair[0]):
+            if isinstance(event, _Journey):
+                steps.append(self._request_step(event, exchanges))
+                exchanges = dict(steps[-1].animation.end.exchanges)
+            else:
+                steps.append(self._still_step(at, exchanges, self._describe_fault(event)))
+        return [*steps, self._closing_step(steps[-1])]
+
+    def _faults_between(self, first_us: int, last_us: int) -> list[ActiveFault]:
+        nodes = [node for side in self._sides for node in side.nodes]
+        ends = (*nodes, *(client_endpoint(op.group) for op in self._case.ops))
+        return SurroundingEvents(self._run).relevant_faults(ends, first_us, last_us, alone=True)
+
+    def _faults_after_start(self, last_us: int) -> list[ActiveFault]:
+        """Return the faults that began during the requests, and a later crash that may have taken an update along."""
+        faults = self._faults_between(self._start_us, last_us)
+        if self._case.kind in UNDONE_UPDATE_KINDS:
+            node = self._case.focus.node or self._layout.node_of(self._case.focus)
+            begun = self._run.judged.nemesis.begun
+            faults += [active for active in begun if active.began > last_us and node in active.crashed_nodes][:1]
+        return [active for active in faults if self._start_us < active.began <= self._finder.end_us]
+
+    def _journey(self, op: Operation, path: Sequence[RequestHop]) -> _Journey:
+        side = self._side_of(self._layout.node_of(op))
+        assert side is not None, "the sides were chosen for the case's operations"
+        end_us = self._finder.end_us
+        ended = min(end_us, op.ended or end_us)
+        limit_us = min(end_us, ended + REPLICATION_GRACE_US, next_invocation_us(op, self._case.ops) or end_us)
+        other = self._other_side(side)
+
+        def between(source: Side | None, target: Side | None) -> list[RequestHop]:
+            ends = ((hop, self._side_of(hop.source), self._side_of(hop.target)) for hop in path)
+            return [hop for hop, *sides in ends if sides == [source, target] and hop.sent_us <= limit_us]
+
+        asked = [hop for hop in between(None, side) if hop.source is None][:1]
+        answered = [hop for hop in between(side, None) if hop.target is None and hop.arrives_us <= ended][-1:]
+        outward = sorted(between(side, other), key=lambda hop: not hop.carries_request)[:1] if other else []
+        answered_us = answered[0].sent_us if answered else ended
+        back = [hop for hop in between(other, side) if hop.arrives_us <= answered_us and not hop.lost][-1:]
+        back = back if outward else []
+        if op.in_time and op.f in READ_OPERATIONS and not back:
+            outward = []  # the answer did not wait for it
+        hops = sorted([*asked, *outward, *back, *answered], key=lambda hop: hop.sent_us)
+        arrivals = [hop.arrives_us for hop in outward if not hop.lost and hop.arrives_us <= limit_us]
+        # While a request waits in vain, other customers change the replicas. That would only distract.
+        until_us = max([ended, *arrivals]) if op.completion is OK else max([op.at, *arrivals])
+        return _Journey(op, side, tuple(hops), outward[0] if outward else None, bool(back), until_us)
+
+    def _side_of(self, node: str | None) -> Side | None:
+        return None if node is None else self._layout.side_of(node, self._sides)
+
+    def _other_side(self, side: Side) -> Side | None:
+        return next((other for other in self._sides if other is not side), None)
+
+    def _snapshot(self, service: Service) -> _Snapshot:
+        updates = [op for op in self._case.ops if op.f not in READ_OPERATIONS and self._wording.shows_updates]
+        holdings = frozenset(
+            (op.id, side.node)
+            for op in updates
+            for side in self._sides
+            if isinstance(replica := service.cluster.machines[self._holder(side, op)].node, Strategy)
+            if holds_update(replica, op)
+        )
+        boxes = {side.node: self._box(service, side) for side in self._sides}
+        return _Snapshot(PairFrame(boxes, tuple(self._links(service)), {}), holdings)
+
+    def _holder(self, side: Side, op: Operation) -> str:
+        key = self._service.workload.sequential.keys(op.f, op.key, op.value)[0]
+        return side.holders.get(key, side.node)
+
+    def _box(self, service: Service, side: Side) -> ReplicaBox:
+        name = self._wording.replica(side)
+        title = name if name == side.node else capitalize(name)
+        if len(side.nodes) > 1:
+            title = punctuate("{} ({})", title, join_names(side.nodes, ""))
+        machines = {key: service.cluster.machines[node] for key, node in side.holders.items()}
+        if any(machine.node is None for machine in machines.values()):
+            return ReplicaBox(title, lines=(tr("case.down"),), down=True)
+        if share := describe_key_share(service, side.node, self._case.focus.key):
+            return ReplicaBox(title, caption=tr("case.share"), lines=(share,))
+        replicas = ((key, machine.node) for key, machine in machines.items())
+        states = [replica.copy_of(key) if isinstance(replica, Strategy) else None for key, replica in replicas]
+        return self._wording.box(title, states)
+
+    def _link_ends(self) -> dict[tuple[str, str], str]:
+        """Return each pair of nodes that store a key on the two sides, with that key."""
+        if len(self._sides) < 2:
+            return {}
+        left, right = self._sides
+        return {(node, right.holders[key]): key for key, node in left.holders.items()}
+
+    def _links(self, service: Service) -> Iterator[LinkState]:
+        ends = self._link_ends()
+        for (left, right), key in ends.items():
+            links = (service.cluster.network.links.get(pair) for pair in ((left, right), (right, left)))
+            cut = any(link is not None and link.down for link in links)
+            if len(ends) > 1:
+                yield LinkState(self._wording.link_label(key), cut)
+            else:
+                yield LinkState(tr("tutorial.link-cut" if cut else "tutorial.link"), cut)
+
+    def _heading(self, at: int) -> str:
+        return f"{self._title} · {format_clock(at)}"
+
+    def _still_step(self, at: int, exchanges: Mapping[str, Exchange], sentence: str) -> CaseStep:
+        picture = replace(self._snapshots[at].picture, exchanges=exchanges)
+        return CaseStep(Animation((), picture), self._heading(at), sentence)
+
+    def _request_step(self, journey: _Journey, earlier: Mapping[str, Exchange]) -> CaseStep:
+        op = journey.op
+
+        def frame(at: int, hop: RequestHop | None, *, answered: bool) -> PairFrame:
+            exchanges = {**earlier, journey.side.node: self._exchange(journey, answered=answered)}
+            picture = self._snapshots[min(at, journey.until_us)].picture
+            return replace(picture, exchanges=exchanges, message=None if hop is None else self._message(journey, hop))
+
+        frames = []
+        answered = False
+        for hop in journey.hops:
+            frames.append(frame(hop.sent_us, hop, answered=answered))
+            answered = answered or hop.target is None
+        end = frame(journey.until_us, None, answered=True)
+        unfinished = (frame.message for frame in frames if frame.message)
+        for message in (message for message in unfinished if message.lost or message.stops_at < 1):
+            end = replace(end, message=replace(message, progress=message.stops_at))
+        asks = self._wording.asks(op, journey.side)
+        parts = self._describe_outcome(op), self._describe_crossing(journey)
+        sentence = join_sentences(
+            asks, *(parts if op.completion is OK else reversed(parts)), self._describe_replacement(journey)
+        )
+        return CaseStep(Animation(tuple(frames), end), self._heading(op.at), sentence)
+
+    def _outcome(self, op: Operation) -> ExchangeOutcome:
+        """An update that is undone later still looks right to its customer."""
+        charge = self._finder.charge_of(op)
+        if charge and charge.anomaly.kind not in UNDONE_UPDATE_KINDS:
+            return ExchangeOutcome.WRONG
+        return ExchangeOutcome.CORRECT if op.in_time else ExchangeOutcome.REFUSED
+
+    def _reply(self, op: Operation) -> str:
+        status = response_status(op)
+        return self._wording.answer(op) if status is ResponseStatus.IN_TIME else tr(f"case.reply-{status.value}")
+
+    def _exchange(self, journey: _Journey, *, answered: bool) -> Exchange:
+        op = journey.op
+        name = capitalize(self._wording.person(op))
+        region = self._service.cluster.geography.groups.get(op.group, journey.side.region)
+        if region != journey.side.region:
+            name = punctuate("{} ({})", name, self._wording.place(region))
+        exchange = Exchange(name, self._wording.question(op))
+        if not answered:
+            return exchange
+        outcome = self._outcome(op)
+        verdict = tr("tutorial.verdict-wrong") if outcome is ExchangeOutcome.WRONG else ""
+        return replace(exchange, outcome=outcome, answer=self._reply(op), verdict=verdict)
+
+    def _message(self, journey: _Journey, hop: RequestHop) -> AnimatedMessage:
+        op, source, target = journey.op, self._side_of(hop.source), self._side_of(hop.target)
+        if target is None:
+            return AnimatedMessage(journey.side.node, None, self._reply(op), self._outcome(op), hop.lost)
+        label = tr("case.message-reply") if source and target is journey.side else self._wording.message_label(op)
+        link = next((index for index, ends in enumerate(self._link_ends()) if hop.target in ends), 0)
+        stops_at = HALFWAY if hop.arrives_us > journey.until_us and not hop.lost else 1.0
+        source_node = None if source is None else source.node
+        return AnimatedMessage(source_node, target.node, label, ExchangeOutcome.PENDING, hop.lost, 0, link, stops_at)
+
+    def _describe_outcome(self, op: Operation) -> str:
+        took = format_ms((op.ended or self._finder.end_us) - op.at)
+        match response_status(op):
+            case ResponseStatus.LATE:
+                return tr("case.late", took=took, deadline=format_ms(op.deadline_us))
+            case ResponseStatus.REFUSED:
+                return tr("case.refused", why=tr_reason(op.why))
+            case ResponseStatus.UNANSWERED if op.why:
+                return tr("case.unconfirmed", why=tr_reason(op.why))
+            case ResponseStatus.UNANSWERED:
+                return tr("case.unanswered", took=took)
+            case _ if op.no or op.f in (*READ_OPERATIONS, RESERVE):
+                return tr("case.answered", took=took, answer=self._wording.answer(op))
+            case _:
+                return tr("case.confirmed-in", took=took)
+
+    def _describe_crossing(self, journey: _Journey) -> str:
+        """Say what the other side had to do with a request."""
+        op, hop, other = journey.op, journey.crossing, self._other_side(journey.side)
+        if other is None:
+            return ""
+        name = self._wording.replica(other)
+        if journey.waited:
+            return tr("case.round-trip", other=name) if op.completion is OK else ""
+        if op.completion is OK and op.node and self._side_of(op.node) is None:
+            return tr("case.passed-on", node=op.node)
+        if op.completion is OK and not op.no and op.f not in READ_OPERATIONS:
+            return self._describe_copy(journey, other)
+        return tr("case.message-lost", other=name) if hop is not None and hop.lost else ""
+
+    def _describe_copy(self, journey: _Journey, other: Side) -> str:
+        """Say what became of the other side's copy of an update that was confirmed without it."""
+        op, hop, name = journey.op, journey.crossing, self._wording.replica(other)
+        before, after = self._snapshots[self._start_us].holdings, self._snapshots[journey.until_us].holdings
+        if (op.id, other.node) in after - before:
+            return tr("case.copy-shown", other=name)
+        if hop is not None and hop.lost:
+            return tr("case.copy-lost", other=name)
+        if hop is not None and hop.arrives_us > journey.until_us:
+            return tr("case.copy-on-its-way", other=name)
+        # A later update may have replaced it already, and then its absence says nothing.
+        if (op.id, journey.side.node) not in after or (op.id, other.node) in after:
+            return ""
+        return tr("case.copy-missing" if hop is None else "case.copy-held-back", other=name)
+
+    def _describe_replacement(self, journey: _Journey) -> str:
+        """Explain why a replica that has just confirmed a value shows another one."""
+        op = journey.op
+        later = (other for other in self._service.judge.history.operations[op.id :] if other.at <= journey.until_us)
+        is_shown = (op.id, journey.side.node) in self._snapshots[journey.until_us].holdings
+        if op.f != WRITE or op.completion is not OK or is_shown:
+            return ""
+        return tr("case.replaced") if any((other.f, other.key) == (op.f, op.key) for other in later) else ""
+
+    def _describe_fault(self, active: ActiveFault) -> str:
+        """Use the pager's words where the level shows the truth. Elsewhere they may give only a symptom."""
+        if active.fault.say and self._service.level.show is not None:
+            return tr_prose(active.fault.say).strip()
+        if any(ends in active.pairs or ends[::-1] in active.pairs for ends in self._link_ends()) and active.shape:
+            return tr("case.cut", sides=join_names([self._wording.replica(side) for side in self._sides]))
+        clause = describe_past_fault(active, tell=tr_capitalized)
+        return punctuate("{}.", clause) if clause else ""
+
+    def _describe_moves(self) -> str:
+        last_us = self._case.ops[-1].at
+        moves = [played for played in self._run.result.moves_done if played.at_us <= last_us][-MAX_MOVES_NAMED:]
+        timed = [tr("case.move-at", move=move.text, at=format_clock(move.at_us, tenths=False)) for move in moves]
+        return tr("case.moves", count=len(timed), moves=join_names(timed)) if timed else ""
+
+    def _closing_step(self, last: CaseStep) -> CaseStep:
+        picture, heading = last.animation.end, last.heading
+        if self._case.kind in SHOWN_AT_THE_END:
+            exchanges = {**picture.exchanges, **self._belated_verdict()}
+            picture = replace(self._snapshot(self._service).picture, exchanges=exchanges)
+            heading = f"{self._title} · {tr('case.after-the-night')}"
+        return CaseStep(Animation((), picture), heading, join_sentences(self._conclusion(), self._tally()))
+
+    def _belated_verdict(self) -> dict[str, Exchange]:
+        """Return the exchange of the case's focus, marked as wrong, if the checker blamed it."""
+        journey = next(journey for journey in self._journeys if journey.op is self._case.focus)
+        if self._finder.charge_of(journey.op) is None:
+            return {}
+        exchange = self._exchange(journey, answered=True)
+        verdict = tr("tutorial.verdict-wrong")
+        return {journey.side.node: replace(exchange, outcome=ExchangeOutcome.WRONG, verdict=verdict)}
+
+    def _conclusion(self) -> str:
+        focus = self._case.focus
+        who = self._wording.person(focus)
+        if charge := self._finder.charge_of(focus):
+            return self._wording.conclusion(charge.anomaly)
+        if not focus.in_time:
+            return capitalize(tr("case.end-late" if focus.completion is OK else "case.end-unserved", who=who))
+        if self._case.kind in UNDONE_UPDATE_KINDS:
+            return tr("case.end-kept")
+        if self._case.kind and (unserved := next((op for op in self._case.ops if op.completion is not OK), None)):
+            return capitalize(tr("case.end-other-unserved", who=who, other=self._wording.person(unserved)))
+        if self._case.kind is AnomalyKind.LEAK and is_overtaken_list(self._case):
+            return tr("case.end-in-order", who=who, thing=self._wording.thing(self._case.ops[1]))
+        return capitalize(tr("case.end-served", who=who))
+
+    def _tally(self) -> str:
+        """Count both costs, so that one request does not stand for the whole run."""
+        result = self._finder.result
+        wrong = tr("case.wrong-answers", count=len(result.anomalies))
+        unserved = tr("case.unserved-requests", count=result.uptime.offered - result.uptime.in_time)
+        return tr("case.tally", wrong=wrong, unserved=unserved)

@@ -1,0 +1,57 @@
+"""Playing a case from the debrief."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from players import idle_result, playing
+from quotes import quote
+
+from capgame.levels.catalogue import find_level
+from capgame.tui.postmortem.case_screen import CaseScreen
+from capgame.tui.postmortem.screen import PostmortemScreen
+
+pytestmark = pytest.mark.slow
+
+
+async def test_loser_steps_through_the_case_and_returns_to_the_debrief(tmp_path: Path) -> None:
+    async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
+        await player.end_with(idle_result("sold-out", strategy="crdt"))
+        await player.click(quote("case.key"))
+        screen = player.app.screen
+        assert isinstance(screen, CaseScreen)
+        await player.until(lambda: screen.steps)
+        assert quote("case.key-other") not in player.text
+        await player.press("enter")
+        assert screen.is_playing
+        assert quote("tutorial.waiting") in player.text
+        await player.frames(1, real_us=10_000_000)
+        assert "seat 300 of 300" in player.text
+        await player.press("enter", "enter")  # the second one ends the animation
+        assert "✕ seat 301 of 300" in player.text
+        await player.press("left")
+        assert "seat 301" not in player.text
+        await player.press("enter", "enter", "enter")
+        assert quote("case.tickets-oversold") in player.text
+        await player.press("enter")
+        assert isinstance(player.app.screen, PostmortemScreen)
+
+
+async def test_winner_switches_between_the_other_choice_and_their_own_cost(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=find_level("sold-out")) as player:
+        await player.end_with(idle_result("sold-out", strategy="raft"))
+        for title in ("If you had chosen crdt", "Your run, with raft", "If you had chosen crdt"):
+            await player.press("o")
+            await player.until(lambda title=title: player.app.screen.steps and title in player.text)
+        await player.press("escape")
+        assert isinstance(player.app.screen, PostmortemScreen)
+
+
+async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_path: Path) -> None:
+    async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
+        await player.end_with(idle_result("sold-out", strategy="raft"))
+        assert player.text.splitlines()[-2].split() == ["↵", "next", "level", "o", "see", "one", "case"]
+        await player.press("s")
+        await player.until(lambda: not isinstance(player.app.screen, PostmortemScreen))
+        assert player.shift is player.app.screen

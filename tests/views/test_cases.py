@@ -1,0 +1,189 @@
+"""The debrief's cases: which requests they show, and that what they say is what the run did."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.headless import RunChoices, run_level
+from capgame.i18n import tr, using_language
+from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.loader import load_text
+from capgame.levels.nights import resolve_play
+from capgame.render.postmortem.case import CasePage, draw_case
+from capgame.render.state import RenderState
+from capgame.views.case.selection import CaseFinder, is_overtaken_list
+from capgame.views.case.story import build_case, list_cases
+from capgame.views.replica_pair import ExchangeOutcome
+
+pytestmark = pytest.mark.slow
+
+MAIN_LEVELS = [level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN]
+OWN_LEVEL = """
+capgame: 1
+id: mine
+cluster:
+  regions:
+    us: {nodes: n1 n2, clients: 10/s}
+    eu: {nodes: n3, clients: 10/s}
+strategies: {%s: {}}
+workload: %s
+duration: 6s
+faults:
+  - {at: 1s, for: 4s, cut: us | eu}
+score: {uptime: 99%%}
+"""
+
+
+@cache
+def reference_result(name):
+    level = find_level(name)
+    play = next(play for play in level.plays if play.name == "reference")
+    return RunChoices.of_play(resolve_play(level, play)).run(level).result
+
+
+def options_of(level, result):
+    return list_cases(level, result, tuple(offer.name for offer in level.offers))
+
+
+def first_case(level, result):
+    return build_case(level, result, options_of(level, result)[0].source)
+
+
+def text_of(steps):
+    return " ".join(step.sentence for step in steps)
+
+
+def assert_nothing_is_clipped(steps):
+    for step in steps:
+        for picture in (*step.animation.frames, step.animation.end):
+            page = draw_case((80, 24), CasePage(step, picture, 1, len(steps), (("↵", "Next"),)), RenderState()).text()
+            assert page.count("…") == page.count(tr("tutorial.waiting")), page
+            assert "Next" in page.splitlines()[-3] + page.splitlines()[-2], page
+
+
+def test_winner_of_sold_out_sees_seat_301_sold_and_then_their_own_refusal():
+    level, result = find_level("sold-out"), reference_result("sold-out")
+    steps = first_case(level, result)
+    theirs, yours = steps[:4], steps[4:]
+    oversold = len(run_level(level, strategy="crdt").result.by_kind["oversold"])
+    assert all(step.heading.startswith("If you had chosen crdt") for step in theirs)
+    assert "seat 300 of 300" in theirs[1].sentence
+    assert "seat 301 of 300" in theirs[2].sentence
+    assert [box.number for box in theirs[3].animation.end.replicas.values()] == [oversold, oversold]
+    assert [step.heading for step in yours[1:3]] == [
+        step.heading.replace("If you had chosen crdt", "Your run, with raft") for step in theirs[1:3]
+    ]
+    assert yours[-1].animation.end.exchanges["n3"].outcome is ExchangeOutcome.REFUSED
+    assert f"0 wrong answers, {result.uptime.offered - result.uptime.in_time} requests" in yours[-1].sentence
+
+
+def test_drum_kit_leaves_one_replica_and_returns_to_both():
+    level = find_level("one-cart-two-phones")
+    steps = first_case(level, run_level(level, strategy="siblings").result)
+    holders = [sum(box.highlighted for box in step.animation.end.replicas.values()) for step in steps]
+    assert holders == [2, 1, 1, 2]
+    assert "the drum kit is back in the cart, although Dad had removed it" in steps[-1].sentence
+
+
+def test_winner_sees_the_post_overtake_the_list_and_causal_hold_it_back():
+    steps = first_case(find_level("not-for-the-boss"), reference_result("not-for-the-boss"))
+    theirs, yours = steps[:5], steps[5:]
+    assert [link.cut for link in theirs[0].animation.end.links] == [False, True]
+    assert "new post, old list" in theirs[3].sentence
+    assert "the boss is still on it" in theirs[4].sentence
+    assert "does not show it for now" in yours[2].sentence
+    assert "old post, old list" in yours[3].sentence
+
+
+@pytest.mark.parametrize("seed", ["BOSS", "MANGO", "KIWI", "PEAR"])
+def test_leak_is_told_through_one_authors_list_and_post_on_any_night(seed):
+    case = CaseFinder(run_level(find_level("not-for-the-boss"), strategy="eventual", seed=seed), 0).candidates()[0]
+    assert case.kind is AnomalyKind.LEAK
+    assert is_overtaken_list(case)
+    change, post, read = case.ops
+    assert read.value[0] == post.value
+    assert read.value[1] < change.value
+
+
+def test_loser_sees_only_their_own_run():
+    level = find_level("two-out-of-three")
+    result = run_level(level, strategy="majority").result
+    assert not result.won
+    assert [option.source.choices for option in options_of(level, result)] == [None]
+
+
+def test_locked_offer_is_not_shown():
+    level, result = find_level("one-cart-two-phones"), reference_result("one-cart-two-phones")
+    assert [option.title for option in list_cases(level, result, ("raft", result.offer))] == ["If you had chosen raft"]
+
+
+def test_run_that_cost_nothing_and_has_no_rival_has_no_case():
+    level = load_text(OWN_LEVEL % ("crdt", "{kind: counter, keys: 1, add: 100%}"), "mine.yaml")
+    assert options_of(level, run_level(level).result) == ()
+
+
+def test_run_that_was_left_early_is_told_up_to_where_it_stopped():
+    level = find_level("sold-out")
+    steps = first_case(level, run_level(level, strategy="raft", until_us=9_000_000).result)
+    assert "refused" in text_of(steps)
+    assert max(step.heading for step in steps) < "Your run, with raft · 0:09"
+
+
+@pytest.mark.parametrize(
+    ("strategy", "workload", "expected"),
+    [
+        ("crdt", "{kind: register, keys: 2}", "out of date"),
+        ("crdt", "{kind: register, keys: fresh}", "record #"),
+        ("crdt", "{kind: counter, keys: 1, add: 50%, read: 50%}", "the count of k0"),
+        ("crdt", "{kind: tickets, seats: 50, reserve: 100%}", "seat 51 of 50"),
+        ("crdt", "{kind: bank, accounts: 1, opening: 300, withdraw: 100%}", "account k0 was $"),
+        ("raft", "{kind: cart, carts: 2, add: 60%, view: 40%}", "an item"),
+        ("raft", "{kind: feed, users: 2, read: 20%, post: 60%, set-acl: 20%}", "something private"),
+        ("raft", "{kind: register, keys: 1, read: 20%, cas: 80%}", "refused"),
+    ],
+)
+def test_level_without_nouns_gets_plain_ones(strategy, workload, expected):
+    level = load_text(OWN_LEVEL % (strategy, workload), "mine.yaml")
+    steps = first_case(level, run_level(level).result)
+    assert expected in text_of(steps)
+    assert "EU's n3" in text_of(steps)
+    assert_nothing_is_clipped(steps)
+
+
+def test_own_levels_nouns_are_used_as_written():
+    nouns = "debrief: {nouns: {places: {eu: Paris}, people: {read: '[b]Zoe{0}'}, things: {write: the menu}}}"
+    level = load_text(OWN_LEVEL % ("crdt", "{kind: register, keys: 1, read: 50%, write: 50%}") + nouns, "mine.yaml")
+    text = text_of(first_case(level, run_level(level).result))
+    assert "[b]Zoe{0} asks" in text
+    assert "Paris's n3" in text
+    assert "for the menu." in text
+
+
+@pytest.mark.parametrize("name", MAIN_LEVELS)
+def test_every_main_level_shows_a_winner_another_choice(name):
+    level, result = find_level(name), reference_result(name)
+    options = options_of(level, result)
+    assert options[0].source.choices is not None
+    steps = build_case(level, result, options[0].source)
+    assert steps[-1].heading.startswith("Your run")
+    assert_nothing_is_clipped(steps)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+@pytest.mark.parametrize("name", MAIN_LEVELS)
+def test_every_case_of_every_play_fits_the_smallest_screen(name, language):
+    level = find_level(name)
+    with using_language(language):
+        for play in level.plays[:5]:
+            choices = RunChoices.of_play(resolve_play(level, play))
+            result = replace(choices, offer=choices.offer or level.offers[0].name).run(level).result
+            options = options_of(level, result)
+            assert options
+            for option in options if play.name == "reference" else options[-1:]:
+                assert_nothing_is_clipped(build_case(level, result, option.source))
