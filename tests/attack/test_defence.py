@@ -98,11 +98,11 @@ def test_tampered_attack_script_is_rejected(old, new, error):
 
 def test_replay_says_what_an_attack_cost_and_what_it_broke(capsys):
     assert run(["replay", code(PAR)]) == 0
-    said = capsys.readouterr()
+    output = capsys.readouterr()
     assert quote("chair.attack-summary", puzzle="The Slow Watch", price=5) + " " + quote(
         "chair.attack-broke"
-    ) in QuotableText(said.out)
-    assert said.err == ""
+    ) in QuotableText(output.out)
+    assert output.err == ""
 
 
 @pytest.mark.slow

@@ -79,8 +79,8 @@ def test_sweep_summary_groups_the_seeds_of_a_setting() -> None:
         SweepResult(point, make_result(score=score))
         for point, score in zip(enumerate_points(level, ["two-and-two"], {}, 3), (7, 900, 30), strict=True)
     ]
-    (told,) = summarize_sweep([*ran, SweepResult(ran[0].point, None, "lost")])
-    assert (told.runs, told.won, told.scores) == (3, 3, (7, 30, 900))
+    (summary,) = summarize_sweep([*ran, SweepResult(ran[0].point, None, "lost")])
+    assert (summary.runs, summary.won, summary.scores) == (3, 3, (7, 30, 900))
 
 
 def test_lost_sweep_run_is_reported_with_its_knobs_and_exit_code_3(

@@ -66,7 +66,7 @@ def test_hash_covers_the_rules_of_a_cause_but_not_its_prose():
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "said"),
+    ("old", "new", "expected"),
     [
         ("if: dead,", "if: deaf,", ("faults[0].if: " + is_not("deaf", "loader.a-cause") + "…dead").pattern),
         ("back., if: cut", "back., if: cut or gone", ("pages[0].if: " + is_not("gone", "loader.a-cause")).pattern),
@@ -78,8 +78,8 @@ def test_hash_covers_the_rules_of_a_cause_but_not_its_prose():
         ("  dead: {was: n1 was dead.}\n", "", quote("loader.some-causes", causes_max=8).pattern),
     ],
 )
-def test_invalid_cause_is_reported_at_its_key(old, new, said):
-    with pytest.raises(BadInput, match=said):
+def test_invalid_cause_is_reported_at_its_key(old, new, expected):
+    with pytest.raises(BadInput, match=expected):
         changed(old, new)
 
 

@@ -15,9 +15,9 @@ from capgame.levels.loader import load_text
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 
 
-def with_chain(said: str) -> str:
+def with_chain(value: str) -> str:
     """Return the level with a chain on offer and this `cluster.chain`."""
-    text = HARBOUR.replace("cluster:\n", f"cluster:\n  chain: {said}\n", 1)
+    text = HARBOUR.replace("cluster:\n", f"cluster:\n  chain: {value}\n", 1)
     return text.replace("strategies:\n", "strategies:\n  chain: {}\n", 1)
 
 
@@ -43,10 +43,10 @@ def test_chain_order_changes_the_level_hash() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "complaint"),
+    ("value", "complaint"),
     [("[n1, n1]", quote("loader.named-once").pattern), ("[n1, n99]", quote("loader.a-node-here").pattern)],
     ids=("twice", "unknown"),
 )
-def test_duplicate_or_unknown_chain_node_is_rejected(said: str, complaint: str) -> None:
+def test_duplicate_or_unknown_chain_node_is_rejected(value: str, complaint: str) -> None:
     with pytest.raises(BadInput, match=complaint):
-        load_text(with_chain(said))
+        load_text(with_chain(value))

@@ -38,7 +38,7 @@ def test_no_break_space_after_a_key_is_reported(key: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("good", "typed", "told"),
+    ("good", "typed", "expected"),
     [
         ("\ntitle: ", "\ntitle\u00a0: ", is_not("title", "loader.plain-space")),
         ("{nodes: ", "{nodes:\u00a0", is_not("nodes:", "loader.plain-space")),
@@ -46,7 +46,7 @@ def test_no_break_space_after_a_key_is_reported(key: str) -> None:
         ("\n  - at: ", "\n  -\u00a0at: ", quote("loader.indent")),
     ],
 )
-def test_no_break_space_is_reported_wherever_yaml_needs_a_space(good: str, typed: str, told: str) -> None:
+def test_no_break_space_is_reported_wherever_yaml_needs_a_space(good: str, typed: str, expected: str) -> None:
     assert good in FIRST.source
-    with refusal("mine:…:…: " + quote("loader.no-break-space") + ": …" + told):
+    with refusal("mine:…:…: " + quote("loader.no-break-space") + ": …" + expected):
         load_text(FIRST.source.replace(good, typed, 1), "mine")

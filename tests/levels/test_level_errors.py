@@ -26,14 +26,14 @@ def complaint_of(text: str) -> str:
 
 def complaints() -> str:
     """Return the golden file's text: each edit, a rule, and the error that the edit causes now."""
-    told = []
+    errors = []
     for case in GOLDEN.read_text(encoding="utf-8").partition(FOOTER)[0].split("\n\n"):
         change = case.partition("----\n")[0]
         was, now = ("\n".join(line[2:] for line in change.splitlines() if line[:2] == sign) for sign in ("- ", "+ "))
         assert was in HARBOUR, was
         sabotaged = HARBOUR.replace(was if now else f"{was}\n", now, 1)  # a line that goes, goes with its end
-        told.append(f"{change}----\n{complaint_of(sabotaged)}")
-    return "\n\n".join(told) + "\n"
+        errors.append(f"{change}----\n{complaint_of(sabotaged)}")
+    return "\n\n".join(errors) + "\n"
 
 
 def test_level_errors_match_the_golden_file() -> None:

@@ -15,9 +15,9 @@ from capgame.values.ring import HashRing
 HARBOUR = (Path(__file__).parent / "harbour.yaml").read_text(encoding="utf-8")
 
 
-def with_prefer(said: str) -> str:
+def with_prefer(value: str) -> str:
     """Return the level with this `cluster.prefer`."""
-    text = HARBOUR.replace("cluster:\n", f"cluster:\n  prefer: {said}\n", 1)
+    text = HARBOUR.replace("cluster:\n", f"cluster:\n  prefer: {value}\n", 1)
     assert text != HARBOUR
     return text
 
@@ -36,10 +36,10 @@ def test_preferred_nodes_come_first_in_the_ring() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "complaint"),
+    ("value", "complaint"),
     [("[n1, n1]", quote("loader.named-once").pattern), ("[n1, n99]", quote("loader.a-node-here").pattern)],
     ids=("twice", "unknown"),
 )
-def test_duplicate_or_unknown_preferred_node_is_rejected(said: str, complaint: str) -> None:
+def test_duplicate_or_unknown_preferred_node_is_rejected(value: str, complaint: str) -> None:
     with pytest.raises(BadInput, match=complaint):
-        load_text(with_prefer(said))
+        load_text(with_prefer(value))

@@ -121,8 +121,10 @@ def test_puzzle_error_is_reported_at_its_key(was: str, now: str, says: str) -> N
 
 
 def test_hash_covers_puzzle_prices_but_not_puzzle_prose() -> None:
-    told = CHAIR.replace("up to date", "new").replace("par: 3", "par: 3\n  afterwards: Ah.").replace("asleep", "nap")
-    assert load_text(TEXT + told).hash == load_text(TEXT + CHAIR).hash
+    reworded = (
+        CHAIR.replace("up to date", "new").replace("par: 3", "par: 3\n  afterwards: Ah.").replace("asleep", "nap")
+    )
+    assert load_text(TEXT + reworded).hash == load_text(TEXT + CHAIR).hash
     dearer = CHAIR.replace("price: 1, is: {pause", "price: 2, is: {pause").replace("par: 3", "par: 4")
     assert load_text(TEXT + dearer).hash != load_text(TEXT + CHAIR).hash != load_text(TEXT).hash
 

@@ -96,7 +96,7 @@ def test_moves_from_page_opens_the_console_at_the_first_page() -> None:
 
 
 @pytest.mark.parametrize(
-    ("was", "now", "told"),
+    ("was", "now", "expected"),
     [
         ("at: 8s..12s", "at: 12s..8s", "x:17:10: faults[0].at: "
          + is_not("12s..8s", "faults.ascending")),
@@ -117,11 +117,11 @@ def test_moves_from_page_opens_the_console_at_the_first_page() -> None:
         ("allow: [route]", "allow: [route], from: pager", "moves.from: " + is_not("pager", "loader.a-moves-from")),
     ],
 )  # fmt: skip
-def test_invalid_range_or_page_time_is_reported_at_its_position(was: str, now: str, told: str) -> None:
+def test_invalid_range_or_page_time_is_reported_at_its_position(was: str, now: str, expected: str) -> None:
     assert was in OPEN
     with pytest.raises(BadInput) as refused:
         load_text(OPEN.replace(was, now, 1), "x")
-    assert told in QuotableText(refused.value)
+    assert expected in QuotableText(refused.value)
 
 
 def test_moves_from_page_needs_something_that_pages() -> None:

@@ -94,9 +94,9 @@ def test_bad_lint_argument_exits_2_with_empty_stdout(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     assert run(["lint", *words]) == 2
-    said = capsys.readouterr()
-    assert said.out == ""
-    assert words[-1] in said.err
+    output = capsys.readouterr()
+    assert output.out == ""
+    assert words[-1] in output.err
 
 
 def test_linting_an_empty_folder_is_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -146,8 +146,8 @@ def test_foresight_lesson_allows_a_winning_move_at_the_start(report: Linted) -> 
         tr("linter.foresight", name=offer, moves="0s route eu n1") for offer in ("raft", "pb-async")
     ]
     assert all(quote("linter.foresight-advice") in QuotableText(finding.happened) for finding in early)
-    said = LESSON.replace("}", ", foresight: Who plans for the cut has no night shift.}")
-    assert report((CALLED, ""), (LESSON, said)).clean
+    reworded = LESSON.replace("}", ", foresight: Who plans for the cut has no night shift.}")
+    assert report((CALLED, ""), (LESSON, reworded)).clean
 
 
 def test_level_without_a_tempting_losing_play_gets_a_note(report: Linted) -> None:

@@ -16,8 +16,8 @@ def test_new_level_passes_the_lint(tmp_path: Path, capsys: pytest.CaptureFixture
     assert run(["new", path]) == 0
     assert f"capgame lint {path}" in capsys.readouterr().out
     assert run(["lint", path, "--jobs", "2", "--no-cache"]) == 0
-    said = capsys.readouterr()
-    assert said.out.startswith(
+    output = capsys.readouterr()
+    assert output.out.startswith(
         f"my-level ({path}): {tr('pages.lint-runs', verdict=tr('pages.lint-clean'), count=13)}\n"
     )
-    assert said.err == ""
+    assert output.err == ""

@@ -32,10 +32,10 @@ def scored(*scores: int) -> dict[LintTrial, TrialOutcome]:
 def test_seed_statistics_give_lowest_median_and_highest_score() -> None:
     """There are none if the level is never won."""
     known = scored(905, 880, 910, 890, 930, 850, 900, 901)
-    told = quote(
+    text = quote(
         "linter.nights", won=8, tried=8, scores=tr("linter.scores", lowest=850, highest=930, median=901), blind=""
     )
-    assert str(night_statistics(LEVEL, known)) == told
+    assert str(night_statistics(LEVEL, known)) == text
     assert list(_judge_robust(LEVEL, known)) == []
     assert night_statistics(LEVEL, {}) is None
 
@@ -50,7 +50,7 @@ def test_one_lost_seed_is_only_a_warning() -> None:
 
 def test_progress_reaches_its_total_only_at_the_end(monkeypatch) -> None:
     """It must not look finished while the other seeds are still to come."""
-    told: list[tuple[int, int]] = []
+    progress: list[tuple[int, int]] = []
     begun = []
 
     def begin(_pool: object, _level: object, trials: dict[LintTrial, bool]) -> list[object]:
@@ -59,11 +59,11 @@ def test_progress_reaches_its_total_only_at_the_end(monkeypatch) -> None:
         return [done]
 
     monkeypatch.setattr("capgame.lint.linter.submit_trials", begin)
-    lint = LevelLint(LEVEL, InlinePool(), OutcomeCache(None), lambda _, done, of: told.append((done, of)))
+    lint = LevelLint(LEVEL, InlinePool(), OutcomeCache(None), lambda _, done, of: progress.append((done, of)))
     while not lint.done:
         lint.collect_finished()
     assert len(begun) > 1
-    assert [done == of for done, of in told] == [False] * (len(told) - 1) + [True]
+    assert [done == of for done, of in progress] == [False] * (len(progress) - 1) + [True]
 
 
 def test_other_seeds_start_early_and_are_cancelled_if_the_reference_loses(monkeypatch) -> None:

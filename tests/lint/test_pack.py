@@ -52,10 +52,10 @@ def test_strategy_that_wins_every_level_or_none_gets_a_warning() -> None:
         ("two", {"raft": "left alone", "crdt": "", "chain": "reference", "quorum": ""}),
         ("three", {"raft": "reference", "quorum": "x"}),
     ])  # fmt: skip
-    said = {warning.tried.partition(",")[0]: warning.happened for warning in pack_warnings([], table)}
-    assert list(said) == ["crdt", "raft"]
-    assert QuotableText(said["crdt"]).startswith(quote("linter.wins-none"))
-    assert QuotableText(said["raft"]).startswith(quote("linter.wins-all"))
+    warnings_by_name = {warning.tried.partition(",")[0]: warning.happened for warning in pack_warnings([], table)}
+    assert list(warnings_by_name) == ["crdt", "raft"]
+    assert QuotableText(warnings_by_name["crdt"]).startswith(quote("linter.wins-none"))
+    assert QuotableText(warnings_by_name["raft"]).startswith(quote("linter.wins-all"))
 
 
 def test_clashing_or_repetitive_levels_get_warnings() -> None:
@@ -74,7 +74,7 @@ def test_linting_a_folder_adds_pack_warnings(tmp_path: Path, capsys: pytest.Capt
     for name in ("one", "two"):
         (tmp_path / f"{name}.yaml").write_text(new_level_text(name), encoding="utf-8")
     assert run(["lint", "--fast", str(tmp_path)]) == 0
-    said = QuotableText(capsys.readouterr().out)
+    output = QuotableText(capsys.readouterr().out)
     assert (
         quote("pages.lint-together")
         + " "
@@ -82,7 +82,7 @@ def test_linting_a_folder_adds_pack_warnings(tmp_path: Path, capsys: pytest.Capt
         + " "
         + quote("linter.place", act=1, number=1)
         + " (one, two)"
-        in said
+        in output
     )
     assert run(["lint", "--fast", "--json", str(tmp_path)]) == 0
     pack = json.loads(capsys.readouterr().out)["pack"]

@@ -17,17 +17,17 @@ DISORDER = {"ceilings": {"majority": 0.9, "one_history": 0.8, "any_replica": 1.0
 
 
 @pytest.mark.parametrize(
-    ("name", "ended", "said"),
+    ("name", "ended", "expected"),
     [
         ("winnable", {"stars": 2}, tr("linter.the-reference-play")),
         ("ceilings", {"uptime": DISORDER}, "majority <= one-history <= any-replica: 0.9000, 0.8000, 1.0000"),
     ],
 )
-def test_rule_reports_only_a_run_that_breaks_it(name: str, ended: dict[str, Any], said: str) -> None:
+def test_rule_reports_only_a_run_that_breaks_it(name: str, ended: dict[str, Any], expected: str) -> None:
     rule = next(rule for rule in LINT_RULES if rule.name == name)
     good, bad = (
         dict.fromkeys(rule.trials(LEVEL, {}), TrialOutcome(make_result(**how)))
         for how in ({"stars": 3, "score": 900}, ended)
     )
     assert list(rule.findings(LEVEL, good)) == []
-    assert {finding.tried for finding in rule.findings(LEVEL, bad)} == {said}
+    assert {finding.tried for finding in rule.findings(LEVEL, bad)} == {expected}

@@ -25,7 +25,7 @@ MOVES = (
 )
 
 
-told = attrgetter("offer", "seed", "knobs", "moves", "outcome", "score", "stars", "uptime", "truth", "contracts")
+summary_of = attrgetter("offer", "seed", "knobs", "moves", "outcome", "score", "stars", "uptime", "truth", "contracts")
 
 
 def trials() -> dict[LintTrial, bool]:
@@ -43,7 +43,7 @@ def test_shared_trials_match_separate_runs(copies: bool, monkeypatch: pytest.Mon
     assert set(found) == set(asked)
     for one, outcome in found.items():
         alone = run_level(LEVEL, strategy=one.offer, moves=one.moves).result
-        assert told(outcome.result) == told(alone), one
+        assert summary_of(outcome.result) == summary_of(alone), one
         assert ("stars is 3" in [failed.expected for failed in outcome.failed]) == (alone.stars != 3)
     assert any(move.result == "refused" for outcome in found.values() for move in outcome.result.moves)
 

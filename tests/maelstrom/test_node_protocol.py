@@ -123,7 +123,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "expected"),
     [
         ("-w broadcats --bin sh", quote("errors.did-you-mean", names="broadcast")),
         ("--bin sh --latency 100ms", quote("nodes.no-unit")),
@@ -150,7 +150,7 @@ def test_the_first_cut_is_early_hits_the_leader_and_waits_for_writes(seed: str) 
         ("--look bare.py", quote("errors.is-not", expected=quote("nodes.recording-expected"))),
     ],
 )
-def test_bad_arguments_are_refused_with_254(words: str, said: str, tmp_path: Path, monkeypatch) -> None:
+def test_bad_arguments_are_refused_with_254(words: str, expected: str, tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     files = {"plain.py": "#!/bin/sh\n", "foreign.py": "#!/nowhere/python\n", "dos.py": "#!/bin/sh\r\n"}
     for name, text in (files | {"bare.py": "pass\n", "bare": "touch ran\n"}).items():
@@ -158,7 +158,7 @@ def test_bad_arguments_are_refused_with_254(words: str, said: str, tmp_path: Pat
         Path(name).chmod(0o644 if name == "plain.py" else 0o755)
     answer = capgame("test", *words.split())
     assert (answer.returncode, answer.stdout) == (254, "")
-    assert said in answer.stderr
+    assert expected in answer.stderr
 
 
 @pytest.mark.parametrize("topic", maelstrom.TOPICS)

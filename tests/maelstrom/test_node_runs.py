@@ -100,8 +100,11 @@ def test_new_node_passes_the_first_challenge_and_it_is_saved(tmp_path: Path, mon
     monkeypatch.setitem(maelstrom.CHALLENGES, "echo", replace(echo, plan=replace(echo.plan, time_limit=0.2)))
     assert capgame("new", "node.py").returncode == 0
     assert capgame("new", "node.py").returncode == 2
-    said = capgame("test", "--challenge", "echo", "--bin", "node.py", "--saves", "saves")
-    assert tr("nodes.passed", names="echo", count=1) + "\n" + quote("nodes.path-next", name="unique-ids") in said.stdout
+    completed = capgame("test", "--challenge", "echo", "--bin", "node.py", "--saves", "saves")
+    assert (
+        tr("nodes.passed", names="echo", count=1) + "\n" + quote("nodes.path-next", name="unique-ids")
+        in completed.stdout
+    )
     assert "✓ echo" in capgame("test", "--challenges", "--saves", "saves").stdout
     assert capgame("test", "--look", "store/latest.captest").returncode == 0
 
@@ -133,8 +136,8 @@ def test_protocol_mistakes_are_reported_and_the_run_continues(tmp_path: Path) ->
             reply(echo=body["echo"], note=1)
             continue
     """
-    said = run(tmp_path, ECHO, script(tmp_path, each))
-    assert said.returncode == 0
+    completed = run(tmp_path, ECHO, script(tmp_path, each))
+    assert completed.returncode == 0
     for words in (
         quote("nodes.stdout-text"),
         quote("errors.did-you-mean", names="lin-kv"),
@@ -143,14 +146,14 @@ def test_protocol_mistakes_are_reported_and_the_run_continues(tmp_path: Path) ->
         quote("nodes.reply-to-nothing", id=1),
         quote("nodes.reply-extra", key='"note"'),
     ):
-        assert words in QuotableText(said.stderr)
-        assert words in QuotableText(said.stdout)
-    assert quote("nodes.maelstrom-deaf") in QuotableText(said.stdout)
-    assert "\x1b" not in said.stdout + said.stderr
+        assert words in QuotableText(completed.stderr)
+        assert words in QuotableText(completed.stdout)
+    assert quote("nodes.maelstrom-deaf") in QuotableText(completed.stdout)
+    assert "\x1b" not in completed.stdout + completed.stderr
 
 
 @pytest.mark.parametrize(
-    ("each", "code", "said"),
+    ("each", "code", "expected"),
     [
         ("continue", 255, quote("nodes.init-silent", node="n0")),
         ("sys.exit('no module named x')", 255, "no module named x"),
@@ -164,11 +167,13 @@ def test_protocol_mistakes_are_reported_and_the_run_continues(tmp_path: Path) ->
         ("if kind == 'echo': reply(echo='no'); continue", 1, quote("nodes.echo-wrong", echoed='"no"')),
     ],
 )
-def test_broken_node_error_says_what_was_expected(each: str, code: int, said: str, tmp_path: Path, monkeypatch) -> None:
+def test_broken_node_error_says_what_was_expected(
+    each: str, code: int, expected: str, tmp_path: Path, monkeypatch
+) -> None:
     monkeypatch.setattr(cluster, "INIT_TIMEOUT_S", 0.2 if each == "continue" else 10)
     answer = run(tmp_path, ECHO, script(tmp_path, each))
     assert answer.returncode == code
-    assert said in QuotableText(answer.stdout)
+    assert expected in QuotableText(answer.stdout)
 
 
 def test_output_flood_keeps_the_verdict_and_a_small_recording(tmp_path: Path) -> None:
@@ -306,6 +311,6 @@ def test_terminal_run_is_interactive_and_prints_the_verdict_on_exit(tmp_path: Pa
     terminal.type(b"E")
     assert terminal.shows(tr("nodes.head-figures"))
     terminal.type(b"q")
-    code, said = terminal.ended()
+    code, output = terminal.ended()
     assert (code, terminal.left_behind()) == (0, [])
-    assert tr_term("valid") + ": " + quote("nodes.ran", workload="echo", count=2) in QuotableText(said.decode())
+    assert tr_term("valid") + ": " + quote("nodes.ran", workload="echo", count=2) in QuotableText(output.decode())

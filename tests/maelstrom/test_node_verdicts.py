@@ -48,7 +48,7 @@ def test_maelstrom_only_looks_at_the_last_final_read(tmp_path: Path, finals: tup
 
 
 @pytest.mark.parametrize(
-    ("finals", "verdict", "said"),
+    ("finals", "verdict", "expected"),
     [
         (([1], [1], [1]), "valid", ""),
         (([1, 2], [1, 2], [1, 2]), "valid", ""),
@@ -62,18 +62,18 @@ def test_maelstrom_only_looks_at_the_last_final_read(tmp_path: Path, finals: tup
         (([1], [1]), "unknown", quote("nodes.untested-final", nodes="n2")),
     ],
 )
-def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple, verdict: str, said: str) -> None:
+def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple, verdict: str, expected: str) -> None:
     story = Story(tmp_path, "g-set")
     story.op(0, "add", 1)
     story.op(1, "add", 2, ends="info", error="net-timeout")
     story.finals(*finals)
     report = story.end()
     assert report.verdict == verdict
-    assert said in QuotableText(text(report))
+    assert expected in QuotableText(text(report))
 
 
 @pytest.mark.parametrize(
-    ("read", "said"),
+    ("read", "expected"),
     [
         (10, tr_term("valid") + ": "),
         (7, quote("nodes.too-few", count=3) + ". " + quote("nodes.because-cut-adds", count=2)),
@@ -81,7 +81,7 @@ def test_an_unanswered_add_counts_once_it_was_seen(tmp_path: Path, finals: tuple
         (11, quote("nodes.because-overshot", at="0.8", node="n0", value=11, most=10)),
     ],
 )
-def test_wrong_counter_value_is_explained_by_a_common_mistake(tmp_path: Path, read: int, said: str) -> None:
+def test_wrong_counter_value_is_explained_by_a_common_mistake(tmp_path: Path, read: int, expected: str) -> None:
     story = Story(tmp_path, "g-counter")
     story.op(0, "add", 4)
     story.op(0, "add", 3)
@@ -90,7 +90,7 @@ def test_wrong_counter_value_is_explained_by_a_common_mistake(tmp_path: Path, re
     story.op(2, "add", 2)
     story.fault("heal")
     story.finals(read, 10, 10)
-    assert said in QuotableText(text(story.end()))
+    assert expected in QuotableText(text(story.end()))
 
 
 def test_missing_key_after_a_write_is_a_wrong_read(tmp_path: Path) -> None:
@@ -100,10 +100,10 @@ def test_missing_key_after_a_write_is_a_wrong_read(tmp_path: Path) -> None:
     story.fault("kill", "n1")
     story.fault("restart", "n1")
     story.op(1, "read", None, None, key=0)
-    said = QuotableText(text(story.end()))
-    assert quote("judge.read", value="k0=nil", when=answer_time("0.6 s", from_="n1")) in said
-    assert quote("nodes.because-restarted", node="n1", at="0.4") in QuotableText(said)
-    assert quote("nodes.maelstrom-nil") in said
+    wording = QuotableText(text(story.end()))
+    assert quote("judge.read", value="k0=nil", when=answer_time("0.6 s", from_="n1")) in wording
+    assert quote("nodes.because-restarted", node="n1", at="0.4") in QuotableText(wording)
+    assert quote("nodes.maelstrom-nil") in wording
 
 
 @pytest.mark.parametrize(("error", "verdict"), [("precondition-failed", "unknown"), ("not-supported", "invalid")])
@@ -172,8 +172,8 @@ def test_truncated_recording_is_read_up_to_its_end(tmp_path: Path) -> None:
     story = lost_in_a_cut(tmp_path)
     story.end()
     story.path.write_bytes(story.path.read_bytes()[:-400].replace(b"\n", b"\r\n"))
-    said = capgame("test", "--look", str(story.path), "--json")
-    assert (said.returncode, json.loads(said.stdout)["ended"]) == (2, "stopped")
+    completed = capgame("test", "--look", str(story.path), "--json")
+    assert (completed.returncode, json.loads(completed.stdout)["ended"]) == (2, "stopped")
 
 
 @pytest.mark.slow
@@ -187,15 +187,15 @@ def test_damaged_recording_never_crashes_the_reader(tmp_path: Path) -> None:
             for other in (None, "x", [[]]):
                 changed = json.dumps([*event[:field], other, *event[field + 1 :]], separators=(",", ":"))
                 story.path.write_text("\n".join([head, *events[:place], changed, *events[place + 1 :], ""]))
-                said = capgame("test", "--look", str(story.path))
-                assert said.returncode != 255, (changed, said.stderr)
+                completed = capgame("test", "--look", str(story.path))
+                assert completed.returncode != 255, (changed, completed.stderr)
 
 
 @pytest.mark.parametrize("path", RELEASED, ids=lambda path: path.name)
 def test_a_released_recording_is_still_judged(path: Path) -> None:
-    said = capgame("test", "--look", str(path))
-    assert said.returncode == 1
-    assert quote("nodes.because-lost", how=quote("nodes.how-cut"), count=1) in said.stdout
+    completed = capgame("test", "--look", str(path))
+    assert completed.returncode == 1
+    assert quote("nodes.because-lost", how=quote("nodes.how-cut"), count=1) in completed.stdout
 
 
 @pytest.mark.parametrize("early", [True, False], ids=["ahead of the elements", "behind them"])
@@ -221,9 +221,9 @@ def test_a_stale_read_of_seq_kv_is_named_as_the_cause(tmp_path: Path) -> None:
     story.event("stale", "n0", '"sum"', "0", "4")
     story.message("seq-kv", "n0", type="read_ok", value=0, in_reply_to=9)
     story.event("done", 0, "ok", 0, "n0", "")
-    said = QuotableText(text(story.end()))
-    assert quote("nodes.because-stale", node="n0", key='"sum"', at="0.5", value=0, newest=4) in said
-    assert 'seq-kv → n0 {"type":"read_ok","value":0}' in said
+    wording = QuotableText(text(story.end()))
+    assert quote("nodes.because-stale", node="n0", key='"sum"', at="0.5", value=0, newest=4) in wording
+    assert 'seq-kv → n0 {"type":"read_ok","value":0}' in wording
 
 
 def test_a_log_whose_final_polls_fail_is_not_valid(tmp_path: Path) -> None:

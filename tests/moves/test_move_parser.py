@@ -19,7 +19,7 @@ def test_a_move_may_have_a_time() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         ("", quote("moves.empty")),
         ("16s", quote("moves.no-verb")),
@@ -35,10 +35,10 @@ def test_a_move_may_have_a_time() -> None:
         ("\x1b[2J", quote("errors.is-not", expected=quote("moves.a-verb"))),
     ],
 )
-def test_invalid_move_is_rejected_with_advice(text: str, told: str) -> None:
+def test_invalid_move_is_rejected_with_advice(text: str, expected: str) -> None:
     with pytest.raises(BadInput) as refused:
         parse_move(text)
-    assert told in QuotableText(refused.value)
+    assert expected in QuotableText(refused.value)
     assert "\x1b" not in str(refused.value)
 
 

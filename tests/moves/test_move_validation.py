@@ -33,7 +33,7 @@ def test_a_legal_move_passes(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         (
             "promote n1",
@@ -46,10 +46,10 @@ def test_a_legal_move_passes(text: str) -> None:
         ("route eu eu", is_not("eu", "moves.choice-here", verb="route")),
     ],
 )
-def test_an_illegal_move_says_what_is_legal(text: str, told: str) -> None:
+def test_an_illegal_move_says_what_is_legal(text: str, expected: str) -> None:
     with pytest.raises(BadInput) as refused:
         validate_move(parse_move(text), FIRST_CUT)
-    assert told in QuotableText(refused.value)
+    assert expected in QuotableText(refused.value)
 
 
 def test_rebalance_to_the_same_node_is_rejected() -> None:

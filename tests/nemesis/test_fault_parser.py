@@ -73,15 +73,15 @@ def test_all_errors_in_a_fault_are_reported_with_their_keys() -> None:
         {"at": "1:30", "fro": "3s", "cut": "n3 | n9", "flap": {"down": "6", "evry": "3s"}, "disk": "keep", "warn": "0s"}
     )
     assert [thing for thing, _ in found] == ["fro", "disk", "at", "cut", "flap.evry", "flap", "warn"]
-    told = dict(found)
-    assert quote("moves.write-usage", usage="1m30s") in QuotableText(told["at"])
-    assert quote("errors.did-you-mean", names="for") in QuotableText(told["fro"])
-    assert quote("faults.column", column=6) in QuotableText(told["cut"])
-    assert quote("errors.did-you-mean", names="every") in QuotableText(told["flap.evry"])
+    by_name = dict(found)
+    assert quote("moves.write-usage", usage="1m30s") in QuotableText(by_name["at"])
+    assert quote("errors.did-you-mean", names="for") in QuotableText(by_name["fro"])
+    assert quote("faults.column", column=6) in QuotableText(by_name["cut"])
+    assert quote("errors.did-you-mean", names="every") in QuotableText(by_name["flap.evry"])
 
 
 @pytest.mark.parametrize(
-    ("mapping", "thing", "told"),
+    ("mapping", "thing", "expected"),
     [
         ({"at": "1s"}, "fault", quote("faults.no-word")),
         ({"cut": "n3 | n1"}, "fault", quote("faults.lacks", key="at")),
@@ -134,10 +134,10 @@ def test_all_errors_in_a_fault_are_reported_with_their_keys() -> None:
         ({"at": "1s", "cut": {"x": "1s"}}, "cut", quote("errors.is-not-at-all", expected=quote("faults.a-text"))),
     ],
 )
-def test_invalid_fault_names_the_key_and_the_fix(mapping: FaultMapping, thing: str, told: str) -> None:
+def test_invalid_fault_names_the_key_and_the_fix(mapping: FaultMapping, thing: str, expected: str) -> None:
     ((named, message),) = problems(mapping)
     assert named == thing
-    assert told in QuotableText(message)
+    assert expected in QuotableText(message)
 
 
 def test_fault_table_rows_are_consistent() -> None:

@@ -69,9 +69,9 @@ def test_level_loads_the_fault_and_pages_for_it(row: FaultSpec) -> None:
 def test_timeline_labels_the_fault_without_script_syntax(row: FaultSpec, language: str) -> None:
     fault = parse_fault(keys(row), LEVEL)
     with using_language(language):
-        said = fault_label(fault) + fault_tag(fault)
-    assert not set("|*<>[]~") & set(said)
-    assert language == "en" or not {row.word} & set(said.split())
+        labels = fault_label(fault) + fault_tag(fault)
+    assert not set("|*<>[]~") & set(labels)
+    assert language == "en" or not {row.word} & set(labels.split())
 
 
 @every_word
@@ -89,20 +89,20 @@ def test_editor_schema_has_the_fault_and_its_options(row: FaultSpec) -> None:
 
 def test_faults_command_lists_every_fault_with_its_options(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["faults", "--json"]) == 0
-    told = {each["word"]: each for each in json.loads(capsys.readouterr().out)["faults"]}
-    assert list(told) == list(FAULTS)
+    output = {each["word"]: each for each in json.loads(capsys.readouterr().out)["faults"]}
+    assert list(output) == list(FAULTS)
     for word, row in FAULTS.items():
-        assert (told[word]["help"], told[word]["say"], told[word]["lasts"]) == (row.help, row.say, row.lasts)
-        assert [option["name"] for option in told[word]["options"]] == [option.name for option in row.options]
-        assert [option["takes"] for option in told[word]["options"]] == [option.kind.value for option in row.options]
+        assert (output[word]["help"], output[word]["say"], output[word]["lasts"]) == (row.help, row.say, row.lasts)
+        assert [option["name"] for option in output[word]["options"]] == [option.name for option in row.options]
+        assert [option["takes"] for option in output[word]["options"]] == [option.kind.value for option in row.options]
 
 
 @every_word
 def test_faults_command_shows_the_help_of_one_fault(row: FaultSpec, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["faults", row.word]) == 0
-    told = " ".join(capsys.readouterr().out.split())  # the last column is wrapped
-    assert row.help in told
-    assert all(option.help in told for option in row.options)
+    output = " ".join(capsys.readouterr().out.split())  # the last column is wrapped
+    assert row.help in output
+    assert all(option.help in output for option in row.options)
 
 
 @every_word

@@ -53,7 +53,7 @@ def test_every_cut_shape_parses(text: str, cut: Cut) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         ("us | eu ap", tr("faults.out-of-reach", side="us", other="eu and ap")),
         ("a | b c | d", tr("faults.all-apart", sides="a, (b, c) and d")),
@@ -66,8 +66,8 @@ def test_every_cut_shape_parses(text: str, cut: Cut) -> None:
         ("n4 -/> c:eu", tr("faults.hears-nothing", target=tr("faults.customers", group="eu"), source="n4", count=2)),
     ],
 )
-def test_cut_is_described_in_words(text: str, told: str) -> None:
-    assert descriptions.describe_cut(text) == told
+def test_cut_is_described_in_words(text: str, expected: str) -> None:
+    assert descriptions.describe_cut(text) == expected
 
 
 @pytest.mark.parametrize(

@@ -292,22 +292,24 @@ def test_holder_fault_has_no_effect_if_no_lock_is_held() -> None:
 
 
 @pytest.mark.parametrize(
-    ("why", "told"), [(None, "begins transfer n2"), ("n2 is old", "refused transfer n2: n2 is old")]
+    ("why", "expected"), [(None, "begins transfer n2"), ("n2 is old", "refused transfer n2: n2 is old")]
 )
-def test_transfer_is_attempted_and_its_outcome_announced(why: str | None, told: str) -> None:
+def test_transfer_is_attempted_and_its_outcome_announced(why: str | None, expected: str) -> None:
     asked: list[tuple[str, str]] = []
-    said: list[str] = []
+    messages: list[str] = []
 
     def attempt(word: str, target: str) -> str | None:
         asked.append((word, target))
         return why
 
     lab, nemesis = staged(
-        Fault(1 * S, "transfer", "n2"), announce=lambda turn, _, text: said.append(f"{turn} {text}"), attempt=attempt
+        Fault(1 * S, "transfer", "n2"),
+        announce=lambda turn, _, text: messages.append(f"{turn} {text}"),
+        attempt=attempt,
     )
     lab.advance(2 * S)
     assert asked == [("transfer", "n2")]
-    assert said == [told]
+    assert messages == [expected]
     assert nemesis.active == []
 
 

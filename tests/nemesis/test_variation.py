@@ -72,7 +72,7 @@ def test_node_may_be_named_or() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         (
             "16s..10s",
@@ -97,10 +97,10 @@ def test_node_may_be_named_or() -> None:
         ("1:30", quote("moves.write-usage", usage="1m30s")),
     ],
 )
-def test_invalid_start_time_gets_a_suggestion(text: str, told: str) -> None:
+def test_invalid_start_time_gets_a_suggestion(text: str, expected: str) -> None:
     with pytest.raises(BadInput) as refused:
         parse_start_time(text)
-    assert told in QuotableText(refused.value)
+    assert expected in QuotableText(refused.value)
 
 
 def test_every_alternative_is_validated() -> None:

@@ -170,9 +170,9 @@ def test_soak_reports_finished_runs_after_losing_the_cluster(
     monkeypatch.setattr(soak, "make_pool", lambda *_, **__: Dwindling())
     asked = ["soak", "--strategy", "raft", "--runs", "5", "--out", str(tmp_path), "--json"]
     assert run(asked) == EXIT_INTERRUPTED
-    said = capsys.readouterr()
-    assert json.loads(said.out)["runs"] == 1
-    assert said.err == tr("cli.soak-gone", gone=tr("pool.scheduler-gone"), count=1) + "\n"
+    output = capsys.readouterr()
+    assert json.loads(output.out)["runs"] == 1
+    assert output.err == tr("cli.soak-gone", gone=tr("pool.scheduler-gone"), count=1) + "\n"
 
 
 @pytest.mark.slow
@@ -183,9 +183,9 @@ def test_lint_reports_finished_levels_after_losing_the_cluster(
     unreadable = tmp_path / "unreadable.yaml"
     unreadable.write_text("id: 7")
     assert run(["lint", str(unreadable), SMALL, "--no-cache", "--json"]) == EXIT_INTERRUPTED
-    said = capsys.readouterr()
-    assert [level["path"] for level in json.loads(said.out)["levels"]] == [str(unreadable)]
-    assert said.err == tr("pool.scheduler-gone") + "\n" + tr("cli.lint-interrupted", done=1, count=2) + "\n"
+    output = capsys.readouterr()
+    assert [level["path"] for level in json.loads(output.out)["levels"]] == [str(unreadable)]
+    assert output.err == tr("pool.scheduler-gone") + "\n" + tr("cli.lint-interrupted", done=1, count=2) + "\n"
 
 
 def test_sweep_saves_finished_runs_after_losing_the_cluster(

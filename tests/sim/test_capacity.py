@@ -49,11 +49,11 @@ class Clients:
 
     def __init__(self, line: Timeline, cluster: Cluster) -> None:
         self.line, self.cluster = line, cluster
-        self.told: list[tuple[int, Reply]] = []
+        self.replies_seen: list[tuple[int, Reply]] = []
         cluster.attach_clients("us", self)
 
     def arrive(self, envelope: tuple[str, int, Any]) -> None:
-        self.told.append((self.line.now, envelope[2]))
+        self.replies_seen.append((self.line.now, envelope[2]))
 
     def ask(self, at: int, call_id: int, kind: type = Write, node: str = "n1") -> None:
         """Deliver a request to the node at time `at`."""
@@ -70,7 +70,7 @@ class Clients:
 
     @property
     def refused(self) -> list[str]:
-        return [reply.why for _, reply in self.told if isinstance(reply, Refused)]
+        return [reply.why for _, reply in self.replies_seen if isinstance(reply, Refused)]
 
     @property
     def heard(self) -> list[int]:
@@ -225,7 +225,7 @@ def test_crash_empties_the_queue() -> None:
     made.ask(21 * MS, 50)
     drive(made.line, S)
     assert made.heard == [31 * MS]
-    assert len(made.told) == 2  # one that was done before the crash, and the last
+    assert len(made.replies_seen) == 2  # one that was done before the crash, and the last
 
 
 def test_full_disk_refuses_writes_and_serves_reads() -> None:
@@ -299,5 +299,5 @@ def test_products_on_one_machine_share_its_queue() -> None:
     call(first, 134 * MS, "resume")
     call(first, 175 * MS, "crash")
     drive(line, S)
-    assert [at for at, _ in first.told] == [11 * MS, 31 * MS, 151 * MS, 171 * MS]
-    assert [at for at, _ in second.told] == [21 * MS, 141 * MS, 161 * MS]
+    assert [at for at, _ in first.replies_seen] == [11 * MS, 31 * MS, 151 * MS, 171 * MS]
+    assert [at for at, _ in second.replies_seen] == [21 * MS, 141 * MS, 161 * MS]

@@ -56,28 +56,28 @@ def test_shedding_does_not_change_the_offered_operations() -> None:
 
 
 def test_session_context_follows_the_session_to_another_node() -> None:
-    told: list[object] = []
+    replies: list[object] = []
 
     def behave(node: str, request: Request, now: int) -> Reply:
-        told.append(request.context)
+        replies.append(request.context)
         return Ok(1, node, "", f"{node} at {now // S}")
 
     crowd = Crowd(behave, {"us": asked("read", S, 2 * S, 3 * S), "eu": []})
     crowd.later(2500 * MS, lambda: crowd.groups["us"].send_to("n3"))
     crowd.play()
-    assert told == [None, "n1 at 1", "n1 at 2"]
+    assert replies == [None, "n1 at 1", "n1 at 2"]
 
 
 def test_session_context_survives_a_timeout() -> None:
-    told: list[object] = []
+    replies: list[object] = []
 
     def behave(node: str, request: Request, now: int) -> Reply | None:
-        told.append(request.context)
+        replies.append(request.context)
         return None if 2 * S <= now < 3 * S else Ok(1, node, "", "news") if now < 2 * S else Ok(1, node)
 
     crowd = Crowd(behave, {"us": asked("write", S, 2 * S, 5 * S), "eu": []})
     one, other, third = crowd.play()
-    assert told == [None, "news", "news"]
+    assert replies == [None, "news", "news"]
     assert one.process == other.process != third.process, "not knowing retires the process, not the customer"
 
 

@@ -17,7 +17,7 @@ TWO = {"n1": "us", "n2": "eu"}
 UNRELIABLE = {"loss_ppm": 300_000, "duplicate_ppm": 300_000, "reorder_ppm": 500_000}
 
 
-class Said(NamedTuple):
+class Numbered(NamedTuple):
     boot: int  # of the speaker
     number: int
 
@@ -29,29 +29,29 @@ class NumberSender(Strategy):
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
-        self.heard: list[Said] = []
-        self.said = 0
+        self.heard: list[Numbered] = []
+        self.sent_count = 0
         lives(cluster, self.name).append(self.heard)
 
     def say(self, times: int = 1) -> None:
         for _ in range(times):
-            self.said += 1
-            self.stream(self.peers[0]).send(Said(self.boot, self.said))
+            self.sent_count += 1
+            self.stream(self.peers[0]).send(Numbered(self.boot, self.sent_count))
 
-    @on(Said)
-    def hear(self, source: str, said: Said) -> None:
-        self.heard.append(said)
+    @on(Numbered)
+    def hear(self, source: str, message: Numbered) -> None:
+        self.heard.append(message)
 
 
-def lives(cluster: Cluster, name: str) -> list[list[Said]]:
+def lives(cluster: Cluster, name: str) -> list[list[Numbered]]:
     """Return the messages that each incarnation of a node received."""
-    books: dict[str, list[list[Said]]] = cluster.knobs.setdefault("heard", {})
+    books: dict[str, list[list[Numbered]]] = cluster.knobs.setdefault("heard", {})
     return books.setdefault(name, [])
 
 
 def numbers(lab: Lab, name: str, speaker: int = 1) -> list[list[int]]:
     """Return the numbers that each incarnation of a node received from one incarnation of its peer."""
-    return [[said.number for said in heard if said.boot == speaker] for heard in lives(lab.cluster, name)]
+    return [[message.number for message in heard if message.boot == speaker] for heard in lives(lab.cluster, name)]
 
 
 def test_stream_delivers_in_order_and_once_over_an_unreliable_link() -> None:
@@ -114,7 +114,7 @@ def test_restarted_sender_drops_its_undelivered_messages() -> None:
     lab.heal("n1", "n2")
     lab.node("n1").say(2)
     lab.advance(2 * S)
-    assert lives(lab.cluster, "n2") == [[Said(1, 1), Said(1, 2), Said(2, 1), Said(2, 2)]]
+    assert lives(lab.cluster, "n2") == [[Numbered(1, 1), Numbered(1, 2), Numbered(2, 1), Numbered(2, 2)]]
 
 
 Event = st.tuples(st.sampled_from(["say", "cut", "heal", "pause", "resume", "restart"]), st.integers(0, 400))
@@ -158,7 +158,7 @@ def test_each_receiver_incarnation_gets_consecutive_messages_under_random_faults
             assert heard == list(range(heard[0], heard[-1] + 1))
             assert heard[0] <= reached + 1
             reached = max(reached, heard[-1])
-    assert reached == lab.node("n1").said
+    assert reached == lab.node("n1").sent_count
 
 
 @settings(max_examples=30, deadline=None)
@@ -176,6 +176,6 @@ def test_messages_of_an_old_sender_incarnation_never_follow_those_of_a_new_one(p
     (heard,) = lives(lab.cluster, "n2")
     assert heard == sorted(heard)
     for boot in range(1, len(pauses_ms) + 2):
-        spoken = [said.number for said in heard if said.boot == boot]
+        spoken = [message.number for message in heard if message.boot == boot]
         assert spoken == list(range(1, len(spoken) + 1))
-    assert heard[-1] == Said(len(pauses_ms) + 1, 4)
+    assert heard[-1] == Numbered(len(pauses_ms) + 1, 4)

@@ -11,7 +11,7 @@ from tests.sim.small import KERNELS, S, drive, sleep, timeline
 pytestmark = pytest.mark.parametrize("kernel", KERNELS.values(), ids=KERNELS)
 
 
-class Told(list[str]):
+class Recorder(list[str]):
     """A log of what happened, in order."""
 
     def say(self, text: str) -> None:
@@ -19,7 +19,7 @@ class Told(list[str]):
 
 
 def test_events_run_in_order_of_time_then_rank_then_scheduling(kernel: type[Timeline]) -> None:
-    line, told = timeline(kernel), Told()
+    line, recorder = timeline(kernel), Recorder()
     for at, rank, text in (
         (20, RANK_FAULT, "fault at 20"),
         (10, RANK_MESSAGE, "first message"),
@@ -28,16 +28,16 @@ def test_events_run_in_order_of_time_then_rank_then_scheduling(kernel: type[Time
         (10, RANK_FAULT_END, "end"),
         (10, RANK_FAULT, "fault"),
     ):
-        line.at(at, rank, line.world, told.say, text)
+        line.at(at, rank, line.world, recorder.say, text)
     drive(line, S)
-    assert told == ["end", "fault", "timer", "first message", "second", "fault at 20"]
+    assert recorder == ["end", "fault", "timer", "first message", "second", "fault at 20"]
 
 
 def test_tasks_resume_in_the_order_they_were_woken(kernel: type[Timeline]) -> None:
-    line, told = timeline(kernel), Told()
+    line, recorder = timeline(kernel), Recorder()
 
     async def wait(name: str) -> None:
-        told.say(f"{name} got {await line.park()}")
+        recorder.say(f"{name} got {await line.park()}")
 
     tasks = [line.spawn(line.world, wait, name) for name in "abc"]
 
@@ -47,40 +47,40 @@ def test_tasks_resume_in_the_order_they_were_woken(kernel: type[Timeline]) -> No
 
     line.at(10, RANK_TIMER, line.world, wake, None)
     drive(line, S)
-    assert told == ["c got 1", "a got 2", "b got 3"]
+    assert recorder == ["c got 1", "a got 2", "b got 3"]
 
 
 def test_task_runs_uninterrupted_until_it_parks(kernel: type[Timeline]) -> None:
     """Tasks that it wakes or spawns wait. A spawned task starts after the events due at the same instant."""
-    line, told = timeline(kernel), Told()
+    line, recorder = timeline(kernel), Recorder()
 
     async def wait() -> None:
         await line.park()
-        told.say("woken")
+        recorder.say("woken")
 
     async def act() -> None:
         line.spawn(line.world, child)
         line.wake(parked)
-        told.say("still running")
+        recorder.say("still running")
 
     async def child() -> None:
-        told.say("child")
+        recorder.say("child")
 
     parked = line.spawn(line.world, wait)
-    line.at(0, RANK_TIMER, line.world, told.say, "same instant")
+    line.at(0, RANK_TIMER, line.world, recorder.say, "same instant")
     line.spawn(line.world, act)
     drive(line, S)
-    assert told == ["same instant", "still running", "woken", "child"]
+    assert recorder == ["same instant", "still running", "woken", "child"]
 
 
 def test_task_cancelled_after_being_woken_never_gets_the_value(kernel: type[Timeline]) -> None:
-    line, told = timeline(kernel), Told()
+    line, recorder = timeline(kernel), Recorder()
 
     async def wait() -> None:
         try:
-            told.say(f"got {await line.park()}")
+            recorder.say(f"got {await line.park()}")
         finally:
-            told.say("ended")
+            recorder.say("ended")
 
     task = line.spawn(line.world, wait)
 
@@ -90,89 +90,89 @@ def test_task_cancelled_after_being_woken_never_gets_the_value(kernel: type[Time
 
     line.at(10, RANK_TIMER, line.world, both, None)
     drive(line, S)
-    assert told == ["ended"]
+    assert recorder == ["ended"]
 
 
 def test_task_cancelled_before_it_starts_never_runs(kernel: type[Timeline]) -> None:
-    line, told = timeline(kernel), Told()
+    line, recorder = timeline(kernel), Recorder()
 
     async def speak() -> None:
-        told.say("begun")
+        recorder.say("begun")
 
     line.cancel(line.spawn(line.world, speak))
     drive(line, S)
-    assert told == []
+    assert recorder == []
 
 
 def test_task_that_cancels_itself_runs_until_its_next_await(kernel: type[Timeline]) -> None:
     """This happens when a node leaves its own role."""
-    line, told = timeline(kernel), Told()
+    line, recorder = timeline(kernel), Recorder()
 
     async def leave() -> None:
         assert line.current is not None
         line.cancel(line.current)
-        told.say("last words")
+        recorder.say("last words")
         await sleep(line, line.world, 10)
-        told.say("never")
+        recorder.say("never")
 
     line.spawn(line.world, leave)
     drive(line, S)
-    assert told == ["last words"]
+    assert recorder == ["last words"]
 
 
 def test_scope_cancels_its_tasks_in_creation_order(kernel: type[Timeline]) -> None:
-    line, told, scope = timeline(kernel), Told(), TaskScope()
+    line, recorder, scope = timeline(kernel), Recorder(), TaskScope()
 
     async def wait(number: int) -> None:
         try:
             await sleep(line, line.world, 1_000 - number)
         finally:
-            told.say(str(number))
+            recorder.say(str(number))
 
     for number in range(200):
         line.spawn(line.world, wait, number, scope=scope)
     line.at(500, RANK_TIMER, line.world, line.cancel_scope, scope)
     drive(line, S)
-    assert told == [str(number) for number in range(200)]
+    assert recorder == [str(number) for number in range(200)]
 
 
 def test_resume_replays_paused_events_in_their_original_order(kernel: type[Timeline]) -> None:
     """A timer that fell due after a message stays after it, although timers come first within an instant."""
-    line, told, owner = timeline(kernel), Told(), EventOwner("n1")
-    line.at(10, RANK_MESSAGE, owner, told.say, "message at 10")
-    line.at(20, RANK_TIMER, owner, told.say, "timer at 20")
-    line.at(30, RANK_MESSAGE, owner, told.say, "message at 30")
-    line.at(100, RANK_MESSAGE, owner, told.say, "message at 100")
+    line, recorder, owner = timeline(kernel), Recorder(), EventOwner("n1")
+    line.at(10, RANK_MESSAGE, owner, recorder.say, "message at 10")
+    line.at(20, RANK_TIMER, owner, recorder.say, "timer at 20")
+    line.at(30, RANK_MESSAGE, owner, recorder.say, "message at 30")
+    line.at(100, RANK_MESSAGE, owner, recorder.say, "message at 100")
     line.at(5, RANK_FAULT, line.world, line.pause, owner)
     line.at(100, RANK_FAULT_END, line.world, line.resume, owner)
     drive(line, S)
-    assert told == ["message at 10", "timer at 20", "message at 30", "message at 100"]
+    assert recorder == ["message at 10", "timer at 20", "message at 30", "message at 100"]
 
 
 def test_killing_an_owner_drops_its_events_and_tasks(kernel: type[Timeline]) -> None:
     """Including those held back by a pause."""
-    line, told, owner = timeline(kernel), Told(), EventOwner("n1")
+    line, recorder, owner = timeline(kernel), Recorder(), EventOwner("n1")
 
     async def wait() -> None:
         await sleep(line, owner, 50)
-        told.say("woken")
+        recorder.say("woken")
 
     line.spawn(owner, wait)
-    line.at(40, RANK_TIMER, owner, told.say, "entry")
+    line.at(40, RANK_TIMER, owner, recorder.say, "entry")
     line.at(20, RANK_FAULT, line.world, line.pause, owner)
     line.at(45, RANK_FAULT, line.world, line.kill, owner)
     line.at(46, RANK_FAULT_END, line.world, line.resume, owner)
     drive(line, S)
-    assert told == []
+    assert recorder == []
 
 
 def test_advance_includes_its_end_time_and_schedules_nothing(kernel: type[Timeline]) -> None:
-    line, told = timeline(kernel), Told()
-    line.at(100, RANK_TIMER, line.world, told.say, "at 100")
-    line.at(101, RANK_TIMER, line.world, told.say, "at 101")
+    line, recorder = timeline(kernel), Recorder()
+    line.at(100, RANK_TIMER, line.world, recorder.say, "at 100")
+    line.at(101, RANK_TIMER, line.world, recorder.say, "at 101")
     tickets = line.tickets
     drive(line, 50, 60, 100)
-    assert told == ["at 100"]
+    assert recorder == ["at 100"]
     assert (line.now, line.tickets) == (100, tickets)
 
 
@@ -184,17 +184,17 @@ def test_exception_in_an_event_is_reported_with_owner_time_and_seed(kernel: type
 
 
 def test_exception_in_a_task_is_reported_and_stops_the_run(kernel: type[Timeline]) -> None:
-    line, owner, told = timeline(kernel), EventOwner("n3"), Told()
+    line, owner, recorder = timeline(kernel), EventOwner("n3"), Recorder()
 
     async def trip() -> None:
         await sleep(line, owner, 1_200)
         raise ValueError("tripped")
 
     line.spawn(owner, trip)
-    line.at(1_200, RANK_MESSAGE, line.world, told.say, "later")
+    line.at(1_200, RANK_MESSAGE, line.world, recorder.say, "later")
     with pytest.raises(SimulationError, match="n3: ValueError: tripped"):
         drive(line, S)
-    assert told == []
+    assert recorder == []
 
 
 def test_closing_ends_parked_tasks_without_tracing_their_cleanup(kernel: type[Timeline]) -> None:

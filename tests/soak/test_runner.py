@@ -84,8 +84,8 @@ def test_soak_reports_how_much_time_was_covered_by_a_claim() -> None:
     case = generate_case("crdt", "TESTS")
     for outcome in (idle, replace(idle, claim="eventual", virtual_us=8_000_000)):
         tally.add("crdt", case, outcome)
-    said = soak_document(tally, (), (), ())
-    assert (said["virtual_s"], said["claimed_s"]) == (11, 8)
+    document = soak_document(tally, (), (), ())
+    assert (document["virtual_s"], document["claimed_s"]) == (11, 8)
     assert quote("soak.tally", lasted=11, claimed=8) in QuotableText(next(summary_lines(tally, (), ())))
 
 
@@ -164,14 +164,14 @@ def test_replicas_that_agree_only_by_losing_all_writes_are_caught(amnesiac: str)
 
 
 def test_printed_command_reproduces_the_violation(tmp_path: Path) -> None:
-    told = command(
+    completed = command(
         "--load", PLANTED, "--seed", "TWO", "--runs", "1", "--shrink", "1", "--out", str(tmp_path / "new"), "--json"
     )
-    assert told.returncode == 1, told.stderr
-    assert quote("cli.load-runs") in told.stderr
-    said = json.loads(told.stdout)
-    case = said["cases"][0]
-    assert case["file"] in told.stderr  # said when it was found: a long hunt may not live to its end
+    assert completed.returncode == 1, completed.stderr
+    assert quote("cli.load-runs") in completed.stderr
+    document = json.loads(completed.stdout)
+    case = document["cases"][0]
+    assert case["file"] in completed.stderr  # said when it was found: a long hunt may not live to its end
     assert f"--case {case['file']}" in case["command"]
     again = command("--load", PLANTED, "--case", case["file"])
     assert again.returncode == 1
@@ -182,12 +182,12 @@ def test_printed_command_reproduces_the_violation(tmp_path: Path) -> None:
 
 
 def test_soak_json_prints_one_document() -> None:
-    told = command("--runs", "2", "--strategy", "crdt", "--json")
-    assert told.returncode == 0, told.stderr
-    said = json.loads(told.stdout)
-    assert list(said)[:5] == ["format", "seed", "strategies", "interrupted", "runs"]
-    assert (said["format"], said["runs"], said["violations"]) == ("capgame-soak-1", 2, [])
-    assert set(said["reached"]["crdt"]) == set(STRATEGIES["crdt"].probes)
+    completed = command("--runs", "2", "--strategy", "crdt", "--json")
+    assert completed.returncode == 0, completed.stderr
+    document = json.loads(completed.stdout)
+    assert list(document)[:5] == ["format", "seed", "strategies", "interrupted", "runs"]
+    assert (document["format"], document["runs"], document["violations"]) == ("capgame-soak-1", 2, [])
+    assert set(document["reached"]["crdt"]) == set(STRATEGIES["crdt"].probes)
 
 
 @pytest.mark.parametrize(
@@ -201,9 +201,9 @@ def test_soak_json_prints_one_document() -> None:
     ],
 )
 def test_invalid_soak_arguments_are_rejected(words: tuple[str, ...], complaint: str) -> None:
-    told = command(*words)
-    assert told.returncode == 2
-    assert complaint in told.stderr
+    completed = command(*words)
+    assert completed.returncode == 2
+    assert complaint in completed.stderr
 
 
 def test_interrupted_soak_reports_its_partial_results() -> None:

@@ -61,14 +61,14 @@ class SingleWriter(Strategy):
     def __init__(self, *place: Any) -> None:
         super().__init__(*place)
         self.ledger = self.hold(Ledger(self))
-        self.said = 0
+        self.sent_count = 0
 
     async def main(self) -> None:
         if self.name == self.members[0]:
             self.become(First(self))
 
     def send(self, to: str, body: Any) -> None:  # type: ignore[override]
-        self.said += 1
+        self.sent_count += 1
         super().send(to, body)
 
     @on(Read)
@@ -95,4 +95,4 @@ def test_a_user_strategy_built_from_components_serves_requests() -> None:
     assert first.reply == Ok(7, "n1")
     assert [read.reply for read in reads] == [Ok(7, "n1"), Ok(7, "n2"), Ok(7, "n3")]
     assert refused.reply == Refused("ask " + tr("reference.the-first"))
-    assert lab.node("n1").said == 0  # replies are no messages of its own
+    assert lab.node("n1").sent_count == 0  # replies are no messages of its own

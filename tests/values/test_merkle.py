@@ -12,14 +12,14 @@ CONTENTS = st.dictionaries(st.integers(0, 400).map(lambda number: f"k{number}"),
 
 def differing(one: MerkleTree, other: MerkleTree) -> tuple[tuple[int, ...], int]:
     """Return the buckets in which two trees differ, as two nodes would find them, and the number of digests sent."""
-    digests, told = one.root(), 1
+    digests, compared = one.root(), 1
     for level in range(LEAF_LEVEL + 1):
         asked = (other, one)[level % 2]
         found = asked.differing(level, digests)
         if level == LEAF_LEVEL or not found:
-            return found, told
+            return found, compared
         digests = asked.children(level, found)
-        told += len(digests)
+        compared += len(digests)
     raise AssertionError("a level too many")
 
 
@@ -39,9 +39,9 @@ def test_merkle_root_does_not_depend_on_insertion_order() -> None:
 def test_one_key_in_a_thousand_costs_three_messages_and_few_digests() -> None:
     """The root, its children, and the children of one of them."""
     items = {f"k{number}": "x" for number in range(1_000)}
-    found, told = differing(MerkleTree(items.items()), MerkleTree({**items, "k7": "y"}.items()))
+    found, compared = differing(MerkleTree(items.items()), MerkleTree({**items, "k7": "y"}.items()))
     assert found == (bucket_index("k7"),)
-    assert told == 1 + 2 * FANOUT
+    assert compared == 1 + 2 * FANOUT
 
 
 def test_equal_trees_exchange_one_digest() -> None:

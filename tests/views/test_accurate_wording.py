@@ -75,7 +75,7 @@ def rejoining(until_s: float, *more: str) -> Session:
     return run_until(force_cause(find_level("chain-gang"), "busy"), round(until_s * S), offer="craq", moves=moves)
 
 
-def said(session: Session) -> list[str]:
+def pager_texts(session: Session) -> list[str]:
     return [line.text for line in session.log.lines]
 
 
@@ -86,8 +86,8 @@ def test_rejoining_chain_node_is_shown_as_catching_up():
     assert [node.name for node in seen.nodes if node.catching_up] == ["n2"]
     assert seen.headline.tag == tr("headline.tag-catching-up", node="N2")
     assert tr("trouble.is-catching-up", who="n2") in seen.headline.sentence
-    assert tr("console.move-begun", text=BACK, nodes="n2", count=1) in said(session)
-    assert tr("console.move-done", text="reconfigure n1 n3 n4") in said(session)
+    assert tr("console.move-begun", text=BACK, nodes="n2", count=1) in pager_texts(session)
+    assert tr("console.move-done", text="reconfigure n1 n3 n4") in pager_texts(session)
     assert tr("console.is-catching-up") in session.cluster.news[-1][1]
 
 
@@ -100,8 +100,8 @@ def test_a_node_that_is_left_out_or_has_joined_is_not_catching_up(second):
 @pytest.mark.parametrize(("crash_s", "is_told"), [(4, False), (5, False), (6, True)])
 def test_fault_end_is_not_reported_for_a_crashed_node(crash_s, is_told):
     faults = ("at: 2s, for: 3s, slow: n2, factor: 5", f"at: {crash_s}s, for: 9s, crash: n2")
-    told = said(run_until(level("raft", faults=faults), 7 * S))
-    assert (tr("faults.slow-over", target="n2", count=1) in told) is is_told
+    lines = pager_texts(run_until(level("raft", faults=faults), 7 * S))
+    assert (tr("faults.slow-over", target="n2", count=1) in lines) is is_told
 
 
 def test_fault_end_is_still_reported_for_running_nodes():
@@ -122,7 +122,7 @@ def test_a_link_is_not_back_to_normal_if_it_is_cut_in_the_same_instant():
 
 
 @pytest.mark.parametrize(
-    ("jump", "is_set_right", "told"),
+    ("jump", "is_set_right", "expected"),
     [
         ("45s", False, "strategies.quorum-done-clocks-apart"),
         ("45s", True, "console.move-done"),
@@ -130,11 +130,11 @@ def test_a_link_is_not_back_to_normal_if_it_is_cut_in_the_same_instant():
         ("-45s", True, "strategies.quorum-clocks-agree"),
     ],
 )
-def test_reconcile_reports_whether_skewed_clocks_will_undo_it(jump, is_set_right, told):
+def test_reconcile_reports_whether_skewed_clocks_will_undo_it(jump, is_set_right, expected):
     fault = f"at: 1s, {'for: 4s, ' * is_set_right}clock: n3, jump: {jump}"
     session = run_until(load_text(CLOCKS % fault), 11 * S, moves=["6s reconcile all lww"])
     (record,) = session.operator.records
-    assert tr(told, text=record.move.text) in [record.why, *said(session)]
+    assert tr(expected, text=record.move.text) in [record.why, *pager_texts(session)]
 
 
 @pytest.mark.parametrize("kind", [AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.WENT_BACK, AnomalyKind.LEAK])
@@ -195,12 +195,12 @@ def test_bank_total_is_the_remaining_balance(limit, id_):
 
 
 @pytest.mark.parametrize(
-    ("how", "told"), [("disk: wipe", True), ("disk: keep", False), ("disk: wipe, unseen: 9s", False)]
+    ("how", "expected"), [("disk: wipe", True), ("disk: keep", False), ("disk: wipe, unseen: 9s", False)]
 )
-def test_money_lost_with_a_disk_is_reported_once_the_crash_is_seen(how: str, told: bool) -> None:
+def test_money_lost_with_a_disk_is_reported_once_the_crash_is_seen(how: str, expected: bool) -> None:
     bank = load_text((BANK % 0).replace("at: 1s, cut: n1 | n2", f"at: 0s, for: 3s, crash: n1, {how}"))
     gone = tr("things.stranded-money", amount=50, nodes="n1", count=1)
-    assert build_shift_view(run_until(bank, 2 * S)).at_risk == (gone if told else "")
+    assert build_shift_view(run_until(bank, 2 * S)).at_risk == (gone if expected else "")
     assert (gone in summarize_run(bank, run_level(bank), events=1).cost) is ("wipe" in how)
 
 

@@ -31,12 +31,12 @@ def test_advice_for_shed_requests_blames_the_shedding() -> None:
     """One resync slot isn't flagged as a risky value either."""
     level = replace(STAMPEDE, faults=(), pages=(), duration_us=8 * S, moves=replace(STAMPEDE.moves, from_page=False))
     run = run_level(level, moves=["1s tune resync-slots 1", "2s shed dc 80"])
-    worst, said = ranked_impacts(run)[0], tr("advice.shed")
-    assert advice_for_impact(run, worst) == said
+    worst, advice = ranked_impacts(run)[0], tr("advice.shed")
+    assert advice_for_impact(run, worst) == advice
     little, much = (
         RootCause(move=run.result.moves[0], counterfactual=run, is_large_gain=much) for much in (False, True)
     )
-    assert _what_to_try(level, run, little, worst, 0) == said  # what would hardly have mattered is no advice
+    assert _what_to_try(level, run, little, worst, 0) == advice  # what would hardly have mattered is no advice
     assert _what_to_try(level, run, much, worst, 0).startswith(
         tr(
             "summary.then-lost",

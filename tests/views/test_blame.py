@@ -81,8 +81,8 @@ def test_exhausted_share_does_not_blame_one_unreachable_peer():
 
 
 def test_one_letter_zone_name_is_not_mistaken_for_an_article():
-    told = head(busy("raft", "at: 1s, cut: n1 | *"), 6)
-    assert tr("headline.tag-zone", group="A") in told.tag
+    headline = head(busy("raft", "at: 1s, cut: n1 | *"), 6)
+    assert tr("headline.tag-zone", group="A") in headline.tag
 
 
 def test_leader_transfer_that_the_player_did_not_order_is_labelled():

@@ -37,10 +37,10 @@ def test_stated_uptime_budget_approximates_that_of_a_run(name: str) -> None:
     level = find_level(name)
     nights = [force_cause(level, cause.name) for cause in level.causes if cause.clients]
     budget = min(run_level(one, until_us=0).result.uptime.budget for one in (level, *nights))
-    said = briefing_view(level).contract
-    assert said.unanswered == pytest.approx(budget, rel=0.15)
-    if not said.weights:
-        assert said.requests * (1 - said.uptime_ppm / 1e6) == pytest.approx(said.unanswered, rel=0.1)
+    contract = briefing_view(level).contract
+    assert contract.unanswered == pytest.approx(budget, rel=0.15)
+    if not contract.weights:
+        assert contract.requests * (1 - contract.uptime_ppm / 1e6) == pytest.approx(contract.unanswered, rel=0.1)
 
 
 @pytest.mark.parametrize(
@@ -73,15 +73,15 @@ def test_correctness_budget_is_stated_as_counts_per_anomaly_kind(
 ) -> None:
     """The costliest kind comes first. A kind is forbidden if a contract rules it out or one would exceed the budget."""
     level = replace(FIRST, score=replace(FIRST.score, prices=tuple(prices.items()), contracts=contracts))
-    said = briefing_view(level).contract
-    assert (said.allowances, said.forbidden) == (spares, never)
-    assert said.cheap == (tr("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
+    contract = briefing_view(level).contract
+    assert (contract.allowances, contract.forbidden) == (spares, never)
+    assert contract.cheap == (tr("harm.stale-read.name", count=2),) * (prices.get("stale-read") == "0.01")
 
 
 def test_request_weights_enlarge_the_stated_budget() -> None:
     level = replace(FIRST, score=replace(FIRST.score, weights=(("write", "2"),)))
-    said = briefing_view(level).contract
-    assert (said.unanswered, said.weights) == (160, (("write", "2"),))  # 7% of 1,800 x 1.3
+    contract = briefing_view(level).contract
+    assert (contract.unanswered, contract.weights) == (160, (("write", "2"),))  # 7% of 1,800 x 1.3
 
 
 @pytest.mark.parametrize(("count", "shown"), [("0.9", 0), ("9.9", 9), ("99", 99), ("126.4", 120), ("1800", 1800)])
@@ -101,8 +101,8 @@ def test_every_offer_of_every_level_has_a_briefing(name: str) -> None:
             (g, f) for g in groups for f in ("read", "write")
         ]
         assert all(day.latency.total_us > 0 for day in brief.baseline_latencies)
-        told = repr(replace(brief, fault_forecasts=()))  # which are the same whatever will happen
-        assert not any(fault.target in told for fault in level.faults if " " in fault.target)
+        text = repr(replace(brief, fault_forecasts=()))  # which are the same whatever will happen
+        assert not any(fault.target in text for fault in level.faults if " " in fault.target)
 
 
 def test_contract_shows_the_deadlines_budgets_and_hard_contracts_of_the_level() -> None:

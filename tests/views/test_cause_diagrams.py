@@ -25,13 +25,13 @@ def result() -> RunResult:
 
 
 @pytest.fixture(scope="module")
-def told(result: RunResult) -> CauseDiagrams:
+def diagrams(result: RunResult) -> CauseDiagrams:
     return build_cause_diagrams(find_level("two-rooms"), result)
 
 
 @pytest.mark.slow
-def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(told: CauseDiagrams) -> None:
-    story = told.wrong["diverged-write"]
+def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(diagrams: CauseDiagrams) -> None:
+    story = diagrams.wrong["diverged-write"]
     assert [step.kind for step in story.steps] == ["fault", "move", "ok", "wrong", "lost"]
     assert story.steps[0].sentence == tr("faults.cut-off-from", side="north", other="south", count=1) + "."
     assert story.steps[1].sentence == tr("story.ordered-takeover", move="promote n2", node="n2")
@@ -46,8 +46,8 @@ def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(told: CauseD
     assert [(hop.source, hop.target, hop.lost) for hop in story.hops] == [("n1", "n2", True)]
 
 
-def test_unserved_request_diagram_ends_with_recovery(told: CauseDiagrams) -> None:
-    story = told.unserved[0]
+def test_unserved_request_diagram_ends_with_recovery(diagrams: CauseDiagrams) -> None:
+    story = diagrams.unserved[0]
     assert story is not None
     assert [step.sentence for step in story.steps] == [
         tr("faults.crash-past", target="n1", count=1) + ".",
@@ -57,9 +57,9 @@ def test_unserved_request_diagram_ends_with_recovery(told: CauseDiagrams) -> Non
     ]
 
 
-def test_every_cause_has_a_diagram(told: CauseDiagrams, result: RunResult) -> None:
-    assert list(told.wrong) == list(dict.fromkeys(sorted(result.counts, key=list(told.wrong).index)))
-    assert len(told.unserved) == len(result.refusals)
+def test_every_cause_has_a_diagram(diagrams: CauseDiagrams, result: RunResult) -> None:
+    assert list(diagrams.wrong) == list(dict.fromkeys(sorted(result.counts, key=list(diagrams.wrong).index)))
+    assert len(diagrams.unserved) == len(result.refusals)
 
 
 def test_tracing_operations_does_not_change_the_digest(result: RunResult) -> None:

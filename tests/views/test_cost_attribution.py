@@ -88,7 +88,7 @@ score: {uptime: 50%, truth: 70%, prices: {lost-add: 1, stale-read: 0.001}, stars
 """
 
 
-def told(level: Level, *moves: str) -> PostmortemSummary:
+def summary_of(level: Level, *moves: str) -> PostmortemSummary:
     return summarize_run(level, run_level(level, moves=moves))
 
 
@@ -97,7 +97,7 @@ def at(move: str, second: int) -> str:
 
 
 def test_rush_is_not_blamed_on_moves_for_an_earlier_page():
-    lines = told(load_text(RUSH % "{0s: 5/s, 10s: 30/s}"), "5s route b n1", "7s route b home", "9s shed b 35")
+    lines = summary_of(load_text(RUSH % "{0s: 5/s, 10s: 30/s}"), "5s route b n1", "7s route b home", "9s shed b 35")
     assert QuotableText(lines.happened).startswith(quote("summary.after-moves", moves=at("shed b 35", 9)))
     assert QuotableText(lines.advice).startswith(quote("advice.overloaded", node="n2", since="0:10"))
     assert lines.advice.endswith(tr("advice.can-do", most=40))
@@ -142,37 +142,39 @@ def test_a_few_failures_join_two_incidents_only_if_they_cost_more(between: int, 
 
 
 def test_a_win_short_of_a_star_names_the_move_that_cost_points():
-    lines = told(load_text(CUT), "3s route b n1", "12s shed a 50")
+    lines = summary_of(load_text(CUT), "3s route b n1", "12s shed a 50")
     assert quote("summary.move-cost", move=at("shed a 50", 12)) in QuotableText(lines.happened)
     assert quote("verdict.more-served") in QuotableText(lines.happened)
 
 
 def test_move_that_a_winning_play_makes_at_that_time_is_not_said_to_cost_points():
     level = load_text(CUT.replace("[3s route b n1]", "[3s route b n1, 12s shed a 50, 13s shed a 0]"))
-    assert quote("summary.move-cost") not in QuotableText(told(level, "3s route b n1", "12s shed a 50").happened)
+    assert quote("summary.move-cost") not in QuotableText(summary_of(level, "3s route b n1", "12s shed a 50").happened)
 
 
-@pytest.mark.parametrize(("moves", "said"), [(1, "summary.move-failed"), (2, "summary.moves-failed")])
-def test_failed_moves_are_reported_with_a_reason(moves: int, said: str):
+@pytest.mark.parametrize(("moves", "expected"), [(1, "summary.move-failed"), (2, "summary.moves-failed")])
+def test_failed_moves_are_reported_with_a_reason(moves: int, expected: str):
     level = load_text(CUT.replace("[route, shed]", "[route, transfer]"))
-    lines = told(level, *("3s transfer n3", "9s transfer n3")[:moves])
-    assert quote(said, move=at("transfer n3", 3), why=tr("console.silent", node="n3")) in QuotableText(lines.happened)
+    lines = summary_of(level, *("3s transfer n3", "9s transfer n3")[:moves])
+    assert quote(expected, move=at("transfer n3", 3), why=tr("console.silent", node="n3")) in QuotableText(
+        lines.happened
+    )
 
 
 def test_next_star_advice_mentions_a_failed_move():
-    lines = told(load_text(CUT.replace("[route, shed]", "[route, transfer]")), "3s transfer n3", "5s route b n1")
+    lines = summary_of(load_text(CUT.replace("[route, shed]", "[route, transfer]")), "3s transfer n3", "5s route b n1")
     assert quote("summary.move-failed", move=at("transfer n3", 3)) in QuotableText(lines.advice)
 
 
 def test_beating_the_best_run_is_acknowledged_even_if_a_star_is_out_of_reach():
     level = load_text(CUT.replace("name: wise", "name: reference").replace("n1], expect", "n1, 15s shed b 20], expect"))
     ahead = quote("summary.star-beyond-ahead", stars="★★★", wanted=980)
-    assert told(level, "3s route b n1").advice == ahead
+    assert summary_of(level, "3s route b n1").advice == ahead
 
 
 def test_a_move_that_had_to_be_corrected_is_not_praised():
     level = load_text(CUT.replace("500ms}]", "500ms}, {at: 14s, cut: n2 -/- c:b, page: 10m}]"))
-    lines = told(level, "3s route b n2", "17s route b n1")
+    lines = summary_of(level, "3s route b n2", "17s route b n1")
     assert quote("summary.saved") not in QuotableText(lines.happened)
     assert quote("summary.corrected", move=at("route b n2", 3), later=at("route b n1", 17)) in QuotableText(
         lines.happened
@@ -180,7 +182,7 @@ def test_a_move_that_had_to_be_corrected_is_not_praised():
 
 
 def test_second_route_is_not_a_correction_if_the_first_did_no_harm():
-    lines = told(load_text(CUT), "3s route b n2", "17s route b n1")
+    lines = summary_of(load_text(CUT), "3s route b n2", "17s route b n1")
     assert quote("summary.corrected") not in QuotableText(lines.happened)
 
 
@@ -224,7 +226,7 @@ def test_comparison_does_not_count_cheap_anomalies_with_costly_ones():
 @pytest.mark.parametrize(("price", "little"), [("0.001", True), ("0.2", False)])
 def test_many_cheap_anomalies_are_said_to_cost_little(price: str, little: bool):
     text = LIKES.replace("0.001", price).replace(", {at: 7s, for: 200ms, crash: n2, disk: wipe}", "")
-    cost = QuotableText(told(load_text(text)).cost)
+    cost = QuotableText(summary_of(load_text(text)).cost)
     assert quote("harm.stale-read.became") in cost
     assert (quote("causes.took-little") in cost) is little
 
@@ -255,8 +257,8 @@ def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     assert quote("mechanisms.lossy-failover", node="n3", acknowledger="n2") in QuotableText(
         summarize_run(level, run, events=1).happened
     )
-    told = [line.text for line in run.session.log.lines if quote("console.leads") in QuotableText(line.text)]
-    assert [text.split()[0] for text in told] == ["n2", "n3"]
+    lines = [line.text for line in run.session.log.lines if quote("console.leads") in QuotableText(line.text)]
+    assert [text.split()[0] for text in lines] == ["n2", "n3"]
 
 
 def test_primary_reboot_is_not_a_takeover():
@@ -273,7 +275,7 @@ def test_reboot_of_an_old_primary_does_not_make_lost_writes_a_split_brain():
 def test_prevented_harm_mentions_stale_reads_once():
     text = CUT.replace("raft: {leader: n1}", "raft: {is: primary-backup, primary: n1, reads: nearest}")
     level = load_text(text.replace("crash: n3", "cut: n3 | n1 n2").replace("uptime: 70%", "uptime: 50%, truth: 95%"))
-    prevented = QuotableText(told(level, "3s route b n1").prevented)
+    prevented = QuotableText(summary_of(level, "3s route b n1").prevented)
     assert quote("harm.stale-read.became") in prevented
     assert quote("harm.stale-read.how") not in prevented
 
@@ -284,7 +286,7 @@ def test_every_badly_affected_group_is_named():
     text = CUT.replace(regions, four).replace(
         "a~b: 10ms", ", ".join(f"{a}~{b}: 4ms" for a, b in combinations("abcd", 2))
     )
-    cost = QuotableText(told(load_text(text.replace("crash: n3", "crash: [n1, n3]"))).cost)
+    cost = QuotableText(summary_of(load_text(text.replace("crash: n3", "crash: [n1, n3]"))).cost)
     assert all(
         quote("summary.of-next-group", group=g) in cost or quote("summary.of-group", group=g) in cost for g in "ABCD"
     )
@@ -326,7 +328,7 @@ TAKE_OVER = ("8s promote n2", "8s route a n2", "10s shed a 0")
 
 def test_data_lost_with_a_promotion_is_not_blamed_on_an_earlier_move_alone():
     """With the customers kept out, n2 would have caught up."""
-    lines = told(load_text(LATE), "1s shed a 100", "6s shed a 0", *TAKE_OVER[:2])
+    lines = summary_of(load_text(LATE), "1s shed a 100", "6s shed a 0", *TAKE_OVER[:2])
     assert QuotableText(lines.happened).startswith(
         tr("summary.move-through", move=at("promote n2", 8), earlier=at("shed a 0", 6))
     )
@@ -352,7 +354,7 @@ def test_promotion_that_lost_data_is_not_called_correct_though_winners_make_it()
 
 def test_of_two_moves_that_only_do_harm_together_the_last_is_blamed():
     text = CUT.replace("crash: n3", "pause: n3, for: 1ms").replace("shed]", "drain]").partition("plays:")[0]
-    lines = told(load_text(text), "3s drain n1", "6s drain n2")
+    lines = summary_of(load_text(text), "3s drain n1", "6s drain n2")
     assert QuotableText(lines.happened).startswith(quote("summary.move-led", move=at("drain n2", 6)))
 
 
@@ -382,7 +384,7 @@ HEIRS = load_text(TWICE % ("{at: 12s, crash: [n1, n2], page: 1s}", 65, "700, 800
 
 def test_win_is_advised_on_its_gap_to_the_best_run_not_on_unavoidable_losses():
     """Group a is cut off for longer, and nothing helps it."""
-    lines = told(ASTRAY)
+    lines = summary_of(ASTRAY)
     assert quote("comparison.gap-unserved", groups="B") in QuotableText(lines.advice)
     assert quote("verdict.better-uptime") not in QuotableText(lines.advice)
     assert quote("causes.most-unserved", group="A") not in QuotableText(lines.happened)
@@ -390,7 +392,7 @@ def test_win_is_advised_on_its_gap_to_the_best_run_not_on_unavoidable_losses():
 
 
 def test_loss_advice_questions_the_wrong_choice_without_giving_the_answer():
-    lines = told(HEIRS, "3s route b n3", "13s promote n2", "13s route a n2")
+    lines = summary_of(HEIRS, "3s route b n3", "13s promote n2", "13s route a n2")
     assert quote("comparison.best-gets") in QuotableText(lines.advice)
     assert quote("comparison.gap-unserved") in QuotableText(lines.advice)
     assert lines.advice.endswith("?")
@@ -400,21 +402,21 @@ def test_loss_advice_questions_the_wrong_choice_without_giving_the_answer():
 @pytest.mark.slow
 def test_a_harmless_move_is_not_questioned_along_with_a_harmful_one():
     level = load_text(TWICE % ("{at: 12s, cut: 'c:b -/- [n2 n3]', page: 1s}", 50, "700, 820", "13s route b n1"))
-    lines = told(level, "13s route a n2", "13s route b n1", "14s route b n2")
+    lines = summary_of(level, "13s route a n2", "13s route b n1", "14s route b n2")
     assert lines.advice.endswith(tr("comparison.right-call", count=1, moves=at("route b n2", 14)))
 
 
 def test_questioned_decision_is_the_last_from_which_the_best_run_closes_the_gap():
     """The first page was answered differently too, but that did no harm."""
     level = load_text(TWICE % ("{at: 12s, cut: 'c:b -/- [n2 n3]', page: 1s}", 50, "700, 820", "13s route b n1"))
-    lines = told(level, "3s route a n2", "13s route b n2")
+    lines = summary_of(level, "3s route a n2", "13s route b n2")
     assert lines.advice.endswith(tr("comparison.right-call", count=1, moves=at("route b n2", 13)))
 
 
 def test_choice_as_good_as_that_of_the_best_run_is_not_questioned():
     both = "{at: 12s, cut: c:b -/- n3, page: 1s}, {at: 12s, cut: c:a -/- n2, page: 10m}"
     level = load_text(TWICE % (both, 50, "700, 820", "13s route b n1, 13s route a n3"))
-    assert QuotableText(told(level, "13s route a n1").advice).endswith(quote("comparison.what-else"))
+    assert QuotableText(summary_of(level, "13s route a n1").advice).endswith(quote("comparison.what-else"))
 
 
 def test_routing_is_suggested_only_if_it_could_close_the_gap():
@@ -429,7 +431,7 @@ def test_routing_is_suggested_only_if_it_could_close_the_gap():
 
 def test_correct_but_early_move_is_questioned_on_its_timing():
     cut, moves = "{at: 12s, for: 9s, cut: c:b -/- n3, page: 1s}", "13s route b n1, 21s route b home"
-    lines = told(load_text(TWICE % (cut, 50, "700, 860", moves)), "13s route b n1", "14s route b home")
+    lines = summary_of(load_text(TWICE % (cut, 50, "700, 860", moves)), "13s route b n1", "14s route b home")
     assert lines.advice.endswith(tr("comparison.timing", moves=at("route b home", 14)))
 
 
@@ -454,7 +456,7 @@ def test_unsafe_promotion_points_back_to_the_missing_earlier_move():
     text = LATE.replace("{at: 8s, crash: n1, disk: wipe}", faults).replace("16s", "24s").replace("20%", "50%")
     moves = ", ".join(("3s shed a 100", *TAKE_OVER))
     level = load_text(f"{text}plays: [{{name: reference, moves: [{moves}], expect: [outcome is won]}}]")
-    assert told(level).advice.endswith(tr("comparison.what-else", since="0:03", until="0:08"))
+    assert summary_of(level).advice.endswith(tr("comparison.what-else", since="0:03", until="0:08"))
 
 
 def test_gap_does_not_start_with_what_both_runs_lose():
@@ -504,6 +506,6 @@ def test_loss_is_explained_by_the_incident_that_lost_it_not_a_larger_later_one()
 
 def test_late_second_move_of_a_page_is_questioned_on_its_timing():
     level = load_text(ASTRAY.source.replace("[13s route b n1]", "[13s route a n2, 13s route b n1]"))
-    assert told(level, "13s route a n2", "21s route b n1").advice.endswith(
+    assert summary_of(level, "13s route a n2", "21s route b n1").advice.endswith(
         tr("comparison.timing", moves=at("route b n1", 21))
     )

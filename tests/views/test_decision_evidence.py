@@ -67,10 +67,10 @@ def test_probe_names_the_other_nodes_on_a_bad_time_server():
 
 def test_late_finding_gives_its_age_and_whether_the_node_is_used():
     faults = ("at: 1s, clock: n1, jump: -30s, unseen: 5s", "at: 3s, clock: n2, jump: 45s, unseen: 20s")
-    said = read_out(run_until(level("quorum", faults=faults), 6 * S, moves=["1s route us n2"]))
-    assert tr("console.found-since", at="0:01") in said
-    assert tr("console.found-unused", nodes="n1") in said
-    assert "n2" not in said
+    text = read_out(run_until(level("quorum", faults=faults), 6 * S, moves=["1s route us n2"]))
+    assert tr("console.found-since", at="0:01") in text
+    assert tr("console.found-unused", nodes="n1") in text
+    assert "n2" not in text
     assert quote("console.found-unused") not in read_out(run_until(level("quorum", faults=faults), 6 * S))
 
 

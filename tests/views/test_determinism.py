@@ -59,8 +59,8 @@ def digests() -> str:
 def test_pythonhashseed_does_not_change_the_digests() -> None:
     words, environment = [sys.executable, "-c", PROGRAM], os.environ | {"PYTHONHASHSEED": "77"}
     root = Path(__file__).parents[2]
-    said = subprocess.run(words, cwd=root, env=environment, capture_output=True, text=True, check=True)
-    assert said.stdout.strip() == digests()
+    completed = subprocess.run(words, cwd=root, env=environment, capture_output=True, text=True, check=True)
+    assert completed.stdout.strip() == digests()
 
 
 async def drive(session: Session, cuts: list[int]) -> None:

@@ -37,20 +37,20 @@ def test_diff_shows_the_move_at_which_runs_diverge(tmp_path: Path, capsys: pytes
     file, code = tmp_path / "a.capreplay", encode_run(alone, FIRST)
     file.write_text(format_replay(helped, FIRST))
     assert run(["diff", str(file), code]) == 0
-    said = QuotableText(capsys.readouterr().out)
-    assert said.startswith(
+    output = QuotableText(capsys.readouterr().out)
+    assert output.startswith(
         quote("pages.diff-until", until="0:14") + " A: 14s route eu n1 B: " + quote("pages.diff-no-other") + " "
     )
-    assert max(map(len, said.splitlines())) <= 80
+    assert max(map(len, output.splitlines())) <= 80
 
 
 def test_diff_of_different_seeds_says_so_and_lists_all_moves(capsys: pytest.CaptureFixture[str]) -> None:
     moves = ["3s route eu n1"]
     made = [run_level(FIRST, seed=seed, moves=moves, until_us=5_000_000) for seed in ("KIWI", "MANGO")]
     assert run(["diff", *(encode_run(each.result, FIRST) for each in made)]) == 0
-    said = capsys.readouterr().out.splitlines()
-    assert said[0] == tr("pages.diff-night", one="KIWI", other="MANGO")
-    assert said[1:4] == [tr("pages.diff-moves"), "  A: 3s route eu n1", "  B: 3s route eu n1"]
+    output = capsys.readouterr().out.splitlines()
+    assert output[0] == tr("pages.diff-night", one="KIWI", other="MANGO")
+    assert output[1:4] == [tr("pages.diff-moves"), "  A: 3s route eu n1", "  B: 3s route eu n1"]
 
 
 def test_same_move_made_later_is_listed_for_its_run() -> None:

@@ -88,26 +88,26 @@ def test_leader_crash_forecast_matches_a_run(name: str) -> None:
     held_against(run, forecast_node_down(run.config, leader))
 
 
-def said(level: str, offer: str) -> dict[str, str]:
+def forecasts(level: str, offer: str) -> dict[str, str]:
     found = fault_forecasts(configure_run(find_level(level), offer=offer))
     return {outlook.scenario: "; ".join(risk.text for risk in outlook.risks) for outlook in found}
 
 
 def test_forecast_text_merges_groups_with_the_same_outcome() -> None:
     """With two regions there is only one cut to describe."""
-    assert said("first-cut", "raft") == {
+    assert forecasts("first-cut", "raft") == {
         tr("plan.cut-between", one="us", other="eu"): tr("plan.unanswered", groups="eu", count=1),
         tr("plan.down", node="n1"): tr("plan.everybody"),
     }
-    assert said("first-cut", "pb-async") == {
+    assert forecasts("first-cut", "pb-async") == {
         tr("plan.cut-between", one="us", other="eu"): tr("plan.stale", count=1, groups="eu") + "; "
         + tr("plan.no-writes", groups="eu"),
         tr("plan.down", node="n1"): tr("plan.no-writes", groups="us and eu"),
     }  # fmt: skip
-    assert said("two-rooms", "pb-sync")[tr("plan.cut-between", one="north", other="south")] == tr(
+    assert forecasts("two-rooms", "pb-sync")[tr("plan.cut-between", one="north", other="south")] == tr(
         "plan.no-writes", groups="north and south"
     )
-    assert said("odd-one-out", "majority") == {
+    assert forecasts("odd-one-out", "majority") == {
         tr("plan.cut-off", region=zone): tr("plan.unanswered", groups=zone, count=1) for zone in "abc"
     }
-    assert said("odd-one-out", "pb-semi")[tr("plan.down", node="n1")] == tr("plan.nobody")
+    assert forecasts("odd-one-out", "pb-semi")[tr("plan.down", node="n1")] == tr("plan.nobody")

@@ -70,9 +70,9 @@ def test_a_fault_is_on_the_map_and_in_the_headline(fault: str) -> None:
 
     shift = level("raft", faults=(f"at: 5s, {fault}",), rates=("10/s", "4/s"))
     run_level(shift, strategy="it", hooks=[(5_700_000, look)], until_us=5_700_000)
-    on_map, said = SHOWN[fault]
+    on_map, expected = SHOWN[fault]
     assert on_map in QuotableText(screens[0]), screens[0]
-    assert said in QuotableText(screens[0]), screens[0]
+    assert expected in QuotableText(screens[0]), screens[0]
 
 
 def screen_with(*faults: str) -> QuotableText:

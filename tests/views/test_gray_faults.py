@@ -63,10 +63,10 @@ def test_digest_is_the_same_on_both_kernels_and_for_any_step_size(offer: str) ->
 @pytest.mark.slow
 def test_fault_ends_are_logged_and_faults_without_effect_are_not() -> None:
     session, _ = played("majority", "stepped", 1)
-    told = [line.text for line in session.log.lines]
-    assert tr("faults.slow-over", target="n3 and n5", count=2) in told
-    assert tr("faults.crash-over", target="n4 and n5", count=2) in told
-    assert quote("console.fault-failed") not in told
+    lines = [line.text for line in session.log.lines]
+    assert tr("faults.slow-over", target="n3 and n5", count=2) in lines
+    assert tr("faults.crash-over", target="n4 and n5", count=2) in lines
+    assert quote("console.fault-failed") not in lines
 
 
 @pytest.mark.slow
@@ -94,7 +94,7 @@ def test_slow_node_is_shown_on_the_map_and_timeline() -> None:
 
 
 @pytest.mark.parametrize(
-    ("was", "now", "told"),
+    ("was", "now", "expected"),
     [
         ("slow: n3, factor: 20", "slow: n3", "32:24: faults[0].slow: "
          + quote("errors.is-not-at-all", expected=quote("faults.does-nothing")) + " — "
@@ -126,17 +126,17 @@ def test_slow_node_is_shown_on_the_map_and_timeline() -> None:
          + quote("errors.is-not-at-all", expected=quote("loader.one-speed"))),
     ],
 )  # fmt: skip
-def test_invalid_fault_is_reported_with_its_position(was: str, now: str, told: Quote) -> None:
+def test_invalid_fault_is_reported_with_its_position(was: str, now: str, expected: Quote) -> None:
     assert was in TEXT
     with pytest.raises(BadInput) as refused:
         load_text(TEXT.replace(was, now, 1), "brown-night.yaml")
     (problem,) = refused.value.problems
-    assert QuotableText(problem).startswith("brown-night.yaml:" + told)
+    assert QuotableText(problem).startswith("brown-night.yaml:" + expected)
 
 
-@pytest.mark.parametrize(("built", "unseen", "told"), [(True, "", 1), (True, ", unseen: 9s", 0), (False, "", 0)])
-def test_fault_without_effect_is_reported_only_in_the_playground(built, unseen, told):
+@pytest.mark.parametrize(("built", "unseen", "expected"), [(True, "", 1), (True, ", unseen: 9s", 0), (False, "", 0)])
+def test_fault_without_effect_is_reported_only_in_the_playground(built, unseen, expected):
     shift = level("raft", faults=("at: 1s, crash: n2, for: 9s, unseen: 9s", f"at: 2s, transfer: n2{unseen}"))
     seen = build_shift_view(run_until(with_unlimited_moves(shift) if built else shift, 3 * S))
-    assert sum(quote("console.fault-failed") in QuotableText(line.text) for line in seen.log) == told
+    assert sum(quote("console.fault-failed") in QuotableText(line.text) for line in seen.log) == expected
     assert built or not seen.faults

@@ -19,16 +19,16 @@ S = 1_000_000
 BLIND = find_level("your-monitor-is-lying")  # the cause of its own night
 
 
-def said(level, second, *moves):
+def headline_at(level, second, *moves):
     return QuotableText(build_shift_view(run_until(level, int(second * S), moves=moves)).headline.sentence)
 
 
 def test_overload_refusals_are_named_in_fog():
-    assert quote("reasons.overloaded", node="n2") in said(BLIND, 33, "page 1 + 3s route tower n2")
+    assert quote("reasons.overloaded", node="n2") in headline_at(BLIND, 33, "page 1 + 3s route tower n2")
 
 
 def test_full_disk_is_not_named_in_fog_without_a_probe():
-    sentence = said(BLIND, 44)
+    sentence = headline_at(BLIND, 44)
     assert quote("headline.failed") in sentence
     assert "disk" not in sentence
 
@@ -36,9 +36,9 @@ def test_full_disk_is_not_named_in_fog_without_a_probe():
 @pytest.mark.slow
 def test_headline_says_that_clients_still_use_the_old_primary_after_a_promotion():
     moves = "44s repair n3", "47s promote n3"
-    assert quote("headline.still-asks") not in said(BLIND, 48, *moves)
-    assert quote("headline.still-asks", group="HALL", node="n1") in said(BLIND, 51, *moves)
-    assert quote("headline.still-asks") not in said(BLIND, 51, *moves, "47s route hall n3")
+    assert quote("headline.still-asks") not in headline_at(BLIND, 48, *moves)
+    assert quote("headline.still-asks", group="HALL", node="n1") in headline_at(BLIND, 51, *moves)
+    assert quote("headline.still-asks") not in headline_at(BLIND, 51, *moves, "47s route hall n3")
 
 
 def test_headline_says_that_clients_still_use_the_old_primary_after_its_restart():

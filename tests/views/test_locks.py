@@ -172,9 +172,9 @@ def test_resource_outage_lowers_every_bound_and_blames_no_replica() -> None:
     away = [op for op in operations(run, "work") if 8 * S <= op.at < 13 * S]
     offered, within_reach = run.result.uptime.offered, run.result.uptime.ceilings
     assert set(astuple(within_reach)) == {(offered - len(away)) / offered}
-    said = {cause.sentence for cause in run.result.refusals if cause.ceiling == "nobody"}
+    sentences = {cause.sentence for cause in run.result.refusals if cause.ceiling == "nobody"}
     late = tr("refusals.late-once", took=808, promised=500)  # asked for just before r1 was back
-    assert said == {
+    assert sentences == {
         tr("refusals.unanswered", subject=tr_term("jobs"), nodes="r1"),
         tr("refusals.had", subject=tr_term("jobs"), why=tr_reason("no lock in time")),
         late,

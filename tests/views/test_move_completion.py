@@ -16,8 +16,8 @@ CUT = "at: 1s, for: 3s, cut: n5 | *"
 SWAPPED, UNFINISHED = quote("console.repair-swapped", node="n5"), quote("console.move-unfinished")
 
 
-def when(session: Session, said: Quote) -> list[int]:
-    return [line.at for line in build_shift_view(session).log if said in QuotableText(line.text)]
+def when(session: Session, phrase: Quote) -> list[int]:
+    return [line.at for line in build_shift_view(session).log if phrase in QuotableText(line.text)]
 
 
 @pytest.mark.parametrize(
@@ -97,18 +97,18 @@ def test_repaired_replica_shows_no_lag_for_overwritten_writes():
 def test_repair_is_not_reported_finished_after_the_node_is_wiped():
     cut, wipe = "at: 1s, for: 6s, cut: 'n2 -/> *'", "at: 4s, for: 1s, crash: n1, disk: wipe"
     swapped = quote("console.repair-swapped")
-    told = [
+    lines = [
         bool(when(run_until(level("crdt", faults=faults), 12 * S, moves=["2s repair n1"]), swapped))
         for faults in ((cut,), (cut, wipe))
     ]
-    assert told == [True, False]
+    assert lines == [True, False]
 
 
 def test_repair_report_ignores_wiped_writes_and_does_not_reveal_an_unseen_crash():
-    def told(*faults):
+    def is_reported(*faults):
         session = run_until(level("crdt", "cart", faults=faults), 12 * S, moves=["4s repair n1"])
         return [bool(when(session, quote(f"console.repair-{how}", node="n1"))) for how in ("not-out", "out")]
 
-    assert told("at: 1s, cut: n1 n2 | n3 n4 n5", "at: 6s, crash: n2, unseen: 1m") == [False, True]
+    assert is_reported("at: 1s, cut: n1 n2 | n3 n4 n5", "at: 6s, crash: n2, unseen: 1m") == [False, True]
     alone = "at: 1s, cut: n1 | n2 n3 n4 n5", "at: 1s, cut: c:us -/- n1"
-    assert told(*alone, "at: 2s, for: 1s, crash: n1, disk: wipe") == [False, False]
+    assert is_reported(*alone, "at: 2s, for: 1s, crash: n1, disk: wipe") == [False, False]

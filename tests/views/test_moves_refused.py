@@ -130,10 +130,10 @@ def test_failed_move_has_no_effect() -> None:
     ],
 )
 def test_no_op_move_is_refused_at_once_and_leaves_the_digest_unchanged(strategy: str, move: str, why: str) -> None:
-    said: list[MoveResponse] = []
+    responses: list[MoveResponse] = []
     shift = level(strategy)
-    asked = run_until(shift, 3 * S, hooks=[(2 * S, lambda session: said.append(session.submit(move)))])
-    assert [(answer.accepted, answer.why) for answer in said] == [(False, why)]
+    asked = run_until(shift, 3 * S, hooks=[(2 * S, lambda session: responses.append(session.submit(move)))])
+    assert [(answer.accepted, answer.why) for answer in responses] == [(False, why)]
     assert asked.timeline.trace.digest == run_until(shift, 3 * S).timeline.trace.digest
 
 

@@ -187,10 +187,10 @@ def test_recovery_is_not_announced_if_an_unseen_fault_takes_over(first: str, the
     assert not pager(f"{ends}, {{at: 4s, unseen: 9s, {then}}}", 5)
 
 
-@pytest.mark.parametrize(("page", "told"), [("1s", 1), ("10m", 0)])
-def test_link_recovery_is_announced_once_and_only_after_a_page(page: str, told: int) -> None:
+@pytest.mark.parametrize(("page", "expected"), [("1s", 1), ("10m", 0)])
+def test_link_recovery_is_announced_once_and_only_after_a_page(page: str, expected: int) -> None:
     link = f"link: n3 <-> *, delay: 20ms, page: {page}"
-    assert len(pager(f"{{at: 1s, for: 3s, {link}}}, {{at: 2s, for: 2s, {link}}}", 5)) == told
+    assert len(pager(f"{{at: 1s, for: 3s, {link}}}, {{at: 2s, for: 2s, {link}}}", 5)) == expected
 
 
 # ── what cannot be seen
@@ -206,18 +206,18 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
     for second, hides in ((1, False), (5, True), (7, True), (10, False)):
         session = run_until(shift, second * S)
         run: Any = SimpleNamespace(pause_reason=AutoPause(default_options()).check_page(session), session=session)
-        told = _paused_headline(build_shift_view(session), run, brief=True)
-        assert (tr("game.not-on-the-map") in told.sentence) is hides
-        assert any(cap.label == "probe" for cap in told.suggestions) is hides
+        headline = _paused_headline(build_shift_view(session), run, brief=True)
+        assert (tr("game.not-on-the-map") in headline.sentence) is hides
+        assert any(cap.label == "probe" for cap in headline.suggestions) is hides
 
 
 def test_resume_key_hint_is_the_last_to_be_dropped_for_a_long_page() -> None:
     session = run_until(small("{at: 1s, cut: n2 | n3, unseen: 4s}", WRITES), 2 * S)
     run: Any = SimpleNamespace(pause_reason=SimpleNamespace(kind="page", message="Smoke. " * 17), session=session)
     seen = build_shift_view(session)
-    told = _paused_headline(seen, run, brief=True)
-    assert len(told.suggestions) == 2
-    banner = draw_shift((80, 24), seen, RenderState(headline=told)).text().splitlines()[3]
+    headline = _paused_headline(seen, run, brief=True)
+    assert len(headline.suggestions) == 2
+    banner = draw_shift((80, 24), seen, RenderState(headline=headline)).text().splitlines()[3]
     assert tr("keys.resume") in banner
     assert "probe" not in banner
 
@@ -267,25 +267,25 @@ def test_third_star_range_narrows_only_by_what_the_player_has_seen(faults, more,
 
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     session = run_until(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
-    told = [line.text for line in session.log.lines if line.kind == "you"]
+    lines = [line.text for line in session.log.lines if line.kind == "you"]
     begun, ended = tr("console.repair-begun", text="repair n3"), quote("console.repair-caught-up", node="n3")
-    assert told == [tr("strategies.pb-repair-full", node="n2"), begun, ended]
+    assert lines == [tr("strategies.pb-repair-full", node="n2"), begun, ended]
 
 
 @pytest.mark.parametrize(
-    ("fault", "told"),
+    ("fault", "expected"),
     [
         ("cut: n1 | *", "console.repair-alone"),
         ("crash: n3", "console.repair-partly"),
         ("cut: n1 | *, unseen: 9s", "console.repair-begun"),
     ],
 )
-def test_repair_reports_the_peers_that_it_is_known_not_to_reach(fault: str, told: str) -> None:
+def test_repair_reports_the_peers_that_it_is_known_not_to_reach(fault: str, expected: str) -> None:
     shift = small(
         f"{{at: 2500ms, {fault}}}", ONE % ("crdt: {}", "kind: counter, add: 70%, read: 30%, keys: 2", "no-lost-writes")
     )
     line = next(line for line in run_until(shift, 4 * S, moves=["2s repair n1"]).log.lines if line.kind == "you")
-    assert quote(told) in QuotableText(line.text)
+    assert quote(expected) in QuotableText(line.text)
 
 
 @pytest.mark.parametrize("way", [[], ["1s route a n2"]])

@@ -118,12 +118,12 @@ def test_anomaly_is_explained_by_the_leader_of_its_own_product() -> None:
     text = LED.replace("crdt: {}", "raft: {leader: n3}").replace("crash: WORD", "cut: n1 | n2")
     session = run_level(load_text(text), until_us=5_100_000).session
     for session.shown in range(3):
-        said = [service.judge.explain("n1", session.now) for service in session.services]
-        assert [quote("faults.cut-from-cause", leader="n2") in QuotableText(why) for why in said] == [
+        explanations = [service.judge.explain("n1", session.now) for service in session.services]
+        assert [quote("faults.cut-from-cause", leader="n2") in QuotableText(why) for why in explanations] == [
             False,
             True,
             False,
-        ], said
+        ], explanations
 
 
 @pytest.mark.slow

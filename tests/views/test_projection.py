@@ -91,12 +91,12 @@ def _compare(session: Session, asked: TimedMoves, early: RunKeeper, exact: RunKe
         run_stepped(session.advance(at))
         session.judge.meters.update(at)
         live = session.judge.meters.tally
-        said = early.follow(until(asked, at - LATE_US), at - LATE_US, project_run).products[0].on(live)
+        projected = early.follow(until(asked, at - LATE_US), at - LATE_US, project_run).products[0].on(live)
         came = exact.follow(until(asked, at), at, project_run).products[0].on(live)
-        truth, uptime = (abs(half(said) - half(came)) for half in (_truth, _uptime))
+        truth, uptime = (abs(half(projected) - half(came)) for half in (_truth, _uptime))
         assert truth <= 20_000, f"truth at {at} us"
         assert uptime <= 10_000, f"uptime at {at} us"
-        assert said.holds == came.holds or max(truth, uptime) <= 20_000
+        assert projected.holds == came.holds or max(truth, uptime) <= 20_000
 
 
 def _truth(tally: Tally) -> int:

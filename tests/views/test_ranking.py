@@ -96,7 +96,7 @@ def test_excel_csv_in_a_windows_encoding_keeps_its_names(tmp_path: Path) -> None
     table = tmp_path / "form.csv"
     table.write_bytes(f"Zoë;{encode_run(short(), FIRST)}\r\n".encode("cp1252"))
     for meant in (table, tmp_path):
-        assert [(one.said, one.replay.level) for one in load_recordings([str(meant)])] == [("Zoë", "first-cut")]
+        assert [(one.sender, one.replay.level) for one in load_recordings([str(meant)])] == [("Zoë", "first-cut")]
 
 
 def test_xlsx_is_rejected_with_advice_to_export_csv(
@@ -143,8 +143,8 @@ def test_runs_are_ranked_by_score_then_by_fewer_moves() -> None:
 
 
 def test_seed_derived_from_a_name_is_attributed_to_that_player() -> None:
-    def judged(said: str, file: str, seed: str) -> JudgedRecording:
-        return JudgedRecording(Recording(file, BadInput(), said), make_result(seed=seed))
+    def judged(sender: str, file: str, seed: str) -> JudgedRecording:
+        return JudgedRecording(Recording(file, BadInput(), sender), make_result(seed=seed))
 
     bens = seed_from_name("Ben")
     places = rank_recordings(
@@ -154,7 +154,7 @@ def test_seed_derived_from_a_name_is_attributed_to_that_player() -> None:
     assert [ranking_row(place)[-2] for place in places] == ["ben", "ben", ""]
     forms = ["2026-12-20 21:03,Ada Lovelace,4b", "[21:04] Ben", "20.12.26, 21:05 - Jean-Luc"]
     nights = [seed_from_name(name) for name in ("ada lovelace", "ben", "jean-luc")]
-    places = rank_recordings([judged(said, "form.csv", night) for said, night in zip(forms, nights, strict=True)])
+    places = rank_recordings([judged(sender, "form.csv", night) for sender, night in zip(forms, nights, strict=True)])
     assert [place.night_of for place in places] == ["Ada Lovelace", "Ben", "Jean-Luc"]
 
 
@@ -163,8 +163,8 @@ def test_names_are_escaped_in_html_and_on_the_terminal(tmp_path: Path, capsys: p
     chat.write_text(f"<script>alert(1)</script>\x1b[31m: {encode_run(short(us=20_000), FIRST)}", encoding="utf-8")
     assert run(["rank", str(chat), "--html", str(page)]) == 0
     assert "<script>" not in page.read_text()
-    said = capsys.readouterr()
-    assert "\x1b" not in said.out + said.err
+    output = capsys.readouterr()
+    assert "\x1b" not in output.out + output.err
 
 
 def test_undecidable_run_exits_3_and_no_runs_exits_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -286,6 +286,6 @@ def test_ctrl_c_ranks_the_finished_runs(
 
     monkeypatch.setattr(ranking, "judge_recording", judge)
     assert run(["rank", str(evening), "--jobs", "1"]) == 130
-    said = capsys.readouterr()
-    assert "700" in said.out
-    assert said.err == tr("cli.rank-interrupted", done=1, count=6) + "\n"
+    output = capsys.readouterr()
+    assert "700" in output.out
+    assert output.err == tr("cli.rank-interrupted", done=1, count=6) + "\n"

@@ -30,14 +30,14 @@ def changed(*faults: str, **cluster: object) -> Level:
 
 def asked(level: Level, move: str, *before: str) -> tuple[MoveResponse, MovePreview | None]:
     """Return the response and the preview for a move that follows the moves in `before`."""
-    said: list[tuple[MoveResponse, MovePreview | None]] = []
+    responses: list[tuple[MoveResponse, MovePreview | None]] = []
 
     def ask(session: Session) -> None:
         fact = tried_preview(session, move)
-        said.append((session.submit(move), fact))
+        responses.append((session.submit(move), fact))
 
     run_level(level, moves=before, until_us=10 * S, hooks=[(9 * S, ask)])
-    return said[0]
+    return responses[0]
 
 
 @pytest.mark.slow

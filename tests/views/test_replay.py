@@ -248,19 +248,19 @@ def bad(text: str) -> str:
     """Return the error for a rejected text."""
     with pytest.raises(BadInput) as refused:
         parse_replay(text, "mine")
-    said = QuotableText(refused.value)
-    assert re.fullmatch(r"[\n\x20-\x7e—…]*", said), "nothing of a replay is printed raw"
-    assert len(said) < 4_000
-    return said
+    wording = QuotableText(refused.value)
+    assert re.fullmatch(r"[\n\x20-\x7e—…]*", wording), "nothing of a replay is printed raw"
+    assert len(wording) < 4_000
+    return wording
 
 
 @pytest.mark.parametrize(
     "rubbish", ["", "\n", "PK\x03\x04", "\x1b[2J\x1b]0;gone\x07", "{}", "capgame: 1\nid: first-cut"]
 )
 def test_non_replay_error_says_how_a_replay_starts(rubbish: str) -> None:
-    said = bad(rubbish)
-    assert said.startswith("mine:1: file: ")
-    assert quote("records.replay-advice", magic="capgame replay", format=1) in said
+    error_text = bad(rubbish)
+    assert error_text.startswith("mine:1: file: ")
+    assert quote("records.replay-advice", magic="capgame replay", format=1) in error_text
 
 
 def test_truncated_replay_is_rejected_at_any_length(text: str) -> None:
@@ -288,8 +288,8 @@ def test_number_of_reported_problems_is_limited(text: str) -> None:
 
 @pytest.mark.parametrize("character", ["\0", "\x1b", "\t", "\x85", "\u202e", "é", "\ud800", "\r"])
 def test_non_ascii_or_control_character_is_reported_with_its_line(text: str, character: str) -> None:
-    said = bad(text.replace("seed: KIWI", f"seed: KI{character}WI"))
-    assert said == "mine:6: character: " + is_not(f"U+{ord(character):04X}", "records.ascii") + " — " + tr(
+    error_text = bad(text.replace("seed: KIWI", f"seed: KI{character}WI"))
+    assert error_text == "mine:6: character: " + is_not(f"U+{ord(character):04X}", "records.ascii") + " — " + tr(
         "records.copy-advice"
     )
 
@@ -347,8 +347,8 @@ def test_crlf_line_endings_are_accepted(text: str) -> None:
 
 
 def test_all_problems_are_reported_at_once(text: str) -> None:
-    said = bad(text.replace("outcome: won", "outcome: glory").replace("seed: KIWI", "sead: KIWI"))
-    assert [line.split(": ")[:2] for line in said.split("\n")] == [["mine:6", "key"], ["mine:10", "outcome"]]
+    error_text = bad(text.replace("outcome: won", "outcome: glory").replace("seed: KIWI", "sead: KIWI"))
+    assert [line.split(": ")[:2] for line in error_text.split("\n")] == [["mine:6", "key"], ["mine:10", "outcome"]]
 
 
 @pytest.mark.parametrize(

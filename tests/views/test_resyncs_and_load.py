@@ -63,9 +63,9 @@ def test_repair_jumps_the_resync_queue_as_its_preview_says():
 
 
 def test_headline_names_resyncing_and_waiting_replicas():
-    said = QuotableText(build_shift_view(run_until(COPIES, PAGE + 7 * S, moves=RECOVERY)).headline.sentence)
-    assert quote("trouble.resyncing", count=1) in said
-    assert quote("trouble.resync-waiting", count=3) in said
+    text = QuotableText(build_shift_view(run_until(COPIES, PAGE + 7 * S, moves=RECOVERY)).headline.sentence)
+    assert quote("trouble.resyncing", count=1) in text
+    assert quote("trouble.resync-waiting", count=3) in text
 
 
 def test_replicas_that_came_back_with_their_data_are_not_resyncing():
@@ -78,16 +78,16 @@ def found(at, moves):
 
 
 def test_probe_of_an_overloaded_primary_separates_requests_retries_and_resyncs():
-    said = found(PAGE + 3 * S, ["page 1 + 2s probe n1"])
+    report = found(PAGE + 3 * S, ["page 1 + 2s probe n1"])
     for part in ("new", "retries", "resyncs"):
-        assert quote(f"trouble.load-{part}") in said
-    assert quote("trouble.load-other") not in said
+        assert quote(f"trouble.load-{part}") in report
+    assert quote("trouble.load-other") not in report
 
 
 def test_a_probe_of_a_calm_primary_finds_the_background_job_and_no_retries():
-    said = found(39 * S, [*RECOVERY[:2], "38s probe n1"])
-    assert quote("trouble.load-other", count=22) in said
-    assert quote("trouble.load-retries") not in said
+    report = found(39 * S, [*RECOVERY[:2], "38s probe n1"])
+    assert quote("trouble.load-other", count=22) in report
+    assert quote("trouble.load-retries") not in report
 
 
 @pytest.mark.slow
@@ -106,11 +106,11 @@ def test_probe_of_a_replica_reports_its_resync():
 
 def test_probe_does_not_call_a_backup_healthy_that_is_saturated_by_replication():
     """Its queue is full one moment and nearly full the next, so the map's mark comes and goes."""
-    said = {}
+    reports = {}
 
     def look(session):
         node = next(node for node in build_shift_view(session).nodes if node.name == "n4")
-        said[node.state] = QuotableText(describe_probe(session.service, "n4", session.nemesis.active))
+        reports[node.state] = QuotableText(describe_probe(session.service, "n4", session.nemesis.active))
 
     hooks = [(34 * S + step * S // 4, look) for step in range(12)]
     session = run_until(
@@ -120,8 +120,8 @@ def test_probe_does_not_call_a_backup_healthy_that_is_saturated_by_replication()
         moves=["page 1 + 1s restart n1", "36s probe n4"],
         hooks=hooks,
     )
-    assert tr("console.is-busy") in said["slow"]
-    assert quote("console.is-behind-with-work") in said["ok"]
+    assert tr("console.is-busy") in reports["slow"]
+    assert quote("console.is-behind-with-work") in reports["ok"]
     assert quote("trouble.load-peers") in QuotableText(build_shift_view(session).nodes[3].load_parts)
 
 

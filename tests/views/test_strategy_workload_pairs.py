@@ -88,7 +88,7 @@ def test_kernels_give_equal_results_for_each_pair(pair: str) -> None:
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_strategy_answers_every_supported_workload_and_a_valid_no_counts_as_served(strategy: str) -> None:
     """Any answer in time counts towards uptime. Each workload gives a different digest."""
-    digests, said = [], set()
+    digests, sentences = [], set()
     for workload in (workload for one, workload in PLAYED if one == strategy):
         run = run_level(level_of(strategy, workload))
         offered = run.session.judge.offered
@@ -98,9 +98,9 @@ def test_strategy_answers_every_supported_workload_and_a_valid_no_counts_as_serv
         assert noes <= TRUTHFUL.get(workload, set())
         assert run.result.uptime.value == pytest.approx(sum(op.in_time for op in answered) / len(offered), abs=1e-4)
         digests.append(run.result.digest)
-        said |= noes
+        sentences |= noes
     assert len(set(digests)) == len(digests)
-    assert strategy != "raft" or said == set().union(*TRUTHFUL.values())
+    assert strategy != "raft" or sentences == set().union(*TRUTHFUL.values())
 
 
 @pytest.mark.parametrize(("strategy", "workload"), sorted(REFUSED), ids=map("-".join, sorted(REFUSED)))

@@ -41,7 +41,7 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 @cache
-def told(level: str, *moves: str, strategy: str = "") -> PostmortemSummary:
+def summary_of(level: str, *moves: str, strategy: str = "") -> PostmortemSummary:
     return summarize_run(find_level(level), run_level(find_level(level), strategy=strategy, moves=moves))
 
 
@@ -55,7 +55,7 @@ def last_seat() -> Level:
 @pytest.mark.slow
 def test_move_that_caused_the_loss_is_named_first() -> None:
     """With its mechanism, and the score without it."""
-    lines = told("two-rooms", "19s promote n2")
+    lines = summary_of("two-rooms", "19s promote n2")
     alone = run_level(find_level("two-rooms")).result.score
     assert lines.happened == (
         tr("summary.move-led", move=tr("summary.move-at", move="promote n2", at="0:19"))
@@ -77,7 +77,7 @@ def test_move_that_caused_the_loss_is_named_first() -> None:
 
 @pytest.mark.slow
 def test_broken_contract_is_named_first_with_the_move_that_broke_it() -> None:
-    lines = told("the-leap", "page 1 + 5s force c5")
+    lines = summary_of("the-leap", "page 1 + 5s force c5")
     assert lines.happened == tr("summary.move-led", move=tr("summary.move-at", move="force c5", at="0:16")) + " " + tr(
         "summary.copies-differ"
     )
@@ -85,14 +85,14 @@ def test_broken_contract_is_named_first_with_the_move_that_broke_it() -> None:
 
 @pytest.mark.slow
 def test_no_move_is_blamed_where_the_strategy_cannot_win() -> None:
-    lines = told("first-cut", "16s route us n3", strategy="pb-async")
+    lines = summary_of("first-cut", "16s route us n3", strategy="pb-async")
     assert "Your" not in lines.happened
     assert QuotableText(lines.advice).startswith(quote("advice.another-wins"))
 
 
 def test_idle_loss_names_the_fault_and_the_affected_group() -> None:
     """The advice hints, but names neither the node nor the move."""
-    lines = told("first-cut")
+    lines = summary_of("first-cut")
     assert lines.happened == (
         tr("summary.fault", at="0:12", fault=tr("faults.cut-off-from", side="n3", other="n1 and n2", count=1))
         + " "
@@ -115,22 +115,22 @@ def test_advice_for_an_exhausted_share_names_a_node_with_plenty() -> None:
 @pytest.mark.slow
 def test_the_best_runs_move_is_suggested_if_one_transfer_of_shares_does_not_help() -> None:
     run = run_level(find_level("the-last-seat"), traced=False)
-    said = advice_for_impact(run, narrow_to_worst_interval(run, ranked_impacts(run)[0]))
-    assert not said
+    advice = advice_for_impact(run, narrow_to_worst_interval(run, ranked_impacts(run)[0]))
+    assert not advice
     verb = tr("common.quoted", move="rebalance")
     assert general_advice(find_level("the-last-seat"), run.result) == tr("advice.other-verb", verb=verb)
 
 
 @pytest.mark.slow
 def test_only_an_unwinnable_strategy_gets_advice_to_change_it() -> None:
-    assert told("first-cut", strategy="pb-async").advice == (
+    assert summary_of("first-cut", strategy="pb-async").advice == (
         quote("advice.another-wins")
         + " "
         + quote("advice.low-correctness")
         + " "
         + quote("advice.cannot-win", offer="pb-async")
     )
-    assert quote("advice.another-wins") not in QuotableText(told("odd-one-out", strategy="majority").advice)
+    assert quote("advice.another-wins") not in QuotableText(summary_of("odd-one-out", strategy="majority").advice)
 
 
 @pytest.mark.slow
@@ -151,12 +151,12 @@ def test_fixed_preset_is_not_suggested_as_a_knob_to_change() -> None:
 @pytest.mark.slow
 def test_advice_says_when_the_same_moves_win_with_another_strategy() -> None:
     moves = ("45.5s promote n2", "46s route north n2")
-    assert told("two-rooms", *moves, strategy="pb-sync").advice == tr("advice.same-moves-win")
+    assert summary_of("two-rooms", *moves, strategy="pb-sync").advice == tr("advice.same-moves-win")
 
 
 def test_summary_blames_the_fault_that_caused_the_harm() -> None:
     """It is the second of two, although the first began nearer to the start of the harm."""
-    assert QuotableText(told("two-rooms").happened).startswith(
+    assert QuotableText(summary_of("two-rooms").happened).startswith(
         quote("summary.fault", at="0:46", fault=quote("faults.crash-past", target="n1"))
         + " "
         + quote(
@@ -167,12 +167,12 @@ def test_summary_blames_the_fault_that_caused_the_harm() -> None:
 
 @pytest.mark.slow
 def test_correct_but_late_move_is_called_too_late() -> None:
-    assert told("first-cut", "36s route eu n1").advice == tr("summary.too-late")
+    assert summary_of("first-cut", "36s route eu n1").advice == tr("summary.too-late")
 
 
 @pytest.mark.slow
 def test_win_names_the_moves_that_it_needed() -> None:
-    lines = told("two-rooms", "45.5s promote n2", "46s route north n2")
+    lines = summary_of("two-rooms", "45.5s promote n2", "46s route north n2")
     assert lines.happened == (
         tr("summary.kept")
         + " "
@@ -190,12 +190,12 @@ def test_win_names_the_moves_that_it_needed() -> None:
 
 @pytest.mark.slow
 def test_moves_of_one_second_share_their_time() -> None:
-    assert told("two-rooms", "46.1s promote n2", "46.6s route north n2").happened.count("0:46") == 1
+    assert summary_of("two-rooms", "46.1s promote n2", "46.6s route north n2").happened.count("0:46") == 1
 
 
 @pytest.mark.slow
 def test_cost_sentence_joins_several_groups() -> None:
-    cost = QuotableText(told("two-rooms", "49s promote n2", "50s route north n2").cost)
+    cost = QuotableText(summary_of("two-rooms", "49s promote n2", "50s route north n2").cost)
     assert quote("summary.of-group", group="SOUTH") + " and " + quote("summary.of-next-group", group="NORTH") in cost
 
 
@@ -204,8 +204,8 @@ def test_one_request_short_of_a_star_is_in_the_singular() -> None:
     level, moves = find_level("two-rooms"), ("47s promote n2", "48s route north n2")
     wanted = run_level(level, moves=moves).result.score + 1
     level = load_text(re.sub(r"stars: \[(\d+), \d+\]", rf"stars: [\1, {wanted}]", level.source))
-    said = summarize_run(level, run_level(level, moves=moves)).advice
-    assert said.startswith(tr("summary.star-served", wanted=wanted, stars="★★★", count=1))
+    advice = summarize_run(level, run_level(level, moves=moves)).advice
+    assert advice.startswith(tr("summary.star-served", wanted=wanted, stars="★★★", count=1))
 
 
 @pytest.mark.slow
@@ -215,30 +215,30 @@ def test_prevented_harm_excludes_harm_that_happened_anyway() -> None:
     run, without = (run_level(level, seed="NETA8", moves=made) for made in (moves, moves[1:]))
     (ours, *_), (anyway, prevented) = ranked_impacts(run), ranked_impacts(without)
     assert (ours.description, prevented.kind) == (anyway.description, "eu")
-    said = summarize_run(level, run).prevented
-    assert prevented.description in said
-    assert anyway.description not in said
+    text = summarize_run(level, run).prevented
+    assert prevented.description in text
+    assert anyway.description not in text
 
 
 def test_reduced_harm_is_given_with_both_counts() -> None:
     moves = ("45.5s promote n2", "46s route north n2")
     own = next(it.count for it in ranked_impacts(run_level(find_level("two-rooms"), moves=moves)) if it.kind == "north")
-    assert quote("summary.against-yours", count=own) in QuotableText(told("two-rooms", *moves).prevented)
+    assert quote("summary.against-yours", count=own) in QuotableText(summary_of("two-rooms", *moves).prevented)
 
 
 def test_prevented_harm_can_be_only_a_broken_contract() -> None:
     calm = run_level(replace(find_level("two-rooms"), faults=(), duration_us=5_000_000))
     lost = replace(calm, result=replace(calm.result, outcome=RunOutcome.LOST, contracts={"no-split-brain": "broken"}))
-    told = QuotableText(
+    text = QuotableText(
         _describe_prevented_harm(calm, RootCause(move=MoveResult(0, "fence n1", "done", ""), counterfactual=lost))
     )
-    assert told.startswith(quote("summary.without-move", move="fence n1", story=quote("causes.broke.no-split-brain")))
+    assert text.startswith(quote("summary.without-move", move="fence n1", story=quote("causes.broke.no-split-brain")))
 
 
 @pytest.mark.slow
 def test_three_star_summary_gives_the_gap_to_the_best_run() -> None:
     """Moves without effect still count as moves."""
-    lines = told("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
+    lines = summary_of("two-rooms", "45.5s promote n2", "46s route north n2", "70s freeze n2", "71s thaw n2")
     assert lines.advice == join_sentences(
         tr("verdict.behind-the-best", count=10),
         tr("verdict.the-best-has", what=tr("verdict.more-served", count=6)),
@@ -295,7 +295,7 @@ def test_each_cost_has_its_own_sentence() -> None:
     wrong = next(
         it for it in ranked_impacts(run_level(find_level("two-rooms"), moves=["19s promote n2"])) if it.is_wrong_answer
     )
-    assert told("two-rooms", "19s promote n2").cost.startswith(f"{wrong.description}. ")
+    assert summary_of("two-rooms", "19s promote n2").cost.startswith(f"{wrong.description}. ")
 
 
 @pytest.mark.slow
@@ -366,7 +366,7 @@ def test_comparison_names_a_move_kind_that_only_the_best_run_makes() -> None:
 
 
 def test_comparison_says_sooner_where_earlier_moves_gain() -> None:
-    lines = told("two-rooms", "49s promote n2", "50s route north n2")
+    lines = summary_of("two-rooms", "49s promote n2", "50s route north n2")
     moves = join_names([tr("common.quoted", move=move) for move in ("promote n2", "route north n2")])
     assert quote("verdict.sooner", moves=moves, at="0:49", count=3) in QuotableText(lines.advice)
 
@@ -379,9 +379,9 @@ def test_comparison_does_not_say_sooner_if_the_amount_mattered() -> None:
         run_level(level, seed="NETA8", moves=(f"{at} rebalance n3 n2 {seats}",), traced=False)
         for at, seats in (("32s", 140), ("35s", 100))
     )
-    said = QuotableText(compare_with_best(level, run.result, best.result))
-    assert quote("verdict.other-values", moves=tr("common.quoted", move="rebalance n3 n2")) in said
-    assert quote("verdict.sooner") not in said
+    text = QuotableText(compare_with_best(level, run.result, best.result))
+    assert quote("verdict.other-values", moves=tr("common.quoted", move="rebalance n3 n2")) in text
+    assert quote("verdict.sooner") not in text
 
 
 def test_comparison_does_not_say_sooner_if_the_first_move_was_timely_but_wrong() -> None:
@@ -403,7 +403,7 @@ PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-roo
 def test_every_play_gets_three_short_summary_lines(name: str) -> None:
     """After a loss, the advice is a question or a direction, not only a fact."""
     level, play = PLAYS[name]
-    lines = told(level, *play.moves, strategy=play.strategy)
+    lines = summary_of(level, *play.moves, strategy=play.strategy)
     for line in (lines.happened, lines.cost, lines.advice):
         assert line.endswith((".", "?"))
         assert len(line) < 4 * 72, line

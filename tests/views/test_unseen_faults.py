@@ -97,33 +97,33 @@ def with_more(*faults):
 
 def test_probe_reports_the_worst_first_and_omits_the_delay_of_a_cut_link():
     faults = with_more("link: n1 <-> n2, delay: 300ms", 'link: "c:b -> n1", loss: 15%', "cut: n1 | *")
-    ((_, said),) = at(5, faults, "4s probe n1").cluster.news
+    ((_, report),) = at(5, faults, "4s probe n1").cluster.news
     cut_off = tr("faults.found-cut-off", peers="n2 and n3", count=2)
     loss = tr("faults.figure-loss", percent=15)
     bad = tr("faults.found-bad-link", peers=tr("faults.customers", group="b"), count=1, figures=loss)
     role = tr_term(build_shift_view(at(5, faults)).nodes[0].role)
-    assert said.startswith(tr("console.seen-up", node="n1", role=role, trouble=f"{cut_off}; {bad}"))
+    assert report.startswith(tr("console.seen-up", node="n1", role=role, trouble=f"{cut_off}; {bad}"))
 
 
 def test_probe_reports_each_link_with_its_own_measurements():
     faults = with_more("link: n2 -> n1, delay: 7s", "link: n2 <-> n3, delay: 150ms, loss: 10%")
-    ((_, said),) = at(5, faults, "4s probe n2").cluster.news
+    ((_, report),) = at(5, faults, "4s probe n2").cluster.news
     far, near = (tr("faults.figure-trip", time=time) for time in ("7,010 ms", "302 ms"))
     lossy = join_names([near, tr("faults.figure-loss", percent=19)], "")
-    assert tr("faults.found-slow-link", peers="n1", count=1, figures=far) in said
-    assert tr("faults.found-slow-link", peers="n3", count=1, figures=lossy) in said
+    assert tr("faults.found-slow-link", peers="n1", count=1, figures=far) in report
+    assert tr("faults.found-slow-link", peers="n3", count=1, figures=lossy) in report
 
 
 def test_equally_degraded_links_share_a_clause_in_cluster_order():
     faults = with_more("link: n2 <-> n3, delay: 100ms", "link: n2 <-> n1, delay: 100ms")
-    ((_, said),) = at(5, faults, "4s probe n2").cluster.news
+    ((_, report),) = at(5, faults, "4s probe n2").cluster.news
     trips = tr("faults.figure-trip", time="202–210 ms")
-    assert tr("faults.found-slow-link", peers="n1 and n3", count=2, figures=trips) in said
+    assert tr("faults.found-slow-link", peers="n1 and n3", count=2, figures=trips) in report
 
 
 def test_probe_lists_nodes_before_clients():
-    ((_, said),) = at(5, "cut: a | b", "4s probe n1").cluster.news
-    assert f"n2, n3 and {tr('faults.customers', group='b')}" in said
+    ((_, report),) = at(5, "cut: a | b", "4s probe n1").cluster.news
+    assert f"n2, n3 and {tr('faults.customers', group='b')}" in report
 
 
 def test_faults_that_together_slow_every_link_share_one_label():
@@ -170,10 +170,10 @@ def test_finding_does_not_pause_while_everybody_is_served():
     assert session.log.lines[-1].text == quote("console.found")
 
 
-@pytest.mark.parametrize(("lasts", "told"), [("3s", False), ("7s", True)])
-def test_fault_end_is_reported_only_if_the_fault_was_found(lasts, told):
+@pytest.mark.parametrize(("lasts", "expected"), [("3s", False), ("7s", True)])
+def test_fault_end_is_reported_only_if_the_fault_was_found(lasts, expected):
     lines = [line.text for line in at(10, f"slow: n1, factor: 2, for: {lasts}").log.lines]
-    assert (tr("faults.slow-over", target="n1", count=1) in lines) is told
+    assert (tr("faults.slow-over", target="n1", count=1) in lines) is expected
 
 
 @pytest.mark.parametrize("fault", [*FAULTS, "link: c:a -> [n2 n3], loss: 5%", "link: n1 <-> *, loss: 5%"])
@@ -315,8 +315,8 @@ def test_unneeded_clock_move_costs_attention_if_refunds_are_off(refund, left):
 @pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.startswith(("cut", "link", "clock"))])
 def test_probe_also_reports_visible_faults(fault):
     both = f"disk-full: n3}}\n  - {{at: 2s, {fault}"
-    ((_, said),) = at(5, both, "4s probe n1").cluster.news
-    assert FAULTS[fault] in said
+    ((_, report),) = at(5, both, "4s probe n1").cluster.news
+    assert FAULTS[fault] in report
 
 
 @pytest.mark.parametrize(
@@ -327,8 +327,8 @@ def test_probe_also_reports_visible_faults(fault):
     ],
 )
 def test_probe_reports_clock_drift_and_offset(drift, finding):
-    ((_, said),) = at(5, f"clock: n1, drift: {drift}", "4s probe n1").cluster.news
-    assert finding in QuotableText(said)
+    ((_, report),) = at(5, f"clock: n1, drift: {drift}", "4s probe n1").cluster.news
+    assert finding in QuotableText(report)
 
 
 def test_probe_and_pager_report_when_clients_can_reach_a_node_again():

@@ -141,13 +141,13 @@ def test_overdrawn_share_has_a_minus_sign_in_its_short_form() -> None:
 
 @pytest.mark.parametrize(("fault", "who"), [("crash: holder", "things.dead"), ("cut: 'c:us | *'", "things.abandoned")])
 def test_only_a_crashed_worker_is_called_dead(fault: str, who: str) -> None:
-    session, told = at(level("raft", "lock", faults=(f"at: 3s, {fault}",)), 2), set()
+    session, seen = at(level("raft", "lock", faults=(f"at: 3s, {fault}",)), 2), set()
     for tenth in range(20, 60):
         run_stepped(session.advance(tenth * S // 10))
         shown = build_shift_view(session).things
         assert shown is not None
-        told |= {id_ for id_ in ("things.dead", "things.abandoned") for row in shown.rows if tr(id_) in row.text}
-    assert told == {who}
+        seen |= {id_ for id_ in ("things.dead", "things.abandoned") for row in shown.rows if tr(id_) in row.text}
+    assert seen == {who}
 
 
 def test_share_in_fog_is_as_last_seen_unless_probed() -> None:

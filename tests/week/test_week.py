@@ -263,8 +263,8 @@ def test_kit_ends_one_matching_trouble_and_is_used_up(kit, trouble, monkeypatch)
     used = night(week, f"use {kit}")
     assert (used.helped, used.cost.damage < by_the_book.cost.damage) == ((kit,), True)
     assert week.copy().results == week.results
-    told = weeks.measure_improvement(week.seed, tuple(week.results), week.results[0]._replace(pick=kit))
-    assert (told.night, told.cost_without) == (1, by_the_book.cost)
+    improvement = weeks.measure_improvement(week.seed, tuple(week.results), week.results[0]._replace(pick=kit))
+    assert (improvement.night, improvement.cost_without) == (1, by_the_book.cost)
     week.begin_night()
     week.advance(week.tonight.first_page_us)
     assert not week.submit(f"use {kit}").accepted
@@ -509,7 +509,7 @@ def test_custom_policy_plays_and_its_output_stays_out_of_the_json(tmp_path, caps
 
 
 @pytest.mark.parametrize(
-    ("source", "said"),
+    ("source", "expected"),
     [
         ("x = 1", quote("week.desk.define-page")),
         ("def page(desk:", "SyntaxError"),
@@ -517,10 +517,10 @@ def test_custom_policy_plays_and_its_output_stays_out_of_the_json(tmp_path, caps
         ("def page(desk):\n    desk.move('promot n2')", "promote"),
     ],
 )
-def test_policy_error_is_explained(source, said, tmp_path, capsys):
+def test_policy_error_is_explained(source, expected, tmp_path, capsys):
     (tmp_path / "mine.py").write_text(source)
     assert run(["week", "--seed", "A", "--policy", str(tmp_path / "mine.py")]) == 2
-    assert said in QuotableText(capsys.readouterr().err)
+    assert expected in QuotableText(capsys.readouterr().err)
 
 
 def test_policy_api_still_supports_the_first_edition():

@@ -70,11 +70,11 @@ def test_same_arrivals_give_the_same_operations(kind: str) -> None:
 @every
 def test_keys_are_uniform_and_only_updates_have_arguments(kind: str) -> None:
     it, found = workload(kind), arrivals_of(kind)
-    told = [(arrival.f, *asked(it, arrival)) for arrival in found]
-    tally = Tally(key for f, key, _ in told if f != "post")
+    operations = [(arrival.f, *asked(it, arrival)) for arrival in found]
+    tally = Tally(key for f, key, _ in operations if f != "post")
     assert set(tally) == {f"{it.letter}{n}" for n in range(4)}
     assert max(tally.values()) < 1.4 * min(tally.values())
-    assert all((argument is None) == (f in READ_OPERATIONS) for f, _, argument in told)
+    assert all((argument is None) == (f in READ_OPERATIONS) for f, _, argument in operations)
 
 
 @every
@@ -125,9 +125,9 @@ def test_counter_adds_are_always_one() -> None:
 )
 def test_generated_values_are_unique_in_a_run(kind: str, f: str) -> None:
     it = workload(kind)
-    told = [asked(it, arrival, process)[1] for process, arrival in enumerate(arrivals_of(kind)) if arrival.f == f]
-    assert len(set(told)) == len(told) > 100
-    assert 0 not in told
+    operations = [asked(it, arrival, process)[1] for process, arrival in enumerate(arrivals_of(kind)) if arrival.f == f]
+    assert len(set(operations)) == len(operations) > 100
+    assert 0 not in operations
 
 
 def test_session_removes_only_cart_items_that_it_has_seen() -> None:
@@ -163,10 +163,10 @@ def test_session_cancels_only_its_own_reservations() -> None:
 
 def test_bank_amounts_cover_exactly_their_range() -> None:
     it = workload("bank")
-    told = [(arrival.f, asked(it, arrival)[1]) for arrival in arrivals_of("bank")]
-    sums = {argument for f, argument in told if f in ("deposit", "withdraw")}
+    operations = [(arrival.f, asked(it, arrival)[1]) for arrival in arrivals_of("bank")]
+    sums = {argument for f, argument in operations if f in ("deposit", "withdraw")}
     assert sums == set(range(5, 21))
-    moved = [argument for f, argument in told if f == "transfer"]
+    moved = [argument for f, argument in operations if f == "transfer"]
     assert {n for _, n in moved} == set(range(5, 21))
     assert {to for to, _ in moved} == {f"k{n}" for n in range(4)}
 

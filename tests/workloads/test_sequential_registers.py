@@ -13,7 +13,7 @@ from capgame.workloads.base import WorkloadConfig
 from capgame.workloads.register import RegisterWorkload
 
 
-def told(*events: tuple[int, str, str, int]) -> tuple[RegisterWorkload, list[Operation], list[object]]:
+def judge_events(*events: tuple[int, str, str, int]) -> tuple[RegisterWorkload, list[Operation], list[object]]:
     """Run (process, f, key, value) operations one after another through the live sequential checker."""
     workload = RegisterWorkload(WorkloadConfig({"keys": 2}, ("us",), {"read": 500_000, "write": 500_000}))
     referee = workload.referee("sequential", no_context)
@@ -33,7 +33,7 @@ FINALS = {"k0": {"n1": 1, "n2": 1}, "k1": {"n1": 2, "n2": 2}}
 
 
 def test_violation_of_sequential_order_is_charged_at_the_end() -> None:
-    workload, operations, live = told(*MISSED)
+    workload, operations, live = judge_events(*MISSED)
     assert live == [None] * 4
     (wrong,) = workload.finish(FinalState(operations, FINALS))
     assert (wrong.kind, wrong.operations) == (AnomalyKind.STALE_READ, (4,))
@@ -42,19 +42,19 @@ def test_violation_of_sequential_order_is_charged_at_the_end() -> None:
 
 def test_anomaly_charged_live_is_not_charged_again_at_the_end() -> None:
     """A session that misses its own write is charged at once, and the rest of the history is sequential."""
-    workload, operations, live = told((1, "write", "k0", 1), (1, "read", "k0", 0))
+    workload, operations, live = judge_events((1, "write", "k0", 1), (1, "read", "k0", 0))
     assert [charge.kind for charge in live if charge] == [AnomalyKind.LOST_OWN_WRITE]
     assert workload.finish(FinalState(operations, {"k0": {"n1": 1}})) == []
 
 
 def test_stale_read_is_allowed_under_sequential_consistency() -> None:
     """Real-time order doesn't matter."""
-    workload, operations, live = told((1, "write", "k0", 1), (2, "read", "k0", 0), (2, "read", "k0", 1))
+    workload, operations, live = judge_events((1, "write", "k0", 1), (2, "read", "k0", 0), (2, "read", "k0", 1))
     assert live == [None] * 3
     assert workload.finish(FinalState(operations, {"k0": {"n1": 1}})) == []
 
 
 def test_causal_model_does_not_require_a_total_order() -> None:
-    workload, operations, _ = told(*MISSED)
+    workload, operations, _ = judge_events(*MISSED)
     workload.referee("causal", no_context)
     assert workload.finish(FinalState(operations, FINALS)) == []
