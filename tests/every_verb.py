@@ -9,6 +9,7 @@ from capgame.game.config import configure_run
 from capgame.game.headless import HeadlessRun, SessionHook, build_move_script, run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
@@ -38,6 +39,44 @@ TUNED = {  # a tunable knob of each strategy, with a value
     "causal": "replication 400ms",
     "escrow": "stand-in-limit 5",
     "chain": "detect 2s",
+}
+
+DONE = "done"
+# An example of each move of a protocol, which is valid in `level`.
+PROTOCOL_MOVES = {
+    "reads": "reads n4 stale",
+    "promote": "promote n2",
+    "transfer": "transfer n2",
+    "reconfigure": "reconfigure n1 n2 n3",
+    "force": "force n1 n2",
+    "repair": "repair n4",
+    "reconcile": "reconcile all lww",
+    "rebalance": "rebalance n1 n4 5",
+}
+
+# The outcome of that example without faults, on each strategy that supports it.
+PROTOCOL_OUTCOMES = {
+    ("raft", "transfer"): DONE,
+    ("raft", "reconfigure"): DONE,
+    ("raft", "force"): DONE,
+    ("raft", "reads"): DONE,
+    ("primary-backup", "promote"): DONE,
+    ("primary-backup", "force"): DONE,
+    ("primary-backup", "repair"): DONE,
+    ("primary-backup", "reads"): DONE,
+    ("primary-backup", "reconcile"): (tr("strategies.pb-say-replay", replay="replay")),
+    ("majority", "reads"): DONE,
+    ("quorum", "repair"): DONE,
+    ("quorum", "reconcile"): tr("strategies.quorum-clocks-agree"),
+    ("quorum", "reads"): DONE,
+    ("crdt", "repair"): DONE,
+    ("crdt", "reconcile"): tr("strategies.crdt-no-concurrent"),
+    ("chain", "reconfigure"): DONE,
+    ("chain", "force"): DONE,
+    ("chain", "reads"): DONE,
+    ("causal", "repair"): DONE,
+    ("escrow", "repair"): DONE,
+    ("escrow", "rebalance"): DONE,
 }
 
 TEXT = """

@@ -14,7 +14,7 @@ from pathlib import Path
 from string import ascii_letters
 
 import pytest
-from every_verb import level, run_until
+from every_verb import PROTOCOL_MOVES, PROTOCOL_OUTCOMES, level, run_until
 from textual.binding import Binding
 
 from capgame.game.operator.handlers import HANDLERS
@@ -91,6 +91,14 @@ def check_schema(verb: Verb) -> Iterator[str]:
         yield "an entry in levels/level.schema.json: rewrite the generated files, as in CONTRIBUTING.md"
 
 
+def check_examples(verb: Verb) -> Iterator[str]:
+    if verb.protocol and verb.name not in PROTOCOL_MOVES:
+        yield "an example in PROTOCOL_MOVES, in tests/every_verb.py"
+    for name, strategy in STRATEGIES.items():
+        if verb.name in strategy.verbs and (name, verb.name) not in PROTOCOL_OUTCOMES:
+            yield f"its outcome on {name} in PROTOCOL_OUTCOMES, in tests/every_verb.py"
+
+
 REQUIREMENTS = (
     check_row,
     check_key,
@@ -99,6 +107,7 @@ REQUIREMENTS = (
     check_preview,
     check_offered_at_a_page,
     check_schema,
+    check_examples,
 )
 
 
@@ -141,7 +150,7 @@ def test_every_missing_part_of_an_incomplete_move_is_listed() -> None:
     missing = "\n".join(missing_parts(row))
     expected = (
         "MoveKind takes_us tr_lazy i18n/display.po zh_CN/display.po terms.marked HANDLERS Machine needs operate "
-        "PREVIEWERS RISKS remedies level.schema.json"
+        "PREVIEWERS RISKS remedies level.schema.json PROTOCOL_MOVES"
     )
     assert [word for word in expected.split() if word not in missing] == []
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import product
 
 import pytest
-from every_verb import TUNED, level, move_status, play
+from every_verb import DONE, PROTOCOL_MOVES, PROTOCOL_OUTCOMES, TUNED, level, move_status, play
 from quotes import QuotableText, quote
 from sampling import sample_cases
 
@@ -13,7 +13,6 @@ from capgame.i18n import tr
 from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
 
-DONE = "done"
 # What an operator does to customers, knobs and machines is done whatever runs there.
 ALIKE = {
     "route": "route eu n1",
@@ -25,42 +24,6 @@ ALIKE = {
     "replace": "replace n5",
 }
 
-# What only strategies can do, with names that fit all of them.
-SPECIAL = {
-    "reads": "reads n4 stale",
-    "promote": "promote n2",
-    "transfer": "transfer n2",
-    "reconfigure": "reconfigure n1 n2 n3",
-    "force": "force n1 n2",
-    "repair": "repair n4",
-    "reconcile": "reconcile all lww",
-    "rebalance": "rebalance n1 n4 5",
-}
-
-# Who knows them, and what comes of it on a good day.
-KNOWN = {
-    ("raft", "transfer"): DONE,
-    ("raft", "reconfigure"): DONE,
-    ("raft", "force"): DONE,
-    ("raft", "reads"): DONE,
-    ("primary-backup", "promote"): DONE,
-    ("primary-backup", "force"): DONE,
-    ("primary-backup", "repair"): DONE,
-    ("primary-backup", "reads"): DONE,
-    ("primary-backup", "reconcile"): (tr("strategies.pb-say-replay", replay="replay")),
-    ("majority", "reads"): DONE,
-    ("quorum", "repair"): DONE,
-    ("quorum", "reconcile"): tr("strategies.quorum-clocks-agree"),
-    ("quorum", "reads"): DONE,
-    ("crdt", "repair"): DONE,
-    ("crdt", "reconcile"): tr("strategies.crdt-no-concurrent"),
-    ("chain", "reconfigure"): DONE,
-    ("chain", "force"): DONE,
-    ("chain", "reads"): DONE,
-    ("causal", "repair"): DONE,
-    ("escrow", "repair"): DONE,
-    ("escrow", "rebalance"): DONE,
-}
 UNDONE = {"freeze n2": "thaw n2", "fence n2": "unfence n2", "drain n2": "undrain n2"}
 WORKLOAD = {"escrow": "tickets"}
 
@@ -85,26 +48,20 @@ def test_tune_changes_the_knob(strategy: str) -> None:
     assert run.session.cluster.knobs[knob] == STRATEGIES[strategy].knobs[knob].parse(text)
 
 
-@pytest.mark.parametrize(("strategy", "verb"), KNOWN)
+@pytest.mark.parametrize(("strategy", "verb"), PROTOCOL_OUTCOMES)
 def test_protocol_move_has_its_expected_outcome(strategy: str, verb: str) -> None:
-    run = play(level(strategy, of(strategy)), f"6s {SPECIAL[verb]}", until_s=12)
-    assert move_status(run) == KNOWN[strategy, verb]
+    run = play(level(strategy, of(strategy)), f"6s {PROTOCOL_MOVES[verb]}", until_s=12)
+    assert move_status(run) == PROTOCOL_OUTCOMES[strategy, verb]
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_move_of_another_protocol_is_refused_at_once(strategy: str) -> None:
-    foreign = [verb for verb in SPECIAL if (strategy, verb) not in KNOWN]
-    run = play(level(strategy, of(strategy)), *(f"1s {SPECIAL[verb]}" for verb in foreign), until_s=1)
+    foreign = [verb for verb in PROTOCOL_MOVES if (strategy, verb) not in PROTOCOL_OUTCOMES]
+    run = play(level(strategy, of(strategy)), *(f"1s {PROTOCOL_MOVES[verb]}" for verb in foreign), until_s=1)
     title = STRATEGIES[strategy].title
     assert [record.why for record in run.session.operator.records] == [
         tr("console.no-such-verb", titles=title, count=1, verb=verb, needs=VERBS[verb].needs) for verb in foreign
     ]
-
-
-def test_cases_cover_every_protocol_move() -> None:
-    declared = {(name, verb) for name, strategy in STRATEGIES.items() for verb in strategy.verbs}
-    assert set(KNOWN) == declared
-    assert set(SPECIAL) == {verb.name for verb in VERBS.values() if verb.protocol}
 
 
 @pytest.mark.parametrize("both", sample_cases(product(STRATEGIES, UNDONE), 6), ids=" ".join)
