@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
+import ast
+from numbers import Number
 from typing import Any
 
 from capgame.i18n import tr
+from capgame.runtime.user_errors import current_user_call
 from capgame.values.units import SECOND_US
 
 SECONDS_BELOW = 100  # no message arrives within this many microseconds
+DURATION_POSITIONS = {"quorum": None, "call": 2, "forward": 2, "sleep": 0, "after": 0}  # by method of `Node`
 
 
 def check_microseconds(name: str, value: Any) -> None:
-    """Raise an error for a duration that is no number, or that looks like seconds.
+    """Raise an error for a duration that is no number, or for a constant that looks like seconds.
 
-    A computed float, such as random jitter, may well be tiny, but it is not as round as one that was typed.
+    A computed duration, such as jitter or the rest of a deadline, may well be tiny.
     """
-    if not isinstance(value, int | float):
+    if not isinstance(value, Number):
         raise TypeError(tr("authoring.not-microseconds", name=name, value=repr(value)))
-    if 0 < value < SECONDS_BELOW and value == round(value, 3):
+    if isinstance(value, int | float) and 0 < value < SECONDS_BELOW and _passes_constant(current_user_call(), name):
         meant = f"{round(value * SECOND_US):_}"
         raise ValueError(tr("authoring.seconds", name=name, value=value, meant=meant))
 
@@ -36,3 +40,18 @@ def not_a_message(value: object) -> TypeError:
 
 def not_a_reply(node: str, value: object) -> TypeError:
     return TypeError(tr("authoring.not-a-reply", node=node, value=repr(value)))
+
+
+def _passes_constant(call: ast.Call | None, name: str) -> bool:
+    """Return whether the call's duration, the parameter `name`, is a literal or a name in capitals."""
+    if call is None or not isinstance(call.func, ast.Attribute) or call.func.attr not in DURATION_POSITIONS:
+        return False
+    arguments = [keyword.value for keyword in call.keywords if keyword.arg == name]
+    if (position := DURATION_POSITIONS[call.func.attr]) is not None:
+        arguments += call.args[position : position + 1]
+    match arguments:
+        case [ast.Constant()]:
+            return True
+        case [ast.Name(id=identifier) | ast.Attribute(attr=identifier)]:
+            return identifier.isupper()
+    return False

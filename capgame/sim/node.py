@@ -257,7 +257,7 @@ class Node:
         self, call: PendingCall, others: Iterable[str], body: Any, within: int
     ) -> dict[str, Any]:
         """Send the request to `others` and wait until the call succeeds, fails or times out."""
-        if type(within) is not int:
+        if type(within) is not int or within < misuse.SECONDS_BELOW:
             misuse.check_microseconds("within", within)
         timeline = self._timeline
         timeline.calls = call_id = timeline.calls + 1

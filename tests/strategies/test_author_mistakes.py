@@ -45,6 +45,12 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
     ("old", "new", "message"),
     [
         (QUORUM, "within=0.5", "seconds"),
+        (QUORUM, "within=5", "seconds"),
+        (
+            VIEW,
+            f"    T = 2\n    async def main(self):\n        await self.call('n5', Done(), self.T)\n{VIEW}",
+            "seconds",
+        ),
         (QUORUM, 'within="500ms"', "not-microseconds"),
         (VIEW, f"    async def main(self):\n        await self.sleep(0.25)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        self.after(2.0, print)\n{VIEW}", "seconds"),
@@ -62,9 +68,15 @@ def test_misusing_the_node_api_says_what_to_write_instead(tmp_path: Path, old: s
     assert quote(f"authoring.{message}") in result.stderr
 
 
-@pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()"])
-def test_a_computed_float_is_accepted_as_a_duration(tmp_path: Path, within: str) -> None:
+@pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()", "len(self.members) / 2", "len(self.members)"])
+def test_a_computed_number_is_accepted_as_a_duration(tmp_path: Path, within: str) -> None:
     assert run_changed(tmp_path, QUORUM, f"within={within}").returncode == 0
+
+
+@pytest.mark.parametrize("duration", ["delay / 2", "delay", "1"])
+def test_a_short_sleep_is_accepted_unless_it_is_a_constant_float(tmp_path: Path, duration: str) -> None:
+    main = f"    async def main(self):\n        delay = 50.0\n        await self.sleep({duration})\n"
+    assert run_changed(tmp_path, VIEW, main + VIEW).returncode == 0
 
 
 @pytest.mark.slow
