@@ -150,3 +150,12 @@ async def test_forms_and_menus_leave_every_node_visible(tmp_path, size):
             assert isinstance(screen, FormScreen) == (key != "A")
             assert {("node", f"n{number}") for number in range(1, 6)} <= targets, key
             await player.press("escape")
+
+
+async def test_only_a_plain_digit_selects_a_compared_run(tmp_path):
+    async with playing(tmp_path, size=SMALL) as player:
+        await begin(player)
+        await player.press("V")
+        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
+        await player.press("2", "²")  # a key of its own on French keyboards
+        assert player.app.screen.rows.index == 2

@@ -189,7 +189,7 @@ class ComparisonScreen(ListScreen):
 
     async def on_key(self, event: events.Key) -> None:
         """A run's digit selects it."""
-        if event.key.isdigit() and 0 < int(event.key) < len(self._candidates):
+        if event.key.isdecimal() and 0 < int(event.key) < len(self._candidates):
             self.rows.highlighted = int(event.key)
 
     def on_option_list_option_highlighted(self) -> None:
