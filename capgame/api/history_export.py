@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import errno
-import os
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,7 +13,7 @@ from capgame.history.events import History
 from capgame.history.recorded import HistoryMetadata
 from capgame.history.write import edn_lines, json_lines
 from capgame.i18n import join_names, tr
-from capgame.runtime.named_files import write_text
+from capgame.runtime.named_files import require_parent_folder, write_text
 
 HistoryWriter = Callable[[History, HistoryMetadata | None], Iterator[str]]
 
@@ -46,8 +44,7 @@ def history_metadata(service: Service) -> HistoryMetadata:
 
 def history_writer(path: str, argument: str) -> HistoryWriter:
     """Return the writer for a file's suffix. Raises BadInput, naming `argument`, also if its folder is missing."""
-    if not Path(path).parent.is_dir():
-        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.ENOENT)))
+    require_parent_folder(path, argument)
     if Path(path).suffix not in HISTORY_WRITERS:
         known = join_names(list(HISTORY_WRITERS), "or")
         raise BadInput(Problem(argument, path, tr("cli.a-file-ending", endings=known), tr("cli.ending-advice")))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import sys
 from collections.abc import Iterable
@@ -41,6 +42,12 @@ def require_python_file(path: str, argument: str) -> None:
         raise BadInput(Problem(argument, path, tr("strategies.python-file"), tr("strategies.name-a-py")))
     if not os.path.isfile(path):  # noqa: PTH113 (this one takes any name)
         raise BadInput(Problem(argument, path, tr("strategies.python-file"), tr("api.no-such-file")))
+
+
+def require_parent_folder(path: str, argument: str) -> None:
+    """Raise the BadInput that `write_text` would for a missing folder, before the work whose result it would lose."""
+    if not os.path.isdir(Path(path).parent):  # noqa: PTH112 (this one takes any name)
+        raise BadInput(Problem(argument, path, tr("errors.a-writable-file"), os.strerror(errno.ENOENT)))
 
 
 def _read_bytes(path: str, max_bytes: int) -> bytes:

@@ -115,6 +115,13 @@ def test_a_search_option_without_search_is_refused(option):
     assert tr("search.add-search") in done.stderr
 
 
+def test_a_missing_folder_for_the_chart_is_refused_before_the_search(tmp_path, monkeypatch):
+    monkeypatch.setattr("capgame.cli.frontier_search.search_frontier", None)
+    done = capgame("frontier", "first-cut", "--search", "--svg", str(tmp_path / "nowhere" / "chart.svg"))
+    assert done.returncode == 2
+    assert done.stderr.startswith("--svg")
+
+
 def test_moves_count_from_the_latest_page_and_must_be_affordable():
     space = PlaySpace(load_text(LEVEL, "seats.yaml"), "KIWI")
     first = Candidate("crdt").with_moves(space.further_moves(Candidate("crdt"))[:1])

@@ -19,7 +19,7 @@ from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
 from capgame.report.frontier_chart import frontier_svg, frontier_text
 from capgame.report.text import format_fraction
-from capgame.runtime.named_files import write_text
+from capgame.runtime.named_files import require_parent_folder, write_text
 from capgame.runtime.user_files import load_arguments
 from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
 
@@ -41,6 +41,8 @@ COLUMNS = ("offer", "outcome", "score", "uptime", "truth")
 def run_frontier(options: argparse.Namespace) -> int:
     """Return 70 if an offer's run crashed. The others are still reported."""
     _reject_unused_search_options(options)
+    if options.svg is not None:
+        require_parent_folder(options.svg, "--svg")
     loaded = load_level(options)
     level = with_user_strategies(loaded, options.user_strategies)
     if options.search:
