@@ -12,6 +12,7 @@ from command import capgame
 from results import make_result
 
 from capgame.cli.app import run
+from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.records.reset import BACKUP_FILE_NAME
 from capgame.records.save_file import SAVE_FILE_NAME
@@ -90,3 +91,7 @@ def test_path_prints_the_folder(saves: Path) -> None:
 @pytest.mark.parametrize("words", [("export",), ("reset", "mine.json", "--yes"), ("path", "--yes"), ("rest",)])
 def test_wrong_arguments_change_nothing(saves: Path, words: tuple[str, ...]) -> None:
     assert (capgame("save", *words).returncode, Progress(saves).played) == (2, 1)
+
+
+def test_a_missing_file_argument_is_called_missing() -> None:
+    assert capgame("save", "export").stderr.startswith(f"FILE: {tr('cli.given')} ")

@@ -57,7 +57,7 @@ def _check_arguments(options: argparse.Namespace) -> None:
         raise BadInput(Problem("save", action, join_names(ACTIONS, "or"), suggest_name(action, ACTIONS)))
     if action in FILE_ACTIONS and options.file is None:
         example = tr("moves.for-example", example=f"capgame save {action} mine.json")
-        raise BadInput(Problem("FILE", "", tr("cli.given"), example))
+        raise BadInput(Problem("FILE", "", tr("cli.given"), example, missing=True))
     if action not in FILE_ACTIONS and options.file is not None:
         raise BadInput(Problem("FILE", options.file, tr("cli.with", other=action), tr("saves.use-saves")))
     if options.yes and action != "reset":
