@@ -20,6 +20,7 @@ from capgame.views.shift.timeline import fault_spans
 
 MAX_TIMELINE_ROWS = 60
 _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
+_BLOCK_MARKER = re.compile(r"\A(\d+(?=[.)](?: |$))|(?=[-+](?:[- ]|$)))")  # ends before the mark of a list or a rule
 
 
 def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
@@ -44,7 +45,8 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
 
 def escape_markdown(text: str) -> str:
     """Escape text so that it renders literally, on one line."""
-    return _MARKDOWN_SPECIAL.sub(r"\\\1", sanitize(text).replace("\n", " "))
+    inline = _MARKDOWN_SPECIAL.sub(r"\\\1", sanitize(text).replace("\n", " "))
+    return _BLOCK_MARKER.sub(r"\1\\", inline)
 
 
 def _heading(message_id: str) -> str:

@@ -63,6 +63,14 @@ def test_markdown_report_escapes_untrusted_text() -> None:
     assert {len(re.findall(r"(?<!\\)\|", line)) for line in tables} == {3, 6}
 
 
+@pytest.mark.parametrize(
+    ("text", "escaped"),
+    [("2008. A cable", "2008\\. A cable"), ("- a", "\\- a"), ("---", "\\---"), ("2.5 s", "2.5 s"), ("-5 s", "-5 s")],
+)
+def test_a_paragraph_does_not_become_a_list_or_a_rule(text: str, escaped: str) -> None:
+    assert escape_markdown(text) == escaped
+
+
 def test_refused_move_is_in_the_timeline_with_its_reason() -> None:
     refused = MoveResult(4_000_000, "promote n2", MoveStatus.REFUSED, "n2 leads already")
     run = shot().run
