@@ -17,6 +17,7 @@ from capgame.api.levels import LevelSource, load_level, with_user_strategies
 from capgame.api.policy import PolicySource
 from capgame.api.result import Result
 from capgame.api.simulation import Simulation
+from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
@@ -33,7 +34,7 @@ Knobs: TypeAlias = Mapping[str, str | int | bool]
 
 
 class LevelWarning(UserWarning):
-    """A level has a key without effect, or an earlier edition of it was played because the current one could not be."""
+    """A key or knob has no effect, or an earlier edition was played because the current one could not be."""
 
 
 def run(
@@ -130,9 +131,11 @@ def _prepare(
     current = load_level(source)
     script = RunArguments(offer="" if user_strategies else offer, seed=choices.seed, moves=choices.moves)
     resolved = resolve_edition(source if isinstance(source, str) else "", current, [script], accept)
-    for notice in filter(None, (resolved.notice, *(() if current.shipped else current.warnings))):
+    level, chosen = resolved.value
+    capped = capped_knobs(level, chosen.offer, dict(chosen.knobs))
+    for notice in filter(None, (resolved.notice, *(() if current.shipped else current.warnings), *capped)):
         warnings.warn(str(notice), LevelWarning, stacklevel=3)
-    return resolved.value
+    return level, chosen
 
 
 def _as_tuple(items: Sequence[T] | None, argument: str) -> tuple[T, ...]:

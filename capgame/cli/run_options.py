@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
@@ -19,6 +19,7 @@ from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, level_folders
 from capgame.cli.output import print_error
 from capgame.errors import BadInput, Problem, suggest_name
+from capgame.game.config import capped_knobs
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.rerun import arguments_with_faults
@@ -92,7 +93,15 @@ def resolve_run_request(options: argparse.Namespace, passes: Callable[[RunReques
 
     resolved = resolve_edition(options.level, level, [script], accept, passes)
     _warn_about_missing_leader(resolved.value, options.fault)
+    warn_about_capped_knobs(resolved.value.level, [resolved.value.choices])
     return resolved
+
+
+def warn_about_capped_knobs(level: Level, runs: Iterable[RunChoices]) -> None:
+    settings = dict.fromkeys((choices.offer, choices.knobs) for choices in runs)
+    problems = (problem for offer, knobs in settings for problem in capped_knobs(level, offer, dict(knobs)))
+    for problem in dict.fromkeys(problems):
+        print_error(tr("unused.warning", problem=problem))
 
 
 def _warn_about_missing_leader(request: RunRequest, faults: Sequence[str]) -> None:

@@ -20,7 +20,7 @@ from capgame.sim.capacity import Capacity, service_time_us
 from capgame.sim.clients import ClientBehavior
 from capgame.sim.geography import Geography
 from capgame.strategies import STRATEGIES
-from capgame.strategies.knob import KnobValue, parse_knob
+from capgame.strategies.knob import KnobValue, find_capped_counts, parse_knob
 from capgame.strategies.strategy import Strategy
 from capgame.values.seed import canonical_seed
 from capgame.values.sequential import READ_OPERATIONS
@@ -163,6 +163,16 @@ def configure_run(
     products = tuple(_configure_product(level, product, chosen, knobs or {}, seed) for product in level.products)
     _check_knob_prefixes(level, knobs or {})
     return replace(config, knobs=products[0].knobs, products=products)
+
+
+def capped_knobs(level: Level, offer: str, knobs: Mapping[str, str]) -> list[Problem]:
+    """Return a warning for each of the user's `knobs` that is higher than the strategy can use. Raises BadInput."""
+    problems = []
+    for part in configure_run(level, offer=offer, knobs=knobs).parts if knobs else ():
+        texts = {name.removeprefix(part.begins): text for name, text in part.knob_texts.items()}
+        capped = find_capped_counts(part.strategy.knobs, texts)
+        problems += [replace(problem, thing=part.begins + problem.thing) for problem in capped]
+    return [problem for problem in problems if problem.thing in knobs]
 
 
 def _configure_product(level: Level, product: Product, chosen: Offer, knobs: Mapping[str, str], seed: str) -> RunConfig:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from typing import Any, Protocol, TypeVar
@@ -203,6 +203,7 @@ class Count(Knob):
     low: int
     high: int
     counts: str = ""  # the quantity that limits useful values, if any: "nodes" or "stock"
+    at_most: str = ""  # the name of another count; the strategy uses that one's value if it is lower
 
     @property
     def takes(self) -> str:
@@ -269,6 +270,16 @@ class Shares(Knob):
 def declare_knobs(*knobs: Knob) -> dict[str, Knob]:
     """Index knobs by name, in display order."""
     return {knob.name: knob for knob in knobs}
+
+
+def find_capped_counts(knobs: Mapping[str, Knob], texts: Mapping[str, str]) -> Iterator[Problem]:
+    """Yield a complaint for each count that exceeds its `at_most`. A knob not in `texts` has its default."""
+    for knob in knobs.values():
+        if isinstance(knob, Count) and knob.at_most:
+            value, cap = (knobs[name].parse(texts.get(name, knobs[name].default)) for name in (knob.name, knob.at_most))
+            if isinstance(value, int) and isinstance(cap, int) and value > cap:
+                complaint = tr("unused.capped", value=value, other=knob.at_most, cap=cap)
+                yield Problem(knob.name, "", complaint, missing=True)
 
 
 def parse_knob(knobs: dict[str, Knob], name: str, text: str, regions: Mapping[str, Sequence[str]]) -> KnobValue:

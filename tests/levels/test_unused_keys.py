@@ -6,7 +6,9 @@ from pathlib import Path
 import pytest
 from command import capgame
 
+from capgame import LevelWarning, run
 from capgame.game.config import configure_run
+from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
 
 LEVEL = """capgame: 1
@@ -48,6 +50,7 @@ def test_a_level_without_such_keys_has_no_warnings():
         (RTT, f"{RTT}\n  monitor: {{auto: on}}", "cluster.monitor.auto", 8),
         ("5/s", "{0s: 5/s, 9s: 1/s}", "cluster.regions.us.clients.9s", 6),
         ("raft: {}", "raft: {ttl: 1s}", "strategies.raft.ttl", 8),
+        ("raft: {}", "quorum: {r: 4, w: 3}", "strategies.quorum.r", 8),
         ("keys: 2", "keys: 2, identity: off", "workload.identity", 9),
         ("faults: []", "faults: [{at: 1s, load: n1, rate: 5/s}]", "faults[0].load", 13),
         ("[route]", "[route, promote]", "moves.allow[1]", 14),
@@ -63,9 +66,9 @@ def test_an_unused_key_is_reported_at_its_line(old, new, key, line):
 def test_run_and_lint_show_the_warning_and_succeed(tmp_path):
     path = tmp_path / "unused.yaml"
     path.write_text(LEVEL.replace(UPTIME, f"{UPTIME}, model: invariant"))
-    run = capgame("run", str(path), "--json")
-    assert (run.returncode, json.loads(run.stdout)["level"]["id"]) == (0, "unused")
-    assert "unused.yaml:15:22: score.model" in run.stderr
+    done = capgame("run", str(path), "--json")
+    assert (done.returncode, json.loads(done.stdout)["level"]["id"]) == (0, "unused")
+    assert "unused.yaml:15:22: score.model" in done.stderr
     lint = capgame("lint", str(path), "--fast")
     assert lint.returncode == 0
     assert "score.model" in lint.stdout
@@ -86,3 +89,14 @@ def test_the_monitors_detection_time_is_used_by_a_chain():
     level = load_text(LEVEL.replace("raft: {}", "chain: {}").replace(RTT, f"{RTT}\n  monitor: {{detect: 700ms}}"))
     assert configure_run(level).knobs["detect"] == 700_000
     assert level.warnings == ()
+
+
+def test_a_planned_quorum_above_n_gets_a_warning_and_acts_as_n(tmp_path):
+    path = tmp_path / "unused.yaml"
+    path.write_text(LEVEL.replace("raft: {}", "quorum: {}") + "plan: {knobs: [r]}\n")
+    warning = tr("unused.capped", value=4, other="n", cap=3)
+    assert warning in capgame("run", str(path), "--knob", "r=4", "--json").stderr
+    sweep = capgame("sweep", str(path), "--knob", "r=3..4", "--seeds", "2", "--jobs", "1")
+    assert (sweep.returncode, sweep.stderr.count("`n`"), warning in sweep.stderr) == (0, 1, True)
+    with pytest.warns(LevelWarning, match=warning):
+        assert run(path, knobs={"r": 4}).digest == run(path, knobs={"r": 3}).digest

@@ -61,6 +61,12 @@ def test_default_playground_of_each_strategy_earns_three_stars_without_faults(st
     assert build_result(run).stars == 3
 
 
+def test_the_form_refuses_a_quorum_above_n() -> None:
+    form = new_cluster_form(strategy="quorum")
+    assert form.validate({"strategy": "quorum", "n": "3", "r": "3"}) == ""
+    assert form.validate({"strategy": "quorum", "n": "3", "r": "4"}).startswith("r: 4 ")
+
+
 def test_adding_a_fault_keeps_the_digest_before_it() -> None:
     text = level_text_from_form({"length": "10s"})
     runs = [Session(PlaygroundState(each).config) for each in (text, add_fault(text, CUT))]

@@ -25,6 +25,7 @@ from capgame.cli.run_options import (
     find_play,
     make_pool,
     parse_knobs,
+    warn_about_capped_knobs,
     warn_about_unused_keys,
 )
 from capgame.errors import BadInput, Problem, Undecided
@@ -76,6 +77,8 @@ def run_sweep(options: argparse.Namespace) -> int:
     points = [point for level in levels for point in level.value]
     for notice in filter(None, (level.notice for level in levels)):
         print_error(notice)
+    for level_points in filter(None, (level.value for level in levels)):
+        warn_about_capped_knobs(level_points[0].level, (point.choices for point in level_points))
     names = parse_knobs(options.knob)
     player = _player(options.policy)
     results: list[SweepResult] = []

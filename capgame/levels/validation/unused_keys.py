@@ -22,6 +22,7 @@ from capgame.moves import VERBS, MoveKind
 from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.partitions.topology import ROLE_NAMES
 from capgame.strategies import STRATEGIES
+from capgame.strategies.knob import find_capped_counts
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import WHOLE_PPM, format_duration, parse_instant
 from capgame.workloads import WORKLOADS
@@ -137,6 +138,8 @@ def _unused_in_offers(level: Level, product: Product) -> Iterator[UnusedKey]:
         for knob, _ in offer.presets:
             if key := lacking.get(STRATEGIES[offer.strategy].knobs[knob].needs):
                 yield UnusedKey(("strategies", offer.name, knob), tr("unused.without", key=key))
+        for problem in find_capped_counts(STRATEGIES[offer.strategy].knobs, dict(offer.presets)):
+            yield UnusedKey(("strategies", offer.name, problem.thing), problem.expected)
 
 
 def _has_queues(level: Level) -> bool:

@@ -34,6 +34,7 @@ R = Count(
     low=1,
     high=9,
     counts="nodes",
+    at_most=N.name,
     help=tr_lazy("strategies.quorum-r"),
     risks={
         "1": Risk(tr_lazy("strategies.quorum-r-one"), FailureMode.WRONG),
@@ -46,6 +47,7 @@ W = Count(
     low=1,
     high=9,
     counts="nodes",
+    at_most=N.name,
     help=tr_lazy("strategies.quorum-w"),
     risks={
         "1": Risk(tr_lazy("strategies.quorum-w-one"), FailureMode.WRONG),

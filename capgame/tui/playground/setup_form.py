@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from capgame.errors import BadInput
 from capgame.i18n import tr, tr_lazy
@@ -18,7 +19,7 @@ from capgame.playground.cluster_form import (
 )
 from capgame.render.canvas import ClickTarget
 from capgame.strategies import STRATEGIES
-from capgame.strategies.knob import Count
+from capgame.strategies.knob import Count, find_capped_counts
 from capgame.tui.playground.form import FormRow
 from capgame.views.wording.models import describe_model
 from capgame.workloads import WORKLOADS
@@ -95,14 +96,13 @@ class SetupForm:
         machines = answers.get("machines", self._initial_answers["machines"])
         nodes = self._nodes if machines == self._initial_answers["machines"] else node_names(machines) or self._nodes
         defaults = initial_knob_texts(name, nodes[0])
-        replicas = answers.get("n", defaults.get("n", ""))  # of each key; no quorum can be larger
         for row_name, default in defaults.items():
             knob = STRATEGIES[name].knobs[row_name]
             if not knob.needs or (knob.needs == "locks" and workload == LockWorkload.id):  # else it has no effect
                 description = tr("sandbox.knob-help", help=knob.help, takes=knob.takes)
-                counts_replicas = isinstance(knob, Count) and row_name != "n" and replicas in _DIGITS
+                cap = {**defaults, **answers}.get(knob.at_most) if isinstance(knob, Count) else None
                 yield FormRow(
-                    row_name, description, default, knob.steps(nodes[: int(replicas)] if counts_replicas else nodes)
+                    row_name, description, default, knob.steps(nodes[: int(cap)] if cap in _DIGITS else nodes)
                 )
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
@@ -126,9 +126,11 @@ class SetupForm:
 
     def validate(self, answers: Mapping[str, str]) -> str:
         try:
-            load_text(self.updated_text(answers), UNNAMED_LEVEL_ID)
+            offer = load_text(self.updated_text(answers), UNNAMED_LEVEL_ID).offers[0]
         except BadInput as error:
             return describe_first_problem(error)
+        for problem in find_capped_counts(STRATEGIES[offer.strategy].knobs, dict(offer.presets)):
+            return str(replace(problem, advice=tr("unused.capped-advice")))
         return ""
 
     def answer_for_click(self, answers: Mapping[str, str], target: ClickTarget) -> tuple[str, str] | None:  # noqa: ARG002 (nothing is under it)
