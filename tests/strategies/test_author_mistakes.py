@@ -46,11 +46,7 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
     [
         (QUORUM, "within=0.5", "seconds"),
         (QUORUM, "within=5", "seconds"),
-        (
-            VIEW,
-            f"    T = 2\n    async def main(self):\n        await self.call('n5', Done(), self.T)\n{VIEW}",
-            "seconds",
-        ),
+        (VIEW, f"    T = 2\n    async def main(self): await self.call('n5', Done(), self.T)\n{VIEW}", "seconds"),
         (QUORUM, 'within="500ms"', "not-microseconds"),
         (VIEW, f"    async def main(self):\n        await self.sleep(0.25)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        self.after(2.0, print)\n{VIEW}", "seconds"),
