@@ -20,7 +20,7 @@ async def play(saves):
         await player.until_it_stops()
         await player.press("left")
         await player.until(lambda: isinstance(player.app.screen, LookBackScreen) and player.app.screen.view is not None)
-        await player.press("escape", "r", "e", "1")
+        await player.press("escape", "r", "e", "1", "enter")
         await player.until_it_is_over()
         result = player.app.screen._result
         await player.until(lambda: str(result.score) in player.text)

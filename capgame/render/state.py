@@ -96,6 +96,7 @@ class RenderState:
     headline: Headline | None = None  # coaching text or a question; overrides the view's headline
     focus: str = ""  # name of the focused node
     targets: Mapping[str, TargetHint] = field(default_factory=dict)  # keyed by node, group or region
+    selected: frozenset[str] = frozenset()  # the targets of the move being entered
     route_preview: RoutePreview | None = None
     command: CommandLineState = CommandLineState()
     side_panel_hidden: bool = False

@@ -62,39 +62,38 @@ moves:
     repair, reconcile, rebalance, clock, mend]
   knobs: [prices.replication, prices.detect]
 """
-# What is pressed, and the move that comes of it. The offers are those of RAFT where the first product needs it.
+# What is pressed before Enter, and the move that comes of it. The offers are those of RAFT where the first product needs it.
 PICKED = {
     "r u 1": "route us n1",
     "r e 0": "route eu home",
-    "t enter enter": "tune prices.replication semi-sync",
-    "t tab enter 7 0 0 m s enter enter": "tune prices.detect 700ms",
-    "t tab enter enter enter": "tune prices.detect 500ms",
+    "r tab enter shift+tab": "route us home",
+    "t tab enter tab tab": "tune prices.replication semi-sync",
+    "t tab tab enter 7 0 0 m s": "tune prices.detect 700ms",
     "z 1": "freeze n1",
+    "z 1 3": "freeze n3",
     "v 2 s": "reads n2 stale",
-    "s e 3 5 enter": "shed eu 35",
-    "s u enter": "shed us 25",
-    "s u 4 2 backspace 0 enter": "shed us 40",
+    "s e 3 5": "shed eu 35",
+    "s u tab tab": "shed us 25",
+    "s u 4 2 backspace 0": "shed us 40",
     "d 2": "drain n2",
-    "d 3 enter": "drain n3",
+    "d 3": "drain n3",
     "f 2": "fence n2",
-    "f 1 enter": "fence n1",
-    "p 2 enter": "promote n2",
+    "f 1": "fence n1",
+    "p 2": "promote n2",
     "x 2": "transfer n2",
-    "c 1 2 enter": "reconfigure n1 n2",
-    "c enter": "reconfigure n1 n2",
-    "c 1 tab space enter": "reconfigure n1 n3",
-    "u 3 enter enter": "force n3",
-    "u 3 1 enter enter": "force n3 n1",
+    "c 1 2": "reconfigure n1 n2",
+    "c 1 tab tab space": "reconfigure n1 n3",
+    "u 3": "force n3",
+    "u 3 1": "force n3 n1",
     "b 2": "restart n2",
-    "w 3 enter": "replace n3",
+    "w 3": "replace n3",
     "a 1": "repair n1",
     "e enter l": "reconcile all lww",
     "e c 3 enter m": "reconcile c3 merge",
-    "n 1 3 5 enter": "rebalance n1 n3 5",
-    "n 3 2 enter": "rebalance n3 n2 1",
+    "n 1 3 5": "rebalance n1 n3 5",
     "o 1": "clock n1",
-    "m u e enter": "mend us eu",
-    "m 1 3 enter": "mend n1 n3",
+    "m u e": "mend us eu",
+    "m 1 3": "mend n1 n3",
 }
 RAFT = "prices=raft"
 PRIMARY = "prices=pb"
@@ -117,7 +116,7 @@ def at_the_console(offer: str, of: Callable[[str], Session] = only_looked_at) ->
 def test_risky_move_needs_confirmation_and_shows_its_warning() -> None:
     session, console = at_the_console("prices=pb")
     assert press(console, session, ["w", "1"]) is None
-    assert draft_command_row(console.draft).text == tr("game.confirm", move=console.draft.text)
+    assert draft_command_row(console.draft).text == tr("game.confirm", move="replace n1")
     assert console.current_preview is not None
     assert tr("preview.risk-only-copy", node="n1", updates="writes") in console.current_preview.sentence
     assert press(console, session, ["w", "2"]) is None
@@ -126,21 +125,40 @@ def test_risky_move_needs_confirmation_and_shows_its_warning() -> None:
 
 def press(console: InputState, session: Session, keys: list[str]) -> Move | None:
     seen, (first, *rest) = build_shift_view(session), keys
-    move = console.begin_move(next(verb.name for verb in VERBS.values() if verb.key == first), seen)
+    console.begin_move(next(verb.name for verb in VERBS.values() if verb.key == first), seen)
+    move = None
     for key in rest:
         assert move is None, (keys, key, move)
-        known, move = console.press(key, seen, key if len(key) == 1 else "")
+        known, move = console.press(key, key if len(key) == 1 else "")
         assert known, (keys, key, console.draft)
     return move
 
 
 @pytest.mark.parametrize(("keys", "move"), PICKED.items())
-def test_key_sequence_builds_the_expected_move(keys: str, move: str) -> None:
+def test_keys_build_the_expected_move_and_only_enter_makes_it(keys: str, move: str) -> None:
     session, console = at_the_console(RAFT if VERBS[move.split()[0]].key in "xcu" else "")
-    made = press(console, session, keys.split())
+    made = press(console, session, [*keys.split(), "enter"])
     assert made == parse_move(move)
     check_move(session.config, made)
     assert console.draft is None
+
+
+@pytest.mark.parametrize("key", sorted({keys[0] for keys in PICKED}))
+def test_enter_alone_makes_no_move(key: str) -> None:
+    session, console = at_the_console(RAFT if key in "xcu" else "")
+    assert press(console, session, [key, *["enter"] * 4]) is None
+    assert console.note in (tr("game.choose-first"), tr("game.type-first"))
+    assert not console.selected
+
+
+def test_pointer_previews_a_node_but_does_not_change_the_chosen_one() -> None:
+    session, console = at_the_console("")
+    press(console, session, ["z"])
+    console.hover("n1")
+    assert (console.draft.previewed_move.text, console.draft.ready_move) == ("freeze n1", None)
+    console.select("n3")
+    console.hover("n2")
+    assert console.press("enter") == (True, parse_move("freeze n3"))
 
 
 def test_cases_cover_every_kind_of_argument() -> None:
@@ -156,7 +174,7 @@ def test_same_key_undoes_freeze_fence_and_drain_for_free() -> None:
         seen = build_shift_view(session)
         assert undoing in {each.verb for each in seen.verbs}
         assert instant_preview(session, f"{verb} n2") is not None
-        assert press(console, session, [VERBS[verb].key, "2"]) == (undone := Move(undoing, ("n2",)))
+        assert press(console, session, [VERBS[verb].key, "2", "enter"]) == (undone := Move(undoing, ("n2",)))
         assert undone.cost == 0
         session.submit(f"{undoing} n2")
         run_stepped(session.advance(12 * SECOND_US))
@@ -182,12 +200,12 @@ async def test_list_and_number_arguments_and_product_switching_work_in_the_game(
         for keys, move in (
             (("c", "1", "2", "enter"), "reconfigure n1 n2"),
             (("s", "e", "3", "5", "enter"), "shed eu 35"),
-            (("v", "2", "s"), "reads n2 stale"),
+            (("v", "2", "s", "enter"), "reads n2 stale"),
         ):
             await player.press(*keys)
             assert shift.live.session.operator.records[-1].move.text == move, player.text
-        await player.press("u", "1", "enter")
-        assert quote("game.this-costs", cost=3) in player.text
+        await player.press("u", "1")
+        assert quote("game.confirm", move="force n1") in player.text
         await player.press("escape")
         await player.press("2")
         assert shift.live.session.service.name == "carts"
@@ -232,5 +250,5 @@ async def test_confirmation_keeps_its_warning_after_a_move_on_another_product(tm
 async def test_small_screen_shows_the_response_to_a_move(tmp_path: Path) -> None:
     """At 80x24, two rows of verbs hide the command row unless it has a message."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True, size=(80, 24)) as player:
-        await player.press("enter", "z", "2")
+        await player.press("enter", "z", "2", "enter")
         assert quote("evidence.accepted-standing", move="freeze n2") in player.text, player.text

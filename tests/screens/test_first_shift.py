@@ -78,13 +78,14 @@ async def test_first_level_is_won_with_three_stars_by_keys_alone(tmp_path: Path)
         stopped = await player.until_it_stops()
         assert 12 * S < stopped <= 14 * S
         await player.press("r")
-        assert quote("moves.route") + ". " + quote("moves.whose-customers") in player.text
+        assert quote("moves.whose-customers") in player.text
+        assert quote("moves.route") in player.text
         await player.press("e")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
+        await player.press("1")
         await until_previewed(player, SERVED)
         assert "112 ms ✓" in player.text
-        await player.press("1")
-        await player.press("space")
+        await player.press("enter", "space")
         await player.until_it_is_over()
         assert result_of(player).stars == 3
         assert tr("report.won") in player.text
@@ -96,6 +97,7 @@ async def test_route_prompt_fits_80_columns(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=CONSOLE_OPEN) as player:
         await player.burst("re")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
+        await player.press("1")
         await until_previewed(player, SERVED)
 
 
@@ -105,18 +107,17 @@ async def test_burst_of_keys_is_handled_in_order(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")
         await player.until_it_stops()
-        await player.burst("re1")
+        await player.burst("re1\r")
         await player.burst(":route eu n2\r")
         assert moves(player) == ["route eu n1", "route eu n2"]
 
 
 @pytest.mark.slow
 async def test_arrows_and_enter_alone_make_a_move(tmp_path: Path) -> None:
-    """Enter takes the marked choice, which starts on the worst-served group."""
     async with playing(tmp_path) as player:
         await player.press("enter")
         await player.until_it_stops()
-        await player.press("r", "enter")
+        await player.press("r", "left", "enter", "right")
         assert ": route eu n1" in player.text
         await player.press("right", "left", "enter")
         assert moves(player) == ["route eu n1"]
@@ -132,6 +133,8 @@ async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
         await player.click("10/s " + tr("screens.customers"))
         assert quote("moves.route-to") in player.text
         await player.click("n1 " + verbatim(tr_term("leader")))
+        assert moves(player) == []
+        await player.click(quote("game.do-it"))
         assert moves(player) == ["route eu n1"]
         await player.click(quote("keys.resume"))
         assert player.shift.live.running

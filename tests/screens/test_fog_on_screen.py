@@ -31,7 +31,7 @@ async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None
         await player.press("enter")
         await until(player, 25)
         assert "? n4" in player.text, player.text
-        await player.press(VERBS["probe"].key, "4")
+        await player.press(VERBS["probe"].key, "4", "enter")
         assert player.shift.live.session.operator.records[-1].move.text == "probe n4", player.text
         await player.press("plus", "plus")
         assert player.shift.live.speed == 4

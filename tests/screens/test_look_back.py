@@ -104,7 +104,7 @@ async def test_lost_shift_can_be_won_by_resuming_from_the_postmortem(tmp_path: P
         assert player.app.screen.moment.at == 4 * S  # no move was given there after all
         await player.press("r")
         await player.until(lambda: quote("moves.whose-customers") in player.text)
-        await player.press("e", "1")
+        await player.press("e", "1", "enter")
         await player.frames(2)
         await play_until(player, 6 * S)
         assert (
@@ -128,7 +128,7 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)
         shift = player.shift
-        await player.press("r", "e", "1")
+        await player.press("r", "e", "1", "enter")
         await play_until(player, 7 * S)
         await player.press("left")
         screen = player.app.screen
@@ -162,7 +162,7 @@ async def test_cancelled_move_in_the_look_back_keeps_the_later_run(tmp_path: Pat
     async with playing(tmp_path, level=SHORT) as player:
         await play_until(player, 5 * S)
         shift = player.shift
-        await player.press("r", "e", "1")
+        await player.press("r", "e", "1", "enter")
         await play_until(player, 7 * S)
         played = shift.live.session
         for typed in (("r", "e", "escape"), ("colon", "escape", "escape")):

@@ -118,6 +118,8 @@ async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
         screen = await next_screen(player, screen)
         assert (active_faults(screen), screen.live.running) == ([], False)
         await player.press("2", "z")
+        await player.until(lambda: quote("game.confirm", move="freeze n2") in player.text)
+        await player.press("enter")
         await player.until(lambda: screen.live.session.operator.records)
         assert [record.move.text for record in screen.live.session.operator.records] == ["freeze n2"]
 

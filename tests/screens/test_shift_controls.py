@@ -41,14 +41,14 @@ async def test_backspace_undoes_the_last_move(tmp_path: Path) -> None:
         await player.press("space")
         await until(player, 14 * S)
         await player.press("tab", "i")
-        await player.press("r", "e", "1")
+        await player.press("r", "e", "1", "enter")
         assert moves(player) == ["route eu n1"]
         await player.press("backspace")
         assert moves(player) == []
         assert quote("game.back-before", at="0:14", undone="route eu n1") in player.text
         assert quote("screens.hears") in player.text  # the inspected node
         assert player.shift.live.session.now == 14 * S
-        await player.press("r", "e", "2", "space")
+        await player.press("r", "e", "2", "enter", "space")
         await player.frames(20)
         assert tr("console.move-done", text="route eu n2") in [line.text for line in player.shift.view.log]
         await player.press("backspace")
@@ -215,7 +215,7 @@ async def test_slow_speed_is_remembered_but_fast_speed_is_not(tmp_path: Path) ->
 
 
 @pytest.mark.slow
-async def test_hovering_over_a_target_selects_it_for_preview(tmp_path: Path) -> None:
+async def test_hovering_over_a_target_previews_it(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         await player.press("r", "e")
@@ -225,7 +225,7 @@ async def test_hovering_over_a_target_selects_it_for_preview(tmp_path: Path) -> 
             await player.pilot.pause()
             picking = player.shift.move_input.state.draft
             assert picking is not None
-            assert picking.marked_candidate == node
+            assert picking.previewed_argument == node
 
 
 @pytest.mark.slow

@@ -48,7 +48,7 @@ async def test_the_first_alert_offers_moves_that_its_keys_make(tmp_path):
         await player.press("space")
         await player.until_it_stops()
         assert "v  allow stale reads   z  stop writes   h  hint   space  resume" in player.text
-        await player.press("v", "enter", "enter")
+        await player.press("v", "3", "s", "enter")
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["reads n3 stale"]
 
 
@@ -122,7 +122,7 @@ async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
 async def test_the_hint_key_gives_a_hint_while_a_target_is_picked(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "two-out-of-three", "majority")
-        await player.press("r", "enter")
+        await player.press("r", "a")
         assert "0  go home" in player.text
         await player.press("h")
         assert "HINT 1 OF" in player.text
@@ -133,7 +133,7 @@ async def test_the_hint_key_gives_a_hint_while_a_target_is_picked(tmp_path):
 async def test_suggested_amounts_are_quarters_of_what_the_giver_holds(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "home-crowd", "escrow", "TEVO4")
-        await player.press("n", "1", "3")
+        await player.press("n", "1", "3", "tab", "tab", "tab")
         assert "n1 will send 159 to n3 and keep 54" in player.text
         assert player.shift.move_input.state.draft.candidates == ("53", "106", "159", "213")
         await player.press("escape", "colon", *"rebalance", "space", *"n3", "space", *"n1", "space")

@@ -236,9 +236,9 @@ async def test_every_knob_fits_80_columns(tmp_path):
         await player.press("t")
         knobs = {knob.name: knob.value for knob in player.shift.view.knobs}
         for _ in level.moves.knobs:
+            await player.press("tab")
             marked = player.shift.move_input.state.draft.marked_candidate
             assert f"{marked}: {knobs[marked]}" in player.text
-            await player.press("tab")
 
 
 @pytest.mark.slow

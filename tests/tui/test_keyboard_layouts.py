@@ -53,6 +53,7 @@ def test_a_modifier_that_an_older_version_saved_is_ignored():
 async def test_move_keys_work_on_a_russian_layout(tmp_path):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await send(player, "ку1")  # r e 1
+        await player.press("enter")
         await player.frames(2)
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["route eu n1"]
 

@@ -59,7 +59,7 @@ def test_range_is_shown_while_a_knob_is_typed(rest):
 def test_range_is_shown_while_a_value_is_picked():
     console, seen = console_of(raft())
     console.begin_move("tune", seen)
-    console.choose("election-timeout", seen)
+    console.select("election-timeout")
     assert RANGE in said(console, seen)
 
 

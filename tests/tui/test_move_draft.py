@@ -14,7 +14,7 @@ BOARD = LegalMoves(("route",), groups=("north", "south"), nodes=("n1", "n2"))
 def test_back_removes_one_argument() -> None:
     """`route south n1` becomes `route south`, with that choice selected; going back again cancels the move."""
     chosen = begin_draft("route", BOARD, {}).choose("south")
-    assert (chosen.args, chosen.marked_candidate) == (("south",), "n1")
+    assert (chosen.args, chosen.marked_candidate) == (("south",), "")
     before = chosen.back()
     assert before is not None
     assert (before.args, before.marked_candidate) == ((), "south")
@@ -23,5 +23,6 @@ def test_back_removes_one_argument() -> None:
 
 def test_incomplete_move_is_shown_with_an_ellipsis():
     half = begin_draft("route", BOARD, {})
-    assert [draft_command_row(each).completion for each in (half, half.choose("south"))] == ["north …", "n1"]
+    assert [draft_command_row(each).completion for each in (half, half.choose("south"))] == ["…", "…"]
+    assert draft_command_row(half.move_mark(1)).completion == "north …"
     assert picking_keys(half)[0] == ("↵", tr("keys.choose"))

@@ -1,7 +1,8 @@
-"""A picker starts on a sensible choice, and its keys mean one thing."""
+"""A picker leaves the choice to the player, and its keys mean one thing."""
 
 from __future__ import annotations
 
+import pytest
 from every_verb import run_until
 from previews import input_state, instant_preview
 
@@ -21,41 +22,47 @@ def begin(level_id, offer, second, verb, moves=()):
     return state, view
 
 
-def press(state, view, *keys):
-    return [state.press(key, view, key if len(key) == 1 else "")[1] for key in keys][-1]
+def press(state, *keys):
+    return [state.press(key, key if len(key) == 1 else "")[1] for key in keys][-1]
 
 
-def test_promote_does_not_start_on_the_dead_node():
-    state, view = begin("the-last-two-seconds", "pb-sync", 29, "promote")
-    states = {node.name: node.state for node in view.nodes}
-    assert states["n1"] == "down"
-    assert states[state.draft.marked_candidate] == "ok"
+@pytest.mark.parametrize(
+    ("level", "offer", "verb", "keys", "move"),
+    [
+        ("just-looking", "crdt", "freeze", "3", "freeze n3"),
+        ("just-looking", "raft", "reads", "3 s", "reads n3 stale"),
+        ("two-out-of-three", "majority", "route", "a 1", "route asia n1"),
+        ("scan-now-ask-later", "loose", "tune", "r 2", "tune r 2"),
+        ("keep-the-receipt", "semi-sync", "promote", "2", "promote n2"),
+        ("go-on-without-me", "chain", "reconfigure", "1 2", "reconfigure n1 n2"),
+        ("home-crowd", "escrow", "rebalance", "1 3 9 0", "rebalance n1 n3 90"),
+    ],
+)
+def test_a_move_needs_each_of_its_arguments_and_then_one_enter(level, offer, verb, keys, move):
+    state, _ = begin(level, offer, 7, verb)
+    assert press(state, "enter", "enter", "enter") is None
+    assert state.draft.args == ()
+    assert press(state, *keys.split()) is None
+    assert press(state, "enter").text == move
 
 
-def test_reconfigure_suggests_the_larger_side_of_a_partition():
-    state, view = begin("go-on-without-me", "chain", 7, "reconfigure")
-    assert not state.current_preview.harmful
-    assert press(state, view, "enter").text == "reconfigure n1 n2"
+def test_an_only_candidate_is_marked():
+    state, _ = begin("payday", "escrow", 3, "tune")
+    assert press(state, "enter", "enter") is None
+    assert state.draft.args == ("stand-in-limit",)
 
 
-def test_a_list_picked_by_keys_replaces_the_suggestion():
-    assert press(*begin("go-on-without-me", "chain", 7, "reconfigure"), "1", "3", "enter").text == "reconfigure n1 n3"
-
-
-def test_fence_starts_on_the_node_that_is_cut_off():
-    assert press(*begin("go-on-without-me", "crdt", 7, "fence"), "enter").text == "fence n3"
-
-
-def test_rebalance_starts_with_most_of_the_largest_share_for_the_other_region():
-    move = press(*begin("home-crowd", "escrow", 4, "rebalance"), "enter", "enter", "enter")
-    assert move.args[:2] == ("n1", "n3")
-    assert 140 < int(move.args[2]) < 180
+def test_tune_is_previewed_in_the_words_of_the_level():
+    state, _ = begin("payday", "escrow", 3, "tune")
+    assert state.current_preview.sentence == "Now: An account may go $0 beyond a replica's share."
+    press(state, "enter", "7", "5")
+    assert state.current_preview.in_business_terms == "An account may go $75 beyond a replica's share."
 
 
 def test_home_does_not_share_a_key_with_a_group():
-    state, view = begin("shoot-the-other-node", "pb-async", 12, "route")
+    state, _ = begin("shoot-the-other-node", "pb-async", 12, "route")
     assert state.draft.shortcuts["hall"] == "h"
-    press(state, view, "h")
+    press(state, "h")
     assert state.draft.shortcuts["home"] == "0"
     assert state.draft.candidate_for_key("h") is None
 

@@ -92,7 +92,7 @@ async def test_night_is_saved_at_each_page_and_move_and_cannot_be_rewound(tmp_pa
         assert saved().until == paged
         await player.press("left")
         assert quote("week.no-way-back") in player.text
-        await player.press("r", "e", "1", "l", "l")
+        await player.press("r", "e", "1", "enter", "l", "l")
         assert saved().tonight.moves == ((paged, "route eu n1"), (paged, "borrow"))
         await player.press("escape")
         assert isinstance(player.app.screen, WeekListScreen)

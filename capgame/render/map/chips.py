@@ -96,8 +96,13 @@ def _draw_chip(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, peak
         _draw_data_content(canvas, inside, node, view, background)
     target = state.targets.get(node.name)
     if target is not None:
-        _draw_target_hint(canvas, rect, inside, target, background)
-    if state.focus == node.name:
+        _draw_target_key(canvas, rect, inside, target)
+    if target is not None and target.consequence and inside.height >= 2:
+        if node.data is not None and inside.height == 2:
+            _draw_consequence_beside_name(canvas, inside, node, target, background)
+        else:
+            _draw_consequence_row(canvas, rect, inside, target, background)
+    if node.name in (state.selected or {state.focus}):
         _draw_focus(canvas, rect)
 
 
@@ -293,19 +298,35 @@ def _draw_load_row(canvas: Canvas, inside: Rect, node: NodeView, peak_load: int,
     )
 
 
-def _draw_target_hint(canvas: Canvas, rect: Rect, inside: Rect, target: TargetHint, background: str) -> None:
-    """Draw the key that selects this node, and replace the chip's last row with the move's consequence."""
+def _draw_target_key(canvas: Canvas, rect: Rect, inside: Rect, target: TargetHint) -> None:
+    canvas.put(rect.x, inside.y, f" {target.key} ", canvas.palette.background, canvas.palette.you, bold=True)
+
+
+def _draw_consequence_row(canvas: Canvas, rect: Rect, inside: Rect, target: TargetHint, background: str) -> None:
+    """Replace the chip's last row with the move's consequence."""
+    row = inside.bottom - 1
+    canvas.fill(inside.x, row, inside.width, 1, background)
+    span = _consequence_span(canvas, target, rect.width - 2)
+    canvas.put_spans(inside.x if text_width(span.text) <= inside.width else rect.x + 1, row, span, bg=background)
+
+
+def _draw_consequence_beside_name(
+    canvas: Canvas, inside: Rect, node: NodeView, target: TargetHint, background: str
+) -> None:
+    """Replace the chip's status with the move's consequence: its only other row has the data to decide on."""
+    x = inside.x + 2 + text_width(node.name)
+    if x + 1 < inside.right:
+        canvas.fill(x, inside.y, inside.right - x, 1, background)
+        span = _consequence_span(canvas, target, inside.right - x - 1)
+        canvas.put_right(inside.right - 1, inside.y, span, bg=background)
+
+
+def _consequence_span(canvas: Canvas, target: TargetHint, max_width: int) -> Span:
+    """Return the consequence, or a mark if it doesn't fit. The headline shows it in full."""
     palette = canvas.palette
-    canvas.put(rect.x, inside.y, f" {target.key} ", palette.background, palette.you, bold=True)
-    if target.consequence and inside.height >= 2:
-        row = inside.y + inside.height - 1
-        canvas.fill(inside.x, row, inside.width, 1, background)
-        on_success = (palette.text, "?") if target.uncertain else (palette.ok, "✓")
-        colour, mark = on_success if target.succeeds else (palette.unanswered, "✕")
-        text = first_that_fits(rect.width - 2, target.consequence, mark)  # the headline shows it in full
-        canvas.put(
-            inside.x if text_width(text) <= inside.width else rect.x + 1, row, text, colour, background, bold=True
-        )
+    on_success = (palette.text, "?") if target.uncertain else (palette.ok, "✓")
+    colour, mark = on_success if target.succeeds else (palette.unanswered, "✕")
+    return Span(first_that_fits(max_width, target.consequence, mark), colour, bold=True)
 
 
 def _draw_focus(canvas: Canvas, rect: Rect) -> None:

@@ -44,7 +44,7 @@ class _HeadlineRow(NamedTuple):
 
 
 def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
-    """Draw the tag, the sentence and the suggestions, below a blank row if there is one to spare.
+    """Draw the tag, the sentence and the suggestions.
 
     The age of a superseded headline goes under the tag, so that the text does not move while it is being read.
     """
@@ -57,17 +57,15 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         headline = headline._replace(suggestions=rebound)
     palette = canvas.palette
     width = canvas.width
-    needed = headline_height(headline, width)
-    top = 1 if canvas.height > needed else 0
-    rows = canvas.height - top
+    rows = canvas.height
     tag = _tag_text(headline, width)
     colour = palette.fault if headline.mood == "trouble" else palette.you
     tag_width = text_width(tag)
     visible_width = tag_width if state.reduced_motion else round(tag_width * min(1.0, max(0.0, state.tag_progress)))
-    canvas.put(1, top, last_cells(tag, visible_width), palette.background, colour, bold=True)
+    canvas.put(1, 0, last_cells(tag, visible_width), palette.background, colour, bold=True)
     if headline.age_us:
         age = tr("screens.ago", since=format_duration(ceil(headline.age_us / SECOND_US) * SECOND_US))
-        canvas.put(max(0, tag_width - text_width(age)), top + 1, age, palette.muted)
+        canvas.put(max(0, tag_width - text_width(age)), 1, age, palette.muted)
     lines = _wrap_headline(headline, width)
     keys_row = _inline_keys_row(headline, width)
     suggestions = headline.suggestions
@@ -77,16 +75,16 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
             Span(tr("screens.you-can") if len(suggestions) > 1 else "", palette.muted),
             *_suggestion_spans(palette, suggestions),
         ]
-        canvas.put_spans(max(1, min(lines[0].x, width - spans_width(spans))), top + len(lines), *spans)
+        canvas.put_spans(max(1, min(lines[0].x, width - spans_width(spans))), len(lines), *spans)
         suggestions = ()
     keys_row = min(len(lines), rows) - 1 if keys_row is None else keys_row
     for row, line in enumerate(_limit_rows(lines, rows)):
         max_width = width - 1 - line.x
         if row == keys_row and suggestions:
             suggestions = _inline_suggestions(headline, max_width - text_width(line.text))
-            canvas.put_right(width - 1, top + row, *_suggestion_spans(palette, suggestions))
+            canvas.put_right(width - 1, row, *_suggestion_spans(palette, suggestions))
             max_width -= _suggestions_width(suggestions) + 1
-        canvas.put(line.x, top + row, clip(first_sentences(line.text, max_width), max(1, max_width)), palette.text)
+        canvas.put(line.x, row, clip(first_sentences(line.text, max_width), max(1, max_width)), palette.text)
 
 
 def headline_height(headline: Headline, width: int) -> int:
@@ -106,7 +104,10 @@ def _tag_text(headline: Headline, width: int) -> str:
 
 
 def _wrap_headline(headline: Headline, width: int) -> list[_HeadlineRow]:
-    """Wrap the paragraphs beside the tag. Text after a single line break uses the full width."""
+    """Wrap the paragraphs beside the tag. After a single line break, text uses the full width.
+
+    That text keeps only the sentences that fit in one row, unless the map makes room for it.
+    """
     x = 1 + text_width(_tag_text(headline, width)) + 1
     first, *rest = str(headline.sentence).split("\n")
     paragraph_width = max(1, width - x - 2)
@@ -115,7 +116,8 @@ def _wrap_headline(headline: Headline, width: int) -> list[_HeadlineRow]:
         if index and not rest[index - 1]:  # a blank line starts a new paragraph beside the tag
             lines += [_HeadlineRow(x, line) for line in wrap(part, paragraph_width)]
         elif part:
-            lines += [_HeadlineRow(1, line) for line in wrap(first_sentences(part, width - 2), width - 2)]
+            text = part if headline.makes_room else first_sentences(part, width - 2)
+            lines += [_HeadlineRow(1, line) for line in wrap(text, width - 2)]
     return lines
 
 

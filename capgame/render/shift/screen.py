@@ -54,6 +54,10 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     top_rows, min_headline_rows, timeline_rows = (4, 2, 5) if tall else (2, 2, 3)
     if view.display is not None:
         top_rows += 1  # a row for the budgets' counts
+    if view.display is not None and not view.is_playground:
+        min_headline_rows += 1  # enough for most alerts and prompts, so that the map stays where it is
+        if not tall and len(view.regions) > 2:  # stacked regions need the row more than the timeline needs its axis
+            timeline_rows -= 1
     top_rows += bool(view.products)  # a row for the products
     has_side = has_side_panel(width, view)
     full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)

@@ -51,8 +51,6 @@ PICKING_KEYS = (
     ("esc", tr_lazy("keys.take-back")),
     HELP_KEY,
 )
-LIST_PICKING_KEYS = (("↵", tr_lazy("keys.done")), ("space", tr_lazy("keys.confirm")), *PICKING_KEYS[1:])
-TEXT_ARGUMENT_KEYS = (("↵", tr_lazy("keys.confirm")), ("tab", tr_lazy("keys.an-example")), *PICKING_KEYS[2:])
 TYPING_KEYS = (
     ("↵", tr_lazy("keys.run")),
     ("tab", tr_lazy("keys.complete")),
@@ -104,7 +102,11 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, has_alert: bool
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:
     """Return the hints shown while a move's arguments are being picked."""
-    if picking is not None and picking.may_end and not picking.is_complete:
-        return LIST_PICKING_KEYS
-    keys = TEXT_ARGUMENT_KEYS if picking is not None and picking.accepts_text else PICKING_KEYS
-    return (("↵", tr_lazy("keys.choose")), *keys[1:]) if picking is not None and picking.has_more_arguments else keys
+    if picking is None:
+        return PICKING_KEYS
+    enter = ("↵", tr_lazy("keys.choose" if picking.ready_move is None else "keys.confirm"))
+    if picking.may_end and not picking.is_complete:
+        return (enter, ("space", tr_lazy("game.add-node")), *PICKING_KEYS[1:])
+    if picking.accepts_text:
+        return (enter, ("tab", tr_lazy("keys.an-example")), *PICKING_KEYS[2:])
+    return (enter, *PICKING_KEYS[1:])

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from capgame.game.session import Session
-from capgame.i18n import as_sentence, join_names, join_sentences, tr, tr_lazy, tr_prose
+from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy, tr_prose
 from capgame.levels.paging import may_hide_fault
 from capgame.moves import VERBS, Move
 from capgame.moves.verbs import HOME, MoveArgument
@@ -24,16 +24,19 @@ from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.introduction import introduction_headline
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.values.units import format_clock
+from capgame.views.preview.view import MovePreview
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
-from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
+from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 BACK_SUGGESTION, AGAIN_SUGGESTION, HINT_SUGGESTION = (
     KeySuggestion("←", tr_lazy("keys.go-back")),
     KeySuggestion("ctrl+r", tr_lazy("keys.again")),
     KeySuggestion("h", tr_lazy("keys.hint")),
 )
+CONFIRM_SUGGESTION = KeySuggestion("↵", tr_lazy("game.do-it"))
 _MAX_SUGGESTIONS = 5
+_MAX_ALTERNATIVES = 2  # candidates that stay beside the key that confirms
 _SUGGESTION_PADDING, _NARROW_ROW_WIDTH = 5, 71  # in cells; the latter is what 80 columns leave for suggestions
 ARGUMENTS_ON_MAP = (
     MoveArgument.GROUP,
@@ -169,27 +172,25 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
 
 
 def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView, *, brief: bool) -> Headline:
-    """Prompt for the next argument and preview the effect of the marked candidate."""
+    """Prompt for the next argument or for Enter, and preview the move as far as it has been entered."""
     product = next((verb.of for verb in view.verbs if verb.verb == draft.verb.name), "")
-    prefix = f"{product}: " if product else ""
-    tag = f"{prefix}{' '.join((draft.effective_verb.name, *draft.args))}".upper()
-    if draft.argument is None:
-        prompt = input_state.note or join_sentences(tr("game.go-ahead"), tr("game.this-costs", cost=draft.verb.cost))
-        suggestions = (KeySuggestion("↵", tr("game.do-it")), KeySuggestion("esc", tr("keys.take-back")))
-        return Headline(tag, "you", prompt + _preview_text(input_state, in_full=True), suggestions)
-    question = _argument_prompt(draft, input_state)
-    if not draft.args and not brief:
-        question = join_sentences(as_sentence(draft.effective_verb.help), question)
+    tag = f"{product}: " if product else ""
+    tag = (tag + (draft.ready_move or draft.move).text).upper()
+    candidates = _candidate_suggestions(draft, input_state, brief=brief)
+    if draft.ready_move is not None:
+        preview = input_state.current_preview or MovePreview("", True)
+        more = tr("game.more-nodes") if draft.may_end and draft.candidates else ""
+        sentence = (input_state.note or preview.in_business_terms or more) + _preview_text(input_state)
+        alternatives = candidates if len(candidates) <= _MAX_ALTERNATIVES else ()
+        return Headline(tag, "you", sentence, (*alternatives, CONFIRM_SUGGESTION), makes_room=preview.harmful)
+    question = input_state.note or _argument_prompt(draft, input_state)
     if not draft.args and view.products and not draft.verb.protocol and draft.argument is not MoveArgument.KNOB:
         question = join_sentences(question, tr("game.all-products"))
-    return Headline(
-        tag, "you", question + _preview_text(input_state), _candidate_suggestions(draft, input_state, brief=brief)
-    )
+    detail = _preview_text(input_state) or "\n" + as_sentence(draft.effective_verb.help)
+    return Headline(tag, "you", question + detail, candidates)
 
 
 def _argument_prompt(draft: MoveDraft, input_state: InputState) -> str:
-    if draft.suggested_list:
-        return tr("preview.suggested-list", nodes=join_names(draft.suggested_list))
     return join_sentences(str(draft.verb.question(len(draft.args))), input_state.describe_knob_range(draft.move))
 
 
@@ -202,12 +203,10 @@ def _typed_move_headline(move: Move, input_state: InputState) -> Headline:
     )
 
 
-def _preview_text(input_state: InputState, *, in_full: bool = False) -> str:
-    """Return the move's predicted effect as an extra row. With `in_full`, a harmful one may take several rows."""
+def _preview_text(input_state: InputState) -> str:
+    """Return the move's predicted effect as an extra row."""
     preview = input_state.current_preview
-    if preview is None or not preview.sentence:
-        return ""
-    return (PARAGRAPH_BREAK if in_full and preview.harmful else "\n") + preview.sentence
+    return "\n" + preview.sentence if preview is not None and preview.sentence else ""
 
 
 def _candidate_suggestions(draft: MoveDraft, input_state: InputState, *, brief: bool) -> tuple[KeySuggestion, ...]:

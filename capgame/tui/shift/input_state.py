@@ -16,13 +16,14 @@ from capgame.i18n import tr
 from capgame.moves import VERBS, LegalMoves, Move, MoveKind, MoveStatus, parse_move
 from capgame.moves.parser import split_command
 from capgame.moves.validation import complete_command, parse_legal_move, validate_move
-from capgame.moves.verbs import HOME, MoveArgument, NodeDuty
+from capgame.moves.verbs import MoveArgument
 from capgame.render.state import RoutePreview, TargetHint
-from capgame.tui.shift.move_draft import MoveDraft, begin_draft, effective_verb
+from capgame.tui.shift.move_draft import MoveDraft, begin_draft
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.view import ShiftView
 
 HINT_KEY = "h"  # in a level with `show` it asks for a hint, even while a target is picked
+MARK_STEPS = {"left": -1, "up": -1, "shift+tab": -1, "right": 1, "down": 1, "tab": 1}
 
 
 PreviewProvider = Callable[[str, tuple[str, ...]], MovePreview | None]
@@ -49,6 +50,7 @@ class InputState:
     refused: bool = False  # the note is a refusal
     advice: str = ""  # the part of the note that says what to type instead
     targets: Mapping[str, TargetHint] = field(default_factory=dict)
+    selected: frozenset[str] = frozenset()  # the marked candidate, and the nodes of a list
     _previews: Mapping[str, MovePreview | None] = field(default_factory=dict)  # by candidate
     typed_move: Move | None = None  # the command line's text, if it is a complete legal move
     typed_draft: MoveDraft | None = None  # otherwise its finished words, if the verb takes a value or count
@@ -58,11 +60,11 @@ class InputState:
 
     @property
     def current_preview(self) -> MovePreview | None:
-        """The predicted effect of pressing Enter, or None."""
+        """The predicted effect of the move as entered so far, or None."""
         draft = self.draft
         if self.typed_draft is not None:
             return self._preview_or_none(self.typed_draft.verb.name, self.typed_draft.args)
-        move = self.typed_move if draft is None else draft.move_on_enter
+        move = self.typed_move if draft is None else draft.previewed_move
         return None if move is None else self._preview_or_none(move.verb, move.args)
 
     def considered_moves(self) -> list[Move]:
@@ -70,12 +72,10 @@ class InputState:
         draft = self.draft
         if draft is None:
             return [] if self.typed_move is None else [self.typed_move]
-        moves = [draft.move_on_enter]
+        moves = [draft.previewed_move]
         if draft.argument in (MoveArgument.NODE, MoveArgument.WAY):
             moves += [draft.move_with(name) for name in draft.candidates]
-        return [
-            move for move in moves if move is not None and parse_legal_move(move.text, self.legal_moves) is not None
-        ]
+        return [move for move in moves if parse_legal_move(move.text, self.legal_moves) is not None]
 
     def describe_knob_range(self, move: Move) -> str:
         """Describe the range of the knob that a `tune` move sets; empty if its values are listed instead."""
@@ -102,28 +102,12 @@ class InputState:
         except BadInput:  # a value that is still being typed
             return None
 
-    def begin_move(self, name: str, view: ShiftView) -> Move | None:
-        """Start picking a verb's arguments. Return the move if it is already complete."""
-        draft = replace(
-            begin_draft(name, self.legal_moves, node_flags(view)), reserved=HINT_KEY if view.display else ""
-        )
-        if not draft.is_complete and not draft.candidates and not draft.accepts_text:
-            return None
-        self.clear()
-        self._set_draft(draft)
-        self._mark_best()
-        if self.draft is not None and self.draft.argument is MoveArgument.GROUP:
-            self.draft = self.draft.mark(_worst_served_group(view).__eq__)
-        if self.draft is not None and view.is_simple and self.draft.verb.duty is NodeDuty.ANSWERS:
-            self._mark_most_isolated(view)
-        return self._finish_if_ready()
-
-    def _mark_most_isolated(self, view: ShiftView) -> None:
-        """Mark the node cut off by a partition, the likeliest target of a move that changes how a node answers."""
-        running = [node for node in view.nodes if node.state != "down"]
-        node = min(running, key=lambda node: len(node.hears), default=None)
-        if self.draft is not None and node is not None and view.cuts:
-            self.draft = self.draft.mark(node.name.__eq__)
+    def begin_move(self, name: str, view: ShiftView) -> None:
+        """Start picking a verb's arguments, if there are any to pick from."""
+        draft = begin_draft(name, self.legal_moves, node_flags(view))
+        if draft.is_complete or draft.candidates or draft.accepts_text:
+            self.clear()
+            self._set_draft(replace(draft, reserved=HINT_KEY if view.display else ""))
 
     def ask_confirmation(self, move: Move, view: ShiftView) -> None:
         """Ask the player to confirm a complete move, as if it had been picked with keys."""
@@ -132,79 +116,46 @@ class InputState:
             replace(begin_draft(move.verb, self.legal_moves, node_flags(view)), args=move.args, ended=move.row.repeats)
         )
 
-    def press(self, key: str, view: ShiftView, character: str = "") -> tuple[bool, Move | None]:
-        """Handle a key while picking. Return whether it was used, and the move that it completed, if any."""
+    def press(self, key: str, character: str = "") -> tuple[bool, Move | None]:
+        """Handle a key while picking. Return whether it was used, and the move that it made, if any."""
         draft = self.draft
         if draft is None:
             return False, None
-        if key in {"left", "up", "shift+tab"} or key in {"right", "down", "tab"}:
-            self._set_draft(draft.move_mark(-1 if key in {"left", "up", "shift+tab"} else 1))
-            return True, None
-        if key == "backspace":
+        if key == "enter" and draft.ready_move is not None:
+            self.clear()
+            return True, draft.ready_move
+        if key in MARK_STEPS:
+            self._set_draft(draft.move_mark(MARK_STEPS[key]))
+        elif key == "backspace":
             self.back()
-            return True, None
-        if draft.is_complete:  # waiting for confirmation
-            return key == "enter", self._take_move() if key == "enter" else None
-        if key == "enter" and draft.may_end:
-            self._set_draft(draft.end())
-            return True, self._finish_if_ready()
-        if key == "enter" and draft.suggested_list:
-            self._set_draft(replace(draft, args=draft.suggested_list).end())
-            return True, self._finish_if_ready()
-        return self._handle_candidate_key(draft, key, character, view)
-
-    def _handle_candidate_key(
-        self, draft: MoveDraft, key: str, character: str, view: ShiftView
-    ) -> tuple[bool, Move | None]:
-        """Handle a key that names a candidate, accepts the marked one or types a character."""
-        typed = draft.type(character or key)
-        if typed is not None:
+        elif key == "enter" or (key == "space" and draft.verb.repeats):
+            self._accept(draft)
+        elif (typed := draft.type(character or key)) is not None:
             self._set_draft(typed)
-            return True, None
-        accepts = key == "enter" or (key == "space" and draft.verb.repeats)
-        name = (draft.typed or draft.marked_candidate) if accepts else draft.candidate_for_key(key)
-        return (False, None) if not name else (True, self.choose(name, view))
+        elif name := draft.candidate_for_key(key):
+            self.select(name)
+        else:
+            return False, None
+        return True, None
 
-    def choose(self, name: str, view: ShiftView) -> Move | None:
-        """Use `name` as the next argument. Return the move if that completes it."""
+    def _accept(self, draft: MoveDraft) -> None:
+        if draft.previewed_argument:
+            self._set_draft(draft.select(draft.previewed_argument))
+        elif not draft.is_complete:
+            self.set_note(tr("game.type-first" if draft.accepts_text else "game.choose-first"))
+
+    def select(self, name: str) -> None:
+        """Use the candidate `name` as the next argument, as its key or a click does."""
+        if self.draft is not None and name in self.draft.candidates:
+            self._set_draft(self.draft.select(name))
+
+    def hover(self, name: str) -> bool:
+        """Note the candidate under the pointer. Return whether it is a new one."""
         draft = self.draft
-        if draft is None or (name not in draft.candidates and not draft.accepts_text):
-            return None
-        if draft.argument is MoveArgument.NODE:
-            draft = replace(draft, verb=effective_verb(draft.verb, node_flags(view).get(name, ())))
-        self._set_draft(draft.choose(name))
-        self._mark_best()
-        return self._finish_if_ready()
-
-    def _mark_best(self) -> None:
-        """Mark the most promising candidate, so that Enter does not waste attention on a useless one."""
-        ranks = {
-            name: (not preview.unreachable, not preview.is_noop, preview.looks_good, preview.preference)
-            for name, preview in self._previews.items()
-            if name != HOME and preview is not None
-        }
-        if ranks and self.draft is not None:
-            self._set_draft(self.draft.mark(max(ranks, key=ranks.__getitem__).__eq__))
-
-    def mark(self, name: str) -> bool:
-        """Mark a candidate, as on mouse hover. Return whether the mark moved."""
-        draft = self.draft
-        if draft is None or name not in draft.candidates or name == draft.marked_candidate:
+        if draft is None or name not in draft.candidates or name == draft.hovered:
             return False
-        self._set_draft(draft.mark(name.__eq__))
+        self._set_draft(replace(draft, hovered=name))
         return True
-
-    def _finish_if_ready(self) -> Move | None:
-        """Return the move if it is complete. Expensive or harmful moves wait for confirmation instead."""
-        if self.draft is None or not self.draft.is_complete or self.draft.is_expensive:
-            return None
-        preview = self.current_preview
-        return None if preview is not None and preview.harmful else self._take_move()
-
-    def _take_move(self) -> Move | None:
-        move = self.draft.move if self.draft else None
-        self.clear()
-        return move
 
     def _set_draft(self, draft: MoveDraft) -> None:
         if draft.argument is MoveArgument.COUNT:
@@ -221,37 +172,21 @@ class InputState:
         keys = draft.shortcuts
         moves = {name: draft.move_with(name) for name in draft.candidates}
         self._previews = {name: self._preview_or_none(move.verb, move.args) for name, move in moves.items()}
-        self.targets = {
-            name: TargetHint(keys[name])
-            if preview is None
-            else TargetHint(keys[name], preview.text, preview.looks_good, preview.unsure)
-            for name, preview in self._previews.items()
-        }
-        self.draft = replace(draft, suggested_list=self._suggested_list(draft))
-        if kept := self.draft.suggested_list:
-            labels = {name: tr("preview.tag-stays" if name in kept else "preview.tag-left-out") for name in moves}
-            self.targets = {name: TargetHint(keys[name], label, name in kept, True) for name, label in labels.items()}
-
-    def _suggested_list(self, draft: MoveDraft) -> tuple[str, ...]:
-        """Return the list of nodes that goes with the marked one, unless that list would change nothing."""
-        marked = self._previews.get(draft.marked_candidate)
-        if marked is None or marked.unreachable or not marked.members:
-            return ()
-        preview = self._preview_or_none(draft.verb.name, marked.members)
-        return () if preview is None or preview.is_noop else marked.members
+        selected = {draft.marked_candidate, *(draft.args if draft.verb.repeats else ())}
+        self.targets = {name: _target_hint(keys[name], preview) for name, preview in self._previews.items()}
+        self.selected = frozenset(selected - {""})
 
     @property
     def preview_link(self) -> RoutePreview | None:
-        """The link over which a group would reach the marked node, for drawing on the map."""
+        """The link over which a group would reach the previewed node, for drawing on the map."""
         draft = self.draft
-        if (
-            draft is None
-            or draft.argument is not MoveArgument.WAY
-            or draft.marked_candidate not in self.legal_moves.nodes
-        ):
+        if draft is None or draft.argument is not MoveArgument.WAY:
             return None
-        preview = self._previews[draft.marked_candidate]
-        return RoutePreview(draft.args[-1], draft.marked_candidate, preview.latency if preview else "")
+        node = draft.previewed_argument
+        if node not in self.legal_moves.nodes:
+            return None
+        preview = self._previews[node]
+        return RoutePreview(draft.args[-1], node, preview.latency if preview else "")
 
     def begin_typing(self) -> None:
         self.clear()
@@ -287,7 +222,7 @@ class InputState:
 
     def clear(self) -> None:
         self.mode, self.draft, self.typed_move, self.targets = InputMode.IDLE, None, None, {}
-        self.typed_draft, self.syntax_advice = None, ""
+        self.typed_draft, self.syntax_advice, self.selected = None, "", frozenset()
         self.set_note("")
 
     def report_failures(self, records: Sequence[MoveRecord]) -> bool:
@@ -339,13 +274,8 @@ def _syntax_advice(text: str, legal_moves: LegalMoves) -> str:
     return ""
 
 
-def _worst_served_group(view: ShiftView) -> str:
-    """Return the client group with the largest share of bad answers; the first one on a tie."""
-    shares = {
-        group.name: (group.not_answered + group.late + group.wrong) / max(1, group.ok + group.not_answered)
-        for group in view.groups
-    }
-    return max(shares, key=shares.__getitem__, default="")
+def _target_hint(key: str, preview: MovePreview | None) -> TargetHint:
+    return TargetHint(key) if preview is None else TargetHint(key, preview.text, preview.looks_good, preview.unsure)
 
 
 def node_flags(view: ShiftView) -> dict[str, tuple[str, ...]]:

@@ -2,20 +2,19 @@
 
 Rules:
 1. Nodes are picked by digit, `home` by 0, and other candidates by the first free letter of their name.
-2. One candidate is always marked. Arrows and Tab move the mark and Enter accepts it, so no particular keyboard layout
-   is needed.
-3. A verb and its inverse share a key: on a frozen node, `z` thaws.
-4. A move that costs three or more needs confirmation.
+2. Nothing is marked at first, unless there is only one candidate. Arrows and Tab move the mark and Enter accepts it, so
+   no particular keyboard layout is needed.
+3. Only Enter makes a move. The key of the last argument, or a click, marks it, so that its preview can be read first.
+4. A verb and its inverse share a key: on a frozen node, `z` thaws.
 5. Where any number or word is allowed, it can be typed, and the candidates are only examples.
-6. In a list of nodes, each is added by its key or by Space, and Enter ends the list. Before any is added, Enter
-   accepts the suggested list.
+6. In a list of nodes, each is added by its key or by Space.
 
 Drafts are immutable. `LegalMoves` decides what is legal; this module only assigns keys.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from string import ascii_lowercase, digits
 
@@ -23,7 +22,6 @@ from capgame.moves import VERBS, LegalMoves, Move, Verb
 from capgame.moves.validation import is_free_form, suggest_arguments
 from capgame.moves.verbs import HOME, MoveArgument
 
-CONFIRM_FROM_COST = 3  # moves costing this much attention need confirmation
 HOME_KEY = "0"  # a letter could have picked the group a moment ago, as `h` does `hall`
 NUMERIC_ARGUMENTS = (MoveArgument.PERCENT, MoveArgument.COUNT)
 ARGUMENT_CHARACTERS = frozenset(ascii_lowercase + digits + "-:._")  # enough for data keys and durations
@@ -31,17 +29,17 @@ ARGUMENT_CHARACTERS = frozenset(ascii_lowercase + digits + "-:._")  # enough for
 
 @dataclass(frozen=True, slots=True)
 class MoveDraft:
-    """An incomplete move. `marked` is an index into `candidates`, the choices for the next argument."""
+    """A move that is not made yet. `marked` is an index into `candidates`, the choices for the next argument."""
 
     verb: Verb
     legal_moves: LegalMoves
     args: tuple[str, ...] = ()
-    marked: int = 0
+    marked: int | None = None
+    hovered: str = ""  # the candidate under the pointer, which is previewed while none is marked
     typed: str = ""  # the part of the next argument typed so far
-    ended: bool = False  # the player has ended a list of nodes
+    ended: bool = False  # its list of nodes was given whole
     flags: Mapping[str, Sequence[str]] = field(default_factory=dict)  # by node name
     reserved: str = ""  # keys that no candidate gets
-    suggested_list: tuple[str, ...] = ()  # the nodes that Enter accepts while the list is empty
 
     @property
     def is_complete(self) -> bool:
@@ -58,7 +56,7 @@ class MoveDraft:
 
     @property
     def may_end(self) -> bool:
-        """Whether Enter ends the list of nodes."""
+        """Whether the list of nodes is long enough for Enter to make the move."""
         return self.verb.repeats and len(self.args) >= len(self.verb.arguments)
 
     @property
@@ -83,11 +81,18 @@ class MoveDraft:
 
     @property
     def marked_candidate(self) -> str:
-        """The marked candidate; empty if text has been typed or there are no candidates."""
+        """The marked candidate; empty if there is none, or text has been typed."""
         names = self.candidates
         if self.typed or not names:
             return ""
+        if self.marked is None:
+            return names[0] if len(names) == 1 and not self.may_end else ""
         return names[self.marked % len(names)]
+
+    @property
+    def previewed_argument(self) -> str:
+        """The next argument as typed, marked or pointed at; empty if it is none of these."""
+        return self.typed or self.marked_candidate or self.hovered
 
     @property
     def effective_verb(self) -> Verb:
@@ -104,14 +109,19 @@ class MoveDraft:
         return Move(self.effective_verb.name, self.args)
 
     @property
-    def move_on_enter(self) -> Move | None:
-        """The move as far as Enter would take it, or None if there is nothing for Enter to accept."""
+    def ready_move(self) -> Move | None:
+        """The move that Enter would make, or None while an argument is missing."""
         if self.is_complete or self.may_end:
             return Move(self.verb.name, self.args)
-        if self.suggested_list:
-            return Move(self.verb.name, self.suggested_list)
         name = self.typed or self.marked_candidate
-        return self.move_with(name) if name else None
+        return self.move_with(name) if name and not self.has_more_arguments else None
+
+    @property
+    def previewed_move(self) -> Move:
+        """The move as far as the player has indicated it, which may lack its last arguments."""
+        if self.ready_move is not None:
+            return self.ready_move
+        return self.move_with(self.previewed_argument) if self.previewed_argument else self.move
 
     def move_with(self, name: str) -> Move:
         """Return the move with `name` as its next argument. On a node with the verb's flag, it is the inverse."""
@@ -129,15 +139,14 @@ class MoveDraft:
         last = (self.typed or self.marked_candidate,) if not self.is_complete else ()
         return Move(self.verb.name, (*self.args, *last)).cost
 
-    @property
-    def is_expensive(self) -> bool:
-        return self.verb.cost >= CONFIRM_FROM_COST
-
     def choose(self, name: str) -> MoveDraft:
-        return replace(self, args=(*self.args, name), marked=0, typed="")
+        """Add an argument and go on to the next."""
+        verb = VERBS[self.move_with(name).verb]
+        return replace(self, verb=verb, args=(*self.args, name), marked=None, hovered="", typed="")
 
-    def end(self) -> MoveDraft:
-        return replace(self, ended=True)
+    def select(self, name: str) -> MoveDraft:
+        """Choose a candidate, or only mark it if it would complete the move."""
+        return self.choose(name) if self.has_more_arguments else self.mark(name)
 
     def type(self, character: str) -> MoveDraft | None:
         """Append a character to a typed argument; return None if it is not allowed there."""
@@ -153,15 +162,16 @@ class MoveDraft:
             return replace(self, typed=self.typed[:-1])
         if self.ended:
             return replace(self, ended=False)
-        return replace(self, args=self.args[:-1], marked=0).mark(self.args[-1].__eq__) if self.args else None
+        return replace(self, args=self.args[:-1], marked=None, hovered="").mark(self.args[-1]) if self.args else None
 
     def move_mark(self, delta: int) -> MoveDraft:
-        return replace(self, marked=(self.marked + delta) % max(1, len(self.candidates)), typed="")
+        """Move the mark by one. Without a mark, forwards starts at the first candidate and backwards at the last."""
+        index = min(delta, 0) if self.marked is None else self.marked + delta
+        return replace(self, marked=index % max(1, len(self.candidates)), typed="")
 
-    def mark(self, wanted: Callable[[str], bool]) -> MoveDraft:
-        """Mark the first candidate for which `wanted` is true, if any."""
-        index = next((index for index, name in enumerate(self.candidates) if wanted(name)), self.marked)
-        return replace(self, marked=index)
+    def mark(self, name: str) -> MoveDraft:
+        """Mark `name` if it is a candidate."""
+        return replace(self, marked=self.candidates.index(name), typed="") if name in self.candidates else self
 
     def candidate_for_key(self, key: str) -> str | None:
         return next((name for name, shortcut in self.shortcuts.items() if key and shortcut == key), None)

@@ -61,10 +61,10 @@ class MoveInput:
 
     def _preview(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
         draft = self.state.draft
-        is_complete = draft is not None and draft.is_complete and draft.args == args
         session, move = self._attempt.live.session, Move(verb, args)
+        is_ready = draft is not None and draft.ready_move == move
         known = KnownState(session, self._live_view.view.nodes)
-        return preview_move(known, move, self._trials.result(session, move), confirming=is_complete)
+        return preview_move(known, move, self._trials.result(session, move), confirming=is_ready)
 
     def _poll_trials(self) -> None:
         """Request trials of the moves being considered, and show those that have arrived."""
@@ -94,7 +94,8 @@ class MoveInput:
             return
         live.session.show_service_for(name)
         self._on_change()  # the candidates depend on the product now shown
-        await self._continue_with(self.state.begin_move(name, self._live_view.view))
+        self.state.begin_move(name, self._live_view.view)
+        await self._continue_with(None)
 
     async def press(self, key: str, character: str) -> bool:
         """Handle a key while picking and return whether it was used.
@@ -108,19 +109,20 @@ class MoveInput:
             return True
         draft = self.state.draft
         if character == ":" and draft is not None and not draft.typed:
+            unconfirmed = draft.ready_move if self._shows_warning else None
             self.open_command_line()
-            self._unconfirmed = draft.move if draft.is_complete else None
+            self._unconfirmed = unconfirmed
             return True
-        handled, move = self.state.press(key, self._live_view.view, character)
+        handled, move = self.state.press(key, character)
         if handled:
             await self._continue_with(move)
         return handled
 
     @property
     def _shows_warning(self) -> bool:
-        """Whether a complete move is awaiting confirmation because it is harmful."""
+        """Whether Enter would make a harmful move."""
         draft, preview = self.state.draft, self.state.current_preview
-        return draft is not None and draft.is_complete and preview is not None and preview.harmful
+        return draft is not None and draft.ready_move is not None and preview is not None and preview.harmful
 
     async def click(self, target: ClickTarget) -> bool:
         """Handle a click on a verb, product or argument. Return whether it was used."""
@@ -133,7 +135,8 @@ class MoveInput:
         elif draft is None:
             return False
         elif kind == "target" or kind in CLICKABLE_KINDS.get(draft.argument or MoveArgument.NODE, {"node"}):
-            await self._continue_with(self.state.choose(name, self._live_view.view))
+            self.state.select(name)
+            await self._continue_with(None)
         return True
 
     async def show_product(self, number: int) -> None:

@@ -189,6 +189,7 @@ class ShiftPicture:
             no_decision_left=state.offers_help and no_decision_left(live.session),
             offers_skip=state.offers_help and view.is_simple and bool(view.moves) and not timing_matters(live.session),
             targets=input_state.targets,
+            selected=input_state.selected,
             route_preview=input_state.preview_link,
             command=_command_row(move_input, view, state.tip or ("" if self.size[1] >= TALL_ROWS else at_risk)),
             side_panel_hidden=folded,
@@ -325,13 +326,9 @@ def draft_command_row(draft: MoveDraft) -> CommandLineState:
         else "◆" * draft.effective_verb.cost or tr("game.nothing")
     )
     note = tr("game.price", price=price, seconds=draft.verb.takes_us / 1_000_000)
-    if draft.is_complete:  # awaiting confirmation; the headline says why
-        return CommandLineState(text=tr("game.confirm", move=draft.text), note=note)
-    ghost = "" if draft.may_end else draft.marked_candidate  # Enter ends the list instead
-    if draft.suggested_list:
-        ghost = " ".join(draft.suggested_list)
-    elif draft.has_more_arguments and not draft.may_end:
-        ghost += " …"  # more arguments follow
+    if draft.ready_move is not None:
+        return CommandLineState(text=tr("game.confirm", move=draft.ready_move.text), note=note)
+    ghost = "" if draft.typed else f"{draft.marked_candidate} …".lstrip()
     return CommandLineState(text=draft.text, completion=ghost, note=note)
 
 

@@ -400,9 +400,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.move_input.update_hold()
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
-        """Mark the candidate under the pointer, so that its preview can be read before clicking."""
+        """Preview the candidate under the pointer."""
         target = click_target(event.style)
-        if target is not None and self.move_input.state.mark(target[1]):
+        if target is not None and self.move_input.state.hover(target[1]):
             self.repaint()
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:

@@ -17,7 +17,7 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
     """Say how a would-be leader's log compares with the newest one on the map."""
     node = known.nodes[args[0]]
     if node.leads:
-        return MovePreview(tr("preview.tag-leads"), False, tr("preview.leads-now", node=node.name), preference=-1)
+        return MovePreview(tr("preview.tag-leads"), False, tr("preview.leads-now", node=node.name))
     if node.forked:
         sentence = tr("preview.is-forked", node=node.name, count=node.lag)
     elif node.lag < 0:
@@ -27,7 +27,7 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
     # Without a leader, lag is measured against the freshest survivor, which may itself lack acknowledged writes.
     has_leader = any(other.leads for other in known.nodes.values())
     tag = lag_tag(node) or tr("preview.tag-not-behind" if has_leader else "preview.tag-freshest")
-    return MovePreview(tag, True, sentence, preference=min(0, node.lag))
+    return MovePreview(tag, True, sentence)
 
 
 def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
@@ -88,7 +88,7 @@ def preview_force(known: KnownState, args: MoveArgs) -> MovePreview:
 
 
 def _member_preview(known: KnownState, args: MoveArgs, sentence: str) -> MovePreview:
-    """Label the last node of a list of members. Nodes on the largest side of a partition are preferred."""
+    """Label the last node of a list of members."""
     node = known.nodes[args[-1]]
     side = known.side_of(node.name)
     if node.state != "ok":
@@ -98,7 +98,7 @@ def _member_preview(known: KnownState, args: MoveArgs, sentence: str) -> MovePre
     else:
         text = _holdings_tag(node)
     in_touch = node.state == "ok" and args[0] in side
-    return MovePreview(text, in_touch, sentence, members=side if len(args) == 1 else (), preference=len(side))
+    return MovePreview(text, in_touch, sentence)
 
 
 def preview_fence(known: KnownState, args: MoveArgs) -> MovePreview:
@@ -127,7 +127,7 @@ def _stopping_preview(known: KnownState, node: NodeView, sentence: str) -> MoveP
     has_rival = any(other.leads for other in known.nodes.values() if other is not node)
     side, members = known.side_of(node.name), known.session.cluster.members
     is_suspect = has_rival if node.leads else 2 * len(side) <= len(members)
-    return MovePreview(_role_tag(known, node), is_suspect and not node.place, sentence, preference=-len(side))
+    return MovePreview(_role_tag(known, node), is_suspect and not node.place, sentence)
 
 
 def preview_restart(known: KnownState, args: MoveArgs) -> MovePreview:
@@ -153,10 +153,10 @@ def _holdings_tag(node: NodeView) -> str:
 
 
 def _role_tag(known: KnownState, node: NodeView) -> str:
-    """Return the node's role, or the other product that it leads, because stopping a machine affects all products."""
+    """Return a notable role, or the other product that the node leads: stopping a machine affects all products."""
     if not node.leads and not known.hides_something:
         for service in known.session.services:
             status = service.statuses().get(node.name)
             if service is not known.session.service and status is not None and status.leads:
                 return tr("preview.tag-leads-product", product=service.name)
-    return tr_term(node.role)
+    return tr_term(node.role) if node.leads or node.place else ""

@@ -7,6 +7,7 @@ from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr,
 from capgame.moves.verbs import READ_MODES
 from capgame.nemesis.kinds import FaultKind
 from capgame.values.units import MILLISECOND_US, format_seconds
+from capgame.views.briefing.plan import describe_setting
 from capgame.views.preview.claims import QuorumOverlap
 from capgame.views.preview.common import format_groups, format_holdings, lag_tag
 from capgame.views.preview.known import KnownState, MoveArgs
@@ -25,11 +26,15 @@ def preview_tune(known: KnownState, args: MoveArgs) -> MovePreview | None:
     knob, current = service.config.strategy.knobs[name], service.cluster.knobs[name]
     if len(args) == 1:
         allowed = describe_knob_range(service.config, name)
-        return MovePreview(knob.show(current), True, as_sentence(knob.help), allowed_values=allowed)
+        in_words = describe_setting(known.session.level, args[0], knob.show(current))
+        sentence = as_sentence(tr("preview.setting-now", setting=in_words) if in_words else knob.help)
+        return MovePreview(knob.show(current), True, sentence, allowed_values=allowed)
     value = knob.parse(args[1])
     risk = knob.risk(value)
     sentence = risk.text if risk is not None else punctuate("{}.", knob.help)
+    in_words = describe_setting(known.session.level, args[0], knob.show(value))
     preview = MovePreview(tr("preview.tag-now") if value == current else "", value != current, sentence)
+    preview = preview._replace(in_business_terms=in_words and as_sentence(in_words))
     if name in ("r", "w") and (overlap := _quorum_overlap(known, service, name, args[1])):
         return preview._replace(sentence=_describe_overlap(service, overlap), claims=(overlap,))
     return preview
@@ -106,20 +111,20 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
 
 
 def preview_rebalance(known: KnownState, args: MoveArgs) -> MovePreview:
-    """Prefer the largest share as the giver, and the smallest one in another region as the taker."""
+    """Preview the giver, the taker or the amount, whichever is the last argument."""
     if len(args) == 3:
         return _preview_amount(known, args[0], args[1], int(args[2]))
     giver, node = known.nodes[args[0]], known.nodes[args[-1]]
     share = _known_share(known, node.name) or 0
     text, sentence = node.holds or tr("preview.tag-nothing"), _describe_share(known, node)
     if len(args) == 1:
-        return MovePreview(text, bool(node.holds), sentence, amounts=_suggested_amounts(share), preference=share)
+        return MovePreview(text, bool(node.holds), sentence, amounts=_suggested_amounts(share))
     if node is giver:
         return MovePreview(tr("preview.tag-giver"), False, tr("preview.is-giver", node=node.name), is_noop=True)
     if not known.through_monitor and not known.hear_each_other(giver.name, node.name):
         sentence = tr("preview.apart", giver=giver.name, taker=node.name)
         return MovePreview(tr("preview.tag-unreachable"), False, sentence, unreachable=True)
-    return MovePreview(text, node.region != giver.region, sentence, preference=-share)
+    return MovePreview(text, node.region != giver.region, sentence)
 
 
 def _describe_share(known: KnownState, node: NodeView) -> str:
@@ -130,25 +135,24 @@ def _describe_share(known: KnownState, node: NodeView) -> str:
 
 
 def _preview_amount(known: KnownState, giver: str, taker: str, amount: int) -> MovePreview:
-    """Describe a transfer of stock. The suggested amount nearest to three quarters of the share is preferred."""
+    """Describe a transfer of stock."""
     share, node = _known_share(known, giver), known.nodes[giver]
     if share is not None and amount > share:
         return MovePreview(
             tr("preview.tag-has", stock=f"{share:,}"), False, tr("preview.gives-all", giver=giver, most=share)
         )
-    preference = -abs(4 * amount - 3 * share) if share else 0
     if len(known.session.cluster.stocks) > 1:
         id_ = "preview.gives-per-account" if known.session.service.workload.words.money else "preview.gives-of-each"
     elif share is not None:
         sentence = tr("preview.gives-and-keeps", giver=giver, taker=taker, amount=amount, kept=share - amount)
-        return MovePreview("", True, sentence, preference=preference)
+        return MovePreview("", True, sentence)
     else:
         id_ = "preview.gives"
     holdings = (
         tr("preview.has-now", node=giver, stock=format_holdings(node)) if node.holds and not node.seen_us_ago else ""
     )
     sentence = join_sentences(tr(id_, giver=giver, taker=taker, amount=amount), holdings)
-    return MovePreview("", True, sentence, preference=preference)
+    return MovePreview("", True, sentence)
 
 
 def _known_share(known: KnownState, name: str) -> int | None:

@@ -38,7 +38,7 @@ def preview_route(known: KnownState, args: MoveArgs) -> MovePreview:
             tr("preview.detour", pace=detour) if detour else tr("preview.routed", group=region_name(group), node=target)
         )
     latency = f"{latency_us // MILLISECOND_US} ms"
-    return MovePreview(latency, True, sentence, unsure=True, latency=latency, preference=len(known.side_of(target)))
+    return MovePreview(latency, True, sentence, unsure=True, latency=latency)
 
 
 def preview_shed(known: KnownState, args: MoveArgs) -> MovePreview:

@@ -16,13 +16,12 @@ class MovePreview(NamedTuple):
     text: str
     looks_good: bool  # whether the preview is shown as favourable
     sentence: str = ""
-    harmful: bool = False  # it needs confirmation, however it was entered
+    harmful: bool = False  # it is confirmed only after its warning, however it was entered
     is_noop: bool = False  # the move would change nothing and will be refused
     unreachable: bool = False  # the target is known to be stopped or out of reach
     unsure: bool = False  # a favourable preview does not prove that the move will work
     latency: str = ""  # the latency of a route: "80 ms"
     allowed_values: str = ""  # a knob's range: "a duration from 100ms to 10s"
     amounts: tuple[str, ...] = ()  # amounts to suggest if this node gives away a share
-    members: tuple[str, ...] = ()  # the list to suggest if this node is the first one picked
-    preference: int = 0  # among equally favourable targets, the highest is preselected
+    in_business_terms: str = ""  # the level's own sentence for a knob at this value
     claims: tuple[Claim, ...] = ()
