@@ -14,6 +14,7 @@ from typing import NamedTuple
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import is_in_pack, levels_in_campaign, position_in_campaign
 from capgame.levels.level import Level
+from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS
 from capgame.strategies import STRATEGIES
 from capgame.workloads import WORKLOADS
@@ -36,13 +37,24 @@ class LevelFeature(NamedTuple):
     says: str
 
 
-def introduced_features(level: Level, levels: Sequence[Level]) -> tuple[LevelFeature, ...]:
-    """Return the features of `level` that no earlier level of its pack has."""
+def introduced_features(
+    level: Level, levels: Sequence[Level], played: Sequence[Level] = ()
+) -> tuple[LevelFeature, ...]:
+    """Return the features of `level` that no earlier level of its pack has, nor a `played` level of another pack."""
     position = (position_in_campaign(level), level.id)
     levels = levels_in_campaign(levels, level.campaign)
     earlier = (other for other in levels if is_in_pack(other) and (position_in_campaign(other), other.id) < position)
-    seen = {(feature.sort, feature.name) for other in earlier for feature in level_features(other)}
+    known = (*earlier, *(other for other in played if other.campaign != level.campaign))
+    seen = {(feature.sort, feature.name) for other in known for feature in level_features(other)}
     return tuple(feature for feature in level_features(level) if (feature.sort, feature.name) not in seen)
+
+
+def unseen_details(played: Sequence[Level]) -> frozenset[str]:
+    """Return the details of the full screen that none of the `played` levels shows."""
+    unseen = set(ScreenDetail) - {ScreenDetail.CLOCK}  # advice for a level about timing, not a part of the screen
+    for level in played:
+        unseen -= set(ScreenDetail if level.show is None else level.show.details)
+    return frozenset(unseen)
 
 
 def level_features(level: Level) -> Iterator[LevelFeature]:

@@ -73,8 +73,6 @@ class LevelRecord:
     stars: int
     offer: str
     moves: int  # number of moves in the best run
-    uptime: int  # the best run's uptime points
-    truth: int  # the best run's correctness points
     played: int  # the number of attempts
     night: str = ""  # the best run's seed, if known
     won_with: tuple[str, ...] = ()  # names of the offers that have won
@@ -186,8 +184,9 @@ def home_view(
 
 
 def suggest_next_level(
-    levels: Sequence[Level], records: Mapping[str, LevelRecord], career: CampaignRecord, chosen: Level
-) -> str:
+    levels: Sequence[Level], records: Mapping[str, LevelRecord], career: CampaignRecord, chosen: Level,
+    played: Sequence[Level] = (),
+) -> str:  # fmt: skip
     """Return a sentence on what to play next, or "" once every level is won."""
     level = level_to_resume(levels, career)
     if career.stars.get(level_key(level)):
@@ -200,7 +199,7 @@ def suggest_next_level(
         return tr("verdict.next-plain")
     new = [
         feature.name
-        for feature in introduced_features(level, levels)
+        for feature in introduced_features(level, levels, played)
         if feature.sort in (FeatureKind.SETTING, FeatureKind.MOVE)
     ]
     if new:

@@ -53,7 +53,7 @@ WIDE = replace(
     plan_knobs=("reads", "election-timeout", "pre-vote", "write-back", "replication"),
 )  # fmt: skip
 LEVELS: dict[str, Level] = {"small": SMALL, "wide": WIDE}
-BEST = LevelRecord(861, 3, "raft", 1, 756, 1000, 4)
+BEST = LevelRecord(861, 3, "raft", 1, 4)
 
 
 def brief(level: Level = SMALL, *, offer: str = "") -> BriefingView:

@@ -184,9 +184,9 @@ def main_home() -> HomeView:
 def home() -> HomeView:
     """Return a home view with two levels won and one lost."""
     records = {
-        "a-small-cut": LevelRecord(861, 3, "raft", 1, 756, 1000, 4, "KIWI", fewest_moves=1),
-        "two-halls-and-a-cable": LevelRecord(317, 0, "pb-async", 2, 188, 1000, 1),
-        "the-odd-one": LevelRecord(733, 2, "raft", 2, 700, 812, 2, "MOSS7"),
+        "a-small-cut": LevelRecord(861, 3, "raft", 1, 4, "KIWI", fewest_moves=1),
+        "two-halls-and-a-cable": LevelRecord(317, 0, "pb-async", 2, 1),
+        "the-odd-one": LevelRecord(733, 2, "raft", 2, 2, "MOSS7"),
     }
     past = CampaignRecord({name: record.stars for name, record in records.items()})
     return home_view(CAMPAIGN, records, past, chosen="a-small-cut")

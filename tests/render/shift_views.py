@@ -10,6 +10,7 @@ from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import CommandLineState, RenderState, RoutePreview, TargetHint
 from capgame.views.shift.view import (
     AttentionView,
+    BudgetUsage,
     BudgetView,
     CutView,
     FaultSpan,
@@ -31,6 +32,16 @@ from capgame.views.shift.view import (
 
 S = 1_000_000
 QUIET, BUSY = (2, 1, 1, 2, 3, 2, 1, 2), (30, 34, 38, 43, 40, 38, 41, 43)
+
+
+def missed(used: int, allowed: int) -> BudgetUsage:
+    count = f"{used} of {allowed}"
+    return BudgetUsage((f"{count} allowed failed requests used", f"{count} failed", f"{used}/{allowed}"), "")
+
+
+def wrong(used: int, allowed: int) -> BudgetUsage:
+    count = f"{used} of {allowed}"
+    return BudgetUsage((f"{count} allowed wrong answers used", f"{count} wrong", f"{used}/{allowed}"), "")
 
 
 def seconds(*spans: tuple[int, int, int, int, int]) -> tuple[SecondView, ...]:
@@ -64,8 +75,8 @@ def first_cut() -> ShiftView:
     return ShiftView(
         level="first-cut", title="The First Cut", place="1·1", strategy="raft", seed="KIWI",
         now=now, duration=90 * S, outcome="pending",
-        uptime=BudgetView("UPTIME", 987_000, 970_000, 570_000, 852, "46 unserved", 4 * S),
-        truth=BudgetView("CORRECTNESS", 1_000_000, 995_000, 1_000_000, 1000, "13.5 correctness = 6 stale reads"),
+        uptime=BudgetView("UPTIME", 987_000, 970_000, 570_000, 852, missed(34, 80), 4 * S),
+        truth=BudgetView("CORRECTNESS", 1_000_000, 995_000, 1_000_000, 1000, wrong(0, 13)),
         score=852, stars=3, attention=AttentionView(3, 3, None),
         regions=(RegionView("us", ("n1", "n2"), False), RegionView("eu", ("n3",), True)),
         nodes=(
@@ -141,8 +152,8 @@ def fork() -> ShiftView:
     return replace(
         first_cut(),
         level="43-seconds", title="43 Seconds", place="1·4", strategy="primary-backup", now=now,
-        uptime=BudgetView("UPTIME", 981_000, 950_000, 620_000, 820, "50 unserved"),
-        truth=BudgetView("CORRECTNESS", 989_000, 982_000, 380_000, 690, "6 correctness", 9_400_000),
+        uptime=BudgetView("UPTIME", 981_000, 950_000, 620_000, 820, missed(30, 80)),
+        truth=BudgetView("CORRECTNESS", 989_000, 982_000, 380_000, 690, wrong(10, 16), 9_400_000),
         score=705, stars=2, attention=AttentionView(4, 6, 6_500_000),
         regions=(RegionView("east", ("n1", "n2", "n3"), False), RegionView("west", ("n4", "n5"), True)),
         nodes=(
@@ -200,8 +211,8 @@ def three_regions() -> ShiftView:
     return replace(
         first_cut(),
         level="long-night", title="The Long Night", place="5·5", now=now,
-        uptime=BudgetView("UPTIME", 910_000, 920_000, -400_000, 460, "overspent", None),
-        truth=BudgetView("CORRECTNESS", 997_000, 990_000, 710_000, 855, "9 correctness"),
+        uptime=BudgetView("UPTIME", 910_000, 920_000, -400_000, 460, missed(140, 100), None),
+        truth=BudgetView("CORRECTNESS", 997_000, 990_000, 710_000, 855, wrong(4, 13)),
         score=598, stars=0, attention=AttentionView(5, 10, 11 * S),
         regions=(RegionView("us", islands[0], True), RegionView("eu", islands[1], True),
                  RegionView("ap", islands[2], True)),
@@ -252,7 +263,7 @@ def one_region() -> ShiftView:
     return replace(
         first_cut(),
         level="one-bad-port", title="One Bad Port", place="5·1", now=now,
-        uptime=BudgetView("UPTIME", 951_000, 920_000, 440_000, 640, "30 unserved", 7 * S),
+        uptime=BudgetView("UPTIME", 951_000, 920_000, 440_000, 640, missed(38, 68), 7 * S),
         score=640, stars=1, attention=AttentionView(5, 6, 7 * S),
         regions=(RegionView("dc", ("n1", "n2", "n3", "n4", "n5"), False),),
         nodes=(

@@ -65,12 +65,9 @@ def test_node_flags_are_shown_on_narrow_chips(nodes: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("size", "words"),
-    [((120, 40), "57% " + quote("screens.of-budget-left")), ((80, 24), "57% " + quote("screens.left"))],
-    ids=["120", "80"],
+    ("size", "words"), [((200, 40), "34 of 80 allowed failed requests used"), ((80, 24), "34 of 80 failed")]
 )
-def test_budget_percentage_is_labelled_as_what_is_left(size: tuple[int, int], words: str) -> None:
-    """The uptime percentage stands beside it."""
+def test_budget_is_counted_in_the_longest_wording_that_fits(size: tuple[int, int], words: str) -> None:
     assert words in QuotableText(draw_shift(size, first_cut(), look()).text())
 
 
@@ -160,8 +157,8 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
     page = QuotableText(draw_shift((120, 40), fork(), look()).text())
     for words in (
         "UPTIME 98.1% " + quote("screens.promised", share="95%"),
-        "62% " + quote("screens.of-budget-left"),
-        quote("screens.gone-in", seconds=9) + " 38% " + quote("screens.of-budget-left"),
+        "30 of 80 failed",
+        quote("screens.gone-in", seconds=9) + " 10 of 16 wrong",
         quote("screens.wall-cut") + " 4.6s",
         tr("screens.so-far") + " 705",
         "▸ 0:24.6 / 1:30  1×",

@@ -29,16 +29,13 @@ def test_key_hints_are_packed_tighter_before_one_is_dropped():
 
 
 @pytest.mark.parametrize("width", range(110, 180, 7))
-def test_remaining_budget_is_shown_beside_the_promise(width):
+def test_used_budget_is_shown_beside_the_promise(width):
     view = first_cut()
-    budget = replace(
-        view.truth, left_count="56 correctness left = 568 stale reads", value_ppm=999_000, left_ppm=980_000
-    )
+    budget = replace(view.truth, value_ppm=999_000, left_ppm=980_000)
     canvas = Canvas(width, 4, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=budget), RenderState())
     promised = re.escape(tr("screens.promised", share="99.5%"))
-    left = f"({tr('screens.of-budget-left')}|{tr('screens.left')})"
-    assert re.search(rf"CORRECTNESS  99\.9%  {promised} +98% {left}", canvas.text())
+    assert re.search(rf"CORRECTNESS  99\.9%  {promised} +0 of 13 ", canvas.text())
 
 
 def test_correctness_label_and_figures_fit_the_compact_top_bar():

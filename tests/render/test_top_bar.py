@@ -13,7 +13,7 @@ from capgame.render.canvas import Canvas
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.rewind.race import OLD_RUN_NAME, RivalSample, ScoreSample
 from capgame.views.shift.view import BudgetView, ShiftView
-from tests.render.shift_views import first_cut, look, two_products
+from tests.render.shift_views import first_cut, look, missed, two_products
 
 
 class Careful(Canvas):
@@ -29,11 +29,8 @@ class Careful(Canvas):
 
 def worst(view: ShiftView) -> ShiftView:
     """Return the view with every figure at its longest."""
-    left = "56 truth left = 568 stale reads"
-    soon = BudgetView("UPTIME", 998_000, 999_900, 987_000, 100, "1256 unserved", 14_000_000)
-    return replace(
-        view, uptime=soon, truth=replace(soon, name="TRUTH", left_count=left), score=1_000, stars=3, if_saved=1_000
-    )
+    soon = BudgetView("UPTIME", 998_000, 999_900, 987_000, 100, missed(1256, 9999), 14_000_000)
+    return replace(view, uptime=soon, truth=replace(soon, name="TRUTH"), score=1_000, stars=3, if_saved=1_000)
 
 
 @pytest.mark.parametrize("height", [2, 4])

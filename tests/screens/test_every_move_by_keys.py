@@ -62,7 +62,7 @@ moves:
     repair, reconcile, rebalance, clock, mend]
   knobs: [prices.replication, prices.detect]
 """
-# What is pressed before Enter, and the move that comes of it. The offers are those of RAFT where the first product needs it.
+# What is pressed before Enter, and the move that comes of it.
 PICKED = {
     "r u 1": "route us n1",
     "r e 0": "route eu home",

@@ -171,7 +171,7 @@ async def test_alerts_can_be_read_again_while_a_move_is_entered(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "payday", "crdt")
         await player.press("exclamation_mark")
-        assert tr("display.no-alert-yet") in player.text
+        assert tr("display.no-page-yet") in player.text
         shift = await begin(player, "payday", "escrow")
         while shift.live.session.now < 25 * S:
             await player.press("j")

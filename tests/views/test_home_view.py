@@ -11,7 +11,7 @@ from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
 from capgame.views.home import LevelRecord, home_view
 
-WON = LevelRecord(861, 3, "raft", 1, 756, 1000, 4, fewest_moves=1)
+WON = LevelRecord(861, 3, "raft", 1, 4, fewest_moves=1)
 
 
 def past(*won: str, **more: int) -> CampaignRecord:
@@ -25,7 +25,7 @@ def test_win_shows_stars_moves_lesson_and_par() -> None:
     assert (won.stars, won.max_stars) == (3, 12)
     assert (won.stations[0].score, won.stations[0].fewest_moves) == (861, 1)
     assert (won.lesson, won.par) == ("Somebody waits.", 2)
-    lost = LevelRecord(317, 0, "raft", 0, 188, 1000, 1)
+    lost = LevelRecord(317, 0, "raft", 0, 1)
     before = home_view(CAMPAIGN, {LEVEL.id: lost}, past(), chosen=LEVEL.id)
     assert (before.lesson, before.par) == ("", None)
 

@@ -74,7 +74,7 @@ def test_an_unknown_detail_is_refused_and_a_value_that_fits_no_workload_is_repor
 @pytest.mark.parametrize(
     ("detail", "pattern"),
     [
-        ("terms", r"\bt1\b"),
+        ("terms", r"\bterm 1\b"),
         ("log", r"#\d+"),
         ("knobs", "election-timeout"),
         ("attention", "ATTENTION"),
@@ -92,7 +92,7 @@ def test_a_detail_is_drawn_only_if_the_level_lists_it(detail, pattern):
 
 def test_a_level_without_the_key_has_the_full_screen():
     text = screen(run(prices(SHOW, ""), "strong", 1.5))
-    assert all(word in text for word in ("t1", "ATTENTION", "PAGER", "COPIES", "KNOBS", "KIWI", "of budget left"))
+    assert all(word in text for word in ("t1", "ATTENTION", "PAGER", "COPIES", "KNOBS", "KIWI", "promised"))
     assert "$" not in text
 
 

@@ -228,6 +228,9 @@ def _draw_list(canvas: Canvas, area: Rect, cards: Sequence[OfferCard]) -> None:
     for offer in cards[first : first + area.height]:
         lines = _list_lines(canvas, offer, area.width, selected if offer.selected else others)
         _draw_card_background(canvas, Rect(area.x, y, area.width, len(lines)), offer)
+        if not offer.selected and len(lines) > 1:
+            canvas.put(area.x, y, "┌", canvas.palette.faint)
+            canvas.put(area.x, y + len(lines) - 1, "└", canvas.palette.faint)
         for row, spans in enumerate(lines, y):
             canvas.put_spans(area.x + 1, row, *spans)
         y += len(lines) + gap
@@ -262,4 +265,6 @@ def _list_title_line(canvas: Canvas, offer: OfferCard, width: int) -> _SpanRow:
     right = (*label, Span(first_that_fits(width - spans_width((*left, *label)) - 2, f"  {meaning}"), palette.data))
     if offer.strategy:
         left += (Span(first_that_fits(width - spans_width((*left, *right)) - 2, f"  {offer.strategy}"), palette.muted),)
-    return (*left, Span(" " * (width - spans_width((*left, *right)))), *right)
+    space = width - spans_width((*left, *right))
+    rule = f" {'─' * (space - 2)} " if space > 3 else " " * space  # separates cards that have no row between them
+    return (*left, Span(rule, palette.dim), *right)

@@ -207,14 +207,10 @@ def _record_rows(canvas: Canvas, home: HomeView) -> list[list[Span]]:
         rows[0].insert(4, Span(f"  {tr('verdict.best-in-one-go', score=best.best_without_rewind)}", palette.data))
     if best.is_replayable:
         rows[0] += [Span("   "), *key_hint_spans(canvas, "y", tr_lazy("keys.share"))]
-    budget_points = [
-        Span("   " + tr("screens.uptime") + " ", palette.muted), Span(f"{best.uptime}", palette.unanswered, bold=True),
-        Span(tr("screens.and-truth") + " ", palette.muted), Span(f"{best.truth}", palette.wrong, bold=True),
-        Span("   " + tr("screens.played", count=best.played), palette.muted),
-    ]  # fmt: skip
-    if spans_width(rows[0]) + spans_width(budget_points) + 4 <= canvas.width:
-        rows[0] += budget_points
-    if best.fewest_moves is not None:
+    played = Span("   " + tr("screens.played", count=best.played), palette.muted)
+    if spans_width([*rows[0], played]) + 4 <= canvas.width:
+        rows[0].append(played)
+    if best.fewest_moves is not None and (best.fewest_moves or home.par):  # no moves is no feat where none are needed
         rows.append(
             [
                 Span(pad(tr("screens.golf"), 7), palette.muted),
@@ -277,11 +273,11 @@ def _unwon_lines(home: HomeView, width: int, rows: int) -> list[str]:
 
 
 TAGLINE = (tr_lazy("screens.tagline-1"), tr_lazy("screens.tagline-2"))
-LOGO_WIDTH = 30
-_LOGO_ROWS = ("█▀▀ ▄▀█ █▀█ █▀▀ ▄▀█ █▀▄▀█ █▀▀", "█▄▄ █▀█ █▀▀ █▄█ █▀█ █ ▀ █ ██▄")
+LOGO_WIDTH = 32
+_LOGO_ROWS = ("█▀▀ ▄▀█ █▀█   █▀▀ ▄▀█ █▀▄▀█ █▀▀", "█▄▄ █▀█ █▀▀   █▄█ █▀█ █ ▀ █ ██▄")
 _ASCII_LOGO_ROWS = ("", "C A P     G A M E")  # half blocks have no shape in ascii
 _LOGO_CUT = "╲╱╲╱"
-_LOGO_CUT_X, _ASCII_LOGO_CUT_X = 12, 7  # through the G's shoulder
+_LOGO_CUT_X, _ASCII_LOGO_CUT_X = 12, 7  # between the two words
 
 
 def draw_logo(canvas: Canvas, x: int, y: int) -> None:

@@ -9,7 +9,7 @@ The term, the log index and the load appear only if the view enables them.
 
 from __future__ import annotations
 
-from capgame.i18n import tr
+from capgame.i18n import tr, tr_term
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.text import clip, text_width
@@ -26,6 +26,14 @@ def problem_span(canvas: Canvas, node: NodeView) -> Span | None:
     return Span(tr(f"display.status-{node.data.status}"), colour, bold=True)
 
 
+def chain_position(node: NodeView) -> str:
+    """Return "head", "2nd" or "tail" for a member of a chain."""
+    if node.role != "middle":
+        return tr_term(node.role)
+    ordinals = {2: tr("screens.second"), 3: tr("screens.third")}
+    return ordinals.get(node.place, tr("screens.nth", place=node.place))
+
+
 def has_status_row(inside: Rect, view: ShiftView) -> bool:
     """Return whether the status gets its own row. With all details shown, they need that row instead."""
     return inside.height >= 3 and view.is_simple
@@ -38,7 +46,7 @@ def draw_data_rows(canvas: Canvas, inside: Rect, node: NodeView, view: ShiftView
     palette = canvas.palette
     right = inside.right - 1
     end = canvas.put_spans(inside.x, inside.y + 1, *data_spans(canvas, node, inside.width), bg=background)
-    details = _detail_spans(canvas, node, view)
+    details = _detail_spans(canvas, node, view, inside.right - end)
     beside = _spans_that_fit(details, inside.right - end)
     canvas.put_right(right, inside.y + 1, *beside, bg=background)
     if inside.height < 3:
@@ -62,12 +70,17 @@ def data_spans(canvas: Canvas, node: NodeView, max_width: int) -> list[Span]:
     ]
 
 
-def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView) -> list[Span]:
+def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, max_width: int) -> list[Span]:
+    """Return the details in order of importance. The simple screen spells out a term that fits in `max_width`."""
     palette = canvas.palette
     spans = []
+    if node.place and view.is_simple:  # beside the name, the status would hide it just when it matters
+        spans.append(Span(f" {chain_position(node)}", palette.text))
     if view.shows(ScreenDetail.TERMS) and node.epoch_letter:
         colour = palette.unanswered if node.role == "candidate" else palette.muted
-        spans.append(Span(f" {node.epoch_letter}{node.epoch}", colour))
+        short = f" {node.epoch_letter}{node.epoch}"
+        long = f" {tr_term('term' if node.epoch_letter == 't' else 'epoch')} {node.epoch}"
+        spans.append(Span(long if view.is_simple and text_width(long) <= max_width else short, colour))
     if view.shows(ScreenDetail.LOG) and node.newest is not None and not node.own_count:
         lag = f" {node.lag:+d}" if node.lag else ""
         if node.forked:

@@ -14,7 +14,7 @@ from dataclasses import replace
 
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.map.chip_data import data_spans, draw_data_rows, has_status_row, problem_span
+from capgame.render.map.chip_data import chain_position, data_spans, draw_data_rows, has_status_row, problem_span
 from capgame.render.map.layout import MapLayout
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip, clip_middle, first_that_fits, text_width
@@ -136,7 +136,10 @@ def _draw_data_content(canvas: Canvas, inside: Rect, node: NodeView, view: Shift
         canvas.put_right(inside.right - 1, inside.y, status, bg=background)
     else:
         simplified = replace(node, untold=0, waiting=0) if view.is_simple else node
-        _draw_status(canvas, inside, node, _status_word(simplified, small=inside.height < 3), background)
+        word = _status_word(simplified, small=inside.height < 3)
+        repeats_position = view.is_simple and node.place and word in (node.role, chain_position(node))
+        if not repeats_position:
+            _draw_status(canvas, inside, node, word, background)
     if inside.height >= 2:
         draw_data_rows(canvas, inside, node, view, background)
 
@@ -224,12 +227,9 @@ def _status_word(node: NodeView, *, small: bool) -> str:
     else:
         hardware_fault = ""
     queue = f"q{node.waiting}" if small and node.waiting and node.role in UNLABELLED_ROLES else ""
-    chain_position = ""
-    if node.place and node.role == "middle":
-        ordinals = {2: tr("screens.second"), 3: tr("screens.third")}
-        chain_position = ordinals.get(node.place, tr("screens.nth", place=node.place))
+    position = chain_position(node) if node.place and node.role == "middle" else ""
     unreplicated = tr("screens.owed", untold=node.untold) if node.untold >= NORMAL_LAG_ENTRIES else ""
-    return flag or hardware_fault or queue or chain_position or unreplicated or node.role
+    return flag or hardware_fault or queue or position or unreplicated or node.role
 
 
 def _operator_flag(node: NodeView) -> str:

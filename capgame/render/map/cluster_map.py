@@ -12,7 +12,7 @@ from capgame.render.map.chips import draw_chips
 from capgame.render.map.customers import draw_customers
 from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import CHIP_WIDTH, DATA_CHIP_WIDTH, MapLayout, compute_layout
-from capgame.render.map.links import draw_links, message_glyphs
+from capgame.render.map.links import draw_chain_arrows, draw_links, message_glyphs
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
@@ -94,6 +94,7 @@ def _draw_foreground(canvas: Canvas, view: ShiftView, state: RenderState, layout
     """Draw everything that hides messages."""
     for customers_rect in layout.customers.values():
         canvas.fill(*customers_rect, canvas.palette.area)  # erase links under the clients' text
+    draw_chain_arrows(canvas, view, layout)
     draw_routes(canvas, view, layout)
     draw_customers(canvas, view, state, layout)
     draw_chips(canvas, view, state, layout)

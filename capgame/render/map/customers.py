@@ -6,6 +6,8 @@ occurred gets at least one cell, because one wrong answer in a thousand is what 
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.indicators import allocate_cells
@@ -17,7 +19,12 @@ from capgame.views.shift.view import GroupView, ShiftView
 OutcomeCounts = tuple[int, int, int, int, int, int]
 
 _OUTCOME_TERMS = ("ok", "late", "refused", "unanswered", "old", "wrong")
-_OUTCOME_GLYPHS = ("✓", "~", "–", "?", "↶", "≠")
+
+
+class _Count(NamedTuple):
+    number: int
+    name: str
+    colour: str
 
 
 def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
@@ -129,34 +136,35 @@ def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple:
 def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bool) -> list[Span]:
     """Return the outcome counts with their names, or [] if nothing fits.
 
-    If space is short, use glyphs instead of names. A simple view first tries only the most common failure.
+    If space is short, refused and unanswered requests become "failed", and then the least important counts are dropped.
     """
     palette = canvas.palette
-    if not sum(outcome_counts(group)):
+    counts = outcome_counts(group)
+    if not sum(counts):
         return [Span("" if simple else first_that_fits(max_width, tr("screens.nobody-asks"), "–"), palette.muted)]
     colours = (palette.ok, palette.unanswered, palette.unanswered, palette.unanswered, palette.muted, palette.wrong)
-    counts = outcome_counts(group)
-    worst = max(range(1, len(counts)), key=counts.__getitem__)
-    worst_only = tuple(count if index == worst else 0 for index, count in enumerate(counts))
-    candidates = [
-        (counts, 2, True),
-        (counts, 1, True),
-        *([(worst_only, 1, True)] if simple else []),
-        (counts, 1, False),
-    ]
-    for shown, gap, use_words in candidates:
-        spans: list[Span] = []
-        for count, word, mark, colour in zip(shown, _OUTCOME_TERMS, _OUTCOME_GLYPHS, colours, strict=True):
-            if not count:
-                continue
-            separator = " " * gap if spans else ""
-            spans += [
-                Span(f"{separator}{count}", colour, bold=True),
-                Span(f" {tr_term(word)}" if use_words else mark, palette.muted),
-            ]
-        if spans_width(spans) <= max_width:
-            return spans
-    return []
+    ok, late, refused, unanswered, old, wrong = map(_Count, counts, map(tr_term, _OUTCOME_TERMS), colours)
+    failed = _Count(group.not_answered, tr("display.unit-unanswered-brief"), palette.unanswered)
+    missed = _Count(group.not_answered + group.late, tr("display.unit-missed-brief"), palette.unanswered)
+    everything = (ok, late, refused, unanswered, old, wrong)
+    candidates = (
+        (everything, "  "),
+        (everything, " "),
+        ((ok, late, failed, old, wrong), " "),
+        ((late, failed, old, wrong), " "),
+        ((missed, wrong), " "),
+        ((wrong if wrong.number else missed,), " "),
+    )
+    layouts = (_join_counts(canvas, shown, gap) for shown, gap in candidates)
+    return next((spans for spans in layouts if spans_width(spans) <= max_width), [])
+
+
+def _join_counts(canvas: Canvas, counts: tuple[_Count, ...], gap: str) -> list[Span]:
+    spans: list[Span] = []
+    for count in (count for count in counts if count.number):
+        spans.append(Span(f"{gap if spans else ''}{count.number}", count.colour, bold=True))
+        spans.append(Span(f" {count.name}", canvas.palette.muted))
+    return spans
 
 
 def _draw_rising_wrong_mark(canvas: Canvas, rect: Rect, group: GroupView, state: RenderState) -> None:

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from functools import lru_cache
+from itertools import pairwise
+from operator import attrgetter
 
-from capgame.render.canvas import Canvas, Span
+from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.layout import MapLayout
 from capgame.render.map.walls import isolated_node, ring_rect
 from capgame.render.state import MessageDot, RenderState
@@ -42,6 +44,27 @@ def draw_links(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapL
             canvas.line(*ends, palette.data, 2)
         else:
             canvas.line(*ends, palette.link, 1)
+
+
+def draw_chain_arrows(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
+    """Draw an arrowhead where each link of a chain enters the next member, from the head to the tail."""
+    chain = sorted((node for node in view.nodes if node.place and node.name in layout.chips), key=attrgetter("place"))
+    for node, successor in pairwise(chain):
+        if successor.place != node.place + 1 or "down" in (node.state, successor.state):
+            continue
+        (x0, y0), (x1, y1) = layout.centre(successor.name), layout.centre(node.name)
+        steps = max(abs(x1 - x0), abs(y1 - y0))
+        for step in range(steps):
+            x, y = (x0 + (x1 - x0) * step // steps) // 2, (y0 + (y1 - y0) * step // steps) // 4
+            if arrow := _arrow_into(layout.chips[successor.name], x, y):
+                canvas.put(x, y, arrow, canvas.palette.data, bold=True)
+                break
+
+
+def _arrow_into(chip: Rect, x: int, y: int) -> str:
+    """Return the arrowhead that points from a cell towards the chip; empty for a cell inside it."""
+    sides = {"▸": x < chip.x, "◂": x >= chip.right, "▾": y < chip.y, "▴": y >= chip.bottom}
+    return next((arrow for arrow, is_on_side in sides.items() if is_on_side), "")
 
 
 def exact_dots(view: ShiftView) -> tuple[MessageDot, ...]:

@@ -12,6 +12,7 @@ from capgame.render.state import RenderState
 from capgame.render.text import clip, pad, text_width, wrap
 from capgame.views.shift.view import (
     AttentionView,
+    BudgetUsage,
     BudgetView,
     CutView,
     FlightView,
@@ -64,7 +65,7 @@ def draw_setting_row(canvas: Canvas, row: SettingRow) -> None:
 _SAMPLE_NOW_US = 23_400_000
 _SAMPLE_LINKS = (("n1", "n2"), ("n1", "n3"), ("n2", "n3"))
 _SAMPLE_CUT_LINKS = tuple((a, b) for a, b in (("n1", "n3"), ("n2", "n3"), ("n3", "n1"), ("n3", "n2")))
-_SAMPLE_BUDGET = BudgetView("UPTIME", 987_000, 970_000, 570_000, 852, "")
+_SAMPLE_BUDGET = BudgetView("UPTIME", 987_000, 970_000, 570_000, 852, BudgetUsage(("26/60",), ""))
 _SAMPLE_BAR_ROWS = 4  # rows under the map
 
 

@@ -40,7 +40,7 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
 def draw_playground_budget(canvas: Canvas, area: Rect, budget: BudgetView, colour: str, model: str) -> None:
     """Draw a budget's share and bar, and below them its `model`, if it has one, and how much of it is used."""
     palette = canvas.palette
-    broken = budget.usage is not None and budget.usage.broken
+    broken = budget.usage.broken
     share = Span(f" {format_percent(budget.value_ppm):<6}", colour if budget.left_ppm < 0 else palette.text, bold=True)
     x = canvas.put_spans(area.x, area.y, Span(budget.name, palette.text, bold=True), share)
     left, at_risk = (0, 0) if broken else (budget.left_ppm, budget.at_risk_ppm)
@@ -58,7 +58,6 @@ def draw_playground_budget(canvas: Canvas, area: Rect, budget: BudgetView, colou
             x, y, chip, Span(f" {label or clip(brief, max_width)} ▾", palette.you, meta=("key", key))
         )
         x, y = (x, y + 1) if area.height > 2 else (end + 1, y)
-    if budget.usage is not None:
-        # Beside the model, the shortest wordings ("3 of 34 wrong") would be read as a share of all answers.
-        text = first_that_fits(area.right - x, *budget.usage.texts[: 2 if model else None])
-        canvas.put(x, y, text, colour if budget.spent or broken else palette.muted)
+    # Beside the model, the shortest wordings ("3 of 34 wrong") would be read as a share of all answers.
+    text = first_that_fits(area.right - x, *budget.usage.texts[: 2 if model else None])
+    canvas.put(x, y, text, colour if budget.spent or broken else palette.muted)

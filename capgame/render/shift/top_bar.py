@@ -24,7 +24,6 @@ def draw_budget_counts(
     """Draw a budget's name and usage counts from row 1 on. Return the column beside the name where the bar starts."""
     palette = canvas.palette
     usage = budget.usage
-    assert usage is not None, "only a level with `show` has counts"
     bar_x = canvas.put(x, 1, budget.name, palette.text, bold=True) + 1
     lost = budget.spent or usage.broken
     text = first_that_fits(width, *usage.texts) or clip(usage.texts[-1], width)
@@ -35,7 +34,7 @@ def draw_budget_counts(
 
 
 PROJECTING_TEXT = tr_lazy("screens.projecting")
-_MIN_WIDTH_FOR_COUNTS = 76  # of half the screen
+_COMPACT_USAGE_WIDTH = 17  # always reserved, so that the bar's length is constant
 _MIN_STRATEGY_WIDTH = 8  # a shorter fragment of the name would be meaningless
 _INITIAL_SCORE = 1_000
 _COUNTDOWN_FROM_US = 15_000_000  # show "gone in 9s" when the budget will run out this soon
@@ -58,7 +57,7 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         x, width = 1 + index * half, half - 2
         if view.is_playground:
             draw_playground_budget(canvas, Rect(x, 1, width, rows - 1), budget, colour, view.model if index else "")
-        elif budget.usage is not None and rows >= 3:
+        elif view.display is not None and rows >= 3:
             bar_x = draw_budget_counts(canvas, x, width, budget, colour, show_calculation=rows >= 4)
             bar_width = x + width - bar_x - 1
             left, at_risk = (0, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
@@ -226,26 +225,27 @@ def _draw_budget_labels(canvas: Canvas, x: int, y: int, width: int, budget: Budg
         Span(budget.name, palette.text, bold=True),
         Span(f"  {format_percent(budget.value_ppm)}", palette.text, bold=True),
     ]
-    left = [
-        Span(f"{countdown}   " if countdown else "", colour, bold=True),
-        Span(remaining_budget_text(budget), colour if overspent else palette.text, bold=True),
-    ]
     promise = Span("  " + tr("screens.promised", share=format_share(budget.slo_ppm)), palette.muted)
     if budget.as_of is not None:
         promise = Span("  " + tr("screens.as-of", as_of=format_clock(budget.as_of, tenths=False)), palette.unanswered)
-    if not overspent:
-        kept = [] if countdown and budget.as_of is None else [promise]  # a countdown may replace the promise
-        long_label_fits = spans_width([*name, *kept, *left]) + text_width(tr("screens.of-budget-left")) + 3 <= width
-        left.append(
-            Span(" " + tr("screens.of-budget-left") if long_label_fits else " " + tr("screens.left"), palette.muted)
-        )
-    if spans_width([*name, promise, *left]) + 2 <= width:
+    warning = Span(f"{countdown}   " if countdown else "", colour, bold=True)
+    max_width = width - spans_width([*name, warning]) - 2
+    wordings = _usage_wordings(budget)
+    # The promise gives way before the counts lose their unit, and the counts give way to a countdown.
+    usage = first_that_fits(max_width - text_width(promise.text), *wordings[:-1])
+    if budget.as_of is not None:  # delayed counts would mislead without their time
+        max_width -= text_width(promise.text)
+    usage = usage or first_that_fits(max_width, *wordings) or (wordings[0] if overspent else "")
+    right = [warning, Span(usage, colour if overspent else palette.text, bold=overspent)]
+    if spans_width([*name, promise, *right]) + 2 <= width:
         name.append(promise)
-    count = Span(f"   {budget.left_count}", palette.muted)
-    if not overspent and width >= _MIN_WIDTH_FOR_COUNTS and spans_width([*name, *left, count]) + 2 <= width:
-        left.append(count)
     canvas.put_spans(x, y, *name)
-    canvas.put_right(x + width - 1, y, *left)
+    canvas.put_right(x + width - 1, y, *right)
+
+
+def _usage_wordings(budget: BudgetView) -> tuple[str, ...]:
+    """Return the wordings of the budget's counts, longest first, or by how much it is overspent."""
+    return (remaining_budget_text(budget),) if budget.left_ppm < 0 else budget.usage.texts
 
 
 def _countdown_text(budget: BudgetView) -> str:
@@ -259,20 +259,14 @@ def _draw_compact_budget(
 ) -> None:  # fmt: skip
     palette = canvas.palette
     overspent = budget.left_ppm < 0
-    left = [
-        Span(
-            remaining_budget_text(budget), colour if overspent or _countdown_text(budget) else palette.text, bold=True
-        ),
-        Span("" if overspent else " " + tr("screens.left"), palette.muted),
-    ]
+    is_urgent = overspent or bool(_countdown_text(budget))
+    wordings = _usage_wordings(budget)
+    usage = first_that_fits(_COMPACT_USAGE_WIDTH, *wordings) or wordings[-1]
+    left = [Span(usage, colour if is_urgent else palette.text, bold=is_urgent)]
     as_of = "" if budget.as_of is None else f" {format_clock(budget.as_of, tenths=False)}"
-    name = Span(budget.name, palette.text, bold=True)
-    reserved = text_width(f"100% {tr('screens.left')}")  # reserved, so that the bar's length is constant
-    head = [name, Span(as_of, palette.unanswered), Span(f" {format_percent(budget.value_ppm)} ")]
-    if spans_width([*head, *left]) + 1 > width:
-        head[-1] = Span(" ")
+    head = [Span(budget.name, palette.text, bold=True), Span(f"{as_of} ", palette.unanswered)]
     bar_x = canvas.put_spans(x, 1, *head)
-    bar_width = x + width - bar_x - max(reserved, spans_width(left)) - 2
+    bar_width = x + width - bar_x - max(_COMPACT_USAGE_WIDTH, spans_width(left)) - 2
     draw_budget_bar(canvas, bar_x, 1, bar_width, budget.left_ppm, colour, budget.at_risk_ppm)
     _draw_rival_marker(canvas, bar_x, 1, bar_width, budget.left_ppm, rival_ppm)
     canvas.put_right(x + width - 2, 1, *left)

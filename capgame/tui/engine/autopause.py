@@ -98,10 +98,13 @@ class AutoPause:
             if just_fell or group in self._groups_down:
                 self._reported[group] = _event_count(session)
         sentences = [sentence for page in pages for sentence in read_page(session, page)]
-        if pages and may_hide_fault(session.level, session.now):
+        if any(None in page.faults for page in pages):
+            sentences.append(tr("game.only-a-warning"))
+        elif pages and may_hide_fault(session.level, session.now):
             sentences.append(tr("game.not-on-the-map"))
         message = PARAGRAPH_BREAK.join(filter(None, (join_sentences(*sentences), *findings)))
-        return self._record_pause(session, PauseReason("page" if pages else "found", session.now, message))
+        reason = PauseReason("page" if pages else "found", session.now, message, _failing_product(session))
+        return self._record_pause(session, reason)
 
     def check_failed_move(self, session: Session, since: int) -> PauseReason | None:
         """Return a pause if a move has failed since the simulated time `since`."""
@@ -196,6 +199,13 @@ def _move_may_still_help(session: Session) -> bool:
         record for record in session.operator.records if record.accepted and not record.move.row.in_fog
     )  # probes fix nothing
     return any(session.now < record.due + SAME_INCIDENT_US for record in moves)
+
+
+def _failing_product(session: Session) -> int | None:
+    """Return the index of a product whose customers suffer, unless the one on screen is such a product."""
+    if len(session.services) < 2 or session.service.has_failing_clients:
+        return None
+    return next((index for index, service in enumerate(session.services) if service.has_failing_clients), None)
 
 
 def _refuses_by_choice(session: Session) -> bool:

@@ -315,7 +315,7 @@ class Campaign:
         home, achievements = home_view(levels, records, career, chosen=self.key, packs=self.packs), self.achievements()
         week = find_record_to_resume(self.progress, this_week())
         done = sum(achievement.done for achievement in achievements)
-        home = replace(home, advice=suggest_next_level(levels, records, career, self.level))
+        home = replace(home, advice=suggest_next_level(levels, records, career, self.level, self._played_levels))
         return replace(
             home,
             achievements=(done, len(achievements)),
@@ -358,7 +358,18 @@ class Campaign:
     def _introduced(self) -> tuple[LevelFeature, ...]:
         from capgame.levels.features import introduced_features
 
-        return introduced_features(self._find(self.key) or self.level, self.levels)
+        return introduced_features(self._find(self.key) or self.level, self.levels, self._played_levels)
+
+    @property
+    def _played_levels(self) -> list[Level]:
+        return [level for level in self.levels if self.progress.best(level_key(level)).played]
+
+    @property
+    def new_details(self) -> frozenset[str]:
+        """The details of the full screen that no level which the player has finished has shown."""
+        from capgame.levels.features import unseen_details
+
+        return unseen_details(self._played_levels) if self.progress.won_any else frozenset()
 
     @property
     def new_moves(self) -> frozenset[str]:
@@ -420,7 +431,7 @@ def _level_records(progress: Progress, levels: Iterable[Level]) -> dict[str, Lev
         if run is not None:
             won_with = tuple(offer.name for offer in level.offers if progress.best(key, offer.name).won)
             records[key] = LevelRecord(
-                run.score, best.stars, run.offer, run.moves, run.uptime, run.truth, best.played, run.night, won_with,
+                run.score, best.stars, run.offer, run.moves, best.played, run.night, won_with,
                 progress.fewest(key), _saved_best_run(progress, key) is not None,
                 progress.hollow(key), progress.best_in_one_go(key),
             )  # fmt: skip

@@ -13,7 +13,7 @@ REWIND_KEY, AGAIN_KEY, SHOW_HINT_KEY = (
     ("h", tr_lazy("keys.hint")),
 )
 LOOK_BACK_KEY = ("←", tr_lazy("keys.go-back"))
-SKIP_KEY, ALERT_KEY = ("j", tr_lazy("display.skip")), ("!", tr_lazy("display.stop-alert"))
+SKIP_KEY, RECALL_KEY = ("j", tr_lazy("display.skip")), ("!", tr_lazy("game.stop-page"))
 TRAILING_KEYS = (HELP_KEY, ("esc", tr_lazy("keys.leave")))
 # The footer shows as many as fit; the rest are in the help.
 IDLE_KEYS = (
@@ -86,7 +86,7 @@ WATCHING_KEYS = (
 )
 
 
-def simple_keys(view: ShiftView, *, decided: bool, timing: bool, has_alert: bool, narrow: bool) -> KeyHints:
+def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool, narrow: bool) -> KeyHints:
     """Return the hints of a level with `show` that follow the pause key. Once `decided`, the move bar has `j`."""
     keys: list[tuple[str, str]] = []
     if decided or not narrow:
@@ -94,8 +94,8 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, has_alert: bool
     if not decided:
         keys.append(("→", tr_lazy("balance.second-key")) if timing else SKIP_KEY)
     keys.append(("←", tr_lazy("keys.rewind")))
-    if has_alert and not decided:
-        keys.append(ALERT_KEY)
+    if was_paged and not decided:
+        keys.append(RECALL_KEY)
     details = ("*", tr_lazy("display.show-all" if view.is_simple else "display.show-less"))
     return (*keys, details, *TRAILING_KEYS)
 

@@ -5,12 +5,13 @@ They replace the shift's own headline, and use the player's colour (the "you" mo
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy, tr_prose
 from capgame.levels.paging import may_hide_fault
+from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS, Move
 from capgame.moves.verbs import HOME, MoveArgument
 from capgame.render.screen import MIN_WIDTH
@@ -60,7 +61,7 @@ SETTLING_HEADLINE = Headline(
 
 def choose_headline(
     view: ShiftView, run: LiveRun, input_state: InputState, *, coach: bool, settling: bool, brief: bool = False,
-    width: int = MIN_WIDTH, offers_moves: bool = False,
+    width: int = MIN_WIDTH, offers_moves: bool = False, new_details: Container[str] = (),
 ) -> Headline | None:  # fmt: skip
     """Return the headline to show, or None to keep the shift's own. `brief` leaves more rows for the map."""
     if run.error is not None:
@@ -89,16 +90,19 @@ def choose_headline(
     if not run.paused:
         return None
     if view.now == 0:
-        return _opening_headline(view, width, coach=coach)
+        return _opening_headline(view, width, new_details, coach=coach)
     stopped = _paused_headline(view, run, brief=brief)
     return add_move_suggestions(stopped, view, run, width) if offers_moves and stopped.mood == "trouble" else stopped
 
 
-def _opening_headline(view: ShiftView, width: int, *, coach: bool) -> Headline:
+def _opening_headline(view: ShiftView, width: int, new_details: Container[str], *, coach: bool) -> Headline:
+    side_panel = has_side_panel(width, view)
     if view.display is not None:
-        return introduction_headline(view, side_panel=has_side_panel(width, view))
+        return introduction_headline(view, view.display.details, side_panel=side_panel)
     if coach:
         return _coach_headline(view)
+    if any(detail in new_details for detail in ScreenDetail):
+        return introduction_headline(view, new_details, side_panel=side_panel)
     return view.headline._replace(suggestions=(KeySuggestion("space", tr("game.start-clock")),))
 
 
@@ -116,11 +120,11 @@ def add_move_suggestions(alert: Headline, view: ShiftView, run: LiveRun, width: 
     return alert._replace(suggestions=suggestions, offers_moves=True)
 
 
-def recalled_alert_headline(session: Session, number: int) -> Headline:
-    """Return the alert with this number, counted from 1, under its time."""
+def recalled_page_headline(session: Session, number: int) -> Headline:
+    """Return the page with this number, counted from 1, under its time."""
     page = session.pages[number - 1]
-    tag = f"{tr('display.alert')} {format_clock(page.at, tenths=False)}"
-    earlier = (KeySuggestion("!", tr("display.earlier-alert")),) if number > 1 else ()
+    tag = f"{tr('game.page')} {format_clock(page.at, tenths=False)}"
+    earlier = (KeySuggestion("!", tr("display.earlier-page")),) if number > 1 else ()
     return Headline(tag, "you", join_sentences(*read_page(session, page)), earlier, makes_room=True)
 
 
@@ -149,7 +153,7 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     if reason is not None and reason.kind == "page":
         addition = "" if brief or headline.mood != "trouble" else f"\n{headline.tag} · {headline.sentence}"
         return Headline(
-            tr("game.page" if view.display is None else "display.alert"),
+            tr("game.page"),
             "trouble",
             reason.message + addition,
             suggestions,

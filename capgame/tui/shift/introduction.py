@@ -1,29 +1,31 @@
-"""The banner before the clock starts in a level with `show`: what to do, and one line for each detail on the screen."""
+"""The banner before the clock starts: what to do, and one line for each detail of the screen that needs introducing."""
 
 from __future__ import annotations
+
+from collections.abc import Container
 
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 
-def introduction_headline(view: ShiftView, *, side_panel: bool) -> Headline:
+def introduction_headline(view: ShiftView, details: Container[str], *, side_panel: bool) -> Headline:
     task = tr("display.task" if view.verbs else "display.task-watch")
     lines = [
         tr(f"display.about-{detail}")
         for detail in ScreenDetail
-        if _is_detail_visible(view, detail, side_panel=side_panel)
+        if detail in details and _is_detail_visible(view, detail, side_panel=side_panel)
     ]
-    if view.products:
+    if view.display is None:
+        task = tr("display.task-full")
+    elif view.products:
         lines.insert(0, tr("display.about-products"))
     start = KeySuggestion("space", tr("game.start-clock"))
     return Headline(tr("display.ready"), "you", PARAGRAPH_BREAK.join((task, *lines)), (start,), makes_room=True)
 
 
 def _is_detail_visible(view: ShiftView, detail: ScreenDetail, *, side_panel: bool) -> bool:
-    """Return whether the level lists this detail and it is visible with this strategy and screen size."""
-    if view.display is None or detail not in view.display.details:
-        return False
+    """Return whether the detail is visible with this strategy and screen size."""
     match detail:
         case ScreenDetail.TERMS:
             return any(node.epoch_letter for node in view.nodes)

@@ -31,20 +31,20 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import LiveView, describe_loss
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.footer_keys import (
-    ALERT_KEY,
     IDLE_KEYS,
     LEAVING_KEYS,
     LOST_KEYS,
     NARROW_KEYS,
     NARROW_PLAYGROUND_KEYS,
     PLAYGROUND_KEYS,
+    RECALL_KEY,
     SHOW_HINT_KEY,
     TYPING_KEYS,
     WATCHING_KEYS,
     picking_keys,
     simple_keys,
 )
-from capgame.tui.shift.headlines import add_move_suggestions, choose_headline, loss_headline, recalled_alert_headline
+from capgame.tui.shift.headlines import add_move_suggestions, choose_headline, loss_headline, recalled_page_headline
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.tui.shift.move_input import MoveInput
@@ -203,9 +203,9 @@ class ShiftPicture:
             return state.idle_keys
         keys = self._keys(view, input_state, state, running=live.running)
         session = live.session
-        has_alert = state.offers_help and bool(session.pages_between(-1, session.now))
-        if input_state.mode is InputMode.PICKING and has_alert:
-            return (*keys[:-1], ALERT_KEY, keys[-1])
+        was_paged = state.offers_help and bool(session.pages_between(-1, session.now))
+        if input_state.mode is InputMode.PICKING and was_paged:
+            return (*keys[:-1], RECALL_KEY, keys[-1])
         if input_state.mode is not InputMode.IDLE or not state.offers_help:
             return keys
         if view.display is not None and not describe_loss(view):
@@ -215,7 +215,7 @@ class ShiftPicture:
                     view,
                     decided=no_decision_left(session),
                     timing=timing_matters(session),
-                    has_alert=has_alert,
+                    was_paged=was_paged,
                     narrow=self.is_narrow,
                 ),
             )
@@ -250,8 +250,6 @@ class ShiftPicture:
 
 def _pause_label(reason: PauseReason | None, view: ShiftView) -> str:
     """Return the label for an automatic pause; empty if there is none or its loss has since been averted."""
-    if reason is not None and reason.kind == "page" and view.display is not None:
-        return tr("display.stop-alert")
     return "" if reason is None or (reason.kind == "loss" and not describe_loss(view)) else reason.summary
 
 
@@ -264,8 +262,8 @@ def _headline_override(
 ) -> Headline | None:
     """Return the headline that replaces the shift's own, if any. Move input takes priority over other banners."""
     width, brief = size[0], size[1] < TALL_ROWS
-    if state.recalled_alert:
-        return recalled_alert_headline(live.session, state.recalled_alert)
+    if state.recalled_page:
+        return recalled_page_headline(live.session, state.recalled_page)
     if input_state.mode is InputMode.IDLE and not state.settling:
         if state.banner is not None:
             return state.banner
@@ -291,7 +289,7 @@ def _headline_override(
             return Headline(tr("evidence.last-night"), "you", state.lesson, () if live.running else (START_SUGGESTION,))
     return choose_headline(
         view, live, input_state, coach=state.coach, settling=state.settling, brief=brief, width=width,
-        offers_moves=state.offers_help,
+        offers_moves=state.offers_help, new_details=state.new_details,
     )  # fmt: skip
 
 

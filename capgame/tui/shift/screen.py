@@ -71,8 +71,8 @@ _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
     "take_back": RunAbility.REWIND,
     "past": RunAbility.REWIND,
 }
-_ALERT_KEY = "exclamation_mark"
-_NON_TARGET_KEYS = frozenset({"escape", "question_mark", _ALERT_KEY})
+_RECALL_KEY = "exclamation_mark"
+_NON_TARGET_KEYS = frozenset({"escape", "question_mark", _RECALL_KEY})
 _BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)
 _MOVE_KEYS = frozenset({"colon", *(verb.key for verb in _BOUND_VERBS)})
 
@@ -97,7 +97,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("shift+tab", "look('previous')", tr_lazy("keys.previous-focus"), id="shift.previous"),
         Binding("i", "look('node')", tr_lazy("keys.inspect"), id="shift.inspect"),
         Binding("g", "look('pager')", tr_lazy("keys.pager"), id="shift.pager"),
-        Binding(_ALERT_KEY, "alert", tr_lazy("display.alert-key"), id="shift.alert"),
+        Binding(_RECALL_KEY, "recall_page", tr_lazy("display.recall-page"), id="shift.recall_page"),
         Binding("asterisk", "details", tr_lazy("display.show-all"), id="shift.details"),
         Binding("colon", "move", tr_lazy("keys.command"), id="shift.command"),
         *(Binding(verb.key, f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}") for verb in _BOUND_VERBS),
@@ -135,6 +135,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.attempt = ShiftAttempt(self.game.runs, self.config, options, watched=self._watch, start=start)
         self._state.offers_help = not (self._watch or self._manual_clock)
         new = () if self._manual_clock else self.game.campaign.new_moves
+        if self._state.offers_help and self.config.level.show is None:
+            self._state.new_details = self.game.campaign.new_details
         projector = self.game.projector
         if RunAbility.PROJECT not in self.live.abilities:
             projector = Projector(self.game.keeper)
@@ -241,7 +243,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Route keys to argument picking first, and forward characters typed before the command line has focus."""
         self.playback.cancel_fast_forward()
         input_state, key = self.move_input.state, self.resolve_key(event.key)
-        self._hide_alert(key)
+        self._hide_recalled_page(key)
         if input_state.mode is InputMode.LEAVING:
             await self.action_back()
             if key == _CONFIRM_LEAVE_KEY and not self.view.now:
@@ -289,7 +291,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         required = (_REQUIRED_ABILITIES.get(parameter, RunAbility.NONE) for parameter in parameters)
         if not starts_clock and any(ability not in self.live.abilities for ability in required):
             return False
-        if action == "alert" or parameters == ("skip",):
+        if action == "recall_page" or parameters == ("skip",):
             return self._state.offers_help
         if action == "details":
             return self.view.display is not None
@@ -345,22 +347,22 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self._live_view.shows_everything = not self._live_view.shows_everything
         self.repaint()
 
-    def action_alert(self) -> None:
-        """Pause and show the latest alert again, until the next key. Each further press goes one alert back."""
+    def action_recall_page(self) -> None:
+        """Pause and show the latest page again, until the next key. Each further press goes one page back."""
         session = self.live.session
         count = len(session.pages_between(-1, session.now))
         if count:
             if not self.live.paused:
                 self.attempt.set_running(False)
-            shown = self._state.recalled_alert
-            self._state.recalled_alert = shown - 1 if shown > 1 else count
+            shown = self._state.recalled_page
+            self._state.recalled_page = shown - 1 if shown > 1 else count
         else:
-            self.move_input.set_note(tr("display.no-alert-yet"), refused=True)
+            self.move_input.set_note(tr("display.no-page-yet"), refused=True)
         self.repaint()
 
-    def _hide_alert(self, key: str = "") -> None:
-        if self._state.recalled_alert and key != _ALERT_KEY:
-            self._state.recalled_alert = 0
+    def _hide_recalled_page(self, key: str = "") -> None:
+        if self._state.recalled_page and key != _RECALL_KEY:
+            self._state.recalled_page = 0
             self.repaint()
 
     def action_hint(self) -> None:
@@ -409,7 +411,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Pick a move's verb or argument, focus a node (a double click inspects it), or look back at a second."""
 
         async def click() -> None:
-            self._hide_alert()
+            self._hide_recalled_page()
             if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
                 return
             is_past = target[0] == "second" and int(target[1]) * SECOND_US < self.view.now

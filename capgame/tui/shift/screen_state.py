@@ -16,6 +16,7 @@ class ShiftScreenState:
     watching: bool = False  # the run is unattended
     coach: bool = False  # the opening headline explains the first keys to a new player
     offers_help: bool = False  # alerts offer moves and the footer offers hints; not in the playground or a week
+    new_details: frozenset[str] = frozenset()  # those of the full screen that the player has not met
     lesson: str = ""  # from the previous attempt's postmortem
     script: tuple[PlannedFault, ...] | None = None  # the timeline's faults; set only in the playground
     actions: KeyHints = ()  # the playground's common actions
@@ -32,7 +33,7 @@ class ShiftScreenState:
     # Written by the screen:
     settling: bool = False
     banner: Headline | None = None  # replaces the headline until the clock resumes
-    recalled_alert: int = 0  # the number, from 1, of an alert that is being read again
+    recalled_page: int = 0  # the number, from 1, of a page that is being read again
 
     def change_focus(self, at: str, view: ShiftView) -> None:
         """Focus the "next" or "previous" node, or toggle the "node" inspector or the "pager"."""

@@ -27,6 +27,7 @@ class StrategyDescription:
     healthy: str
     systems: str  # empty if none is known
     stands_for: str = ""  # if the title is an abbreviation
+    latency_note: str = ""  # explains a latency that would surprise
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +57,8 @@ def strategy_card(config: RunConfig) -> StrategyCard:
     label = offer_label(config)
     describe = DESCRIBERS.get(config.strategy.id, _describe_from_declaration)
     description = describe(_OfferContext(config, geography, sequential, label))
-    return StrategyCard(str(config.strategy.title), label, description, _describe_latency(config, geography))
+    latency = join_sentences(_describe_latency(config, geography), description.latency_note)
+    return StrategyCard(str(config.strategy.title), label, description, latency)
 
 
 def offer_label(config: RunConfig) -> CapLabel:
@@ -120,7 +122,9 @@ def _describe_majority(context: _OfferContext) -> StrategyDescription:
     if not isinstance(context.sequential, Register):
         partition = join_sentences(partition, tr("cards.updates-overwrite"))
     if context.knobs["write-back"]:
-        return StrategyDescription(partition, tr("cards.majority"), tr("cards.majority-systems"))
+        return StrategyDescription(
+            partition, tr("cards.majority"), tr("cards.majority-systems"), latency_note=tr("cards.two-round-trips")
+        )
     partition = join_sentences(partition, tr("cards.reads-can-flip"))
     return StrategyDescription(
         partition, tr("cards.majority-no-write-back"), tr("cards.majority-no-write-back-systems")

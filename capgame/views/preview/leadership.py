@@ -94,7 +94,7 @@ def _member_preview(known: KnownState, args: MoveArgs, sentence: str) -> MovePre
     if node.state != "ok":
         text = tr_term(node.state)
     elif known.strategy.in_line:  # entries that are on their way down the chain are not missing
-        text = tr_term(node.role)
+        text = ""
     else:
         text = _holdings_tag(node)
     in_touch = node.state == "ok" and args[0] in side
@@ -159,4 +159,4 @@ def _role_tag(known: KnownState, node: NodeView) -> str:
             status = service.statuses().get(node.name)
             if service is not known.session.service and status is not None and status.leads:
                 return tr("preview.tag-leads-product", product=service.name)
-    return tr_term(node.role) if node.leads or node.place else ""
+    return tr_term(node.role) if node.leads and not node.place else ""

@@ -63,9 +63,9 @@ def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str,
 
 def _usage_wordings(unit: str, budget: ErrorBudget) -> tuple[str, ...]:
     """Return the wordings, longest first."""
-    is_integer = budget.spent == int(budget.spent)
     used = _format_decimal(budget.spent)
-    allowed = int(budget.size) if is_integer else _format_decimal(budget.size)
+    needs_fraction = budget.kept and budget.spent > int(budget.size)  # "5.2 of 5" would look overspent
+    allowed = _format_decimal(budget.size) if needs_fraction else int(budget.size)
     state = "used" if budget.kept else "over"
     name = tr(f"display.unit-{unit}")
     return (

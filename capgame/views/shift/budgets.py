@@ -9,10 +9,11 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from capgame.game.results.projection import ProjectedLoss, RunProjection
-from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
+from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.session import Session
-from capgame.i18n import tr, tr_term
-from capgame.views.shift.view import BudgetView, ProductView
+from capgame.i18n import tr
+from capgame.views.shift.budget_usage import correctness_usage, uptime_usage
+from capgame.views.shift.view import BudgetUsage, BudgetView, ProductView
 from capgame.views.shift.visibility import VisibilityFilter
 
 ProjectionLookup = Callable[[int], RunProjection | None]  # returns the latest known projection for a time
@@ -87,17 +88,11 @@ def budget_views(session: Session, status: BudgetStatus) -> tuple[BudgetView, Bu
     live = status.live[session.shown]
     meters = session.judge.meters
     now = session.now
-    kind, price = truth_budget_unit(session.judge.prices)
-    in_kind = tr(
-        "scene.truth-left", left=max(0, int(tally.truth.left)), answers=tally.truth.affords(price), kind=tr_term(kind)
-    )
-    if live.truth.kept and not tally.truth.kept:  # lost only in the projection so far
-        in_kind = tr("scene.truth-at-risk", left=int(live.truth.left))
-    uptime = _budget_view(
-        tr("common.uptime"), tally.uptime, live.uptime, tr("scene.uptime-left", left=max(0, int(tally.uptime.left)))
-    )
-    truth = _budget_view(tr("common.truth"), tally.truth, live.truth, in_kind)
-    if not VisibilityFilter(session).shows_wrong_answers:  # the current burn rate is hidden
+    is_current = VisibilityFilter(session).shows_wrong_answers
+    uptime = _budget_view(tr("common.uptime"), tally.uptime, live.uptime, uptime_usage(session.service, live))
+    usage = correctness_usage(session.service, live, tally, itemized=is_current)
+    truth = _budget_view(tr("common.truth"), tally.truth, live.truth, usage)
+    if not is_current:  # the current burn rate is hidden
         return replace(uptime, as_of=status.as_of_us), replace(truth, as_of=status.as_of_us)
     return (
         replace(uptime, gone_in_us=meters.uptime_gone_in_us(now, tally.uptime.left)),
@@ -105,10 +100,10 @@ def budget_views(session: Session, status: BudgetStatus) -> tuple[BudgetView, Bu
     )
 
 
-def _budget_view(name: str, budget: ErrorBudget, live: ErrorBudget, left: str) -> BudgetView:
+def _budget_view(name: str, budget: ErrorBudget, live: ErrorBudget, usage: BudgetUsage) -> BudgetView:
     at_risk_ppm = live.left_ppm - budget.left_ppm
     return BudgetView(
-        name, budget.value_ppm, budget.slo_ppm, budget.left_ppm, budget.points, left, at_risk_ppm=at_risk_ppm
+        name, budget.value_ppm, budget.slo_ppm, budget.left_ppm, budget.points, usage, at_risk_ppm=at_risk_ppm
     )
 
 

@@ -12,7 +12,6 @@ from capgame.game.session import Session
 from capgame.i18n import current_language, join_sentences, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import DisplaySpec
-from capgame.views.shift.budget_usage import correctness_usage, uptime_usage
 from capgame.views.shift.budgets import (
     BudgetStatus,
     ProjectionLookup,
@@ -96,24 +95,18 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
 
 
 def _apply_show_options(full: ShiftView, show: DisplaySpec, session: Session, status: BudgetStatus) -> ShiftView:
-    """Add what the level's `show` key asks for: data on the replicas, and budgets in counts."""
-    service = session.service
-    charged = status.live[session.shown]
+    """Add what the level's `show` key asks for: data on the replicas."""
     nodes, legends = with_replica_data(session, full.nodes)
     overbooked = None if all(status.tallies[session.shown].contracts.values()) else describe_overbooking(session)
     headline = full.headline
     if remark := overbooked or describe_disagreement(session, nodes) or describe_exhausted_shares(session, nodes):
         sentence = join_sentences(headline.sentence, remark.text)
         headline = headline._replace(sentence=sentence, claims=(*headline.claims, *remark.claims))
-    itemized = VisibilityFilter(session).shows_wrong_answers
-    usage = correctness_usage(service, charged, status.tallies[session.shown], itemized=itemized)
     return replace(
         full,
         nodes=nodes,
         broken=join_sentences(overbooked.text, full.broken) if overbooked else full.broken,
         headline=headline,
-        uptime=replace(full.uptime, usage=uptime_usage(service, charged)),
-        truth=replace(full.truth, usage=usage),
         display=DisplayOptions(frozenset(show.details), shown_knob_views(session), legends),
     )
 

@@ -13,6 +13,7 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK, Operation
 from capgame.i18n import tr
+from capgame.strategies.knob import FailureMode
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import FEED_READ, READ_OPERATIONS, WRITE, Feed, State, Tickets
 from capgame.values.units import SECOND_US
@@ -49,7 +50,7 @@ def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[tu
     states = {name: _displayed_state(service, replica, key) for name, replica in replicas.items()}
     states = {name: state for name, state in states.items() if state is not None}
     statuses = _replica_statuses(service)
-    leader = max((node for node in nodes if node.leads), key=lambda node: node.epoch, default=None)
+    references = _reference_replicas(session, [node for node in nodes if node.name in states])
 
     def described(node: NodeView) -> NodeView:
         if node.name not in states:
@@ -58,7 +59,6 @@ def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[tu
         if share := describe_key_share(service, node.name, key):
             return replace(node, data=ReplicaData(share, status))
         # Connected replicas differ briefly after every write, which is not worth showing.
-        references = [leader.name] if leader is not None and leader.name in states else list(states)
         peers = [name for name in references if name not in node.hears or status.is_incorrect]
         differs = any(_states_differ(service, states[name], states[node.name]) for name in peers)
         return replace(node, data=ReplicaData(format_value(service, states[node.name]), status, differs))
@@ -69,10 +69,11 @@ def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[tu
 def describe_disagreement(session: Session, nodes: Sequence[NodeView]) -> Statement | None:
     """Return `n3 shows $104; n1 shows $112.` in the map's own words, or None if the replicas agree."""
     shown = [(node, node.data) for node in nodes if node.data is not None]
+    references = _reference_replicas(session, [node for node, _ in shown])
     shown.sort(key=lambda pair: len(pair[0].hears))  # the most isolated first
     for node, data in (pair for pair in shown if pair[1].differs):
         for other, other_data in sorted(shown, key=lambda pair: (not pair[0].leads, pair[0].name in node.hears)):
-            if other_data.text != data.text and (other_data.differs or other.leads):
+            if other_data.text != data.text and (other_data.differs or other.name in references):
                 names, values = (node.name, other.name), (data.text, other_data.text)
                 claim = ReplicasDiffer(session.service.name, _watched_key(session), session.now, names, values)
                 text = tr("display.disagree", node=names[0], value=values[0], other=names[1], theirs=values[1])
@@ -105,6 +106,20 @@ def describe_overbooking(session: Session) -> Statement | None:
         return None
     claim = Overbooked(service.name, key, session.now, sold, tickets.seats)
     return Statement(tr("display.overbooked", sold=claim.sold, seats=claim.seats), (claim,))
+
+
+def _reference_replicas(session: Session, nodes: Sequence[NodeView]) -> list[str]:
+    """Return the replicas that a copy is compared with: the newest leader, or else those that can take writes."""
+    if leaders := [node for node in nodes if node.leads]:
+        return [max(leaders, key=lambda node: node.epoch).name]
+    strategy, cluster = session.service.config.strategy, session.cluster
+
+    def can_write(node: NodeView) -> bool:
+        side = (node.name, *node.hears)
+        return strategy.when_cut(cluster.geography, cluster.knobs, side, WRITE) is not FailureMode.UNANSWERED
+
+    writers = [node for node in nodes if can_write(node)] if strategy.implements("when_cut") else []
+    return [node.name for node in writers or nodes]
 
 
 def _key_count(service: Service) -> int | None:

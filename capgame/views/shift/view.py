@@ -191,11 +191,10 @@ class BudgetView:
     slo_ppm: int
     left_ppm: int  # may be negative: overspent
     points: int  # 0..1000
-    left_count: str  # "81 unserved", "13.5 correctness = 6 stale reads"
+    usage: BudgetUsage
     gone_in_us: int | None = None  # time until it runs out at the rate of the last three seconds, if that is soon
     as_of: int | None = None  # the time that these figures refer to, if they are delayed
     at_risk_ppm: int = 0  # projected losses that may still be recovered; already subtracted from `left_ppm`
-    usage: BudgetUsage | None = None  # in a level with `show`
 
     @property
     def spent(self) -> bool:
