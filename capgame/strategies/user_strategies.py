@@ -60,11 +60,11 @@ class StrategyFile(UserFile):
         sys.modules[module.__name__] = module
         try:
             exec(compile(self.source, self.path, "exec", dont_inherit=True), vars(module))
-        except Exception as error:  # user code can raise anything; report it without a traceback
+        except (Exception, SystemExit) as error:  # `sys.exit(0)` would pass for the command's own success
             raise BadInput(self._describe_failure(error)) from error
         return module
 
-    def _describe_failure(self, error: Exception) -> Problem:
+    def _describe_failure(self, error: BaseException) -> Problem:
         lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == self.path]
         message = str(error)
         if isinstance(error, SyntaxError) and error.filename == self.path:

@@ -33,6 +33,12 @@ def test_an_exception_in_a_handler_shows_the_file_and_line(tmp_path: Path) -> No
     assert "seed KIWI" in result.stderr
 
 
+def test_a_file_that_exits_while_it_is_loaded_is_no_success(tmp_path: Path) -> None:
+    result = run_changed(tmp_path, VIEW, f"    raise SystemExit(0)\n{VIEW}")
+    assert result.returncode == 2
+    assert f"mine.py:{line_of(VIEW)}" in result.stderr
+
+
 @pytest.mark.parametrize("command", [(), pytest.param(("sweep", NIGHT, "--jobs", "2"), marks=pytest.mark.slow)])
 def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path, command: tuple[str, ...]) -> None:
     result = run_changed(tmp_path, VIEW, f"    def __init__(self, *args):\n        1 / 0\n{VIEW}", *command)
