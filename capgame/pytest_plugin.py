@@ -216,8 +216,10 @@ def _is_in_collection_scope(path: Path, parent: pytest.Collector) -> bool:
     if parent.session.isinitpath(path) or path.parent == parent.config.invocation_params.dir:
         return True
     folders = [parent.config.rootpath / folder for folder in parent.config.getini(FOLDERS)]
+    if any(path.is_relative_to(folder) for folder in folders):
+        return True
     # Unlike `Path.is_file`, `isfile` doesn't raise for a folder that can't be read.
-    return any(folder in folders or os.path.isfile(folder / MANIFEST) for folder in path.parents)  # noqa: PTH113
+    return any(os.path.isfile(folder / MANIFEST) for folder in path.parents)  # noqa: PTH113
 
 
 def _is_level(path: Path) -> bool:

@@ -68,7 +68,13 @@ def test_level_in_the_root_folder_is_collected(project: pytest.Pytester) -> None
 
 
 @pytest.mark.parametrize(
-    "asked", [("mine.yaml",), ("-o", "capgame_levels=."), ("nights/levels", "-o", "capgame_levels=nights")]
+    "asked",
+    [
+        ("mine.yaml",),
+        ("-o", "capgame_levels=."),
+        ("nights/levels", "-o", "capgame_levels=nights"),
+        ("nights", "-o", "capgame_levels=nights/levels/mine.yaml"),
+    ],
 )
 def test_named_or_configured_levels_are_collected(project: pytest.Pytester, asked: tuple[str, ...]) -> None:
     """Other YAML files are ignored."""
