@@ -4,7 +4,7 @@ Start with `session`, which builds and advances a run, or `headless`, which play
 
 - `config`: the level, offer, knobs and seed of a run.
 - `service`: one product's cluster, clients and judge. Its parts are `probes`, `move_tracker`, `log_growth` and
-  `final_check`.
+  `final_check`, which see it as a `service_state`.
 - `operator`: the player's moves. `scoring`: checks and budgets. `results`: the final result and its JSON.
 - `settling`: the final reads after the shift. `fog`: what the player learns, and when.
 - `events`: the typed events that the pager reports. `attribution`: the fault behind a wrong answer.

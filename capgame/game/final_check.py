@@ -14,10 +14,10 @@ from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import State
 
 if TYPE_CHECKING:
-    from capgame.game.service import Service
+    from capgame.game.service_state import ServiceState
 
 
-def check_final_state(service: Service) -> None:
+def check_final_state(service: ServiceState) -> None:
     """Judge the answers of the settle phase. A key that went unanswered is read from the replicas' own copies."""
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
     # Without a leader, a replica answers only for its own copy, so every replica must have answered.
@@ -40,7 +40,7 @@ def check_final_state(service: Service) -> None:
         raise SimulationError(message) from error
 
 
-def find_losses(service: Service, keys: Iterable[str]) -> list[Anomaly]:
+def find_losses(service: ServiceState, keys: Iterable[str]) -> list[Anomaly]:
     """Return the data losses at `keys` if the replicas' own copies were final now."""
     keys = dict.fromkeys(keys)
     if not keys:
@@ -54,7 +54,7 @@ def find_losses(service: Service, keys: Iterable[str]) -> list[Anomaly]:
     ]
 
 
-def _local_values(service: Service, key: str, state_of: Callable[[Strategy, str], State]) -> dict[str, State]:
+def _local_values(service: ServiceState, key: str, state_of: Callable[[Strategy, str], State]) -> dict[str, State]:
     """Return each replica's own value for `key`, or an empty dict if any replica's state is unavailable."""
     sequential = service.workload.sequential
     f = service.workload.final

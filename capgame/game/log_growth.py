@@ -10,13 +10,13 @@ from capgame.sim.monitor import console_monitor
 from capgame.values.units import SECOND_US
 
 if TYPE_CHECKING:
-    from capgame.game.service import Service
+    from capgame.game.service_state import ServiceState
 
 LOG_GROWTH_WINDOW_S = 2  # the period over which a log's growth is measured
 
 
 class LogGrowthMeter:
-    def __init__(self, service: Service) -> None:
+    def __init__(self, service: ServiceState) -> None:
         self._service = service
         # (time, last log index by node)
         self._samples: deque[tuple[int, dict[str, int]]] = deque(maxlen=LOG_GROWTH_WINDOW_S + 1)

@@ -11,7 +11,7 @@ from capgame.moves import Move, MoveKind
 from capgame.values.units import SECOND_US, format_clock
 
 if TYPE_CHECKING:
-    from capgame.game.service import Service
+    from capgame.game.service_state import ServiceState
 
 SLOW_MOVE_S = 5  # a move that is still running after this long is reported
 MEMBERS_KEY = ""  # the `MoveTracker` key of a membership change; no node has this name
@@ -33,7 +33,7 @@ class _TrackedMove(NamedTuple):
 class MoveTracker:
     """Reports the progress and completion of repairs and membership changes, which outlast their moves."""
 
-    def __init__(self, service: Service) -> None:
+    def __init__(self, service: ServiceState) -> None:
         self._service = service
         self._running: dict[str, _TrackedMove] = {}  # by the node being repaired, or MEMBERS_KEY
 

@@ -18,10 +18,10 @@ from capgame.values.units import SECOND_US
 from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
-    from capgame.game.service import Service
+    from capgame.game.service_state import ServiceState
 
 
-def describe_probe(service: Service, name: str, faults: Sequence[ActiveFault]) -> str:
+def describe_probe(service: ServiceState, name: str, faults: Sequence[ActiveFault]) -> str:
     """Return the probe report for a machine: its state, role, capacity, and problems with its disk, clock or links.
 
     Problems that the map already shows are included, so that "healthy" is always true. Links that an earlier probe
@@ -65,7 +65,7 @@ def describe_probe(service: Service, name: str, faults: Sequence[ActiveFault]) -
     return report
 
 
-def measured_links(service: Service, name: str, faults: Sequence[ActiveFault]) -> list[tuple[int, str]]:
+def measured_links(service: ServiceState, name: str, faults: Sequence[ActiveFault]) -> list[tuple[int, str]]:
     """Return the readings of the degraded node-to-node links that a probe of the machine reports."""
     if not service.cluster.machines[name].up:
         return []
@@ -91,7 +91,7 @@ def _machine_problems(machine: Machine, status: NodeStatus, cut_clauses: Sequenc
     return problems
 
 
-def _clock_problems(service: Service, name: str, faults: Sequence[ActiveFault]) -> list[str]:
+def _clock_problems(service: ServiceState, name: str, faults: Sequence[ActiveFault]) -> list[str]:
     clock_faults = [active for active in faults if name in active.wrong_clock_nodes]
     if not clock_faults:
         return []
@@ -116,7 +116,7 @@ def _summarize_problems(name: str, role: str, problems: Sequence[str], known_pro
     return report
 
 
-def _append_lock_status(service: Service, name: str, report: str) -> str:
+def _append_lock_status(service: ServiceState, name: str, report: str) -> str:
     """Extend a probe report with the fencing tokens and the numbers of paused and crashed lock workers."""
     if tokens := describe_tokens(service, name):
         report = tr("console.and-tokens", found=report, tokens=capitalize(tokens))
@@ -126,7 +126,7 @@ def _append_lock_status(service: Service, name: str, report: str) -> str:
     return tr("console.workers-out", found=report, paused=paused, dead=dead) if paused or dead else report
 
 
-def describe_tokens(service: Service, name: str) -> str:
+def describe_tokens(service: ServiceState, name: str) -> str:
     """Describe the range of fencing tokens that a machine has seen or issued; empty if it has none.
 
     A resource that checks tokens refuses jobs until the lock service's tokens are as high as its own.

@@ -1,0 +1,33 @@
+"""What the parts of a service may use of it. `service` imports them, so they can't import `Service`."""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+from capgame.game.config import RunConfig
+from capgame.game.scoring.judge import Judge
+from capgame.levels.level import Level
+from capgame.sim.auditor import FinalValues
+from capgame.sim.cluster import Cluster
+from capgame.sim.timeline import Timeline
+from capgame.sim.workers import LockWorkers
+from capgame.strategies.strategy import NodeStatus
+from capgame.workloads.base import Workload
+
+
+class ServiceState(Protocol):
+    config: RunConfig
+    level: Level
+    timeline: Timeline
+    workload: Workload
+    cluster: Cluster
+    judge: Judge
+    final_values: FinalValues
+    reported_links: set[tuple[int, str]]
+
+    @property
+    def worker_groups(self) -> tuple[LockWorkers, ...]: ...
+
+    def statuses(self) -> dict[str, NodeStatus]: ...
+
+    def notify(self, text: str) -> str: ...
