@@ -19,6 +19,7 @@ from capgame.render.state import RenderState
 from capgame.views.case.selection import CaseFinder, is_overtaken_list
 from capgame.views.case.story import build_case, list_cases
 from capgame.views.replica_pair import ExchangeOutcome
+from capgame.views.wording.values import format_value
 
 pytestmark = pytest.mark.slow
 
@@ -96,7 +97,7 @@ def test_winner_sees_the_post_overtake_the_list_and_causal_hold_it_back():
     assert [link.cut for link in theirs[0].animation.end.links] == [False, True]
     assert "new post, old list" in theirs[3].sentence
     assert "the boss is still on it" in theirs[4].sentence
-    assert "does not show it for now" in yours[2].sentence
+    assert "does not show the change yet" in yours[2].sentence
     assert "old post, old list" in yours[3].sentence
 
 
@@ -187,3 +188,11 @@ def test_every_case_of_every_play_fits_the_smallest_screen(name, language):
             assert options
             for option in options if play.name == "reference" else options[-1:]:
                 assert_nothing_is_clipped(build_case(level, result, option.source))
+
+
+def test_map_dates_a_post_and_a_friends_list_instead_of_numbering_them():
+    service = run_level(find_level("not-for-the-boss"), strategy="causal").service
+    post, change = ([op for op in service.judge.history.operations if op.f == f][40] for f in ("post", "set-acl"))
+    assert format_value(service, (post.value, None)) == f"post from 0:{post.at // 1_000_000:02d}"
+    assert format_value(service, (None, change.value)) == f"list from 0:{change.at // 1_000_000:02d}"
+    assert format_value(service, (0, None)) == "nothing yet"

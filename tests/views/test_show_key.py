@@ -144,7 +144,7 @@ def test_map_banner_and_timeline_agree_on_who_is_cut_off():
         ("cart, carts: 1, add: 100%", r"\w+, \w+ \+\d+"),
         ("tickets, seats: 90, reserve: 100%", r"\d+ seats left"),
         ("bank, accounts: 1, opening: 900, sums: 1..2, withdraw: 100%", r"\$\d+"),
-        ("feed, users: 1, read: 20%, post: 40%, set-acl: 40%", r"post \d+ list \d+"),
+        ("feed, users: 1, read: 20%, post: 40%, set-acl: 40%", r"post 0:\d+ list 0:\d+"),
     ],
 )
 def test_every_kind_of_data_has_a_format(workload, pattern):

@@ -320,3 +320,10 @@ def test_regions_are_written_as_on_the_map():
     lines = summarize_result(level, result)
     text = f"{explanation.customer.sentence} {lines.happened} {lines.cost} {lines.advice}"
     assert set(re.findall(r"\b(?:us|eu)\b", text, re.IGNORECASE)) == {"US", "EU"}
+
+
+@pytest.mark.slow
+def test_narrow_table_says_why_each_run_lost():
+    page = debrief("keep-the-receipt", "async", "8s promote n2")[1]
+    assert "your run: lost (✕ lost writes)" in page
+    assert "lost (low uptime)" in page

@@ -39,6 +39,7 @@ from capgame.views.shift.workload_state import describe_key_share
 # Anomalies that the replicas show only when they have caught up, after the night.
 SHOWN_AT_THE_END = (*UNDONE_UPDATE_KINDS, AnomalyKind.OVERSOLD)
 MAX_MOVES_NAMED = 3
+MAX_CONCLUSION_BEFORE_TALLY = 170  # characters; the checker's own sentences can fill the screen
 HALFWAY = 0.5
 
 
@@ -80,9 +81,7 @@ class CaseNarrator:
 
     def steps(self, opening: str = "", action: str = "") -> list[CaseStep]:
         """Return the steps. `opening` replaces the faults that came before, which an earlier run has already told."""
-        before = self._faults_between(self._start_us, self._start_us)
-        background = opening or join_sentences(*map(self._describe_fault, before[-1:])) or tr("case.no-fault")
-        sentence = join_sentences(background, self._describe_moves())
+        sentence = join_sentences(opening or self._describe_background(), self._describe_moves())
         steps = [replace(self._still_step(self._start_us, {}, sentence), action=action)]
         exchanges: dict[str, Exchange] = {}
         events: list[tuple[int, ActiveFault | _Journey]] = [(active.began, active) for active in self._later_faults]
@@ -91,8 +90,8 @@ class CaseNarrator:
             if isinstance(event, _Journey):
                 steps.append(self._request_step(event, exchanges))
                 exchanges = dict(steps[-1].animation.end.exchanges)
-            else:
-                steps.append(self._still_step(at, exchanges, self._describe_fault(event)))
+            elif (sentence := self._describe_fault(event)) not in ("", *(step.sentence for step in steps)):
+                steps.append(self._still_step(at, exchanges, sentence))
         return [*steps, self._closing_step(steps[-1])]
 
     def _faults_between(self, first_us: int, last_us: int) -> list[ActiveFault]:
@@ -254,7 +253,8 @@ class CaseNarrator:
         return AnimatedMessage(source_node, target.node, label, ExchangeOutcome.PENDING, hop.lost, 0, link, stops_at)
 
     def _describe_outcome(self, op: Operation) -> str:
-        took = format_ms((op.ended or self._finder.end_us) - op.at)
+        took_us = (op.ended or self._finder.end_us) - op.at
+        took = format_ms(took_us + -took_us % 1000)  # rounded up, or a late answer could seem to meet its limit
         match response_status(op):
             case ResponseStatus.LATE:
                 return tr("case.late", took=took, deadline=format_ms(op.deadline_us))
@@ -307,11 +307,25 @@ class CaseNarrator:
             return ""
         return tr("case.replaced") if any((other.f, other.key) == (op.f, op.key) for other in later) else ""
 
+    def _describe_background(self) -> str:
+        """Describe the fault that the first picture shows, or else the latest one that may matter."""
+        nodes = [node for side in self._sides for node in side.nodes]
+
+        def visibility(active: ActiveFault) -> tuple[bool, bool, int]:
+            return any(node in active.stopped_nodes for node in nodes), self._cuts_the_link(active), active.began
+
+        active = max(self._faults_between(self._start_us, self._start_us), key=visibility, default=None)
+        return (active and self._describe_fault(active)) or tr("case.no-fault")
+
+    def _cuts_the_link(self, active: ActiveFault) -> bool:
+        links = [link for ends in self._link_ends() for link in (ends, ends[::-1])]
+        return active.shape is not None and any(link in active.pairs for link in links)
+
     def _describe_fault(self, active: ActiveFault) -> str:
         """Use the pager's words where the level shows the truth. Elsewhere they may give only a symptom."""
         if active.fault.say and self._service.level.show is not None:
             return tr_prose(active.fault.say).strip()
-        if any(ends in active.pairs or ends[::-1] in active.pairs for ends in self._link_ends()) and active.shape:
+        if self._cuts_the_link(active):
             return tr("case.cut", sides=join_names([self._wording.replica(side) for side in self._sides]))
         clause = describe_past_fault(active, tell=tr_capitalized)
         return punctuate("{}.", clause) if clause else ""
@@ -328,7 +342,9 @@ class CaseNarrator:
             exchanges = {**picture.exchanges, **self._belated_verdict()}
             picture = replace(self._snapshot(self._service).picture, exchanges=exchanges)
             heading = f"{self._title} · {tr('case.after-the-night')}"
-        return CaseStep(Animation((), picture), heading, join_sentences(self._conclusion(), self._tally()))
+        conclusion = self._conclusion()
+        tally = self._tally() if len(conclusion) <= MAX_CONCLUSION_BEFORE_TALLY else ""
+        return CaseStep(Animation((), picture), heading, join_sentences(conclusion, tally))
 
     def _belated_verdict(self) -> dict[str, Exchange]:
         """Return the exchange of the case's focus, marked as wrong, if the checker blamed it."""

@@ -303,7 +303,7 @@ class FeedWording(CaseWording):
     def box(self, title: str, states: Sequence[State]) -> ReplicaBox:
         post, friends = (state or 0 for state in states)
         if not is_overtaken_list(self._case):
-            lines = format_feed(post, None), "", format_feed(None, friends)
+            lines = format_feed(self._service, post, None), "", format_feed(self._service, None, friends)
             return ReplicaBox(title, lines=lines)
         has_post, has_list = self._has_updates((post, friends))
         reader = self._person_of(spec.FEED_READ)

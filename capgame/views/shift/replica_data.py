@@ -12,10 +12,10 @@ from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK, Operation
-from capgame.i18n import tr
+from capgame.i18n import tr, tr_prose
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import FEED_READ, READ_OPERATIONS, WRITE, Feed, State, Tickets
+from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, WRITE, Feed, State, Tickets
 from capgame.values.units import SECOND_US
 from capgame.views.claims import Overbooked, ReplicasDiffer
 from capgame.views.shift.state import Statement
@@ -178,7 +178,8 @@ def _legend_wordings(service: Service, key: str) -> tuple[str, ...]:
         return (tr("display.legend-newest"),)
     if service.config.strategy.divides:
         subject = "share"
-    legend = tr(f"display.legend-{subject}")
+    author = service.level.debrief.nouns.people.get(POST)
+    legend = tr(f"display.legend-{subject}", author=tr_prose(author) if author else tr("case.feed-author"))
     short = tr("display.legend", subject=legend)
     if _key_count(service) in (1, None):
         return (short,)

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from capgame.game.service import Service
 from capgame.i18n import join_names, tr
-from capgame.values.sequential import Bank, Cart, Counter, Feed, Register, State, Tickets
+from capgame.values.sequential import POST, SET_ACL, Bank, Cart, Counter, Feed, Register, State, Tickets
+from capgame.values.units import format_clock
 
 FIRST_PRICE = 100  # the price shown for an unwritten register
 FULL_STOCK = 999
@@ -43,7 +44,7 @@ def format_value(service: Service, value: State) -> str:
         case "balance":
             return tr("display.value-price" if value >= 0 else "display.value-overdrawn", amount=abs(value))
         case "post":
-            return format_feed(*value)
+            return format_feed(service, *value)
         case "cart":
             return _format_cart(value)
         case "seats" if isinstance(sequential, Tickets):
@@ -62,13 +63,18 @@ def displayed_number(service: Service, value: int) -> tuple[str, int]:
     return "#", value
 
 
-def format_feed(post: int | None, friends: int | None) -> str:
-    """Format a feed's post and friend list. None stands for a part that another shard holds."""
-    if post is None:
-        return tr("display.nothing-yet") if friends is None else tr("display.value-list-only", friends=friends)
-    if friends is None:
-        return tr("display.value-post-only", post=post)
-    return tr("display.value-post", post=post, friends=friends)
+def format_feed(service: Service, post: int | None, friends: int | None) -> str:
+    """Format a feed's post and friends list by when each was written. None is a part that another shard holds."""
+
+    def written_at(value: int) -> str:
+        updates = (op for op in reversed(service.judge.history.operations) if op.f in (POST, SET_ACL))
+        return format_clock(next((op.at for op in updates if op.value == value), 0), tenths=False)
+
+    if post and friends is not None:
+        return tr("display.value-post", post=written_at(post), friends=written_at(friends))
+    if post:
+        return tr("display.value-post-only", post=written_at(post))
+    return tr("display.nothing-yet") if friends is None else tr("display.value-list-only", friends=written_at(friends))
 
 
 def _format_cart(items: tuple[int, ...]) -> str:
