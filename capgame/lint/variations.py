@@ -194,7 +194,7 @@ def _may_have_effect(config: RunConfig, move: Move) -> bool:
     """Return whether a first move could matter: it is supported, is not an undo, and changes the current state."""
     if move.knob_change:
         knob, text = move.knob_change
-        return config.strategy.knobs[knob].show(config.knobs[knob]) != text
+        return config.knob_texts[knob] != text
     if move.verb == MoveKind.MEND:
         return _is_widest_repair(config.level, *move.args)
     return not move.row.undoes and HOME not in move.args and supports_verb(config, move.verb)

@@ -3,13 +3,14 @@
 import json
 from functools import cache
 from itertools import permutations
+from pathlib import Path
 
 import pytest
 from command import capgame
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.loader import load_text
+from capgame.levels.loader import load_file, load_text
 from capgame.lint.trials import run_play
 from capgame.moves import Move
 from capgame.runtime.pools.base import InlinePool
@@ -120,6 +121,14 @@ def test_a_missing_folder_for_the_chart_is_refused_before_the_search(tmp_path, m
     done = capgame("frontier", "first-cut", "--search", "--svg", str(tmp_path / "nowhere" / "chart.svg"))
     assert done.returncode == 2
     assert done.stderr.startswith("--svg")
+
+
+def test_the_knobs_of_each_product_are_tuned_to_other_values():
+    level = load_file(Path(__file__).parents[1] / "levels" / "two-products.yaml")
+    moves = [move.text for move in PlaySpace(level, level.seed).further_moves(Candidate(level.offers[0].name))]
+    assert "tune prices.reads primary" in moves
+    assert "tune prices.reads nearest" not in moves
+    assert any(move.startswith("tune bank.reads") for move in moves)
 
 
 def test_moves_count_from_the_latest_page_and_must_be_affordable():
