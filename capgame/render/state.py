@@ -8,14 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.i18n import tr_lazy
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import ENTER, RenderMode
 from capgame.render.palette import DARK_PALETTE, Palette
-from capgame.rewind.race import RivalSample
-from capgame.views.shift.view import Headline, ShiftView
+
+if TYPE_CHECKING:
+    from capgame.rewind.race import RivalSample
+    from capgame.views.shift.view import Headline, ShiftView
 
 SHIFT_KEYS = (
     ("space", tr_lazy("keys.pause")),

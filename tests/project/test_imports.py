@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import importlib
 import re
 import subprocess
 import sys
@@ -27,10 +28,10 @@ def test_layer_contracts_hold() -> None:
 
 
 def loaded_by(*words: str) -> set[str]:
-    """Return the top-level packages that a command imports."""
+    """Return the modules and packages that a command imports."""
     program = (
         "import sys; from capgame.__main__ import main; code = main(sys.argv[1:]); "
-        "print(sorted({name.split('.')[0] for name in sys.modules})); raise SystemExit(code)"
+        "print(sorted(sys.modules)); raise SystemExit(code)"
     )
     command = [sys.executable, "-c", program, *words]
     found = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
@@ -46,6 +47,45 @@ def test_version_flag_imports_no_heavy_library() -> None:
 def test_headless_run_imports_no_ui_library_or_event_loop() -> None:
     """Every pool worker pays for these imports, which take as long as a short run."""
     assert not loaded_by("run", "first-cut", "--until", "1s") & {"textual", "rich", "trio", "asyncio"}
+
+
+@pytest.mark.slow
+def test_json_run_imports_nothing_for_other_outputs() -> None:
+    unused = {"capgame.views", "capgame.report", "capgame.records", "capgame.api.policy", "importlib.metadata"}
+    loaded = loaded_by("run", "first-cut", "--until", "1s", "--json")
+    assert "capgame.game.session" in loaded
+    assert not loaded & unused
+
+
+HOME_SCREEN_PROGRAM = """
+import asyncio, pathlib, sys
+from capgame.tui.app import launch
+
+async def open_home(app):
+    async with app.run_test() as pilot:
+        while type(app.screen).__name__ != "HomeScreen":
+            await pilot.pause()
+        await pilot.pause()
+
+launch.run_app = lambda app, **_: asyncio.run(open_home(app))
+launch.launch_game(saves=sys.argv[1], tutorial=False)
+print(sorted(sys.modules))
+"""
+
+
+@pytest.mark.slow
+def test_home_screen_opens_without_importing_a_shift(tmp_path: Path) -> None:
+    command = [sys.executable, "-c", HOME_SCREEN_PROGRAM, str(tmp_path)]
+    output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True, timeout=120).stdout
+    loaded = set(ast.literal_eval(output.splitlines()[-1]))
+    assert "capgame.tui.home.screen" in loaded
+    assert not loaded & {"trio", "capgame.game.session", "capgame.tui.shift", "capgame.tui.postmortem"}
+
+
+@pytest.mark.parametrize("package", ["capgame", "capgame.week"])
+def test_every_lazily_exported_name_can_be_imported(package: str) -> None:
+    module = importlib.import_module(package)
+    assert [name for name in module.__all__ if not hasattr(module, name)] == []
 
 
 def sources() -> list[Path]:
