@@ -231,4 +231,4 @@ async def test_outage_pause_is_explained_below_the_headline(tmp_path: Path) -> N
     async with playing(tmp_path, level=CONSOLE_OPEN, options=options) as player:
         await player.press("space")
         await player.until_it_stops()
-        await player.until(lambda: quote("game.under-half-told", who="EU") in player.text)
+        await player.until(lambda: quote("game.under-half-explanation", who="EU") in player.text)

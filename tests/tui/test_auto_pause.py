@@ -135,7 +135,9 @@ def test_outage_headline_is_not_attributed_to_another_group() -> None:
         tags.append(_paused_headline(seen, run, brief=False).tag)
     assert tags == [seen.headline.tag, tr("game.under-half")]
     also = tr("game.under-half-also", who="EU", sentence=seen.headline.sentence)
-    assert _paused_headline(seen, run, brief=False).sentence == tr("game.under-half-told", who="US") + "\n" + also
+    assert (
+        _paused_headline(seen, run, brief=False).sentence == tr("game.under-half-explanation", who="US") + "\n" + also
+    )
 
 
 def test_split_brain_just_before_a_page_does_not_pause_separately() -> None:

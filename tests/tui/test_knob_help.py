@@ -33,22 +33,22 @@ def console_of(played):
     return input_state(session), seen
 
 
-def said(console, seen):
-    told = choose_headline(seen, SimpleNamespace(error=None, paused=False), console, coach=False, settling=False)
-    return told.sentence if told else ""
+def prompt_text(console, seen):
+    headline = choose_headline(seen, SimpleNamespace(error=None, paused=False), console, coach=False, settling=False)
+    return headline.sentence if headline else ""
 
 
 def typed(played, text):
     console, seen = console_of(played)
     console.begin_typing()
     console.update_text(text)
-    return said(console, seen)
+    return prompt_text(console, seen)
 
 
 def test_help_gives_the_range_of_a_knob_and_what_each_value_means():
-    told = dict(describe_knobs(configure_run(raft())))
-    assert RANGE in told["election-timeout"]
-    assert all(told[f"  {value}"] == KNOBS["reads"].risks[value].text for value in KNOBS["reads"].words)
+    descriptions = dict(describe_knobs(configure_run(raft())))
+    assert RANGE in descriptions["election-timeout"]
+    assert all(descriptions[f"  {value}"] == KNOBS["reads"].risks[value].text for value in KNOBS["reads"].words)
 
 
 @pytest.mark.parametrize("rest", ["", " ", " 3", " 300ms", " 99s"])
@@ -60,7 +60,7 @@ def test_range_is_shown_while_a_value_is_picked():
     console, seen = console_of(raft())
     console.begin_move("tune", seen)
     console.select("election-timeout")
-    assert RANGE in said(console, seen)
+    assert RANGE in prompt_text(console, seen)
 
 
 @pytest.mark.parametrize(("words", "asked"), [("", "who-gives"), ("n1 ", "who-gets"), ("n1 n2 ", "how-many")])
@@ -69,8 +69,8 @@ def test_rebalance_prompts_for_each_argument_while_typed(words, asked):
 
 
 def test_help_explains_the_arguments_of_rebalance():
-    told = {verb.name: does for verb, does in describe_verbs(configure_run(level("escrow", "tickets")))}
-    assert quote("help.more-rebalance") in QuotableText(told["rebalance"])
+    descriptions = {verb.name: does for verb, does in describe_verbs(configure_run(level("escrow", "tickets")))}
+    assert quote("help.more-rebalance") in QuotableText(descriptions["rebalance"])
 
 
 @pytest.mark.parametrize("text", ["", "tun", "route eu "])
@@ -79,6 +79,6 @@ def test_other_half_typed_moves_leave_the_headline_alone(text):
 
 
 def test_no_empty_range_is_shown_before_the_first_page():
-    told = typed(find_level("stand-in"), "tune stand-in-limit 4000")
-    assert told
-    assert tr("help.takes", values="") not in told
+    prompt = typed(find_level("stand-in"), "tune stand-in-limit 4000")
+    assert prompt
+    assert tr("help.takes", values="") not in prompt

@@ -120,7 +120,7 @@ class Navigator:
             app.post_message(CodePasted(code, autoplay=True))
         self._show_save_warning()
         if (opponent := self._player_campaign.opponent) is not None and not opponent.level.is_attack:
-            app.notify(tr("game.beside-yours", told=opponent.description), markup=False)
+            app.notify(tr("game.beside-yours", description=opponent.description), markup=False)
             if not opponent.level.shipped:
                 app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
 

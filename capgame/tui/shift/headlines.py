@@ -163,7 +163,7 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     if reason is not None and reason.kind == "failed":
         return Headline(tr("game.move-failed"), "trouble", reason.message, suggestions)
     if reason is not None and reason.kind == "fall":
-        explanation = tr("game.under-half-told", who=reason.message)
+        explanation = tr("game.under-half-explanation", who=reason.message)
         if headline.mood != "trouble":
             return Headline(tr("game.under-half"), "trouble", explanation, suggestions)
         if headline.about and headline.about != reason.message:  # the headline is about another group than the pause

@@ -279,7 +279,7 @@ def _headline_override(
             )
             return add_move_suggestions(banner, view, live, width) if view.is_simple and view.savable else banner
         if state.fast_forwarding and live.running and not live.skipping:
-            return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-told"))
+            return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
         if (
             state.lesson
             and view.headline.mood == "calm"
