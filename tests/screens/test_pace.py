@@ -1,4 +1,4 @@
-"""No dead time: what counts as a decision, the speed once none is left, skipping ahead and reading an alert again."""
+"""No dead time: what counts as a decision, the speed once none is left, skipping ahead and reading a page again."""
 
 from dataclasses import replace
 
@@ -81,13 +81,18 @@ def test_timing_matters_exactly_while_a_paid_move_can_take_effect(seconds, matte
     assert not is_quiet(session)
 
 
-def test_faults_still_to_come_change_neither_the_message_nor_the_speed():
+def test_a_decision_is_left_whether_or_not_another_fault_will_come():
     level = find_level("man-overboard")
     without_roadworks = replace(level, faults=level.faults[:2])
     for night in (level, without_roadworks):
         session = session_at(night, "crdt", 17.5, [(13, "route ferry n3")])
         assert not no_decision_left(session)
-        assert not is_quiet(session, decision_window_us=S)
+
+
+def test_a_quiet_stretch_is_fast_forwarded_unless_the_level_is_about_timing():
+    level = find_level("overbooked")
+    assert not is_quiet(session_at(level, "crdt", 17))
+    assert is_quiet(session_at(replace(level, show=replace(level.show, details=())), "crdt", 17))
 
 
 def test_a_skip_stops_at_pages_and_at_faults_that_have_none():
@@ -102,7 +107,7 @@ def test_a_skip_does_not_stop_for_a_hidden_fault():
 
 
 @pytest.mark.slow
-async def test_a_level_without_moves_takes_about_ten_seconds_and_stops_only_for_its_alert(tmp_path):
+async def test_a_level_without_moves_takes_about_ten_seconds_and_stops_only_for_its_page(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "sold-out", "raft")
         assert tr("display.no-decision") in player.text
@@ -127,7 +132,7 @@ async def test_the_slower_key_returns_to_normal_speed(tmp_path):
 
 
 @pytest.mark.slow
-async def test_one_key_skips_an_alert_and_a_loss_to_the_same_result(tmp_path):
+async def test_one_key_skips_a_page_and_a_loss_to_the_same_result(tmp_path):
     async with playing(tmp_path, level=find_level("sold-out")) as player:
         shift = await begin(player, "sold-out", "crdt")
         await player.press("j")
@@ -167,7 +172,7 @@ async def test_the_clock_does_not_stop_for_the_failures_of_the_winning_move(tmp_
 
 
 @pytest.mark.slow
-async def test_alerts_can_be_read_again_while_a_move_is_entered(tmp_path):
+async def test_pages_can_be_read_again_while_a_move_is_entered(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "payday", "crdt")
         await player.press("exclamation_mark")

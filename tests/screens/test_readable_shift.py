@@ -124,7 +124,7 @@ async def test_on_call_introduces_the_log_and_counts_budgets_as_the_main_campaig
         await player.app.switch_screen(ShiftScreen(find_level("first-cut")))
         await player.look()
         assert quote("display.about-log") in player.text
-        assert quote("display.used-brief", used=0, unit=tr("display.unit-unanswered-brief")) in player.text
+        assert quote("screens.used-of-allowed", used=0) in player.text
 
 
 def test_the_crack_in_the_logo_hides_no_letter():

@@ -27,7 +27,7 @@ from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
-from capgame.views.shift.view import BudgetView
+from capgame.views.shift.view import BudgetUsage, BudgetView
 from capgame.views.shift.workload_state import spare_share, workload_panel
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 
@@ -171,7 +171,7 @@ def test_postmortem_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over
 
 @pytest.mark.parametrize(("share_ppm", "times"), [(1_010_000, "1.1"), (2_000_000, "2"), (31_280_000, "31")])
 def test_risk_above_the_budget_is_shown_as_a_multiple(share_ppm, times):
-    budget = BudgetView("TRUTH", 0, 0, 1_000_000 - share_ppm, 0, "", at_risk_ppm=share_ppm)
+    budget = BudgetView("TRUTH", 0, 0, 1_000_000 - share_ppm, 0, BudgetUsage((), ""), at_risk_ppm=share_ppm)
     assert remaining_budget_text(budget) == tr("screens.budget-at-risk", times=times)
 
 

@@ -162,7 +162,7 @@ def _draw_level_panel(canvas: Canvas, y: int, home: HomeView, *, skip_story: boo
     bottom = bottom or canvas.height - 1
     advice = first_that_fits(width - text_width(home.title) - text_width(home.level_number) - 6, home.advice)
     canvas.heading(2, y, width, home.title.upper(), f"{advice}   {home.level_number}".strip())
-    rows = _record_rows(canvas, home)
+    rows = _record_rows(canvas, home, width)
     y += 1
     if not skip_story:
         # If only one fits, prefer the lesson to a story the player has already played.
@@ -181,11 +181,12 @@ def _draw_level_panel(canvas: Canvas, y: int, home: HomeView, *, skip_story: boo
 
 def _draw_level_row(canvas: Canvas, y: int, home: HomeView) -> int:
     """Draw the selected level in a single row and return the row below."""
-    canvas.put_spans(2, y, Span(f"{home.title}  ", canvas.palette.text, bold=True), *_record_rows(canvas, home)[0])
+    x = canvas.put(2, y, f"{home.title}  ", canvas.palette.text, bold=True)
+    canvas.put_spans(x, y, *_record_rows(canvas, home, canvas.width - x - 2)[0])
     return y + 1
 
 
-def _record_rows(canvas: Canvas, home: HomeView) -> list[list[Span]]:
+def _record_rows(canvas: Canvas, home: HomeView, width: int) -> list[list[Span]]:
     """Return rows for the selected level's best results and for the level that it unlocks or is unlocked by."""
     palette = canvas.palette
     best = home.best
@@ -208,7 +209,7 @@ def _record_rows(canvas: Canvas, home: HomeView) -> list[list[Span]]:
     if best.is_replayable:
         rows[0] += [Span("   "), *key_hint_spans(canvas, "y", tr_lazy("keys.share"))]
     played = Span("   " + tr("screens.played", count=best.played), palette.muted)
-    if spans_width([*rows[0], played]) + 4 <= canvas.width:
+    if spans_width([*rows[0], played]) <= width:
         rows[0].append(played)
     if best.fewest_moves is not None and (best.fewest_moves or home.par):  # no moves is no feat where none are needed
         rows.append(

@@ -98,7 +98,7 @@ def _draw_chip(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, peak
     if target is not None:
         _draw_target_key(canvas, rect, inside, target)
     if target is not None and target.consequence and inside.height >= 2:
-        if node.data is not None and inside.height == 2:
+        if view.is_simple and inside.height == 2:
             _draw_consequence_beside_name(canvas, inside, node, target, background)
         else:
             _draw_consequence_row(canvas, rect, inside, target, background)

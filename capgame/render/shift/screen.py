@@ -72,6 +72,9 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
     if state.headline is not None and state.headline.makes_room:
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom - MIN_MAP_HEIGHT))
+    if not tall and state.selected:  # the replicas' data matters more to a move than the timeline does
+        borrowed = min(timeline_rows - 1, map_top - top_rows - min_headline_rows)
+        timeline_rows, map_bottom = timeline_rows - borrowed, map_bottom + borrowed
     rows = max(0, map_bottom - map_top)
     y = map_top + rows
     map_width = width - SIDE_WIDTH if has_side else width

@@ -34,7 +34,7 @@ def draw_budget_counts(
 
 
 PROJECTING_TEXT = tr_lazy("screens.projecting")
-_COMPACT_USAGE_WIDTH = 17  # always reserved, so that the bar's length is constant
+_COMPACT_USAGE_WIDTH = 18  # always reserved, so that the bar's length is constant
 _MIN_STRATEGY_WIDTH = 8  # a shorter fragment of the name would be meaningless
 _INITIAL_SCORE = 1_000
 _COUNTDOWN_FROM_US = 15_000_000  # show "gone in 9s" when the budget will run out this soon

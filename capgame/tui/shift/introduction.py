@@ -32,7 +32,9 @@ def _is_detail_visible(view: ShiftView, detail: ScreenDetail, *, side_panel: boo
         case ScreenDetail.LOG:
             return any(node.newest is not None and not node.own_count for node in view.nodes)
         case ScreenDetail.KNOBS:
-            return bool(view.shown_knobs)
+            return bool(view.shown_knobs) and (side_panel or view.display is not None)
+        case ScreenDetail.LOAD:
+            return side_panel or view.display is not None
         case ScreenDetail.ATTENTION:
             return bool(view.verbs)
         case ScreenDetail.PAGER:

@@ -53,7 +53,7 @@ _GLOBAL_HELP = (
 GAME_HELP = (
     *_CLOCK_HELP,
     ("j", tr_lazy("keyhelp.skip")),
-    ("!", tr_lazy("keyhelp.alert")),
+    ("!", tr_lazy("keyhelp.recall-page")),
     ("*", tr_lazy("keyhelp.details")),
     ("h", tr_lazy("keyhelp.hint")),
     ("backspace", tr_lazy("keyhelp.last-stop")),

@@ -149,6 +149,8 @@ def preview_replace(known: KnownState, args: MoveArgs) -> MovePreview:
 def _holdings_tag(node: NodeView) -> str:
     if node.newest is None:
         return tr("preview.tag-down") if node.state == "down" else tr("preview.tag-no-data")
+    if node.data is not None:  # the map already shows what it has
+        return lag_tag(node)
     return lag_tag(node) or tr("preview.tag-has", stock=format_holdings(node))
 
 

@@ -31,7 +31,7 @@ def preview_tune(known: KnownState, args: MoveArgs) -> MovePreview | None:
         return MovePreview(knob.show(current), True, sentence, allowed_values=allowed)
     value = knob.parse(args[1])
     risk = knob.risk(value)
-    sentence = risk.text if risk is not None else punctuate("{}.", knob.help)
+    sentence = str(risk.text) if risk is not None else punctuate("{}.", knob.help)
     in_words = describe_setting(known.session.level, args[0], knob.show(value))
     preview = MovePreview(tr("preview.tag-now") if value == current else "", value != current, sentence)
     preview = preview._replace(in_business_terms=in_words and as_sentence(in_words))

@@ -71,6 +71,7 @@ def _usage_wordings(unit: str, budget: ErrorBudget) -> tuple[str, ...]:
     return (
         tr(f"display.{state}", used=used, allowed=allowed, unit=name),
         tr(f"display.{state}-short", used=used, allowed=allowed, unit=name),
+        tr("screens.used-of-allowed", used=used, allowed=allowed),
         tr("display.used-brief", used=used, allowed=allowed, unit=tr(f"display.unit-{unit}-brief")),
         f"{used}/{allowed}",
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.session import Session
+from capgame.views.shift.decisions import no_decision_left, timing_matters
 from capgame.views.shift.state import Traffic
 from capgame.views.shift.traffic import observe_traffic
 from capgame.views.shift.visibility import VisibilityFilter
@@ -17,7 +18,9 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
     now = session.now
     if session.pages and now < session.pages[0].at:  # let the player see the healthy cluster first
         return False
-    if session.level.show is not None:  # its player waits for a moment or a later event, and skips ahead by hand
+    if timing_matters(session):
+        return False
+    if session.level.show is not None and no_decision_left(session):  # what follows is the level's point
         return False
     event_times = [fault.at + offset_us for fault in session.level.faults for offset_us in (0, fault.for_us or 0)]
     event_times += [step.at for region in session.level.cluster.regions for step in region.clients if step.at]
