@@ -171,6 +171,7 @@ def test_projected_loss_is_not_counted_again_once_charged():
 
 def test_winnable_shift_shows_what_is_left_and_suggests_resuming():
     seen = seen_with({8: (500, ())})
+    assert seen.truth.left_count == quote("scene.truth-at-risk")
     assert quote("display.more-at-risk") in QuotableText(seen.truth.usage.texts[0])
     assert loss_headline(seen).suggestions[0] == ("space", tr("keys.resume"))
 

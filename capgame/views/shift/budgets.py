@@ -9,9 +9,9 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from capgame.game.results.projection import ProjectedLoss, RunProjection
-from capgame.game.scoring.budgets import ErrorBudget, Tally
+from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
 from capgame.game.session import Session
-from capgame.i18n import tr
+from capgame.i18n import tr, tr_term
 from capgame.views.shift.budget_usage import correctness_usage, uptime_usage
 from capgame.views.shift.view import BudgetUsage, BudgetView, ProductView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -92,12 +92,22 @@ def budget_views(session: Session, status: BudgetStatus) -> tuple[BudgetView, Bu
     uptime = _budget_view(tr("common.uptime"), tally.uptime, live.uptime, uptime_usage(session.service, live))
     usage = correctness_usage(session.service, live, tally, itemized=is_current)
     truth = _budget_view(tr("common.truth"), tally.truth, live.truth, usage)
+    uptime = replace(uptime, left_count=tr("scene.uptime-left", left=max(0, int(tally.uptime.left))))
+    truth = replace(truth, left_count=_describe_correctness_left(session, tally.truth, live.truth))
     if not is_current:  # the current burn rate is hidden
         return replace(uptime, as_of=status.as_of_us), replace(truth, as_of=status.as_of_us)
     return (
         replace(uptime, gone_in_us=meters.uptime_gone_in_us(now, tally.uptime.left)),
         replace(truth, gone_in_us=meters.truth_gone_in_us(now, tally.truth.left)),
     )
+
+
+def _describe_correctness_left(session: Session, projected: ErrorBudget, live: ErrorBudget) -> str:
+    if live.kept and not projected.kept:
+        return tr("scene.truth-at-risk", left=int(live.left))
+    kind, price = truth_budget_unit(session.judge.prices)
+    left = max(0, int(projected.left))
+    return tr("scene.truth-left", left=left, answers=projected.affords(price), kind=tr_term(kind))
 
 
 def _budget_view(name: str, budget: ErrorBudget, live: ErrorBudget, usage: BudgetUsage) -> BudgetView:

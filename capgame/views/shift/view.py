@@ -195,6 +195,7 @@ class BudgetView:
     gone_in_us: int | None = None  # time until it runs out at the rate of the last three seconds, if that is soon
     as_of: int | None = None  # the time that these figures refer to, if they are delayed
     at_risk_ppm: int = 0  # projected losses that may still be recovered; already subtracted from `left_ppm`
+    left_count: str = ""  # what is left, in words; not drawn, but a week's policy may read it
 
     @property
     def spent(self) -> bool:
