@@ -18,7 +18,7 @@ from contextlib import contextmanager
 from dataclasses import asdict
 from pathlib import Path
 
-from tests.mutation.probes import add_probes
+from tests.mutation.probes import add_probes, runs_on_import
 from tests.mutation.sample import Mutant, draw
 
 ROOT = Path(__file__).parents[2]
@@ -90,7 +90,9 @@ def main() -> None:
     killers = []
     for number, mutant in enumerate(mutants):
         source = workspace.source(mutant.path)
-        batches = choose_tests(tests, number, mutant, args.budget)
+        batches = choose_tests(
+            tests, number, mutant, args.budget, is_declaration=runs_on_import(source, mutant.position[0])
+        )
         result = workspace.run(f"mutant-{number}", {"batches": batches}, {mutant.path: mutant.apply(source)})
         if result["killer"]:
             killers.append(result["killer"])
@@ -122,18 +124,20 @@ def run_baseline(workspace: Workspace, mutants: list[Mutant]) -> dict[str, dict]
     return baseline["tests"]
 
 
-def choose_tests(tests: Mapping[str, dict], number: int, mutant: Mutant, budget_s: float) -> list[dict[str, float]]:
+def choose_tests(
+    tests: Mapping[str, dict], number: int, mutant: Mutant, budget_s: float, *, is_declaration: bool
+) -> list[dict[str, float]]:
     """Return growing batches of tests with their CPU times: cheap tests and those named like the module first."""
     words = _words(mutant.path)
 
     def rank(name: str) -> float:
         return (tests[name]["cpu_s"] + 0.02) / 5 ** len(words & _words(name.partition("::")[0]))
 
-    # No test reaches a module that has only declarations, yet tests depend on it.
-    candidates = [name for name, test in tests.items() if number in test["reached"]]
-    candidates = candidates or [name for name in tests if words & _words(name.partition("::")[0])]
+    reaching = [name for name, test in tests.items() if number in test["reached"]]
+    # A test can depend on a declaration, such as a message's default, without calling any function of its module.
+    related = [name for name in tests if words & _words(name.partition("::")[0]) and name not in reaching]
     batches, spent_s, batch_end_s = [], 0.0, 0.0
-    for name in sorted(candidates, key=rank):
+    for name in sorted(reaching, key=rank) + (sorted(related, key=rank) if is_declaration or not reaching else []):
         if spent_s >= budget_s:
             break
         if spent_s >= batch_end_s:

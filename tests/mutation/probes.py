@@ -28,6 +28,12 @@ def add_probes(source: str, lines: Mapping[int, int]) -> str:
     return ast.unparse(tree)
 
 
+def runs_on_import(source: str, line: int) -> bool:
+    """Return whether the line is outside every function's body."""
+    functions = (node for node in ast.walk(ast.parse(source)) if isinstance(node, FUNCTIONS))
+    return not any(function.body[0].lineno <= line <= function.end_lineno for function in functions)
+
+
 def _statements(function: ast.AST) -> Iterator[tuple[list[ast.stmt], ast.stmt]]:
     for node in ast.walk(function):
         for _, block in ast.iter_fields(node):

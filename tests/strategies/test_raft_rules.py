@@ -18,7 +18,7 @@ from capgame.strategies.raft.messages import (
 from capgame.values.log import LogEntry, TermLog
 from capgame.values.quorum import Membership
 from tests.strategies.outbox import Outbox
-from tests.strategies.raft_lab import FIVE, MemoryStorage, idle, led
+from tests.strategies.raft_lab import FIVE, MemoryStorage, idle, leaders, led
 
 
 def grants_pre_vote(lab: Lab, name: str) -> bool:
@@ -225,3 +225,23 @@ def test_membership_history_at_the_index_of_each_change() -> None:
     assert (history.at(0), history.newest) == (second, second)
     history.cut(0)
     assert history.index == 1
+
+
+@pytest.mark.parametrize(
+    ("move", "isolated", "probes"),
+    [
+        ("", "", ""),
+        ("", "n1", "leader-stepped-down-by-check-quorum"),
+        ("transfer n2", "", "handed-over"),
+        ("transfer n2", "n2", "handing-over-given-up"),
+        ("reconfigure n1 n2", "", "voters-joint voters-changed"),
+    ],
+)
+def test_each_change_of_leader_or_voters_counts_only_for_its_own_probes(move: str, isolated: str, probes: str) -> None:
+    lab = led()
+    lab.cut(isolated, " ".join(name for name in lab.cluster.members if name != isolated))
+    if move:
+        assert lab.operate(*move.split()) is None
+    lab.advance(5 * S)
+    assert len(leaders(lab)) == 1
+    assert lab.cluster.reached == dict.fromkeys(probes.split(), 1)
