@@ -231,11 +231,7 @@ class CaseNarrator:
 
     def _exchange(self, journey: _Journey, *, answered: bool) -> Exchange:
         op = journey.op
-        name = capitalize(self._wording.person(op))
-        region = self._service.cluster.geography.groups.get(op.group, journey.side.region)
-        if region != journey.side.region:
-            name = punctuate("{} ({})", name, self._wording.place(region))
-        exchange = Exchange(name, self._wording.question(op))
+        exchange = Exchange(capitalize(self._wording.person(op)), self._wording.question(op))
         if not answered:
             return exchange
         outcome = self._outcome(op)

@@ -62,8 +62,11 @@ class CaseWording:
         return tr(f"case.{self.subject}-thing", key=op.key) if f is None else tr_prose(self._nouns.things[f])
 
     def asks(self, op: Operation, side: Side) -> str:
-        who = capitalize(self.person(op))
-        return tr(f"{self._message_of(op)}-asks", who=who, replica=self.replica(side), **self._params(op))
+        who = self.person(op)
+        region = self._service.cluster.geography.groups.get(op.group, side.region)
+        if region != side.region:  # the customer was routed to another region
+            who = tr("case.person-from", who=who, place=self.place(region))
+        return tr(f"{self._message_of(op)}-asks", who=capitalize(who), replica=self.replica(side), **self._params(op))
 
     def question(self, op: Operation) -> str:
         return tr(f"{self._message_of(op)}-question", **self._params(op))
