@@ -23,8 +23,9 @@ from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.named_files import read_text
+from capgame.strategies.registry import STRATEGIES
 from capgame.strategies.strategy import Strategy
-from capgame.strategies.user_strategies import register_strategy
+from capgame.strategies.user_strategies import is_built_in, register_strategy
 
 if TYPE_CHECKING:
     from capgame.game.session import Session
@@ -51,9 +52,9 @@ def run(
 ) -> Result:
     """Play a level and return its result, as `capgame run` does. Raises BadInput or SimulationError.
 
-    `level` is an id, a path, YAML text or a dict. `strategy` is one of the level's offers, or your own class. `moves`
-    and `faults` start with their time: `16s route eu n1`, `2s cut: n1 | n2 n3, for: 6s`. A run that stops at `until`
-    has the outcome `pending`. None means the default, for every optional argument.
+    `level` is an id, a path, YAML text or a dict. `strategy` is one of the level's offers, your own class, or the name
+    of one that is registered. `moves` and `faults` start with their time: `16s route eu n1`, `2s cut: n1 | n2 n3, for:
+    6s`. A run that stops at `until` has the outcome `pending`. None means the default, for every optional argument.
 
     With `backend` "etcd" or "redis", the level is played in real time on real servers, without `policy` or `until`.
     That raises Undecided if a server fails, or if the machine is too busy for a fair score.
@@ -118,9 +119,11 @@ def _prepare(
     for move in moves:
         require_type(move, str, "moves", '["16s route eu n1"]')
     offer = strategy if isinstance(strategy, str) else register_strategy(strategy)
-    user_strategies = () if isinstance(strategy, str) else (offer,)
     knob_texts = tuple((name, _format_knob(value)) for name, value in (knobs or {}).items())
     choices = RunChoices(offer, str(seed), knob_texts, moves)
+    current = load_level(source)
+    adds_strategy = not isinstance(strategy, str) or _is_unoffered_user_strategy(offer, current)
+    user_strategies = (offer,) if adds_strategy else ()
 
     def accept(edition: Level) -> tuple[Level, RunChoices]:
         level = add_faults(with_user_strategies(edition, user_strategies), faults)
@@ -128,7 +131,6 @@ def _prepare(
         build_move_script(chosen.config(level), chosen.moves)
         return level, chosen
 
-    current = load_level(source)
     script = RunArguments(offer="" if user_strategies else offer, seed=choices.seed, moves=choices.moves)
     resolved = resolve_edition(source if isinstance(source, str) else "", current, [script], accept)
     level, chosen = resolved.value
@@ -136,6 +138,11 @@ def _prepare(
     for notice in filter(None, (resolved.notice, *(() if current.shipped else current.warnings), *capped)):
         warnings.warn(str(notice), LevelWarning, stacklevel=3)
     return level, chosen
+
+
+def _is_unoffered_user_strategy(name: str, level: Level) -> bool:
+    is_offered = any(name in (offer.name, offer.strategy) for offer in level.offers)
+    return not is_offered and name in STRATEGIES and not is_built_in(STRATEGIES[name])
 
 
 def _as_tuple(items: Sequence[T] | None, argument: str) -> tuple[T, ...]:

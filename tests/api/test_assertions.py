@@ -182,3 +182,17 @@ def test_registered_strategy_can_be_used_by_a_level_that_names_it(monkeypatch: p
         id = "solo"
 
     assert capgame.run(level, strategy="second", until=0).strategy == Solo.id
+
+
+def test_registered_strategy_is_offered_when_it_is_asked_for_by_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    from capgame.strategies import STRATEGIES
+
+    monkeypatch.setitem(STRATEGIES, "solo", type("Solo", (STRATEGIES["primary-backup"],), {"id": "solo"}))
+    assert capgame.run(LEVEL, strategy="solo", until=0).strategy == "solo"
+    assert capgame.run(LEVEL, until=0).strategy == "primary-backup"
+    with pytest.raises(capgame.BadInput, match="raft"):
+        capgame.run(LEVEL, strategy="raft")
+
+    same_name = LEVEL.replace("[primary-backup]", "{solo: {is: raft}}")
+    result = capgame.run(same_name, strategy="solo", until=0)
+    assert (result.level.id, result.strategy) == ("lossy", "raft")
