@@ -7,9 +7,9 @@ number: 15
 teaches: >
   A timeout is a guess that silence means failure. It must outlast a round trip, and all that you add to it is downtime.
 story: >
-  You run a worldwide auction, with one replica on each of three continents and round trips of 200 to 240 ms between
-  them. America's replica is in charge, and a digger is parked beside its line to the other two. An old bid costs two
-  refusals, and a vanished one five.
+  You run an auction on three continents, with a replica on each and round trips of 200 to 240 ms. America's replica is
+  in charge, and a digger is parked beside its line to the other two. Its bidders have a line to every replica. An old
+  bid costs two refusals, and a vanished one five.
 
 cluster:
   regions:
@@ -34,7 +34,7 @@ faults:
     for: 24s
     cut: n1 | n2 n3 c:eu c:asia
     page: 3s
-    say: The digger has struck. Until 0:30, only America's bidders can reach n1, and they can still reach the other replicas.
+    say: The digger has struck. Until 0:30, n1 hears from nobody but America's bidders.
 
 moves: {budget: 3, refill: 1m, allow: [route], from: page}
 
@@ -47,7 +47,7 @@ score:
 show:
   settings:
     election-timeout:
-      say: Give up on a silent leader or election after {}
+      say: Wait {} for a leader or for votes
       values: [100ms, 200ms, 500ms, 1s, 2s, 5s, 10s]
   details: [terms, attention]
   values: [bid]

@@ -7,9 +7,9 @@ number: 16
 teaches: >
   W is how many copies a write has before you vouch for it, and also how many replicas a side needs to keep working.
 story: >
-  You track parcels on five replicas: two at the depot, two at the port, and one on a ferry. Tonight the ferry sails out
-  of radio range into a storm, with its replica strapped to the deck. Later, roadworks will separate the depot from the port.
-  A lost scan costs three refusals.
+  You track parcels on five replicas: two at the depot, two at the port, and one on the deck of a ferry, which is
+  sailing out of radio range into a storm. Later, roadworks will cut the depot from the port. Three requests in ten are
+  lookups. A lost scan costs three refusals, and an old answer one.
 
 cluster:
   regions:
@@ -35,7 +35,7 @@ faults:
     crash: n5
     disk: wipe
     page: 1s
-    say: A wave took n5 and its disk. The ferry has docked, and its crew can reach the other replicas again.
+    say: A wave took n5 and its disk. The ferry's crew is safe, and back in radio range.
   - at: 18s
     for: 16s
     cut: depot | port
@@ -52,8 +52,8 @@ score:
 
 show:
   settings:
-    w: {say: "Confirm a scan once {} of the 5 replicas have it"}
-    r: {say: "Answer a lookup after asking {} of the 5 replicas"}
+    w: {say: "Confirm a scan once {} of 5 have it"}
+    r: {say: "Ask {} of 5 replicas for a lookup"}
   details: [attention]
   values: [scan]
 

@@ -7,8 +7,8 @@ number: 18
 teaches: >
   How long an old copy is good enough depends on how fast the data changes. A response that was right can become wrong.
 story: >
-  You publish 24 share prices, and Europe is about to be cut off. America's exchange is still closed, so only Europe's
-  traders are awake. Three in four requests only look at a price; the rest change one. An old price costs two refusals.
+  You publish 24 share prices, and Europe is about to be cut off. Only its traders are awake until America's exchange
+  opens at 0:22. Three in four requests only look at a price; the rest change one. An old price costs two refusals.
 
 cluster:
   regions:

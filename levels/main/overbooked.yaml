@@ -32,7 +32,7 @@ faults:
     for: 32s
     cut: us | eu
     page: 1s
-    say: The cable is cut until 0:35. By then America will sell about 110 more seats, and n3 won't hear of any of them.
+    say: The cable is cut until 0:35. America sells about 35 seats every ten seconds, and n3 won't hear of any of them.
 
 moves: {budget: 1, refill: 1m, allow: [reads, freeze], from: page}
 

@@ -33,7 +33,7 @@ faults:
     for: 36s
     cut: us | eu
     page: 1s
-    say: Europe is cut off until 0:37. You have attention for one move tonight, and salaries arrive at 0:24.
+    say: Europe is cut off until 0:37. You have attention for only one move tonight.
 pages:
   - at: 25s
     say: Salaries are in. Each account has gained $500, and n3 can't see it. America will pay out about $100 more.
