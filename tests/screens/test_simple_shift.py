@@ -112,7 +112,7 @@ async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
         await until_the_alert(player, "just-looking", "raft")
         await player.press("space")
         banner = "\n".join(player.text.splitlines()[:7])
-        assert all(words in banner for words in map(tr, ("display.alert", "game.already-paused", "display.move-reads")))
+        assert all(words in banner for words in map(tr, ("game.page", "game.already-paused", "display.move-reads")))
         await player.frames(1, 1_000_000)
         await player.press("space")
         assert not player.shift.live.paused

@@ -195,4 +195,4 @@ def test_map_dates_a_post_and_a_friends_list_instead_of_numbering_them():
     post, change = ([op for op in service.judge.history.operations if op.f == f][40] for f in ("post", "set-acl"))
     assert format_value(service, (post.value, None)) == f"post from 0:{post.at // 1_000_000:02d}"
     assert format_value(service, (None, change.value)) == f"list from 0:{change.at // 1_000_000:02d}"
-    assert format_value(service, (0, None)) == "nothing yet"
+    assert format_value(service, (0, None)) == "no data"

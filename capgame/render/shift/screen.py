@@ -14,6 +14,7 @@ from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.timeline import draw_timeline
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import draw_map, map_layout
+from capgame.render.map.layout import min_map_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline, reserved_headline_height
@@ -70,10 +71,13 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     )
     action_rows = int(bool(state.actions))
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
-    if state.headline is not None and state.headline.makes_room:
-        map_top = max(map_top, min(top_rows + headline_rows, map_bottom - MIN_MAP_HEIGHT))
-    if not tall and state.selected:  # the replicas' data matters more to a move than the timeline does
-        borrowed = min(timeline_rows - 1, map_top - top_rows - min_headline_rows)
+    makes_room = state.headline is not None and state.headline.makes_room
+    spare_rows = timeline_rows - 1 if not tall and (state.selected or makes_room) else 0  # the map matters more
+    if makes_room:
+        needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
+        map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
+    if spare_rows:
+        borrowed = min(spare_rows, map_top - top_rows - min_headline_rows)
         timeline_rows, map_bottom = timeline_rows - borrowed, map_bottom + borrowed
     rows = max(0, map_bottom - map_top)
     y = map_top + rows
