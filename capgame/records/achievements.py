@@ -149,7 +149,7 @@ ACHIEVEMENTS: tuple[Achievement, ...] = (
     Achievement("fence-first", lambda run: run.is_won and _fenced_before_promoting(run)),
     Achievement(
         "brave-button",
-        lambda run: run.is_won and MoveKind.FORCE in run.level.moves.allow and not run.verbs(MoveKind.FORCE),
+        lambda run: run.is_won and _could_force(run) and not run.verbs(MoveKind.FORCE),
     ),
     Achievement("coffee", lambda run: run.is_won and run.waited_us >= LONG_WAIT_US),
     Achievement(
@@ -189,6 +189,13 @@ def _chose_risky_strategy(run: RunEvidence) -> bool:
     strategy = run.result.strategy
     had_alternative = any(offer != run.result.offer for offer in winning_offers(run.level))
     return had_alternative and strategy in STRATEGIES and STRATEGIES[strategy].sin is FailureMode.WRONG
+
+
+def _could_force(run: RunEvidence) -> bool:
+    """Return whether the level allows `force` and a strategy of the run supports it."""
+    names = [product.strategy for product in run.result.products] or [run.result.strategy]
+    supported = any(name in STRATEGIES and MoveKind.FORCE in STRATEGIES[name].verbs for name in names)
+    return supported and MoveKind.FORCE in run.level.moves.allow
 
 
 def _fenced_before_promoting(run: RunEvidence) -> bool:

@@ -1,4 +1,4 @@
-"""The ending of an act of the main campaign: the player's best run of each level so far, and what to play next."""
+"""The ending of an act of the main campaign: the player's best run of each of its levels, and what to play next."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class EndingView:
 def ending_view(
     levels: Sequence[Level], records: Mapping[str, LevelRecord], runs: Mapping[str, RunChoices], following: Level | None
 ) -> EndingView:
-    """Build the ending after the last of `levels`. `records` and the best `runs` are by level key."""
+    """Build the ending of the act that consists of `levels`. `records` and the best `runs` are by level key."""
     choices = tuple(_choice(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
     act = main_act(levels[-1].act)
     labels = Counter(choice.label for choice in choices if choice.stars)

@@ -187,10 +187,12 @@ def suggest_next_level(
     levels: Sequence[Level], records: Mapping[str, LevelRecord], career: CampaignRecord, chosen: Level,
     played: Sequence[Level] = (),
 ) -> str:  # fmt: skip
-    """Return a sentence on what to play next, or "" once every level is won."""
+    """Return a sentence on what to play next, or "" if there is nothing to suggest."""
     level = level_to_resume(levels, career)
     if career.stars.get(level_key(level)):
         return ""
+    if level.act != chosen.act and not (career.stars.get(level_key(chosen)) or required_level(chosen, levels, career)):
+        return ""  # the player is starting another act
     if level.id != chosen.id:
         return tr("verdict.next-elsewhere", level=tr_prose(level.title))
     if level_key(level) in records:

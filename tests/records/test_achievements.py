@@ -67,7 +67,7 @@ CASES = {  # by deed: a run that did it, and one that did not quite
     "stubborn": (run(played=6), run(played=6, won_before=2)),
     "triage": (run(ROOMS, "20s shed north 40"), run(ROOMS, "20s shed north 0")),
     "fence-first": (run(BRAVE, "20s fence n1", "22s promote n2"), run(BRAVE, "20s promote n2", "22s fence n1")),
-    "brave-button": (run(BRAVE), run(BRAVE, "20s force n1")),
+    "brave-button": (run(BRAVE, strategy="raft"), run(BRAVE, "20s force n1", strategy="raft")),
     "coffee": (run(ROOMS, "35s promote n2"), run(ROOMS, "48s promote n2")),
     "both-products": (run(products=[{"stars": 3}] * 2), run(products=[{"stars": 3}, {"stars": 2}])),
     "at-your-service": (run(won=False, served=995), run(won=False, served=980)),
@@ -118,3 +118,7 @@ def test_unearned_achievements_are_hinted_or_hidden() -> None:
 def test_minority_is_not_earned_without_a_partition() -> None:
     minority = next(deed for deed in ACHIEVEMENTS if deed.id == "minority")
     assert not minority.done(run(CALM, served=980))
+
+
+def test_not_forcing_earns_nothing_under_a_strategy_without_force():
+    assert "brave-button" not in [achievement.id for achievement in new_achievements(run(BRAVE, strategy="quorum"))]

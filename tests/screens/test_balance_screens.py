@@ -13,12 +13,15 @@ from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.records.progress import Progress
+from capgame.render.home.ending import draw_ending
+from capgame.render.state import RenderState
 from capgame.strategies.cap import CapLabel
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.values.units import SECOND_US
+from capgame.views.ending import EndingView, LevelChoice
 from capgame.views.postmortem.known_plays import night_frontier, recorded_choices, run_known_play
 
 pytestmark = pytest.mark.slow
@@ -134,8 +137,36 @@ async def test_an_act_ends_with_the_players_choices_and_leads_on(tmp_path, last,
         await player.end_with(result)
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, EndingScreen))
-        assert all(each.title in player.text for each in played)
+        assert [each for each in played if each.title in player.text] == [
+            each for each in played if each.act == level.act
+        ]
         assert tr("ending.also")[-12:] in " ".join(player.text.split())
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == following
+
+
+def test_the_ending_wraps_a_response_that_does_not_fit_beside_its_offer():
+    response = "stand-in-limit 300, tune stand-in-limit 700"
+    choice = LevelChoice(14, "A Rather Long Title", "primary-backup", CapLabel.NEITHER, response, 3, 900)
+    assert response in draw_ending(80, EndingView("", (choice,), "", "", "", ""), RenderState()).text()
+
+
+async def test_a_play_with_one_more_star_counts_as_better_and_is_listed_in_full(tmp_path):
+    level = find_level("mind-the-gap")
+    result = run_level(level, strategy="primary-backup", moves=["26s promote n3"]).result
+    assert result.stars == 2
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, level.id)
+        await player.end_with(result)
+        await player.until(lambda: "Look again" in player.text)
+        assert tr("balance.none-better") not in player.text
+        assert "primary-backup  promote" in player.text
+
+
+async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp_path):
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, "overbooked")
+        await player.press("escape")
+        await player.until(lambda: "OVERBOOKED" in player.text)
+        assert tr("verdict.next-elsewhere", level="") not in player.text

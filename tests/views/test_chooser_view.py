@@ -176,3 +176,25 @@ def test_every_system_on_a_card_is_in_the_docs():
         for card in cards(level):
             systems = card.card.description.systems.removeprefix("closest: ").partition(" (")[0]
             assert all(name in sources for name in systems.split(", "))
+
+
+@pytest.mark.parametrize(
+    ("name", "offer", "expected"),
+    [
+        ("mind-the-gap", "primary-backup", "promote (takes 2s)"),
+        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (r); cost: 1, 2, 1 of 2 points"),
+    ],
+)
+def test_moves_are_listed_with_their_delay_and_their_knobs(name, offer, expected):
+    assert expected in page(find_level(name), (80, 24), {"": offer})
+
+
+def test_the_promise_names_stale_reads_when_they_cost_the_default_price():
+    (product,) = chooser_view(find_level("man-overboard"), {}, LevelExperience()).products
+    assert product.correctness == "Room for about 84 lost writes or 250 stale reads."
+
+
+def test_the_promise_says_so_when_it_leaves_out_a_charged_kind():
+    level = find_level("man-overboard")
+    level = replace(level, score=replace(level.score, prices=(("stale-read", "2"),)))
+    assert tr("chooser.others-count") in chooser_view(level, {}, LevelExperience()).products[0].correctness

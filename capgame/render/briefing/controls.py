@@ -1,16 +1,16 @@
 """The rows under the chooser's cards: the knobs of the selected offer, and the moves that the shift allows.
 
 Setting  ◂ ━━━━●───── ▸  A cash machine may overdraw by $250
-Moves    reads, tune
+Moves    reads, tune (stand-in-limit); you may make 1 move
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.i18n import join_names, punctuate, tr
+from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.text import clip, first_sentences, pad, text_width
+from capgame.render.text import clip, first_sentences, first_that_fits, pad, text_width
 from capgame.views.briefing.chooser import ChooserView
 from capgame.views.briefing.plan import PlanKnob
 
@@ -91,12 +91,18 @@ def _draw_moves(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None:
     """Draw the level's moves. Those that the selected offer lacks are dim, or left out where there is one row."""
     palette, moves = canvas.palette, controls.view.moves
     if controls.describes_moves:
-        name_width = max(text_width(move.verb) for move in moves) + 2
+        name_width = max(text_width(move.label) for move in moves) + 2
         for row, move in enumerate(moves, rect.y):
             about = move.help if move.available else tr("chooser.move-unavailable")
-            name = Span(pad(move.verb, name_width), palette.text if move.available else palette.muted, move.available)
+            name = Span(pad(move.label, name_width), palette.text if move.available else palette.muted, move.available)
             canvas.put_spans(rect.x, row, name, Span(first_sentences(about, rect.width - name_width), palette.muted))
         return
+    labels = join_names([move.label for move in moves if move.available], "")
     verbs = join_names([move.verb for move in moves if move.available], "")
-    text = punctuate("{} ({})", verbs, controls.view.attention) if verbs else tr("chooser.no-moves")
-    canvas.put(rect.x, rect.y, clip(text if text_width(text) <= rect.width else verbs, rect.width), palette.text)
+    wordings = [
+        wording
+        for names in (labels, verbs)
+        for wording in (*(tr("screens.semicolon").join((names, cost)) for cost in controls.view.attention), names)
+    ]
+    text = (first_that_fits(rect.width, *wordings) or verbs) if verbs else tr("chooser.no-moves")
+    canvas.put(rect.x, rect.y, clip(text, rect.width), palette.text)

@@ -14,6 +14,7 @@ from capgame.views.postmortem.known_plays import KnownPlay, NightFrontier
 from capgame.views.postmortem.trade_off import TradeOffView
 
 EARLIER_MARKER = "○"
+MARKER_WIDTH = 2  # with the selection's pointer
 PERCENT_WIDTH = 7
 SCORE_WIDTH = 8  # with three stars
 DESCRIPTION_ROWS = 2  # always kept free, so that selecting a play doesn't move the chart
@@ -32,6 +33,12 @@ def draw_frontier_chart(
     ]
     promised = view.promised_uptime_ppm, view.promised_correctness_ppm
     draw_promise_chart(canvas, rect, points, promised, stale_allowed=view.stale_allowed, frontier=frontier.line)
+
+
+def frontier_table_width(frontier: NightFrontier) -> int:
+    """Return the width at which the table shows every play's offer and verbs in full."""
+    names = (text_width(play.choices.offer + _verbs_note(play)) for play in (frontier.yours, *frontier.shown))
+    return MARKER_WIDTH + max(names) + 2 * (PERCENT_WIDTH + 1) + SCORE_WIDTH
 
 
 def draw_frontier_table(canvas: Canvas, rect: Rect, frontier: NightFrontier, selected: int | None) -> None:
@@ -83,16 +90,20 @@ def _click_target(index: int) -> ClickTarget:
     return "play", str(index)
 
 
+def _verbs_note(play: KnownPlay) -> str:
+    return f"  {join_names(play.verbs, '')}" if play.verbs else ""
+
+
 def _draw_row(canvas: Canvas, rect: Rect, marker: str, play: KnownPlay, *, is_selected: bool) -> None:
     palette = canvas.palette
     figures = "".join(pad(format_percent(ppm), PERCENT_WIDTH + 1, str.rjust) for ppm in play.position)
     right = (Span(figures, palette.text), Span(f"{play.score:>5}", palette.data), *star_spans(canvas, play.stars))
-    room = rect.width - spans_width(right) - 2
+    room = rect.width - spans_width(right) - MARKER_WIDTH
     name = clip(play.choices.offer, room)
     label = cap_label_spans(canvas, play.point.label)
     if play.point.changed_label is not None:
         label += (Span("→", palette.muted), *cap_label_spans(canvas, play.point.changed_label))
-    verbs = Span(f"  {join_names(play.verbs, '')}", palette.muted)
+    verbs = Span(_verbs_note(play), palette.muted)
     notes = ((Span(" "), *label, verbs), (verbs,) if play.verbs else (Span(" "), *label))
     label = next((spans for spans in notes if text_width(name) + spans_width(spans) <= room), ())
     pointer = "▸" if is_selected else " "  # the selection must be visible without colour

@@ -13,7 +13,12 @@ from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_
 from capgame.render.indicators import format_percent
 from capgame.render.postmortem.choices import ChoiceKeys, draw_choices
 from capgame.render.postmortem.header import draw_postmortem_title, outcome_colour
-from capgame.render.postmortem.known_plays import draw_frontier_chart, draw_frontier_table, frontier_notes
+from capgame.render.postmortem.known_plays import (
+    draw_frontier_chart,
+    draw_frontier_table,
+    frontier_notes,
+    frontier_table_width,
+)
 from capgame.render.postmortem.takeaway import draw_takeaway, insight_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
@@ -23,6 +28,7 @@ from capgame.views.postmortem.known_plays import NightFrontier
 from capgame.views.postmortem.trade_off import PlaySource, RivalOffer, TradeOffPoint, TradeOffView
 from capgame.views.postmortem.view import PostmortemView
 
+CHART_WIDTH_MIN = 27
 CHART_ROWS_MIN = 8
 CHART_ROWS_MAX = 19
 FRONTIER_EXTRA_ROWS = 3  # its points lie close together, so the lesson gives way sooner
@@ -66,6 +72,8 @@ def draw_trade_off(
     spacing = gap or int(spare - lesson >= CHART_ROWS_MIN + 4)
     rows = min(CHART_ROWS_MAX, spare - lesson - 2 * (spacing - gap))
     chart_width = width * (10 + gap) // 20 - 2
+    if frontier is not None:
+        chart_width = max(CHART_WIDTH_MIN, min(chart_width, width - 2 - gap - frontier_table_width(frontier)))
     chart = Rect(x, y, chart_width, rows)
     table = Rect(chart.right + 2 + gap, y, width - chart_width - 2 - gap, rows)
     if frontier is None:

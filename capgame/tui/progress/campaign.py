@@ -398,7 +398,7 @@ class Campaign:
         from capgame.views.ending import ending_view
 
         main = self._levels_in(MAIN_CAMPAIGN)
-        played = [level for level in main if level.act <= self.level.act]
+        played = [level for level in main if level.act == self.level.act]
         later = [level for level in main if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
         runs = {key: run.choices for key in map(level_key, played) if (run := _saved_best_run(self.progress, key))}
         following = level_to_resume(later, self._campaign_progress) if later else None

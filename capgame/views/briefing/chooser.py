@@ -7,17 +7,18 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.contracts import CONTRACTS
 from capgame.game.config import RunConfig, build_geography, build_workload, configure_run
 from capgame.game.operator.rules import offered_moves
 from capgame.game.settings import plan_settings
-from capgame.i18n import join_names, join_sentences, region_name, tr, tr_prose, tr_term
+from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_prose, tr_term
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
-from capgame.moves import VERBS
+from capgame.moves import VERBS, MoveKind
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import WHOLE_PPM, format_ms, format_share
+from capgame.values.units import SECOND_US, WHOLE_PPM, format_ms, format_share
 from capgame.views.briefing.cards import (
     StrategyCard,
     display_order,
@@ -36,6 +37,9 @@ ALLOWANCE_IDS = {
     (True, False): "chooser.priced-allowance",
     (True, True): "chooser.other-priced-allowance",
 }
+SLOW_MOVE_US = SECOND_US  # from here on, a player who times a move to the second has to allow for it
+# Variants of other kinds, and one that no shipped strategy produces.
+MINOR_KINDS = (AnomalyKind.DIVERGED_WRITE, AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.PHANTOM_READ)
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +76,11 @@ class AllowedMove:
     verb: str
     help: str
     available: bool  # with the selected offer; true until one is selected
+    note: str = ""  # the knobs that it can change, or how long it takes if it is slow
+
+    @property
+    def label(self) -> str:
+        return punctuate("{} ({})", self.verb, self.note) if self.note else self.verb
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +90,7 @@ class ChooserView:
     products: tuple[ProductChoice, ...]
     hints: tuple[str, ...]  # the level's hints, then one that lists the offers with no known win
     moves: tuple[AllowedMove, ...] = ()
-    attention: str = ""  # how many of the moves the player can afford
+    attention: tuple[str, ...] = ()  # how many of the moves the player can afford, longest wording first
     offers_with_knobs: tuple[str, ...] = ()
     knob_count: int = 0  # the most that any offer has
 
@@ -107,14 +116,18 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         _product_choice(level, name, visible, picks, experience) for name in offer_names_by_product(picked)
     )
     is_complete = len(picks) == len(products)
-    verbs = offered_moves(configure_run(level, offer=picked.name)).allow if is_complete else level.moves.allow
+    offered = offered_moves(configure_run(level, offer=picked.name))
+    verbs, knobs = (offered.allow, tuple(offered.knobs)) if is_complete else (level.moves.allow, level.moves.knobs)
     knob_counts = {offer.name: len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible}
     return ChooserView(
         tr_prose(level.story).strip(),
         _describe_replicas(level),
         products,
         _hints(level, products),
-        tuple(AllowedMove(verb, str(VERBS[verb].help), verb in verbs) for verb in level.moves.allow),
+        tuple(
+            AllowedMove(verb, str(VERBS[verb].help), verb in verbs, _move_note(verb, knobs))
+            for verb in level.moves.allow
+        ),
         _describe_attention(level, verbs),
         tuple(name for name, count in knob_counts.items() if count),
         max(knob_counts.values(), default=0),
@@ -157,12 +170,22 @@ def _product_choice(
     )
 
 
-def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
+def _move_note(verb: str, knobs: Sequence[str]) -> str:
+    if verb == MoveKind.TUNE:
+        return join_names(knobs, "or")
+    takes_us = VERBS[verb].takes_us
+    return tr("display.takes", seconds=takes_us / SECOND_US) if takes_us >= SLOW_MOVE_US else ""
+
+
+def _describe_attention(level: Level, verbs: Sequence[str]) -> tuple[str, ...]:
     rules = level.moves
     if rules.refill_us >= level.duration_us and all(VERBS[verb].cost == 1 for verb in verbs):
-        return tr("chooser.attention-for-moves", count=rules.budget)
+        return (tr("chooser.attention-for-moves", count=rules.budget),)
     costs = join_names([str(VERBS[verb].cost) for verb in verbs], "")
-    return tr("chooser.attention-points", costs=costs, budget=rules.budget, count=len(verbs))
+    return (
+        tr("chooser.attention-points", costs=costs, budget=rules.budget, count=len(verbs)),
+        tr("chooser.attention-points-short", costs=costs, budget=rules.budget),
+    )
 
 
 def _card_summary(card: StrategyCard) -> str:
@@ -227,15 +250,18 @@ def _describe_uptime_promise(promised: ContractView) -> str:
 
 
 def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
-    """Describe the contracts and the allowance for two representative kinds. The details page lists all kinds."""
+    """Describe the contracts and the allowance for two representative kinds, and say if others are charged too."""
     workload = build_workload(level)
     model = workload.checked_as(level.score.model)
     possible = workload.possible_anomalies(model)
     fits = {kind: count for kind, count in promised.allowance_by_kind if kind in possible or kind == "wrong-answer"}
-    limited = [kind for kind, count in fits.items() if 0 < count < promised.requests]
-    plain = [
-        kind for kind in limited if kind not in (AnomalyKind.DIVERGED_WRITE, AnomalyKind.NEW_OLD_INVERSION)
-    ] or limited
+    has_stale_reads = AnomalyKind.STALE_READ in possible and any(
+        f in READ_OPERATIONS and share for f, share in level.workload.shares
+    )
+    if has_stale_reads and "wrong-answer" not in fits and AnomalyKind.STALE_READ not in dict(level.score.prices):
+        fits[AnomalyKind.STALE_READ] = promised.unpriced_allowance
+    limited = sorted((kind for kind, count in fits.items() if 0 < count < promised.requests), key=fits.__getitem__)
+    plain = [kind for kind in limited if kind not in MINOR_KINDS] or limited
     named = [kind for kind in plain if kind in (*plain[:1], *plain[-1:])]  # the most and the least expensive
     allowance = [
         tr(
@@ -245,13 +271,12 @@ def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
         )
         for kind in named
     ]
-    if (
-        named == ["wrong-answer"]
-        and AnomalyKind.STALE_READ in possible
-        and any(f in READ_OPERATIONS and share for f, share in level.workload.shares)
-    ):
+    if named == ["wrong-answer"] and has_stale_reads:
         allowance = [tr("chooser.such-as-stale", amount=allowance[0])]
     forbidden = [anomaly_name(kind, 2) for kind, count in fits.items() if not count]
+    banned = {kind for name in level.score.contracts for kind in CONTRACTS[name]}
+    unpriced = possible - {*dict(level.score.prices), *fits, *banned, *MINOR_KINDS, AnomalyKind.STALE_READ}
+    omits_kinds = "wrong-answer" not in fits and (bool(unpriced) or len(plain) > len(named))
     allowance_id = ALLOWANCE_IDS[promised.has_prices, bool(level.score.contracts or forbidden)]
     return join_sentences(
         *(tr(f"chooser.contract.{name}") for name in level.score.contracts),
@@ -259,6 +284,7 @@ def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
         tr(allowance_id, share=format_share(promised.truth_ppm), amounts=join_names(allowance, "or"))
         if allowance
         else "",
+        tr("chooser.others-count") if allowance and omits_kinds else "",
         tr("chooser.stale-is-cheap") if fits.get(AnomalyKind.STALE_READ, 0) >= promised.requests > 0 else "",
         tr(f"chooser.model.{model}") if model in ("eventual", "sessions", "causal", "sequential") else "",
     ) or tr("chooser.wrong-is-cheap")

@@ -39,6 +39,7 @@ class ContractView:
     stars_at: tuple[int, ...]  # the second star's threshold, then each possible one for the third
     allowance_by_kind: tuple[tuple[str, int], ...] = ()  # how many of each kind fit, most expensive first
     has_prices: bool = False  # some wrong answers cost more or less than 1
+    unpriced_allowance: int = 0  # how many fit of a kind that the level gives no price, which costs 1
 
 
 def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
@@ -48,7 +49,8 @@ def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
     counts = [count * share_ppm / WHOLE_PPM for count in _request_counts(level)]
     requests = counts[0]
     total_weight = requests * _mean_request_weight(level)
-    allowances = _anomaly_allowances(rules, _budget_size(total_weight, rules.truth_ppm))
+    truth_budget = _budget_size(total_weight, rules.truth_ppm)
+    allowances = _anomaly_allowances(rules, truth_budget)
     contracts = [tr(f"briefing.never.{name}") for name in rules.contracts]
     same_deadline = len(set(deadlines.values())) == 1
     return ContractView(
@@ -69,6 +71,7 @@ def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         stars_at=level.stars_on_any_night,
         allowance_by_kind=tuple(allowances.items()),
         has_prices=any(price != 1 for price in parse_amounts(rules.prices).values()),
+        unpriced_allowance=int(truth_budget),
     )
 
 

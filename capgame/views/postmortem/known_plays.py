@@ -47,6 +47,10 @@ class KnownPlay:
     def verbs(self) -> list[str]:
         return list(dict.fromkeys(self.point.moves))
 
+    def clearly_outscores(self, other: KnownPlay) -> bool:
+        """Return whether this play wins with more stars, or with clearly more points."""
+        return self.stars > other.stars or (self.stars > 0 and self.score >= other.score + CLOSE_POINTS)
+
     def beats(self, other: KnownPlay) -> bool:
         """Return whether this play keeps its contracts and is at least as good on both axes, and better on one."""
         at_least = all(mine >= theirs for mine, theirs in zip(self.position, other.position, strict=True))
@@ -85,7 +89,7 @@ class NightFrontier:
         """Say which way the player's run was off; empty until the plays have run."""
         if self.pending or not self.plays or self.yours.point.outcome is RunOutcome.PENDING:
             return ""
-        better = [play for play in self.plays if play.stars and play.score >= self.yours.score + CLOSE_POINTS]
+        better = [play for play in self.plays if play.clearly_outscores(self.yours)]
         if not better:
             return tr("balance.none-better" if self.yours.stars else "balance.none-wins")
         same_offer = [play for play in better if play.choices.offer == self.yours.choices.offer]
