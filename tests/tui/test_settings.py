@@ -25,10 +25,17 @@ def test_settings_persist_to_the_next_game(tmp_path):
     first = settings(tmp_path)
     for name, by in (("ink", 2), ("map_fps", 1), ("stop_at_falls", 1)):
         first.cycle(BY_NAME[name], by)
-    first.rebind("r", "j", key_actions())
+    first.rebind("r", "J", key_actions())
     found = settings(tmp_path).options
     assert (found.ink, found.map_fps, found.stop_at_falls, found.stop_at_pages) == (RenderMode.LINE, 30, False, True)
-    assert found.keymap.to_game_key("j") == "r"
+    assert found.keymap.to_game_key("J") == "r"
+
+
+def test_saved_binding_outlives_a_new_action_on_its_key(tmp_path):
+    """`j` was unused in version 0.2."""
+    Progress(tmp_path).choose(settings={"keys": {"r": "j"}})
+    keymap = settings(tmp_path).options.keymap
+    assert (keymap.to_game_key("j"), keymap.to_game_key("r")) == ("r", "j")
 
 
 def test_flag_or_variable_overrides_a_setting_for_one_run(tmp_path):
@@ -52,7 +59,7 @@ def test_invalid_setting_is_ignored_but_stays_in_the_save(tmp_path, kept):
 def test_rebinding_to_a_taken_key_is_refused_with_its_current_action(tmp_path):
     player = settings(tmp_path)
     assert QuotableText(player.rebind("r", "z", key_actions())).startswith(
-        quote("settings.key-taken", own="z", does="freeze", free=quote("settings.keys-free", keys="j …"))
+        quote("settings.key-taken", own="z", does="freeze", free=quote("settings.keys-free", keys="I …"))
     )
     assert quote("settings.key-fixed") in QuotableText(player.rebind("r", "escape", key_actions()))
     assert player.rebind("z", "f11", key_actions()) == player.rebind("r", "z", key_actions()) == ""
