@@ -64,7 +64,7 @@ async def test_knobs_set_on_the_choice_page_change_the_card_and_the_shift(tmp_pa
         await player.press("left", "left", "down", "left")
         await player.click("◂")  # W is at its lowest already
         await player.press("down", "left")
-        assert "Confirm a scan once 1 of the 5" in player.text
+        assert "Confirm a scan once 1 of 5" in player.text
         changed = player.app.screen.plan.chooser.products[0].selected.card
         assert (card.label, changed.label) == (CapLabel.NEITHER, CapLabel.AP)
         assert changed.latency != card.latency
@@ -79,7 +79,14 @@ async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_com
         await player.press("enter", "right", "right")
         assert await player.until_it_stops() == 2 * SECOND_US
         await player.press(*["right"] * 5)
-        assert await player.until_it_stops() == 4 * SECOND_US
+        while player.shift.live.running:
+            await player.frames(1, SECOND_US // 4)
+        assert player.shift.live.session.now == 4 * SECOND_US
+        for _ in range(4):  # the rest of a series of presses does not dismiss the page
+            await player.press("right")
+            await player.frames(1, SECOND_US // 2)
+        assert player.shift.live.paused_for("page")
+        await player.frames(1, SECOND_US)
         await player.press("right", "right", "right")
         assert await player.until_it_stops() == 7 * SECOND_US
 
@@ -170,3 +177,17 @@ async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp
         await player.press("escape")
         await player.until(lambda: "OVERBOOKED" in player.text)
         assert tr("verdict.next-elsewhere", level="") not in player.text
+
+
+async def test_the_tune_prompt_shows_values_on_both_sides_of_the_current_one(tmp_path):
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await open_briefing(player, "payday")
+        await select_offer(player, "escrow")
+        await player.press(*["right"] * 6, "enter", "space")
+        await player.until_it_stops()
+        await player.frames(1, SECOND_US)
+        assert player.shift.config.knobs["stand-in-limit"] == 300
+        await player.press("t", "s")
+        prompt = " ".join(player.text.splitlines()[3:8])
+        assert "250" in prompt
+        assert "350" in prompt

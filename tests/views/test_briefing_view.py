@@ -138,7 +138,7 @@ def test_knob_shows_its_latency_cost_and_risk() -> None:
     )
     assert (reads.value, reads.costs) == (
         "primary",
-        "+" + tr("plan.time-each", time="14 ms", operation=tr_term("read")),
+        tr("plan.cost-in", cost="+" + tr("plan.time-each", time="14 ms", operation=tr_term("read")), groups="C"),
     )
 
 

@@ -196,3 +196,11 @@ def test_map_dates_a_post_and_a_friends_list_instead_of_numbering_them():
     assert format_value(service, (post.value, None)) == f"post from 0:{post.at // 1_000_000:02d}"
     assert format_value(service, (None, change.value)) == f"list from 0:{change.at // 1_000_000:02d}"
     assert format_value(service, (0, None)) == "no data"
+
+
+def test_a_case_long_after_the_page_does_not_repeat_its_forecast():
+    level = find_level("overbooked")
+    result = run_level(level, strategy="crdt", moves=["30s freeze n3"]).result
+    opening = first_case(level, result)[0].sentence
+    assert level.faults[0].say.strip() not in opening
+    assert "is cut" in opening

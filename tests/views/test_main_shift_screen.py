@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from previews import instant_preview, tried_preview
 
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
@@ -13,6 +14,7 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
+from capgame.views.briefing.plan import plan_knobs
 from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
@@ -103,7 +105,9 @@ def test_messages_do_not_cover_a_region_title(name, offer):
         run_stepped(session.advance(tick * SECOND // 20))
         seen = build_shift_view(session)
         text = screen(seen, RenderState())
-        assert all(f"{region.name.upper()}  cut off" in text for region in seen.regions if region.cut_off)
+        for region in (region for region in seen.regions if region.cut_off):
+            subject = f"{' '.join(region.nodes)} " if region.customers_connected else ""
+            assert f"{region.name.upper()}  {subject}cut off" in text
 
 
 @pytest.mark.parametrize(("name", "offer"), [("two-out-of-three", "all"), ("scan-now-ask-later", "strict")])
@@ -120,3 +124,40 @@ def test_a_switch_that_is_on_is_shown_and_explained():
     setting = configure_run(replace(level, offers=(replace(offer, presets=presets),)), offer=offer.name)
     assert "sloppy" in [knob.name for knob in build_shift_view(Session(setting, kernel="stepped")).shown_knobs]
     assert "sloppy" in dict(describe_knobs(setting))
+
+
+def test_with_a_key_for_each_write_the_banner_names_a_write_that_the_isolated_replica_lacks():
+    session = run("man-overboard", "crdt", "WAVE", 8)
+    sentence = build_shift_view(session).headline.sentence
+    number = int(sentence.partition("n5 lacks scan #")[2].partition(",")[0])
+    key = next(op.key for op in session.judge.history.operations if (op.f, op.value) == ("write", number))
+    assert [bool(session.cluster.machines[name].node.copy_of(key)) for name in ("n1", "n5")] == [True, False]
+
+
+def test_a_region_whose_customers_are_still_connected_names_the_node_that_is_cut_off():
+    assert "FERRY  n5 cut off" in screen(build_shift_view(run("man-overboard", "crdt", "WAVE", 14)))
+    assert "EU  cut off" in screen(build_shift_view(run("opening-bell", "crdt", "BEAR", 4)))
+
+
+def test_a_latency_cost_names_the_region_that_pays_it():
+    config = configure_run(find_level("man-overboard"), offer="quorum", knobs={"w": "2"})
+    assert plan_knobs(config)[0].costs == "+40 ms per write in FERRY"
+
+
+@pytest.mark.parametrize(
+    ("offer", "move", "suggested"), [("quorum", "", False), ("quorum", "tune r 2", True), ("raft", "", True)]
+)
+def test_stale_reads_are_suggested_only_where_a_lone_replica_would_refuse_to_read(offer, move, suggested):
+    verbs = moves_for_alert(build_shift_view(run("opening-bell", offer, "BEAR", 6, move)))
+    assert ("reads" in [verb.verb for verb in verbs]) is suggested
+
+
+def test_a_promotion_that_loses_nothing_explains_how_a_lagging_backup_catches_up():
+    session = run("mind-the-gap", "primary-backup", "TRAM", 25)
+    assert "behind now, but keeps copying for the 2s" in tried_preview(session, "promote n3").sentence
+    assert "disk full" in screen(build_shift_view(session))
+
+
+def test_a_quorum_above_n_is_previewed_as_n():
+    sentence = instant_preview(run("opening-bell", "quorum", "BEAR", 4), "tune r 5").sentence
+    assert sentence.startswith("There are only 3 copies, so 5 acts as 3. R 3 + W 1")

@@ -137,6 +137,7 @@ def test_overdrawn_share_has_a_minus_sign_in_its_short_form() -> None:
     over = [node for node in shown.nodes if quote("things.over-share") in QuotableText(node.holds)]
     assert over
     assert [node for node in shown.nodes if node.holds_figure.startswith("-$")] == over
+    assert all(node.holds.startswith("$") for node in over)
 
 
 @pytest.mark.parametrize(("fault", "who"), [("crash: holder", "things.dead"), ("cut: 'c:us | *'", "things.abandoned")])

@@ -17,7 +17,7 @@ from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
 from capgame.render.state import RenderState, TargetHint
-from capgame.render.text import clip, text_width
+from capgame.render.text import clip, first_that_fits, text_width
 from capgame.views.shift.view import MonitorSiteView, RegionView, ShiftView
 
 _REGION_TITLE_WIDTH = 10  # reserved for the first region's name
@@ -127,7 +127,10 @@ def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, ta
     max_width = rect.right - 1 - x
     name = clip(region.name.upper(), max_width)
     # Optional: the wall and the colour also show that the region is cut off.
-    status = "  " + tr("screens.cut-off") if region.cut_off and text_width(name) + 9 <= max_width else ""
+    label = (
+        tr("faults.alone-label", side=" ".join(region.nodes)) if region.customers_connected else tr("screens.cut-off")
+    )
+    status = first_that_fits(max_width - text_width(name), f"  {label}") if region.cut_off else ""
     colour = palette.fault if region.cut_off else palette.text
     end = canvas.put_spans(x, y, Span(name, colour, bold=True), Span(status, palette.fault), bg=palette.area)
     return Rect(rect.x + 1, y, end - rect.x, 1)

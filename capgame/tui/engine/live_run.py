@@ -53,6 +53,7 @@ class LiveRun:
         self._paused_us = MIN_READING_US  # real time since the last message appeared
         self._paused_unexpectedly = False  # paused automatically, with no pause key since
         self._absorbed_after: int | None = None  # how many moves had been made when the pause key was absorbed
+        self._last_press_us: int | None = None  # on `_paused_us`; None unless this pause cut a chosen run short
         self._carried_us = 0  # simulated time carried over from the last frame
         self._session_task: SessionTask | None = None
         self._idle = asyncio.Event()
@@ -104,6 +105,16 @@ class LiveRun:
         self._absorbed_after = len(self.session.operator.records) if absorbed else None
         return absorbed
 
+    def absorbs_extra_second(self) -> bool:
+        """Return whether to ignore the key for one more second, because a pause has interrupted a series of presses.
+
+        The rest of the series would dismiss the message unread. The key works again once the player has stopped.
+        """
+        if self._last_press_us is None or self._paused_us - self._last_press_us >= REACTION_TIME_US:
+            return False
+        self._last_press_us = self._paused_us
+        return True
+
     @property
     def ignored_pause(self) -> bool:
         """Whether the pause key was absorbed at this stop, and the player has made no move since."""
@@ -115,7 +126,7 @@ class LiveRun:
 
     def set_running(self, running: bool) -> None:
         self.paused = not running
-        self.pause_reason = self.stop_at_us = None
+        self.pause_reason = self.stop_at_us = self._last_press_us = None
         self._end_skip()
         self._paused_us = MIN_READING_US
         self._paused_unexpectedly = False
@@ -135,6 +146,7 @@ class LiveRun:
 
     def pause_with(self, reason: PauseReason) -> None:
         """Pause automatically, and show the affected product if the reason names one."""
+        self._last_press_us = None if self.stop_at_us is None or self.skipping else 0
         self.pause_reason, self.stop_at_us = reason, None
         self._end_skip()
         self.paused = self._paused_unexpectedly = True

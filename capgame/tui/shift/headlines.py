@@ -214,9 +214,10 @@ def _preview_text(input_state: InputState) -> str:
 
 
 def _candidate_suggestions(draft: MoveDraft, input_state: InputState, *, brief: bool) -> tuple[KeySuggestion, ...]:
-    """Return the keys of candidates that are not on the map: as many as fit, including the marked one."""
+    """Return the keys of candidates that are not on the map: as many as fit, around the marked or current one."""
     names = [name for name in draft.candidates if draft.argument not in ARGUMENTS_ON_MAP or name == HOME]
-    marked = names.index(draft.marked_candidate) if draft.marked_candidate in names else 0
+    central = draft.marked_candidate or input_state.current_value
+    marked = names.index(central) if central in names else 0
     suggestions = [KeySuggestion(draft.shortcuts[name], _candidate_label(name, draft, input_state)) for name in names]
     shown = suggestions
     for count in range(_MAX_SUGGESTIONS, 0, -1):

@@ -59,6 +59,13 @@ class InputState:
     reported_knob_changes: int = 0
 
     @property
+    def current_value(self) -> str:
+        """The candidate that the knob being tuned is set to already; empty if there is none."""
+        if self.draft is None or self.draft.argument is not MoveArgument.VALUE:
+            return ""
+        return next((name for name, preview in self._previews.items() if preview and preview.is_noop), "")
+
+    @property
     def current_preview(self) -> MovePreview | None:
         """The predicted effect of the move as entered so far, or None."""
         draft = self.draft

@@ -79,6 +79,8 @@ class PlaybackControls:
     async def run_one_more_second(self) -> str:
         """Run to the next whole second and pause there. Each further press on the way adds a second."""
         live = self._attempt.live
+        if live.absorbs_extra_second():
+            return ""  # the banner says why the clock has stopped
         chosen_us = None if live.skipping else live.stop_at_us
         stop_at_us = (chosen_us or live.session.now // SECOND_US * SECOND_US) + SECOND_US
         self._attempt.set_running(True)

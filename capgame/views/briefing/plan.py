@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from capgame.game.config import RunConfig, build_geography
 from capgame.game.settings import knob_settings
-from capgame.i18n import join_names, punctuate, tr, tr_prose, tr_term
+from capgame.i18n import join_names, punctuate, region_name, tr, tr_prose, tr_term
 from capgame.levels.level import Level
 from capgame.levels.sections.display import VALUE_PLACEHOLDER
 from capgame.sim.geography import Geography
@@ -87,7 +87,7 @@ def describe_setting(level: Level, knob: str, value: str) -> str:
 
 
 def _describe_latency_cost(config: RunConfig, knob: Knob) -> str:
-    """Describe the latency that the value adds over the fastest value for the worst-hit group: `+80 ms a read`."""
+    """Describe the latency that the value adds over the fastest value where it adds most: `+80 ms per read in EU`."""
     if isinstance(knob, NodeName):
         return ""  # a node that is far from some groups is near others; the latency bars show that
     if not config.strategy.implements("asked"):
@@ -96,12 +96,17 @@ def _describe_latency_cost(config: RunConfig, knob: Knob) -> str:
     values = [knob.parse(step) for step in knob.steps(config.level.cluster.nodes)]
     costs = []
     for f in OPERATIONS:
-        extra = max(
-            (_extra_latency_us(config, geography, knob.name, values, group, f) for group in geography.groups),
-            default=0,
+        extras = {
+            group: _extra_latency_us(config, geography, knob.name, values, group, f) for group in geography.groups
+        }
+        extra_us = max(extras.values(), default=0)
+        if extra_us < MILLISECOND_US // 2:
+            continue
+        cost = "+" + tr("plan.time-each", time=format_ms(extra_us), operation=tr_term(f))
+        worst_hit = [region_name(group) for group, us in extras.items() if format_ms(us) == format_ms(extra_us)]
+        costs.append(
+            cost if len(worst_hit) == len(extras) else tr("plan.cost-in", cost=cost, groups=join_names(worst_hit))
         )
-        if extra >= MILLISECOND_US // 2:
-            costs.append("+" + tr("plan.time-each", time=format_ms(extra), operation=tr_term(f)))
     return ", ".join(costs)
 
 

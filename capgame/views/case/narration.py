@@ -38,6 +38,7 @@ from capgame.views.shift.workload_state import describe_key_share
 
 # Anomalies that the replicas show only when they have caught up, after the night.
 SHOWN_AT_THE_END = (*UNDONE_UPDATE_KINDS, AnomalyKind.OVERSOLD)
+PAGE_FRESH_US = 3_000_000  # after its fault began; later, what a page forecasts may have happened already
 MAX_MOVES_NAMED = 3
 MAX_CONCLUSION_BEFORE_TALLY = 170  # characters; the checker's own sentences can fill the screen
 HALFWAY = 0.5
@@ -90,7 +91,7 @@ class CaseNarrator:
             if isinstance(event, _Journey):
                 steps.append(self._request_step(event, exchanges))
                 exchanges = dict(steps[-1].animation.end.exchanges)
-            elif (sentence := self._describe_fault(event)) not in ("", *(step.sentence for step in steps)):
+            elif (sentence := self._describe_fault(event, at)) not in ("", *(step.sentence for step in steps)):
                 steps.append(self._still_step(at, exchanges, sentence))
         return [*steps, self._closing_step(steps[-1])]
 
@@ -311,15 +312,15 @@ class CaseNarrator:
             return any(node in active.stopped_nodes for node in nodes), self._cuts_the_link(active), active.began
 
         active = max(self._faults_between(self._start_us, self._start_us), key=visibility, default=None)
-        return (active and self._describe_fault(active)) or tr("case.no-fault")
+        return (active and self._describe_fault(active, self._start_us)) or tr("case.no-fault")
 
     def _cuts_the_link(self, active: ActiveFault) -> bool:
         links = [link for ends in self._link_ends() for link in (ends, ends[::-1])]
         return active.shape is not None and any(link in active.pairs for link in links)
 
-    def _describe_fault(self, active: ActiveFault) -> str:
-        """Use the pager's words where the level shows the truth. Elsewhere they may give only a symptom."""
-        if active.fault.say and self._service.level.show is not None:
+    def _describe_fault(self, active: ActiveFault, at_us: int) -> str:
+        """Use the pager's words while they are fresh, where the level shows the truth and not just a symptom."""
+        if active.fault.say and self._service.level.show is not None and at_us - active.began <= PAGE_FRESH_US:
             return tr_prose(active.fault.say).strip()
         if self._cuts_the_link(active):
             return tr("case.cut", sides=join_names([self._wording.replica(side) for side in self._sides]))

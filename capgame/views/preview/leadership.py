@@ -33,10 +33,20 @@ def preview_transfer(known: KnownState, args: MoveArgs) -> MovePreview:
 def preview_promote(known: KnownState, args: MoveArgs) -> MovePreview:
     preview = preview_transfer(known, args)
     if not known.through_monitor:
-        return preview
+        return preview._replace(sentence=_describe_catching_up(known, args[0]) or preview.sentence)
     progress = _describe_progress(known, args[0]) if known.nodes[args[0]].lag < 0 else ""
     left_behind = _describe_groups_left_behind(known, args[0])
     return preview._replace(sentence=join_sentences(preview.sentence, progress, left_behind))
+
+
+def _describe_catching_up(known: KnownState, name: str) -> str:
+    """Say that a replica lags now but goes on copying while the move is under way; "" unless it does."""
+    node = known.nodes[name]
+    rate = None if known.hides_something or node.forked or node.lag >= 0 else known.session.service.log_growth(name, 1)
+    if not rate:
+        return ""
+    time = format_duration(VERBS[MoveKind.PROMOTE].takes_us)
+    return tr("preview.is-catching-up", node=name, count=-node.lag, takes=time)
 
 
 def _describe_progress(known: KnownState, name: str) -> str:

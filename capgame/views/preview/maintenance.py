@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from capgame.game.service import Service
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_term
 from capgame.moves.verbs import READ_MODES
@@ -54,7 +56,9 @@ def _quorum_overlap(known: KnownState, service: Service, name: str, text: str) -
 
 def _describe_overlap(service: Service, quorums: QuorumOverlap) -> str:
     if max(quorums.r, quorums.w) > quorums.n:
-        return tr("preview.quorum-too-large", size=max(quorums.r, quorums.w), n=quorums.n)
+        capped = replace(quorums, r=min(quorums.r, quorums.n), w=min(quorums.w, quorums.n))
+        note = tr("preview.quorum-too-large", size=max(quorums.r, quorums.w), n=quorums.n)
+        return join_sentences(note, _describe_overlap(service, capped))
     if not quorums.overlaps:
         return tr("preview.quorums-apart", r=quorums.r, w=quorums.w, n=quorums.n)
     message_id = "preview.quorums-sloppy" if service.cluster.knobs.get("sloppy") else "preview.quorums-overlap"

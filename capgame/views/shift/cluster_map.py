@@ -41,8 +41,13 @@ def region_views(session: Session, visibility: VisibilityFilter) -> tuple[Region
     claims = {
         name: CutOff(nodes, main_nodes, session.now) for name, nodes in regions.items() if nodes and name not in main
     }
+    connected = [
+        name
+        for name in claims
+        if name in session.clients and any(session.service.is_connected(name, node) for node in main_nodes)
+    ]
     return tuple(
-        RegionView(name, nodes, name in claims, (claims[name],) if name in claims else ())
+        RegionView(name, nodes, name in claims, (claims[name],) if name in claims else (), name in connected)
         for name, nodes in regions.items()
     )
 

@@ -6,13 +6,16 @@ from dataclasses import replace
 
 from capgame.game.config import RunConfig, build_geography, level_features
 from capgame.game.operator.rules import supports_verb
+from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import DIRECTORY_REQUIREMENT
 from capgame.moves import MoveKind, Verb
 from capgame.moves.attention import UNLIMITED_ATTENTION
-from capgame.strategies.knob import Count, NodeName, Switch
+from capgame.moves.verbs import READ_MODES
+from capgame.strategies.knob import Count, FailureMode, NodeName, Switch
+from capgame.values.sequential import READ
 from capgame.views.shift.view import KnobView, NodeView, VerbView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import spare_share
@@ -63,11 +66,27 @@ def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView,
             _sole_product_with_verb(session, verb),
             undoes=bool(verb.undoes),
             brief=_short_help(session, verb),
-            futile=verb.name == MoveKind.REBALANCE and not _can_give_share(session, nodes),
+            futile=_is_futile(session, verb, nodes),
         )
         for verb in session.legal_moves.verbs
         if not verb.undoes or verb.origin.sets in flags
     )
+
+
+def _is_futile(session: Session, verb: Verb, nodes: tuple[NodeView, ...]) -> bool:
+    if verb.name == MoveKind.READS:
+        has_override = any(flag in READ_MODES for node in nodes for flag in node.flags)
+        return not has_override and all(map(_always_reads_locally, session.services))
+    return verb.name == MoveKind.REBALANCE and not _can_give_share(session, nodes)
+
+
+def _always_reads_locally(service: Service) -> bool:
+    """Return whether every replica answers reads on its own already, and `reads NODE strong` would not stop it."""
+    strategy, cluster = service.config.strategy, service.cluster
+    if strategy.reads_laxly(cluster.knobs) or not strategy.implements("when_cut"):
+        return False
+    alone = (strategy.when_cut(cluster.geography, cluster.knobs, (node,), READ) for node in cluster.copies)
+    return FailureMode.UNANSWERED not in alone
 
 
 def _can_give_share(session: Session, nodes: tuple[NodeView, ...]) -> bool:

@@ -6,7 +6,7 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import islice, takewhile
+from itertools import islice, permutations, takewhile
 
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
@@ -75,7 +75,9 @@ def describe_disagreement(session: Session, nodes: Sequence[NodeView]) -> Statem
         for other, other_data in sorted(shown, key=lambda pair: (not pair[0].leads, pair[0].name in node.hears)):
             if other_data.text != data.text and (other_data.differs or other.name in references):
                 names, values = (node.name, other.name), (data.text, other_data.text)
-                claim = ReplicasDiffer(session.service.name, _watched_key(session), session.now, names, values)
+                if not (key := _watched_key(session)):
+                    return _describe_missing_write(session.service, *names)
+                claim = ReplicasDiffer(session.service.name, key, session.now, names, values)
                 text = tr("display.disagree", node=names[0], value=values[0], other=names[1], theirs=values[1])
                 return Statement(text, (claim,))
     return None
@@ -106,6 +108,25 @@ def describe_overbooking(session: Session) -> Statement | None:
         return None
     claim = Overbooked(service.name, key, session.now, sold, tickets.seats)
     return Statement(tr("display.overbooked", sold=claim.sold, seats=claim.seats), (claim,))
+
+
+def _describe_missing_write(service: Service, first: str, second: str) -> Statement | None:
+    """Name the oldest write that `first` lacks and `second` has, or else the reverse; None if there is none.
+
+    Where every write has its own key, a replica can have the newest write and still lack earlier ones.
+    """
+    writes = [op for op in service.judge.history.operations if op.f == WRITE]
+    replicas = {
+        name: replica
+        for name in (first, second)
+        if isinstance(replica := service.cluster.machines[name].node, Strategy)
+    }
+    for (node, lacking), (other, having) in permutations(replicas.items(), 2):
+        if missing := next((op for op in writes if having.copy_of(op.key) and not lacking.copy_of(op.key)), None):
+            values = tr("display.nothing-yet"), format_value(service, missing.value)
+            claim = ReplicasDiffer(service.name, missing.key, service.timeline.now, (node, other), values)
+            return Statement(tr("display.lacks", node=node, value=values[1], other=other), (claim,))
+    return None
 
 
 def _reference_replicas(session: Session, nodes: Sequence[NodeView]) -> list[str]:

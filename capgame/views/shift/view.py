@@ -358,6 +358,7 @@ class RegionView(NamedTuple):
     nodes: tuple[str, ...]
     cut_off: bool
     claims: tuple[Claim, ...] = ()
+    customers_connected: bool = False  # only its nodes are cut off: its customers can reach the main side
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,7 +41,7 @@ def describe_share(vocabulary: WorkloadVocabulary, share: int) -> tuple[str, str
     """Return an escrow share as a phrase and as a bare number. A negative share is overdrawn."""
     figure = _format_amount(vocabulary, abs(share))
     if share < 0:
-        return tr("things.over-share", amount=-share), f"-{figure}"
+        return tr("things.over-share", amount=figure), f"-{figure}"
     return tr(vocabulary.free, amount=share), figure
 
 
