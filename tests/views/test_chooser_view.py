@@ -198,3 +198,8 @@ def test_the_promise_says_so_when_it_leaves_out_a_charged_kind():
     level = find_level("man-overboard")
     level = replace(level, score=replace(level.score, prices=(("stale-read", "2"),)))
     assert tr("chooser.others-count") in chooser_view(level, {}, LevelExperience()).products[0].correctness
+
+
+def test_a_large_page_puts_a_moves_note_after_its_description():
+    text = page(find_level("opening-bell"), (120, 40), {"": "quorum"})
+    assert all(ending in text for ending in ("(strong)", "(takes 1s)", "knobs (r)"))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.i18n import join_names, tr
+from capgame.i18n import join_names, punctuate, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.text import clip, first_sentences, first_that_fits, pad, text_width
 from capgame.views.briefing.chooser import ChooserView
@@ -91,11 +91,13 @@ def _draw_moves(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None:
     """Draw the level's moves. Those that the selected offer lacks are dim, or left out where there is one row."""
     palette, moves = canvas.palette, controls.view.moves
     if controls.describes_moves:
-        name_width = max(text_width(move.label) for move in moves) + 2
+        name_width = max(text_width(move.verb) for move in moves) + 2
         for row, move in enumerate(moves, rect.y):
+            note = punctuate(" ({})", move.note) if move.available and move.note else ""
             about = move.help if move.available else tr("chooser.move-unavailable")
-            name = Span(pad(move.label, name_width), palette.text if move.available else palette.muted, move.available)
-            canvas.put_spans(rect.x, row, name, Span(first_sentences(about, rect.width - name_width), palette.muted))
+            about = first_sentences(about, rect.width - name_width - text_width(note)) + note
+            name = Span(pad(move.verb, name_width), palette.text if move.available else palette.muted, move.available)
+            canvas.put_spans(rect.x, row, name, Span(about, palette.muted))
         return
     labels = join_names([move.label for move in moves if move.available], "")
     verbs = join_names([move.verb for move in moves if move.available], "")

@@ -33,7 +33,7 @@ UNLABELLED_ROLES = frozenset({"follower", "backup", "middle", "holder", "replica
 NOTABLE_SKEW_US = 50_000  # clock skew from which the chip says "clock"
 NORMAL_LAG_ENTRIES = 5  # this many entries may simply be in flight
 SPARKLINE_BLOCKS = "▁▂▃▄▅▆▇█"
-_SHORT_STATUS_WORDS = {"stale-ok": "stale", "disk full": "disk"}
+_SHORT_STATUS_WORDS = {"stale-ok": "stale", "disk-full": "disk"}
 
 
 def draw_chips(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
@@ -220,7 +220,7 @@ def _status_word(node: NodeView, *, small: bool) -> str:
     if node.state != "ok" and not (node.state == "slow" and flag and not node.leads):  # the glyph shows "slow"
         return node.state
     if node.disk:
-        hardware_fault = "disk full" if node.disk == "full" else "disk"
+        hardware_fault = "disk-full" if node.disk == "full" else "disk"
     elif abs(node.clock_us) >= NOTABLE_SKEW_US:
         hardware_fault = "clock"
     else:
