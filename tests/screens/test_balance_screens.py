@@ -86,6 +86,7 @@ async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_com
             await player.press("right")
             await player.frames(1, SECOND_US // 2)
         assert player.shift.live.paused_for("page")
+        assert tr("balance.stopped-early") in player.text
         await player.frames(1, SECOND_US)
         await player.press("right", "right", "right")
         assert await player.until_it_stops() == 7 * SECOND_US

@@ -80,7 +80,7 @@ class PlaybackControls:
         """Run to the next whole second and pause there. Each further press on the way adds a second."""
         live = self._attempt.live
         if live.absorbs_extra_second():
-            return ""  # the banner says why the clock has stopped
+            return tr("balance.stopped-early")
         chosen_us = None if live.skipping else live.stop_at_us
         stop_at_us = (chosen_us or live.session.now // SECOND_US * SECOND_US) + SECOND_US
         self._attempt.set_running(True)
