@@ -32,6 +32,7 @@ from capgame.i18n import tr
 from capgame.web.server.processes import memory_by_group_mb
 
 MIN_FPS = 10
+CHROMIUM_PROGRAMS = ("chromium", "chromium-browser", "google-chrome", "chromium-headless-shell")
 FRAME_GAP_S = 0.03  # messages that are closer together belong to one frame
 # The clock pauses by itself on events. The footer's label for the space bar shows whether it is paused.
 PAUSED_MARKER, RUNNING_MARKER = tr("keys.resume"), tr("keys.pause")
@@ -342,7 +343,7 @@ def main() -> int:
     parser.add_argument("--sockets", action="store_true")
     parser.add_argument("--picture", default="")
     options = parser.parse_args()
-    program = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
+    program = next(filter(None, map(shutil.which, CHROMIUM_PROGRAMS)), None)
     if not options.sockets and program is None:
         raise SystemExit("Chromium was not found; install it, or use --sockets to measure without a browser")
     return int(not asyncio.run(measure(options, None if options.sockets else program)))

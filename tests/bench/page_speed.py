@@ -75,7 +75,7 @@ def measure_shift(visitor: Visitor) -> None:
     gaps = [later - earlier for earlier, later in pairwise(frame_times) if earlier and later]
     fps = 1_000 * sum(gap > FRAME_GAP_MS for gap in gaps) / sum(gaps)
     print(f"{HEAVIEST_RUN}: {fps:.1f} frames/s, {peak_mb:.0f} MB")
-    visitor.until(tr("report.cost"))
+    visitor.until(tr("keys.go-back-into-it"))
     steps = {"looking back": "ArrowLeft", "one second back": "ArrowLeft", "one second forward": "ArrowRight"}
     for label, key in steps.items():
         started_at = time.monotonic()
