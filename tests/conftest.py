@@ -27,7 +27,8 @@ gc.set_threshold(300_000, 20, 100)  # collecting the tests allocates millions of
 settings.register_profile("capgame", deadline=None, max_examples=50)
 settings.load_profile("capgame")
 
-collect_ignore = ["maelstrom"] if sys.platform == "win32" else []  # `capgame test` needs POSIX processes and signals
+# `capgame test` and real servers need POSIX processes and signals.
+collect_ignore = ["maelstrom", "real/test_servers.py"] if sys.platform == "win32" else []
 
 
 @pytest.fixture(autouse=True)

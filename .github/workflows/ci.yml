@@ -45,8 +45,6 @@ jobs:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
-    env:
-      PYTHONUTF8: "1" # for the tests' own files; capgame names its encodings
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6

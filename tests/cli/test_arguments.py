@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from platforms import needs_posix_shell
 from quotes import QuotableText, is_not, quote, refusal
 
 from capgame.cli import arguments
@@ -96,6 +97,7 @@ def test_a_folder_with_a_broken_level_is_refused_before_the_game_opens(
     assert gc.isenabled()  # or every later test leaves its runs in memory: gigabytes
 
 
+@needs_posix_shell
 def test_closed_stdin_is_not_treated_as_a_terminal() -> None:
     """`sys.stdin` is None when the shell closes it."""
     completed = subprocess.run(

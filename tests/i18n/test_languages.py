@@ -238,7 +238,7 @@ def test_unreadable_catalogue_falls_back_to_english_and_is_reported_by_words(fol
     assert in_polish(folder, "ruch", "ruchy", "ruchów", **how) == ["1 move", "2 moves", "5 moves"]
     refused = capgame("words", "pl")
     assert refused.returncode == 2
-    assert re.search(r"pl.(any|words)\.po", refused.stderr)
+    assert re.search(r"pl[/\\]+(any|words)\.po", refused.stderr)
 
 
 def test_new_language_is_created_once_and_named_by_its_code(folder: Path) -> None:

@@ -26,7 +26,7 @@ def test_external_change_is_reported_once_the_file_is_stable(tmp_path: Path) -> 
     assert file.look() is None
     file.path.write_text("id: ni")
     assert file.look() is None
-    file.path.write_text("id: night\n# theirs\n")
+    file.path.write_bytes(b"id: night\n# theirs\n")
     assert file.look() is None
     assert file.look() == b"id: night\n# theirs\n"
     assert file.look() is None

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from command import capgame
 from pack_folders import level_text, write_pack
+from platforms import needs_symlinks
 from quotes import quote, refusal
 
 from capgame.levels.campaign import levels_in_campaign
@@ -126,7 +127,7 @@ def test_pack_ignores_files_that_are_not_levels(tmp_path):
 def test_a_manifest_saved_on_windows_reads_the_same(tmp_path):
     pack = write_pack(tmp_path / "mine", "one")
     plain = read_pack(pack)
-    plain.manifest.write_bytes(b"\xef\xbb\xbf" + plain.manifest.read_bytes().replace(b"\n", b"\r\n"))
+    plain.manifest.write_bytes(plain.manifest.read_text(encoding="utf-8").replace("\n", "\r\n").encode("utf-8-sig"))
     assert (read_pack(pack), read_pack(pack).problems) == (plain, ())
 
 
@@ -148,6 +149,7 @@ def test_missing_shipped_levels_are_an_error_message(tmp_path, monkeypatch):
     assert quote("packs.none-shipped") in listed.stderr
 
 
+@needs_symlinks
 def test_an_unreadable_file_does_not_stop_the_lint_of_its_pack(tmp_path):
     pack = write_pack(tmp_path / "mine", "one")
     (pack / "gone.yaml").symlink_to("nowhere")

@@ -139,7 +139,7 @@ def test_new_rejects_an_existing_or_invalid_path(tmp_path: Path, capsys: pytest.
     path.write_text("mine", encoding="utf-8")
     for name in (str(path), str(tmp_path / "no" / "where.yaml"), str(tmp_path / "My Level.yaml"), "level"):
         assert run(["new", name]) == 2
-        assert name[-30:] in capsys.readouterr().err  # a long path loses its middle
+        assert Path(name).name in capsys.readouterr().err  # a long path loses its middle
     assert path.read_text(encoding="utf-8") == "mine"
 
 

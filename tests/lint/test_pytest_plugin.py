@@ -109,7 +109,7 @@ def test_failure_shows_expected_actual_time_and_rerun_command(project: pytest.Py
             "*mine.playtest.yaml:4:5: mine, wishful: it was won with *",
             f"  {got('stars is 0', '*')}, at 2?.? s, when all was over",
             f"  {got('11s served(south, 2s) >= 99%', '*')}, at 11.0 s",
-            'again: capgame run *mine.yaml --move "12s route south n1" --expect "stars is 0" --expect "11s served*',
+            'again: capgame run *mine.yaml* --move "12s route south n1" --expect "stars is 0" --expect "11s served*',
         ]
     )
     found.stdout.no_fnmatch_line("*Traceback*")
@@ -119,7 +119,7 @@ def test_failure_shows_expected_actual_time_and_rerun_command(project: pytest.Py
 def test_failure_of_a_level_play_suggests_the_play_option(project: pytest.Pytester) -> None:
     found = project.runpytest_inprocess(*PLUGIN, "mine.yaml::idle")
     found.assert_outcomes(failed=1)
-    found.stdout.fnmatch_lines([f"  {got('outcome is lost', 'won')}, *", "again: capgame run *mine.yaml --play idle"])
+    found.stdout.fnmatch_lines([f"  {got('outcome is lost', 'won')}, *", "again: capgame run *mine.yaml* --play idle"])
 
 
 def test_broken_playtest_is_one_collection_error_with_all_positions(project: pytest.Pytester) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -250,7 +251,10 @@ def test_draft_from_another_release_is_kept_but_not_offered(tmp_path: Path) -> N
     assert "capgame: 2" in next(tmp_path.glob("*.json")).read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize(("title", "folder", "wrong"), [("x" * 121, ".", "120"), ("Mine", "y" * 300, "too long")])
+NAME_TOO_LONG = "not saved" if sys.platform == "win32" else "too long"  # Windows has no such error
+
+
+@pytest.mark.parametrize(("title", "folder", "wrong"), [("x" * 121, ".", "120"), ("Mine", "y" * 300, NAME_TOO_LONG)])
 def test_failed_save_writes_nothing_and_keeps_the_form_answers(
     title: str, folder: str, wrong: str, tmp_path: Path
 ) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import subprocess
 import tomllib
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -21,8 +22,8 @@ MACHINE_PATHS = re.compile(r"(?<![\w.~])/(?:home|root|work|opt|Users|farm)/\w")
 
 def tracked() -> list[Path]:
     """The files of the project: git's where there is a checkout, else those of an unpacked sdist."""
-    listed = subprocess.run(["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, text=True, check=False)
-    if listed.returncode == 0:
+    with suppress(FileNotFoundError, subprocess.CalledProcessError):
+        listed = subprocess.run(["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, text=True, check=True)
         return [ROOT / name for name in listed.stdout.split("\0") if name and (ROOT / name).is_file()]
     shipped = [path for part in ("capgame", "levels", "saves", "tests") for path in (ROOT / part).rglob("*")]
     return [path for path in shipped if path.is_file() and "__pycache__" not in path.parts]

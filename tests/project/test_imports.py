@@ -102,7 +102,7 @@ def calls(path: Path, *names: str) -> Iterator[str]:
 
 def test_trio_is_entered_in_three_places() -> None:
     entered = {
-        (str(path.relative_to(ROOT / "capgame")), call)
+        (path.relative_to(ROOT / "capgame").as_posix(), call)
         for path in sources()
         for call in calls(path, "trio.run", "trio.lowlevel.start_guest_run")
     }

@@ -7,6 +7,7 @@ from importlib.metadata import PathDistribution
 from pathlib import Path
 
 import pytest
+from platforms import needs_git
 
 from capgame.records.homepage import homepage_of
 
@@ -44,6 +45,7 @@ def installed(folder: Path, *urls: str, **origin: object) -> PathDistribution:
         ("", ""),
     ],
 )
+@needs_git
 def test_homepage_is_a_public_url_or_empty(url: str, expected: str, tmp_path: Path) -> None:
     """From each source: the project's metadata, PEP 610, and the checkout's remote."""
     ways = [tmp_path / way for way in ("said", "direct", "editable")]

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from platforms import needs_posix_shell
 from quotes import QuotableText, is_not, quote
 from results import make_result
 from run_cache import replayed_once  # noqa: F401 - a fixture
@@ -76,6 +77,7 @@ WAYS: dict[str, Callable[[str], str]] = {
 
 
 @pytest.mark.parametrize("tried", seeds(1, 500))
+@needs_posix_shell
 def test_codes_survive_chats_and_shells(tried: range) -> None:
     """Both bare codes and share texts. The shell gets them unquoted, and with spaces inside the codes."""
     for seed in tried:
@@ -193,7 +195,7 @@ def test_recordings_get_the_shortest_unique_names() -> None:
         "cem.txt": "cem.txt", "cem.capreplay": "cem.capreplay", "chat.txt:3": "chat:3", "x/dan": "x/dan", "-": "-",
     }  # fmt: skip
     found = [*(Recording(file, BadInput()) for file in [*files, "-"]), Recording("chat.txt:9", BadInput(), "dan")]
-    assert [one.who for one in assign_unique_names(found)] == [*files.values(), "-", "dan"]
+    assert [one.who.replace("\\", "/") for one in assign_unique_names(found)] == [*files.values(), "-", "dan"]
 
 
 def test_code_split_over_unquoted_arguments_is_reassembled(

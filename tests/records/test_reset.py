@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from command import capgame
+from platforms import needs_symlinks
 from results import make_result
 
 from capgame.cli.app import run
@@ -66,6 +67,7 @@ def test_without_a_terminal_a_reset_needs_yes(saves: Path) -> None:
     assert "--yes" in result.stderr
 
 
+@needs_symlinks
 def test_nothing_is_reset_without_a_backup(saves: Path) -> None:
     (saves / BACKUP_FILE_NAME).symlink_to(saves / "missing" / "folder")
     assert (capgame("save", "reset", "--yes").returncode, Progress(saves).played) == (2, 1)

@@ -228,7 +228,7 @@ def test_released_share_text_still_has_its_claims_verified() -> None:
 
 def test_released_draft_still_knows_its_file(tmp_path: Path) -> None:
     kept = (Path(__file__).parent / "ebd895e" / "save" / "playground.json").read_text(encoding="utf-8")
-    (tmp_path / "playground.json").write_text(kept.replace("/games/ann", str(tmp_path)), encoding="utf-8")
+    (tmp_path / "playground.json").write_text(kept.replace("/games/ann", tmp_path.as_posix()), encoding="utf-8")
     ((number, stage),) = DraftStore(tmp_path).all
     file = tmp_path / "mine.yaml"
     file.write_text(stage.text, encoding="utf-8")
