@@ -17,10 +17,12 @@ def lazy_exports(package: str, exports: dict[str, str]) -> tuple[Callable[[str],
     modules = {name: module for module, names in exports.items() for name in names.split()}
 
     def get(name: str) -> object:
-        if name not in modules:
-            raise AttributeError(f"module {package!r} has no attribute {name!r}")
         from importlib import import_module  # imported late, to keep `import capgame` fast
 
+        if f"{package}.{name}" in exports:  # an eager package would have this submodule as an attribute
+            return import_module(f"{package}.{name}")
+        if name not in modules:
+            raise AttributeError(f"module {package!r} has no attribute {name!r}")
         return getattr(import_module(modules[name]), name)
 
     return get, lambda: sorted({*vars(sys.modules[package]), *modules})

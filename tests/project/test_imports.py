@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 import capgame
+from capgame.compat.lazy import lazy_exports
 
 ROOT = Path(__file__).parents[2]
 SIMULATED = ("errors", "values", "history", "sim", "checkers", "strategies", "nemesis", "moves", "workloads", "levels")
@@ -86,6 +87,11 @@ def test_home_screen_opens_without_importing_a_shift(tmp_path: Path) -> None:
 def test_every_lazily_exported_name_can_be_imported(package: str) -> None:
     module = importlib.import_module(package)
     assert [name for name in module.__all__ if not hasattr(module, name)] == []
+
+
+def test_lazy_package_has_its_exporting_submodules_as_attributes() -> None:
+    get, _ = lazy_exports("json", {"json.tool": "main"})
+    assert get("tool").main is get("main")
 
 
 def sources() -> list[Path]:
