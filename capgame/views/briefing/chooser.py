@@ -284,7 +284,7 @@ def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
         tr(allowance_id, share=format_share(promised.truth_ppm), amounts=join_names(allowance, "or"))
         if allowance
         else "",
-        tr("chooser.others-count") if allowance and omits_kinds else "",
         tr("chooser.stale-is-cheap") if fits.get(AnomalyKind.STALE_READ, 0) >= promised.requests > 0 else "",
         tr(f"chooser.model.{model}") if model in ("eventual", "sessions", "causal", "sequential") else "",
+        tr("chooser.others-count") if allowance and omits_kinds else "",
     ) or tr("chooser.wrong-is-cheap")
