@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from functools import cache
 
@@ -37,6 +38,21 @@ duration: 6s
 faults:
   - {at: 1s, for: 4s, cut: us | eu}
 score: {uptime: 99%%}
+"""
+LOCK_LEVEL = """
+capgame: 1
+id: mine
+cluster:
+  regions:
+    dc: {nodes: n1 n2 n3 r1, clients: 6/s}
+  resource: [r1]
+strategies: {raft: {ttl: 8s}}
+workload: {kind: lock, work: 100%, locks: 2, hold: 300ms}
+deadline: 5s
+duration: 10s
+faults:
+  - {at: 2s, for: 4s, crash: r1}
+score: {uptime: 20%}
 """
 
 
@@ -126,6 +142,27 @@ def test_locked_offer_is_not_shown():
 def test_run_that_cost_nothing_and_has_no_rival_has_no_case():
     level = load_text(OWN_LEVEL % ("crdt", "{kind: counter, keys: 1, add: 100%}"), "mine.yaml")
     assert options_of(level, run_level(level).result) == ()
+
+
+def test_run_whose_wrong_answers_are_free_is_not_called_correct():
+    text = OWN_LEVEL % ("crdt", "{kind: register, keys: 1}")
+    free = "prices: {stale-read: 0, new-old-inversion: 0, lost-write: 0}"
+    level = load_text(text.replace("uptime: 99%", f"uptime: 99%, {free}"), "mine.yaml")
+    result = run_level(level).result
+    assert result.anomalies
+    assert options_of(level, result) == ()
+    assert "correct" not in tr("case.none")
+
+
+def test_job_that_ended_at_the_resource_asks_a_lock_server_for_the_lock():
+    level = load_text(LOCK_LEVEL, "mine.yaml")
+    run = run_level(level)
+    assert CaseFinder(run, 0).candidates()[0].focus.asked == "r1"
+    steps = first_case(level, run.result)
+    assert re.search(r"asks n\d for lock", text_of(steps))
+    assert "r1 went down" in text_of(steps)
+    assert "passed on to r1" not in text_of(steps)
+    assert "r1" not in steps[-1].animation.end.replicas
 
 
 def test_run_that_was_left_early_is_told_up_to_where_it_stopped():

@@ -35,6 +35,7 @@ from capgame.views.sequence.layout import SurroundingEvents, next_invocation_us
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US, holds_update
 from capgame.views.shift.workload_state import describe_key_share
+from capgame.workloads.lock import WORK
 
 # Anomalies that the replicas show only when they have caught up, after the night.
 SHOWN_AT_THE_END = (*UNDONE_UPDATE_KINDS, AnomalyKind.OVERSOLD)
@@ -97,6 +98,7 @@ class CaseNarrator:
 
     def _faults_between(self, first_us: int, last_us: int) -> list[ActiveFault]:
         nodes = [node for side in self._sides for node in side.nodes]
+        nodes += [op.asked for op in self._case.ops if op.f == WORK and op.asked]  # the resource, which is not drawn
         ends = (*nodes, *(client_endpoint(op.group) for op in self._case.ops))
         return SurroundingEvents(self._run).relevant_faults(ends, first_us, last_us, alone=True)
 
@@ -269,7 +271,7 @@ class CaseNarrator:
     def _describe_crossing(self, journey: _Journey) -> str:
         """Say what the other side had to do with a request."""
         op, hop, other = journey.op, journey.crossing, self._other_side(journey.side)
-        if other is None:
+        if other is None or (op.f == WORK and op.completion is OK):  # a job is several requests
             return ""
         name = self._wording.replica(other)
         if journey.waited:

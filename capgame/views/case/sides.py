@@ -9,6 +9,8 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.i18n import as_reason
 from capgame.nemesis.runner import Nemesis
+from capgame.values.sequential import ACQUIRE
+from capgame.workloads.lock import WORK
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +33,13 @@ class ClusterLayout:
         self._shards = self._geography.shards if "shards" in service.config.strategy.cluster_keys else {}
 
     def node_of(self, op: Operation) -> str:
-        """Return the node that the customer talked to, or one nearby if the request was sent to none."""
+        """Return the node that the customer talked to, or one nearby if the request was sent to none.
+
+        A job talks to the resource too; its node is the one that it last asked for the lock.
+        """
+        if op.f == WORK:
+            steps = reversed(self._service.judge.history.operations[op.id :])
+            op = next((step for step in steps if step.part_of == op.id and step.f == ACQUIRE), op)
         if node := op.asked or op.node:
             return node
         region = self._geography.groups.get(op.group)
