@@ -23,10 +23,10 @@ class MoveSuggester(Suggester):
 
     def __init__(self, legal_moves: Callable[[], LegalMoves]) -> None:
         super().__init__(use_cache=False, case_sensitive=True)
-        self._board = legal_moves
+        self._legal_moves = legal_moves
 
     async def get_suggestion(self, value: str) -> str | None:
-        return next(iter(complete_command(value, self._board())), None) if value else None
+        return next(iter(complete_command(value, self._legal_moves())), None) if value else None
 
 
 class MoveCommandLine(Input, inherit_bindings=True):

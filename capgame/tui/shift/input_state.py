@@ -91,7 +91,7 @@ class InputState:
         preview = self._preview_or_none(move.verb, move.args[:1])
         return tr("help.takes", values=preview.allowed_values) if preview is not None and preview.allowed_values else ""
 
-    def board_for(self, verb: str, args: Sequence[str]) -> LegalMoves:
+    def legal_moves_for(self, verb: str, args: Sequence[str]) -> LegalMoves:
         """Return the board with amounts that suit what the giver, the first of `args`, holds now."""
         counts = verb in VERBS and MoveArgument.COUNT in VERBS[verb].arguments
         preview = (
@@ -166,7 +166,7 @@ class InputState:
 
     def _set_draft(self, draft: MoveDraft) -> None:
         if draft.argument is MoveArgument.COUNT:
-            draft = replace(draft, legal_moves=self.board_for(draft.verb.name, draft.args))
+            draft = replace(draft, legal_moves=self.legal_moves_for(draft.verb.name, draft.args))
         self.mode, self.draft = InputMode.PICKING, draft
         self.set_note("")
         self.refresh_previews()

@@ -165,7 +165,9 @@ class MoveInput:
         """Preview the text being typed, switching to the product that it applies to."""
         self.state.update_text(text)
         verb, args = split_command(text)
-        self.line.legal_moves = self.state.board_for(verb, args) if self.has_verb(verb) else self.state.legal_moves
+        self.line.legal_moves = (
+            self.state.legal_moves_for(verb, args) if self.has_verb(verb) else self.state.legal_moves
+        )
         if self.state.typed_move is not None:
             self._attempt.live.session.show_service_for(self.state.typed_move.verb)
         self._on_change()
