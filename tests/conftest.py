@@ -20,6 +20,10 @@ from capgame.i18n import ENGLISH, set_language
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
+os.environ["TERM"] = "xterm"  # on a terminal with 256 colours, the game would round the theme's
+os.environ.pop("COLORTERM", None)
+if sys.platform == "win32":  # where TERM has no effect
+    os.environ["TEXTUAL_COLOR_SYSTEM"] = "standard"
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 os.environ.setdefault("PYTHONPYCACHEPREFIX", str(Path(__file__).parents[1] / ".pytest_cache" / "bytecode"))
 gc.set_threshold(300_000, 20, 100)  # collecting the tests allocates millions of objects and few cycles

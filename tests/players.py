@@ -117,6 +117,7 @@ class Player:
         """Resize the terminal, and wait for Textual, which debounces resizes."""
         await self.pilot.resize_terminal(width, height)
         await self.until(lambda: self.app.screen.size == (width, height))
+        await self.pilot.pause()  # the screen has its size before it has handled the event
 
     async def frames(self, count: int, real_us: int = FRAME_US) -> None:
         for _ in range(count):

@@ -30,7 +30,7 @@ def test_external_change_is_reported_once_the_file_is_stable(tmp_path: Path) -> 
     assert file.look() is None
     assert file.look() == b"id: night\n# theirs\n"
     assert file.look() is None
-    (tmp_path / "new").write_text("id: other\n")
+    (tmp_path / "new").write_bytes(b"id: other\n")
     file.path.unlink()
     assert file.look() is None
     (tmp_path / "new").rename(file.path)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -228,10 +229,12 @@ def test_released_share_text_still_has_its_claims_verified() -> None:
 
 def test_released_draft_still_knows_its_file(tmp_path: Path) -> None:
     kept = (Path(__file__).parent / "ebd895e" / "save" / "playground.json").read_text(encoding="utf-8")
-    (tmp_path / "playground.json").write_text(kept.replace("/games/ann", tmp_path.as_posix()), encoding="utf-8")
+    (tmp_path / "playground.json").write_text(
+        kept.replace("/games/ann/", json.dumps(f"{tmp_path}{os.sep}")[1:-1]), encoding="utf-8"
+    )
     ((number, stage),) = DraftStore(tmp_path).all
     file = tmp_path / "mine.yaml"
-    file.write_text(stage.text, encoding="utf-8")
+    file.write_text(stage.text, encoding="utf-8", newline="\n")
     assert DraftStore(tmp_path, number).is_file_unchanged(file)
 
 

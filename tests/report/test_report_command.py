@@ -7,6 +7,7 @@ import re
 from pathlib import Path
 
 import pytest
+from platforms import needs_posix
 from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
@@ -67,6 +68,7 @@ def test_code_longer_than_a_file_name_is_accepted(capsys: pytest.CaptureFixture[
     assert QuotableText(capsys.readouterr().err).startswith("--format: " + quote("errors.is-not", value="'pdf'"))
 
 
+@needs_posix
 def test_recording_can_be_read_from_a_pipe(capsys: pytest.CaptureFixture[str]) -> None:
     """As in `capgame report <(curl ...)`, which can be read only once."""
     reads, writes = os.pipe()

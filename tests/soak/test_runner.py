@@ -172,7 +172,7 @@ def test_printed_command_reproduces_the_violation(tmp_path: Path) -> None:
     document = json.loads(completed.stdout)
     case = document["cases"][0]
     assert case["file"] in completed.stderr  # said when it was found: a long hunt may not live to its end
-    assert f"--case {case['file']}" in case["command"]
+    assert f"--case {case['file']}" in case["command"].replace('"', "")  # Windows quotes its paths
     again = command("--load", PLANTED, "--case", case["file"])
     assert again.returncode == 1
     assert case["sentence"] in again.stdout.replace("\n", " ")

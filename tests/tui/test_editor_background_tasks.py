@@ -13,6 +13,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from platforms import needs_posix
 from quotes import QuotableText, quote
 
 from capgame.i18n import tr
@@ -112,6 +113,7 @@ def test_failed_lint_reports_the_reason(ended: ProcessOutput | None, why: str, m
     assert why in QuotableText(asyncio.run(main()))
 
 
+@needs_posix
 def test_seeking_in_the_preview_does_not_restart_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(preview, "TYPING_PAUSE_S", 0)
     level, followed = find_level("first-cut"), []

@@ -10,6 +10,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from platforms import needs_posix
 
 from capgame.tui.terminal import capabilities as signals
 from capgame.tui.terminal import signals as terminal_signals
@@ -51,6 +52,7 @@ def test_windows_uses_plain_signal_handlers_to_exit(monkeypatch: pytest.MonkeyPa
     assert handlers == before
 
 
+@needs_posix
 def test_signal_exits_with_128_plus_its_number() -> None:
     """SIGINT raises no KeyboardInterrupt until the game is over."""
 
@@ -69,6 +71,7 @@ def test_signal_exits_with_128_plus_its_number() -> None:
         signal.raise_signal(signal.SIGINT)
 
 
+@needs_posix
 async def test_busy_loop_is_exited_by_force_after_a_grace_period(monkeypatch: pytest.MonkeyPatch) -> None:
     """Queued keys can keep the loop busy even when the terminal is gone."""
     ended = Event()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import errno
 import json
+import os
 from collections.abc import Awaitable, Callable
 from html import unescape
 from pathlib import Path
@@ -80,7 +81,7 @@ def test_keys_persist_until_the_secret_is_deleted(tmp_path: Path) -> None:
     keys = PlayerStore(tmp_path).keys
     cookie = keys.sign_cookie("ada")
     assert PlayerStore(tmp_path).keys.verify_cookie(cookie) == "ada"
-    assert (tmp_path / "secret").stat().st_mode & 0o077 == 0
+    assert os.name == "nt" or (tmp_path / "secret").stat().st_mode & 0o077 == 0
     (tmp_path / "secret").unlink()
     anew = PlayerStore(tmp_path).keys
     assert anew.play != keys.play
