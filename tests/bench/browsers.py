@@ -18,6 +18,7 @@ import json
 import os
 import re
 import shutil
+import signal
 import sys
 import tempfile
 import time
@@ -147,7 +148,7 @@ async def launch_chromium(program: str, profile: Path) -> AsyncIterator[Browser]
         async with ClientSession() as http, http.ws_connect(f"ws://127.0.0.1:{port}{path}", max_msg_size=0) as socket:
             yield Browser(socket, process.pid)
     finally:
-        process.terminate()
+        os.killpg(process.pid, signal.SIGTERM)  # a wrapper script would leave the browser running
         await process.wait()
 
 
