@@ -4,6 +4,7 @@ docs/api.md is its manual. Import its names from `capgame`. This file imports no
 the module that it needs.
 
 - `runs`: `run`, `start` and `verify`.
+- `headless`: plays a level to its end, for `run` and the commands.
 - `real_runs`: `run` on real servers.
 - `game`, `policy`: what a test and what a bot can do to a running level. Both step a `simulation`.
 - `observation`, `result`, `request_result`, `tables`: what they get back.
