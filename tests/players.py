@@ -28,10 +28,10 @@ from capgame.render.glyphs import RenderMode
 from capgame.runtime.pools.base import Pool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.app.application import CapgameApp
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.frame_clock import ManualFrameClock
 from capgame.tui.home.screen import HomeScreen, SplashScreen
 from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.analysis.move_review import has_no_known_win
@@ -137,7 +137,7 @@ class Player:
         return shift.live.session.now
 
     async def until_it_is_over(self, most: int = 4_000) -> None:
-        """Run to the postmortem, resuming after every pause."""
+        """Run to the debrief, resuming after every pause."""
         shift = self.shift
         for _ in range(most):
             if self.app.screen is not shift:
@@ -154,7 +154,7 @@ class Player:
         """End the shift with a given result, without playing it."""
         before = self.app.screen
         self.app.post_message(ShiftOver(result, **how))
-        await self.until(lambda: isinstance(self.app.screen, PostmortemScreen) and self.app.screen is not before)
+        await self.until(lambda: isinstance(self.app.screen, DebriefScreen) and self.app.screen is not before)
 
     async def until(self, ready: Callable[[], object]) -> None:
         """Wait for a condition that depends on another process or a later message."""

@@ -1,6 +1,6 @@
 """Plays the first shift through Textual's pilot, with nothing that only POSIX has: `python tests/portable_shift.py`.
 
-It looks back in mid-shift, makes the winning move and reads the postmortem. The last line is the run's digest.
+It looks back in mid-shift, makes the winning move and reads the debrief. The last line is the run's digest.
 """
 
 import asyncio

@@ -10,7 +10,7 @@ from capgame.moves.parser import parse_timed_move
 from capgame.records.share_text import format_outcome
 from capgame.render.text import clip_middle, pad
 from capgame.values.units import SECOND_US, format_clock, format_tenths
-from capgame.views.postmortem.diff import DiffSide, RunDiff
+from capgame.views.debrief.diff import DiffSide, RunDiff
 
 LABEL_WIDTH, COLUMN_WIDTH = 20, 22
 MAX_MOVES = 3

@@ -17,7 +17,7 @@ from capgame.i18n import tr
 from capgame.levels.validation.claims import claim_warnings
 from capgame.real.headless import RealRun
 from capgame.render.text import wrap_document
-from capgame.report.text import PAGE_WIDTH, min_wrong_answers, min_wrong_answers_line, postmortem_text
+from capgame.report.text import PAGE_WIDTH, debrief_text, min_wrong_answers, min_wrong_answers_line
 
 SIMULATOR_OPTIONS = ("policy", "until", "save", "trace")
 
@@ -54,9 +54,9 @@ def run_on_real_servers(options: argparse.Namespace) -> int:
 
 
 def _report(run: RealRun) -> str:
-    """Return the postmortem without its analysis of causes, which would need simulated reruns."""
+    """Return the debrief without its analysis of causes, which would need simulated reruns."""
     assert run.result is not None
     session = run.session
     fewest = min_wrong_answers_line(len(session.judge.charges), min_wrong_answers(session.judge))
     played_on = tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000)
-    return "\n".join([postmortem_text(run.result, session.level, fewest), "", *wrap_document(played_on, PAGE_WIDTH, 2)])
+    return "\n".join([debrief_text(run.result, session.level, fewest), "", *wrap_document(played_on, PAGE_WIDTH, 2)])

@@ -1,6 +1,6 @@
 """Says what faults a node was under when it answered wrongly. The checkers quote that in an anomaly's sentence.
 
-This is an observation, not a cause. Only the postmortem's replays can tell which faults mattered.
+This is an observation, not a cause. Only the debrief's replays can tell which faults mattered.
 """
 
 from __future__ import annotations

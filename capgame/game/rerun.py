@@ -1,4 +1,4 @@
-"""Builds the shell command that reproduces a run. Failed expectations and postmortems end with it."""
+"""Builds the shell command that reproduces a run. Failed expectations and debriefs end with it."""
 
 from __future__ import annotations
 

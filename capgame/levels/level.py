@@ -268,9 +268,7 @@ class Level:
     ] = ()
     debrief: Annotated[
         Debrief,
-        FileKey(
-            "debrief", tr_lazy("reference.what-the-postmortem-ends"), unset=tr_lazy("reference.none"), hashed=False
-        ),
+        FileKey("debrief", tr_lazy("reference.what-the-debrief-ends"), unset=tr_lazy("reference.none"), hashed=False),
     ] = field(default_factory=Debrief)
     show: Annotated[
         DisplaySpec | None,

@@ -1,4 +1,4 @@
-"""Describes faults in the player's language, for the pager, the timeline and the postmortem.
+"""Describes faults in the player's language, for the pager, the timeline and the debrief.
 
 A `target` parameter is the resolved target of a fault whose script has a placeholder such as `leader`. If it is empty,
 the scripted target is used.

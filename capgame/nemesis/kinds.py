@@ -9,7 +9,7 @@
 4. `defies` names the common assumption that a fault violates. Random testing uses such a fault only if the strategy's
    guarantee does not rely on that assumption.
 5. Other code asks a fault what it does (`Fault.cuts_links`, `ActiveFault.stopped_nodes`), and the answers come from
-   this table. The pager, fog and the postmortem treat any kind that sets `stops`, for example, as stopping its nodes.
+   this table. The pager, fog and the debrief treat any kind that sets `stops`, for example, as stopping its nodes.
 """
 
 from __future__ import annotations

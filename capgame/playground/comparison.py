@@ -24,7 +24,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
-from capgame.views.postmortem.cap_labels import run_label
+from capgame.views.debrief.cap_labels import run_label
 
 
 class CandidateSource(Enum):

@@ -10,7 +10,7 @@ Start with `canvas.py`, then `shift/screen.py`.
 - `state`, `animation`: the player's view state and its changes between frames.
 - `screen`, `footer`, `indicators`: the page frame, key hints, budget bars and stars that all screens share.
 - `map`, `charts`: the cluster map and the diagrams that screens embed.
-- `shift`, `briefing`, `postmortem`, `home`, `week`, `maelstrom`, `pages`: the screens.
+- `shift`, `briefing`, `debrief`, `home`, `week`, `maelstrom`, `pages`: the screens.
 
 Conventions:
 1. A part of a screen is drawn by `draw_part(canvas, view, state)`, which fills the canvas that it is given. A widget

@@ -24,7 +24,7 @@ from capgame.views.shift.view import ShiftView
 
 DEFAULT_SIZE = (120, 40)
 MAX_SIZE = (400, 200)
-POSTMORTEM_HOLD_S = 20.0  # how long the postmortem stays on screen; `idle_time_limit` would shorten it
+DEBRIEF_HOLD_S = 20.0  # how long the debrief stays on screen; `idle_time_limit` would shorten it
 CLEAR = "\x1b[2J\x1b[?25l"
 RESET = "\x1b[0m"
 _SIZE_PATTERN = re.compile(r"([0-9]{1,4})x([0-9]{1,4})")
@@ -65,7 +65,7 @@ def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tup
     end = captured.result.virtual_s
     report_lines = text_report(captured.run, captured.summary).split("\n")[: size[1] - 1]
     yield end, "o", f"{RESET}{CLEAR}\x1b[H" + "\r\n".join(report_lines)
-    yield end + POSTMORTEM_HOLD_S, "o", RESET
+    yield end + DEBRIEF_HOLD_S, "o", RESET
 
 
 def _render_state(view: ShiftView) -> RenderState:

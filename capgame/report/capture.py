@@ -13,8 +13,8 @@ from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.view import PostmortemSummary
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import DebriefSummary
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 
@@ -38,8 +38,8 @@ class CapturedRun:
         return self.run.config.level
 
     @cached_property
-    def summary(self) -> PostmortemSummary:
-        """The postmortem summary. Computing it takes additional runs."""
+    def summary(self) -> DebriefSummary:
+        """The debrief summary. Computing it takes additional runs."""
         return summarize_run(self.level, self.run)
 
     @cached_property

@@ -16,7 +16,7 @@ from capgame.report.svg import canvas_to_svg
 from capgame.report.text import format_fraction
 from capgame.search.frontier import SearchResult
 from capgame.search.measurements import Measurement
-from capgame.views.postmortem.view import FrontierPoint, FrontierPointKind
+from capgame.views.debrief.view import FrontierPoint, FrontierPointKind
 
 CHART_WIDTH = 72
 SVG_CHART_HEIGHT = 24

@@ -20,7 +20,7 @@ from capgame.runtime import shell
 from capgame.values.units import format_clock, format_ms, format_share
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
-from capgame.views.postmortem.lesson import lesson_view
+from capgame.views.debrief.lesson import lesson_view
 from capgame.views.shift.timeline import fault_spans
 
 MAX_FAULTS, MAX_MOVES = 4, 6

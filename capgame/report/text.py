@@ -1,4 +1,4 @@
-"""The postmortem as plain text, at most 40 lines of 80 cells.
+"""The debrief as plain text, at most 40 lines of 80 cells.
 
 The sections are: outcome, summary, budgets, unserved requests, wrong answers, moves, the lesson, and the command
 that reproduces the run. The lists of causes and anomaly kinds are shortened to fit, and the lesson is
@@ -27,9 +27,9 @@ from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.values.units import format_amount
-from capgame.views.postmortem.lesson import lesson_view
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.view import PostmortemSummary
+from capgame.views.debrief.lesson import lesson_view
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import DebriefSummary
 
 PROMISE_COLUMN_WIDTH = 11  # fits "correctness"
 PAGE_WIDTH = 80
@@ -46,16 +46,16 @@ WHO_COULD_SERVE = {  # description of each availability bound
 }
 
 
-def text_report(run: HeadlessRun, lines: PostmortemSummary | None = None) -> str:
+def text_report(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
     """Return the full report. `lines` is the run's summary; it is computed if not given."""
     judge = run.service.judge
     level = run.config.level
     fewest = min_wrong_answers_line(len(judge.charges), min_wrong_answers(judge))
-    text = postmortem_text(run.result, level, fewest, lines or summarize_run(level, run))
+    text = debrief_text(run.result, level, fewest, lines or summarize_run(level, run))
     return f"{text}\n{sanitize(rerun_command_for_run(run))}"
 
 
-def postmortem_text(result: RunResult, level: Level, fewest: str = "", lines: PostmortemSummary | None = None) -> str:
+def debrief_text(result: RunResult, level: Level, fewest: str = "", lines: DebriefSummary | None = None) -> str:
     """Return the report without the rerun command. `fewest` is the line on the minimum number of wrong answers."""
     limits = [
         (causes, wrongs)
@@ -70,7 +70,7 @@ def postmortem_text(result: RunResult, level: Level, fewest: str = "", lines: Po
 
 
 def _build_page(
-    result: RunResult, level: Level, fewest: str, lines: PostmortemSummary | None, lesson: list[str], causes: int,
+    result: RunResult, level: Level, fewest: str, lines: DebriefSummary | None, lesson: list[str], causes: int,
     wrongs: int,
 ) -> str:  # fmt: skip
     parts = (
@@ -111,7 +111,7 @@ def _product_lines(result: RunResult) -> list[str]:
     return [_single_line(tr("pages.worst-of", shown=shown))] if products else []
 
 
-def _summary_lines(lines: PostmortemSummary) -> list[str]:
+def _summary_lines(lines: DebriefSummary) -> list[str]:
     return [line for head, text in lines.labelled_lines for line in _list_item(pad(head, 15), text, lines=9)]
 
 

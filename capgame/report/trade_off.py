@@ -16,7 +16,7 @@ from capgame.render.palette import DARK_PALETTE
 from capgame.report.capture import CapturedRun
 from capgame.report.html import escape_html
 from capgame.values.units import format_share
-from capgame.views.postmortem.view import FrontierPoint, FrontierPointKind
+from capgame.views.debrief.view import FrontierPoint, FrontierPointKind
 
 OUTCOME_CLASSES = {RunOutcome.WON: "ok", RunOutcome.LOST: "wrong", RunOutcome.PENDING: "link"}
 AXIS_HEIGHT = 34

@@ -62,7 +62,7 @@ class Cluster:
         self.knobs: dict[str, Any] = dict(knobs)
         self.sequential = sequential or Register()  # the data type that the cluster replicates
         self.reached: Counter[str] = Counter()  # coverage probe counts for fuzzing; never affects a run
-        self.evidence = Evidence()  # for postmortems; never affects a run
+        self.evidence = Evidence()  # for debriefs; never affects a run
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
         self.scripted = False  # true while a script, rather than the operator, makes a move

@@ -1,4 +1,4 @@
-"""Rare states that a run reached, each tied to a request, from which a postmortem names a mechanism.
+"""Rare states that a run reached, each tied to a request, from which a debrief names a mechanism.
 
 Nothing here may affect a run. It can therefore use knowledge that no single node has.
 """

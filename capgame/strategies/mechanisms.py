@@ -1,6 +1,6 @@
 """The ways in which protocols give wrong answers, as data. A strategy lists its own in `Strategy.mechanisms`.
 
-A postmortem names a mechanism only if the run reached its state, at its knob values, for the very requests that went
+A debrief names a mechanism only if the run reached its state, at its knob values, for the very requests that went
 wrong. `views/analysis/evidence.py` makes that match.
 """
 

@@ -26,7 +26,7 @@ class StartShift(Message):
     offer: str = ""
     watch: bool = False
     seed: str = ""
-    lesson: str = ""  # what the previous attempt's postmortem taught
+    lesson: str = ""  # what the previous attempt's debrief taught
     level: str = ""  # if set, the message is ignored when typed-ahead keys have selected another level
 
 

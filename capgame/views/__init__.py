@@ -7,8 +7,8 @@ The sentences themselves are in the `capgame.i18n` catalogues; search there for 
 - `preview`: what a move would do, shown before the player pays for it.
 - `briefing`: the pages before a shift (offer cards, details, strategy demos).
 - `analysis`: why a finished run went as it did, established by running the night again.
-- `postmortem`: the pages after a shift, built on `analysis`.
-- `sequence`: a sequence diagram for each postmortem cause.
+- `debrief`: the pages after a shift, built on `analysis`.
+- `sequence`: a sequence diagram for each debrief cause.
 - `case`: one concrete case from a night, played like the tutorial; `replica_pair` is the picture of both.
 - `attack`: the screens of attack mode.
 - `home`, `share_code`: the home screen and the share-code dialog.

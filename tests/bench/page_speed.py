@@ -67,7 +67,7 @@ def measure_shift(visitor: Visitor) -> None:
     peak_mb = 0.0
     visitor.page.evaluate(COUNT_FRAMES)
     visitor.press("Enter")
-    while (match := visitor.until(tr("screens.postmortem"), *STANDS, "▸ ")) != tr("screens.postmortem"):
+    while (match := visitor.until(tr("screens.debrief"), *STANDS, "▸ ")) != tr("screens.debrief"):
         visitor.press(*["Space"] * (match in STANDS))
         visitor.page.wait_for_timeout(1_500)
         peak_mb = max(peak_mb, renderer_memory_mb())

@@ -1,4 +1,4 @@
-"""Measure the time to retry a lost shift, from the key press on the postmortem until the new shift is painted.
+"""Measure the time to retry a lost shift, from the key press on the debrief until the new shift is painted.
 
     python tests/bench/retry.py [RUNS]
 
@@ -23,8 +23,8 @@ from players import Player, playing
 from capgame.game.headless import run_level
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.levels.catalogue import load_all_levels
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.messages import ShiftOver
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.shift.screen import ShiftScreen
 
 
@@ -34,11 +34,11 @@ async def wait_for_screen(player: Player, screen: type) -> None:
 
 
 async def time_retry(player: Player) -> tuple[float, float]:
-    """Lose a shift, wait briefly on the postmortem, and return the wall and CPU seconds that playing again takes."""
+    """Lose a shift, wait briefly on the debrief, and return the wall and CPU seconds that playing again takes."""
     config = player.shift.run_config
     lost = replace(run_level(config.level, seed=config.seed).result, outcome=RunOutcome.LOST, stars=0)
     player.app.post_message(ShiftOver(lost))
-    await wait_for_screen(player, PostmortemScreen)
+    await wait_for_screen(player, DebriefScreen)
     await asyncio.sleep(0.3)
     started_at, cpu_before = time.perf_counter(), time.process_time()
     player.app.simulate_key("a")

@@ -32,11 +32,11 @@ from capgame.render.text import clip, wrap
 from capgame.runtime.pools.base import InlinePool
 from capgame.tui.attack.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import OpenLevel
 from capgame.tui.playground.screen import PlaygroundScreen
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.viewers.history_screen import HistoryScreen
@@ -163,8 +163,8 @@ async def shift(player: Player) -> None:
     await player.until_it_is_over()
 
 
-async def postmortem(player: Player) -> None:
-    await reach(player, PostmortemScreen)
+async def debrief(player: Player) -> None:
+    await reach(player, DebriefScreen)
     await rest(player)
     await player.press("w", "h", "h", "h", "d")
     await rest(player)
@@ -178,24 +178,24 @@ async def postmortem(player: Player) -> None:
 @pytest.mark.parametrize(
     "name", [name if name == "two-rooms" else pytest.param(name, marks=SOAK) for name in level_names()]
 )
-def test_briefing_shift_and_postmortem_are_not_clipped(tour: Tour, name: str) -> None:
+def test_briefing_shift_and_debrief_are_not_clipped(tour: Tour, name: str) -> None:
     async def way(player: Player) -> None:
         await briefing(player, name)
         await shift(player)
-        await postmortem(player)
+        await debrief(player)
 
     tour(way)
 
 
 @SOAK
 @pytest.mark.parametrize("name", level_names())
-def test_postmortem_of_a_win_is_not_clipped(tour: Tour, name: str) -> None:
+def test_debrief_of_a_win_is_not_clipped(tour: Tour, name: str) -> None:
     async def way(player: Player) -> None:
         level = find_level(name)
         play = next(play for play in level.plays if play.name == "reference")
         await briefing(player, name)
         await player.end_with(run_level(level, strategy=play.strategy, moves=play.moves).result)
-        await postmortem(player)
+        await debrief(player)
 
     tour(way)
 

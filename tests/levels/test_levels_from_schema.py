@@ -18,7 +18,7 @@ from capgame.levels.loader import load_text
 from capgame.levels.schema.vocabulary import MODEL_NAMES
 from capgame.nemesis.kinds import COMMON_KEYS
 from capgame.strategies import STRATEGIES
-from capgame.views.postmortem.summary import summarize_run
+from capgame.views.debrief.summary import summarize_run
 
 SCHEMA = json.loads((Path(__file__).parents[2] / "levels" / "level.schema.json").read_text(encoding="utf-8"))
 # The schema says which of these texts a key takes. Times and rates are small, so that a run is short.

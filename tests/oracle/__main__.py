@@ -18,7 +18,7 @@ def main():
     parser = argparse.ArgumentParser(prog="python -m tests.oracle", description="Check what the game says.")
     parser.add_argument("--runs", type=int, default=100, help="how many runs to play (default: 100)")
     parser.add_argument("--first", type=int, default=0, help="the number of the first run, as a finding gives it")
-    parser.add_argument("--thorough", action="store_true", help="check previews and the postmortem in every run")
+    parser.add_argument("--thorough", action="store_true", help="check previews and the debrief in every run")
     parser.add_argument("--generated", action="store_true", help="play generated levels instead of the shipped ones")
     parser.add_argument("--jobs", type=int, default=1, help="how many processes to use")
     parser.add_argument("--examples", type=int, default=3, help="how many findings of each kind to print")

@@ -12,8 +12,8 @@ from capgame.sim.stepped import run_stepped
 from capgame.views.analysis.claims import MechanismAtWork
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import Week, dated_weeks, week_seed
+from tests.oracle.debriefs import check_debrief, check_ending, check_labels
 from tests.oracle.generated import generated_run
-from tests.oracle.postmortems import check_ending, check_labels, check_postmortem
 from tests.oracle.previews import check_preview
 from tests.oracle.report import Report
 from tests.oracle.scenarios import TICK_US, level_choices, night_moves, random_move, scenario
@@ -23,7 +23,7 @@ from tests.oracle.truth import Truth
 LONGEST_GAP_US = 3_000_000  # between two looks at the screen
 # Both take several replays, so only some runs have them. Primes give every level its turn.
 PREVIEW_EVERY = 5
-POSTMORTEM_EVERY = 19
+DEBRIEF_EVERY = 19
 THOROUGH_PREVIEWS = 3
 
 
@@ -36,32 +36,32 @@ def check_runs(numbers):
 
 @gc.gc_paused()
 def check_run(number, report, *, thorough=False):
-    """Play and check one run. If `thorough`, it has several previews and a postmortem whatever its number."""
+    """Play and check one run. If `thorough`, it has several previews and a debrief whatever its number."""
     level, style, rng = scenario(number)
     if level is None:
         check_week(rng.choice(dated_weeks()), style, rng, report, name=f"run {number}")
         return
     choices = level_choices(level, style, rng)
     previews = THOROUGH_PREVIEWS if thorough else int(number % PREVIEW_EVERY == 0)
-    postmortem = thorough or number % POSTMORTEM_EVERY == 0
-    check_level(level, choices, rng, report, previews=previews, postmortem=postmortem, name=f"run {number}")
+    debrief = thorough or number % DEBRIEF_EVERY == 0
+    check_level(level, choices, rng, report, previews=previews, debrief=debrief, name=f"run {number}")
 
 
 @gc.gc_paused()
 def check_generated(number, report):
-    """Play one generated level, and check its postmortem and its label."""
+    """Play one generated level, and check its debrief and its label."""
     level, choices = generated_run(number)
     report.where = f"generated level {number} ({choices})"
     run = choices.run(level, traced=False)
     check_ending(level, run, report)
     check_labels(level, run, report)
-    summary = check_postmortem(level, run, report)
+    summary = check_debrief(level, run, report)
     if summary.is_wrong_answer and not run.result.won:
         names = [claim.name for claim in summary.claims if isinstance(claim, MechanismAtWork)]
         report.add(f"loss by wrong answers, mechanism: {next(iter(names), 'none')}", "", ())
 
 
-def check_level(level, choices, rng, report, *, previews=0, postmortem=False, name=""):
+def check_level(level, choices, rng, report, *, previews=0, debrief=False, name=""):
     setting = choices.config(level)
     script = build_move_script(setting, choices.moves)
     session = Session(setting, traced=False)
@@ -71,8 +71,8 @@ def check_level(level, choices, rng, report, *, previews=0, postmortem=False, na
     run = HeadlessRun(setting, tuple(move for _, move in script), session, run_stepped(finish_run(session)), session)
     check_ending(level, run, report)
     check_labels(level, run, report)
-    if postmortem:
-        check_postmortem(level, run, report)
+    if debrief:
+        check_debrief(level, run, report)
     session.close()
 
 

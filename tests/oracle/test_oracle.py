@@ -20,12 +20,12 @@ from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
 from capgame.views.analysis import fault_set, impacts
 from capgame.views.analysis.trials import Trials
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
-from capgame.views.postmortem import ending
+from capgame.views.debrief import ending
 from capgame.views.preview import consequences, risks
 from capgame.views.shift import headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
-from tests.oracle import facts, postmortems, previews, screens
+from tests.oracle import debriefs, facts, previews, screens
 from tests.oracle.mechanisms import CASES
 from tests.oracle.report import Report
 from tests.oracle.runs import check_generated, check_level, check_run, check_runs
@@ -79,7 +79,7 @@ def test_four_rounds_play_every_level_and_a_week_in_every_style():
 
 def test_every_type_of_claim_has_a_check():
     declared = {kind.__name__ for kind in Claim.__subclasses__() if kind.__module__.startswith("capgame.")}
-    assert declared == {kind.__name__ for kind in (*facts.CHECKS, *previews.PREDICTIONS, *postmortems.CHECKS)}
+    assert declared == {kind.__name__ for kind in (*facts.CHECKS, *previews.PREDICTIONS, *debriefs.CHECKS)}
 
 
 @dataclass(frozen=True)
@@ -192,13 +192,13 @@ def test_praise_for_a_move_that_changed_nothing_is_caught(monkeypatch):
     monkeypatch.setattr(Trials, "helped", lambda *_: True)
     level = load_text((Path(__file__).parent / "levels" / "lost-reference.yaml").read_text(encoding="utf-8"))
     report = Report()
-    postmortems.check_postmortem(level, run_level(level, moves=["page 1 + 1s tune failover manual"]), report)
+    debriefs.check_debrief(level, run_level(level, moves=["page 1 + 1s tune failover manual"]), report)
     assert false_kinds(report) == {"MoveEffect"}
 
 
 def check_ending_of(level_id, **choices):
     level, report = find_level(level_id), Report()
-    postmortems.check_ending(level, run_level(level, traced=False, **choices), report)
+    debriefs.check_ending(level, run_level(level, traced=False, **choices), report)
     return report
 
 
@@ -242,7 +242,7 @@ def test_every_mechanism_has_a_check():
     assert {each.name for each in vars(mechanisms).values() if isinstance(each, Mechanism)} == set(CASES)
 
 
-def check_case(name, check=postmortems.check_postmortem):
+def check_case(name, check=debriefs.check_debrief):
     level = load_text((Path(__file__).parents[1] / "views" / "explanations" / f"{name}.yaml").read_text("utf-8"))
     report = Report()
     check(level, run_level(level, traced=False), report)
@@ -268,5 +268,5 @@ def test_advice_that_no_replay_supports_is_caught(monkeypatch):
 
 
 def test_a_cp_label_on_a_stale_read_is_caught(monkeypatch):
-    monkeypatch.setattr(postmortems, "run_label", lambda *_: CapLabel.CP)
-    assert check_case("sloppy", postmortems.check_labels) == {"label cp"}
+    monkeypatch.setattr(debriefs, "run_label", lambda *_: CapLabel.CP)
+    assert check_case("sloppy", debriefs.check_labels) == {"label cp"}

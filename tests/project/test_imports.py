@@ -80,7 +80,7 @@ def test_home_screen_opens_without_importing_a_shift(tmp_path: Path) -> None:
     output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True, timeout=120).stdout
     loaded = set(ast.literal_eval(output.splitlines()[-1]))
     assert "capgame.tui.home.screen" in loaded
-    assert not loaded & {"trio", "capgame.game.session", "capgame.tui.shift", "capgame.tui.postmortem"}
+    assert not loaded & {"trio", "capgame.game.session", "capgame.tui.shift", "capgame.tui.debrief"}
 
 
 @pytest.mark.parametrize("package", ["capgame", "capgame.week"])

@@ -1,4 +1,4 @@
-"""Hand-made run results, and helpers that draw the postmortem, home and help screens from them."""
+"""Hand-made run results, and helpers that draw the debrief, home and help screens from them."""
 
 from __future__ import annotations
 
@@ -20,15 +20,15 @@ from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
 from capgame.nemesis.faults import Fault
 from capgame.render.canvas import Canvas
+from capgame.render.debrief.details import draw_debrief_details
 from capgame.render.glyphs import RenderMode
 from capgame.render.home.screen import draw_home
 from capgame.render.pages.help import draw_help_page
-from capgame.render.postmortem.details import draw_postmortem_details
 from capgame.render.screen import draw_page
 from capgame.render.state import RenderState
 from capgame.tui.widgets.help_screen import GAME_HELP as HELP_KEYS
+from capgame.views.debrief.view import DebriefView, WinScore, debrief_view
 from capgame.views.home import HomeView, LevelRecord, home_view
-from capgame.views.postmortem.view import PostmortemView, WinScore, postmortem_view
 
 S = 1_000_000
 OFFERED, UPTIME, TRUTH = 1_800, Decimal(126), Decimal(18)  # total requests, and the budgets for 93% and 99%
@@ -153,8 +153,8 @@ def frontier() -> Frontier:
     return Frontier(LEVEL.id, "KIWI", tuple(map(summarize_unattended, (lost_by_uptime(), lost_by_truth()))))
 
 
-def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | None = None) -> PostmortemView:
-    return postmortem_view(of, LEVEL, frontier(), None if best is None else WinScore(of.stars, best), unlocked)
+def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | None = None) -> DebriefView:
+    return debrief_view(of, LEVEL, frontier(), None if best is None else WinScore(of.stars, best), unlocked)
 
 
 TITLES = (
@@ -192,7 +192,7 @@ def home() -> HomeView:
     return home_view(CAMPAIGN, records, past, chosen="a-small-cut")
 
 
-POSTMORTEM_KEYS = (("↑↓", "cause"), ("a", "again"), ("esc", "home"))
+DEBRIEF_KEYS = (("↑↓", "cause"), ("a", "again"), ("esc", "home"))
 HOME_KEYS = (("↵", "play"), ("↑↓ ←→", "choose"), ("?", "help"), ("q", "quit"))
 
 
@@ -208,7 +208,7 @@ def picture(name: str, size: tuple[int, int], ink: RenderMode) -> Canvas:
         return draw_home(size, home() if name == "home" else main_home(), RenderState(mode=ink, keys=HOME_KEYS))
     if name == "help":
         return help_screen(size, RenderState(mode=ink, keys=(("esc", "back"),)))
-    return draw_postmortem_details(size, REPORTS[name](), RenderState(mode=ink, keys=POSTMORTEM_KEYS))
+    return draw_debrief_details(size, REPORTS[name](), RenderState(mode=ink, keys=DEBRIEF_KEYS))
 
 
 REPORTS = {

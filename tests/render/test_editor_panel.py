@@ -13,7 +13,7 @@ from capgame.levels.editing.draft_check import DraftProblem
 from capgame.lint.findings import LintFinding
 from capgame.render.glyphs import RenderMode
 from capgame.render.pages.editor import EditorPanelView, LintView, UnattendedRunView, draw_editor_panel
-from capgame.views.postmortem.view import AvailabilitySegment
+from capgame.views.debrief.view import AvailabilitySegment
 from tests.render.shift_views import first_cut, look
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw" / "author.txt"

@@ -11,8 +11,8 @@ from results import make_result
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.views.postmortem.ending import describe_ending
-from capgame.views.postmortem.view import summary_without_reruns
+from capgame.views.debrief.ending import describe_ending
+from capgame.views.debrief.view import summary_without_reruns
 from capgame.views.wording.anomalies import anomaly_name
 from tests.render.report_views import lost_by_uptime, won
 

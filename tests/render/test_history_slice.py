@@ -46,7 +46,7 @@ OPERATIONS = [
     ids=["refused", "unanswered", "late"],
 )
 def test_unserved_request_has_the_mark_of_its_cause(completion: Completion, why: str, mark: str) -> None:
-    """It is the mark that the postmortem's list uses."""
+    """It is the mark that the debrief's list uses."""
     read = replace(op(1, 1, "read", 0, 12.0, 13.0), completion=completion, asked="n1", why=why, deadline_us=400_000)
     canvas = RenderState().canvas(60, 4)
     draw_slice(canvas, Rect(0, 0, 60, 4), build_slice([read], ()))

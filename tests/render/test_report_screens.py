@@ -1,4 +1,4 @@
-"""Properties of the postmortem, home and help screens, for any result, size and mode."""
+"""Properties of the debrief, home and help screens, for any result, size and mode."""
 
 from __future__ import annotations
 
@@ -16,23 +16,23 @@ from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
 from capgame.render.charts.frontier import draw_frontier
+from capgame.render.debrief.details import draw_debrief_details
+from capgame.render.debrief.header import _LARGE_DIGITS, draw_large_number
 from capgame.render.glyphs import RenderMode
 from capgame.render.home.screen import draw_home
 from capgame.render.pages.help import draw_help_page
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.postmortem.details import draw_postmortem_details
-from capgame.render.postmortem.header import _LARGE_DIGITS, draw_large_number
 from capgame.render.state import RenderState
 from capgame.render.text import first_sentences
 from capgame.tui.widgets.help_screen import GAME_HELP
-from capgame.views.postmortem.causes import BOUND_LABEL_IDS
-from capgame.views.postmortem.view import (
+from capgame.views.debrief.causes import BOUND_LABEL_IDS
+from capgame.views.debrief.view import (
     AvailabilitySegment,
     FrontierPoint,
     FrontierPointKind,
     OfferView,
     WinScore,
-    postmortem_view,
+    debrief_view,
 )
 from tests.render.report_views import (
     LEVEL,
@@ -66,7 +66,7 @@ def test_screen_fills_any_size(width: int, height: int, name: str, ink: RenderMo
 @pytest.mark.parametrize("name", REPORTS)
 def test_outcome_and_first_sentence_are_shown_at_any_size(name: str, size: tuple[int, int]) -> None:
     view = REPORTS[name]()
-    shown = " ".join(draw_postmortem_details(size, view, RenderState()).text().split())
+    shown = " ".join(draw_debrief_details(size, view, RenderState()).text().split())
     assert view.lead in shown
     assert first_sentences(view.sentence) in shown
 
@@ -78,14 +78,14 @@ def test_every_cause_can_be_selected_in_a_long_list(size: tuple[int, int]) -> No
     )
     view = report(result(refusals=refusals))
     for place in range(30):
-        text = draw_postmortem_details(size, view, RenderState(), place).text()
+        text = draw_debrief_details(size, view, RenderState(), place).text()
         assert f"sentence number {place}." in text
         assert f"▸{40 - place:>5}" in text
 
 
 def test_costliest_cause_is_selected_by_default() -> None:
     """At 80 columns only its sentence is shown."""
-    text = QuotableText(draw_postmortem_details((80, 24), report(lost_by_uptime()), RenderState()).text())
+    text = QuotableText(draw_debrief_details((80, 24), report(lost_by_uptime()), RenderState()).text())
     assert "▸  268 – " + tr_term("refused") + ", EU" in text
     assert quote("refusals.unanswered", subject="writes") not in text
 
@@ -94,13 +94,13 @@ def test_selection_out_of_range_is_clamped() -> None:
     """A screen may keep its selection when another run has fewer causes."""
     view = report(lost_by_uptime())
     assert (
-        draw_postmortem_details((120, 40), view, RenderState(), 99).text()
-        == draw_postmortem_details((120, 40), view, RenderState(), 1).text()
+        draw_debrief_details((120, 40), view, RenderState(), 99).text()
+        == draw_debrief_details((120, 40), view, RenderState(), 1).text()
     )
 
 
 def test_causes_and_offers_are_clickable() -> None:
-    page = draw_postmortem_details((120, 40), report(won()), RenderState())
+    page = draw_debrief_details((120, 40), report(won()), RenderState())
     meant = {page.click_target_at(x, y) for x in range(120) for y in range(40)}
     assert {("cause", "0"), ("cause", "2"), ("offer", "raft"), ("offer", "pb-async")} <= meant
 
@@ -110,7 +110,7 @@ def test_two_product_offers_fit_one_row_and_stay_distinct(size: tuple[int, int])
     names = [f"prices={one},bank={other}" for one in ("pb-async", "raft") for other in ("raft", "majority")]
     offers = tuple(OfferView(str(key), name, key == 1, newly_unlocked=key == 4) for key, name in enumerate(names, 1))
     row = (
-        draw_postmortem_details(size, replace(report(won()), offers=offers), RenderState(mode=RenderMode.LINE))
+        draw_debrief_details(size, replace(report(won()), offers=offers), RenderState(mode=RenderMode.LINE))
         .text()
         .splitlines()[-2]
     )
@@ -121,7 +121,7 @@ def test_two_product_offers_fit_one_row_and_stay_distinct(size: tuple[int, int])
 
 def test_locked_offer_is_not_shown() -> None:
     text = QuotableText(
-        draw_postmortem_details((120, 40), report(lost_by_uptime(), unlocked=("raft",)), RenderState()).text()
+        draw_debrief_details((120, 40), report(lost_by_uptime(), unlocked=("raft",)), RenderState()).text()
     )
     assert quote("tradeoff.same-night-with") not in text
     assert "pb-async" not in text
@@ -134,10 +134,10 @@ def test_control_characters_in_level_and_result_text_are_not_drawn() -> None:
     cause = refusal(f"refused: {HOSTILE}", 9, 1, 2, "yours", HOSTILE) | {"group": HOSTILE}
     bad = result(refusals=(cause,), moves=(HOSTILE,), seed=HOSTILE, offer=HOSTILE, contracts={HOSTILE: "kept"})
     points = (FrontierPoint(HOSTILE, 700, 300, FrontierPointKind.ALONE),)
-    view = replace(postmortem_view(bad, level, None, None), frontier=points)
+    view = replace(debrief_view(bad, level, None, None), frontier=points)
     hosted = replace(home(), title=HOSTILE, story=HOSTILE, lesson=HOSTILE)
     for size in ((120, 40), (80, 24)):
-        for page in (draw_postmortem_details(size, view, RenderState()), draw_home(size, hosted, RenderState())):
+        for page in (draw_debrief_details(size, view, RenderState()), draw_home(size, hosted, RenderState())):
             text = page.text()
             assert "[red]" in text  # shown as it is written, and never as markup
             assert not {"\x1b", "\u202e", "\t"} & set(text)
@@ -187,13 +187,13 @@ def test_availability_bar_is_to_scale() -> None:
     assert (
         legend
         == "█ "
-        + tr("postmortem.served")
+        + tr("debrief.served")
         + " 88    ╱ "
-        + tr("postmortem.majority-could")
+        + tr("debrief.majority-could")
         + " 7    ▒ "
-        + tr("postmortem.one-side-could")
+        + tr("debrief.one-side-could")
         + " 3    ░ "
-        + tr("postmortem.any-copy-could")
+        + tr("debrief.any-copy-could")
         + " 2"
     )
 
@@ -284,22 +284,22 @@ def test_frontier_plots_its_four_corners_inside_the_area() -> None:
 
 
 def test_pending_frontier_shows_only_the_player() -> None:
-    view = postmortem_view(lost_by_truth(), LEVEL, None, None)
-    text = QuotableText(draw_postmortem_details((120, 40), view, RenderState()).text())
-    assert quote("postmortem.only-you") in text
-    assert "◉ " + tr("postmortem.you") in text
+    view = debrief_view(lost_by_truth(), LEVEL, None, None)
+    text = QuotableText(draw_debrief_details((120, 40), view, RenderState()).text())
+    assert quote("debrief.only-you") in text
+    assert "◉ " + tr("debrief.you") in text
 
 
 def test_frontier_from_another_seed_is_labelled() -> None:
-    view = postmortem_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
-    assert view.frontier_note == tr("postmortem.alone-on", night="MOSS7")
+    view = debrief_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
+    assert view.frontier_note == tr("debrief.alone-on", night="MOSS7")
 
 
 def test_refused_move_is_not_counted() -> None:
-    """The home screen and the postmortem both count only moves that were done."""
+    """The home screen and the debrief both count only moves that were done."""
     refused = MoveResult(20_000_000, "route eu n3", "refused", "eu is there already")
     run = replace(won(), moves=(*won().moves, refused))
-    text = draw_postmortem_details((120, 40), postmortem_view(run, LEVEL, None, None), RenderState()).text()
+    text = draw_debrief_details((120, 40), debrief_view(run, LEVEL, None, None), RenderState()).text()
     assert " · " + quote("screens.moves", count=1) + " · " in QuotableText(text.splitlines()[0])
     assert "route eu n1" in text  # the course of the shift has the same moves as the title
     assert "route eu n3" not in text
@@ -307,11 +307,11 @@ def test_refused_move_is_not_counted() -> None:
 
 def test_watched_run_is_not_shown_as_a_best_score() -> None:
     for run in (won(), lost_by_uptime()):
-        seen = postmortem_view(run, LEVEL, frontier(), None, watched=True)
-        text = draw_postmortem_details((120, 40), seen, RenderState()).text()
+        seen = debrief_view(run, LEVEL, frontier(), None, watched=True)
+        text = draw_debrief_details((120, 40), seen, RenderState()).text()
         assert "best" not in text
         assert "you, raft" not in text
-        again = postmortem_view(run, LEVEL, frontier(), WinScore(run.stars, 700), watched=True)
+        again = debrief_view(run, LEVEL, frontier(), WinScore(run.stars, 700), watched=True)
         assert quote("screens.best-score", best=700) in QuotableText(
-            draw_postmortem_details((120, 40), again, RenderState()).text()
+            draw_debrief_details((120, 40), again, RenderState()).text()
         )

@@ -12,11 +12,11 @@ from quotes import QuotableText, quote
 
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import _STEP_GLYPHS, draw_sequence, sequence_height
+from capgame.render.debrief.explanation import draw_cause_explanation
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.postmortem.explanation import draw_cause_explanation
 from capgame.render.state import RenderState
-from capgame.views.postmortem.view import PostmortemView, postmortem_view
+from capgame.views.debrief.view import DebriefView, debrief_view
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView
 from tests.render.report_views import LEVEL, lost_by_truth
 
@@ -46,8 +46,8 @@ VIEW = SequenceView(
 )  # fmt: skip
 
 
-def report() -> PostmortemView:
-    return postmortem_view(lost_by_truth(), LEVEL, None, None)
+def report() -> DebriefView:
+    return debrief_view(lost_by_truth(), LEVEL, None, None)
 
 
 def test_sequence_page_matches_its_golden() -> None:

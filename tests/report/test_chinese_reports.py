@@ -21,8 +21,8 @@ from capgame.report.asciicast import asciicast
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.card import social_card
 from capgame.report.svg import canvas_to_svg
-from capgame.report.text import postmortem_text
-from capgame.views.postmortem.view import PostmortemSummary
+from capgame.report.text import debrief_text
+from capgame.views.debrief.view import DebriefSummary
 
 PLACED = re.compile(r"\x1b\[(\d+);(\d+)H")
 STYLE = re.compile(r"\x1b\[[\d;?]*[a-zA-Z]")
@@ -33,7 +33,7 @@ def shot() -> CapturedRun:
     camera = FrameRecorder(chinese.level())
     run = run_level(chinese.level(), hooks=camera.hooks, begun=camera.on_session_start)
     taken = camera.finish(run.result)
-    vars(taken)["summary"] = PostmortemSummary("光缆断了。" * 20, "", "")  # finding out takes seconds
+    vars(taken)["summary"] = DebriefSummary("光缆断了。" * 20, "", "")  # finding out takes seconds
     return taken
 
 
@@ -56,7 +56,7 @@ def test_svg_places_wide_characters_at_their_cells() -> None:
 
 
 def test_text_report_fits_80_cells() -> None:
-    lines = postmortem_text(shot().result, chinese.level(), lines=shot().summary).splitlines()
+    lines = debrief_text(shot().result, chinese.level(), lines=shot().summary).splitlines()
     assert max(map(cell_len, lines)) <= 80
     assert "".join(line.strip() for line in lines).count("光缆断了。") == 20
     assert chinese.level().title in lines[0]

@@ -145,7 +145,7 @@ def test_asciicast_deltas_add_up_to_the_last_frame() -> None:
             if found[1]:
                 y, x = int(found[1]) - 1, int(found[2]) - 1
     assert "idle_time_limit" not in head
-    assert events[-1][0] - events[-2][0] >= 20  # to read the postmortem
+    assert events[-1][0] - events[-2][0] >= 20  # to read the debrief
     last = shot().views[0][-1]
     drawn = draw_shift(SIZE, last, RenderState(reduced_motion=True)).text().splitlines()
     top = drawn[0].rstrip()

@@ -1,4 +1,4 @@
-"""The plain-text postmortem fits its page and agrees with the result."""
+"""The plain-text debrief fits its page and agrees with the result."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Debrief
-from capgame.report.text import min_wrong_answers_line, postmortem_text
-from capgame.views.postmortem.view import PostmortemSummary
+from capgame.report.text import debrief_text, min_wrong_answers_line
+from capgame.views.debrief.view import DebriefSummary
 
 
 @pytest.fixture
@@ -48,7 +48,7 @@ def anomaly(kind: str) -> dict[str, Any]:
 
 
 def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
-    page = QuotableText(postmortem_text(result(), level))
+    page = QuotableText(debrief_text(result(), level))
     for shown in (
         quote("pages.outcome", outcome=tr("records.ended-lost"), score=412),
         "85.61%",
@@ -61,7 +61,7 @@ def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
 
 
 def test_unserved_requests_are_grouped_by_what_could_have_served_them(level: Level) -> None:
-    page = QuotableText(postmortem_text(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level))
+    page = QuotableText(debrief_text(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level))
     assert (
         quote("pages.who-could", offers=quote("pages.could-majority") + " 10 · " + quote("pages.could-any-copy") + "…")
         in page
@@ -70,14 +70,14 @@ def test_unserved_requests_are_grouped_by_what_could_have_served_them(level: Lev
 
 def test_percentages_are_rounded_down(level: Level) -> None:
     """Only a perfect result shows 100%."""
-    assert "99.99%" in postmortem_text(result(truth={"value": 0.99999}), level)
+    assert "99.99%" in debrief_text(result(truth={"value": 0.99999}), level)
 
 
 def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
     """The summary stays whole, and the list of causes is shortened instead."""
     moves = [{"at_us": 16_000_000, "text": "route eu n1", "result": "refused", "why": "no attention left"}] * 30
     kinds = ["stale-read", "lost-write", "diverged-write", "phantom-read", "new-old-inversion"]
-    page = postmortem_text(
+    page = debrief_text(
         result(
             moves=moves,
             refusals=[cause(240) | {"group": f"g{place}"} for place in range(9)],
@@ -86,7 +86,7 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
         ),
         level,
         "They were counted as they came. Seen from the end of the night, at least 88 answers must have been wrong.",
-        PostmortemSummary("It went wrong. " * 15, "It cost something. " * 12, "Try it again. " * 16),
+        DebriefSummary("It went wrong. " * 15, "It cost something. " * 12, "Try it again. " * 16),
     )
     lines = page.splitlines()
     assert len(lines) < 40
@@ -100,7 +100,7 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
 
 def test_terminal_escapes_are_removed(level: Level) -> None:
     """Sentences may come from untrusted levels and replays."""
-    assert "\x1b" not in postmortem_text(result(refusals=[cause(1) | {"sentence": "\x1b[2J gone"}]), level)
+    assert "\x1b" not in debrief_text(result(refusals=[cause(1) | {"sentence": "\x1b[2J gone"}]), level)
 
 
 def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> None:
@@ -115,9 +115,9 @@ def test_rerun_command_has_only_what_differs_from_the_level(level: Level) -> Non
 
 
 def test_every_finished_run_shows_the_lesson(level: Level) -> None:
-    assert "Someone waits" in postmortem_text(result(outcome="won"), level)
-    assert "Someone waits" in postmortem_text(result(), level)
-    assert "Someone waits" not in postmortem_text(result(outcome="pending", virtual_s=12.5), level)
+    assert "Someone waits" in debrief_text(result(outcome="won"), level)
+    assert "Someone waits" in debrief_text(result(), level)
+    assert "Someone waits" not in debrief_text(result(outcome="pending", virtual_s=12.5), level)
 
 
 def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:
@@ -127,5 +127,5 @@ def test_minimum_wrong_answers_line_appears_only_if_lower() -> None:
 
 def test_causes_with_the_same_text_share_a_row(level: Level) -> None:
     refusals = [cause(89) | {"ceiling": "hindsight"}, cause(89) | {"count": 57, "ceiling": "theorem"}]
-    page = postmortem_text(result(refusals=refusals), level)
+    page = debrief_text(result(refusals=refusals), level)
     assert [line.split()[0] for line in page.split("\n") if f" {refusals[0]['group']}: " in line] == ["146"]

@@ -21,8 +21,8 @@ from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.values.units import SECOND_US
+from capgame.views.debrief.known_plays import night_frontier, recorded_choices, run_known_play
 from capgame.views.ending import EndingView, LevelChoice
-from capgame.views.postmortem.known_plays import night_frontier, recorded_choices, run_known_play
 
 pytestmark = pytest.mark.slow
 

@@ -18,9 +18,9 @@ from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import OpenBriefing
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 
@@ -79,7 +79,7 @@ async def test_enter_after_a_loss_retries_with_the_same_plan(tmp_path: Path) -> 
     async with playing(tmp_path, won=True) as player:
         await player.press("enter", "1", "enter")
         await finish(player, outcome=RunOutcome.LOST, stars=0)
-        assert screen_of(player) is PostmortemScreen
+        assert screen_of(player) is DebriefScreen
         await player.press("enter")
         assert player.shift.config.offer.name == "raft"
         assert player.shift.live.session.now == 0
@@ -248,9 +248,9 @@ async def test_watch_mode_runs_fast_allows_no_moves_and_records_nothing(tmp_path
         for _ in range(50):
             await player.frames(1)
             await player.pilot.pause()
-            if screen_of(player) is PostmortemScreen:
+            if screen_of(player) is DebriefScreen:
                 break
-        assert quote("screens.postmortem") in player.text
+        assert quote("screens.debrief") in player.text
         assert tr("screens.best") not in player.text
         await player.press("p", "w", "escape")
         assert screen_of(player) is BriefingScreen

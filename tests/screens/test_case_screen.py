@@ -9,8 +9,8 @@ from players import idle_result, playing
 from quotes import quote
 
 from capgame.levels.catalogue import find_level
-from capgame.tui.postmortem.case_screen import CaseScreen
-from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.debrief.case_screen import CaseScreen
+from capgame.tui.debrief.screen import DebriefScreen
 
 pytestmark = pytest.mark.slow
 
@@ -35,7 +35,7 @@ async def test_loser_steps_through_the_case_and_returns_to_the_debrief(tmp_path:
         await player.press("enter", "enter", "enter")
         assert quote("case.tickets-oversold") in player.text
         await player.press("enter")
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)
 
 
 async def test_winner_switches_between_the_other_choice_and_their_own_cost(tmp_path: Path) -> None:
@@ -45,7 +45,7 @@ async def test_winner_switches_between_the_other_choice_and_their_own_cost(tmp_p
             await player.press("o")
             await player.until(lambda title=title: player.app.screen.steps and title in player.text)
         await player.press("escape")
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)
 
 
 async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_path: Path) -> None:
@@ -53,5 +53,5 @@ async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_p
         await player.end_with(idle_result("sold-out", strategy="raft"))
         assert player.text.splitlines()[-2].split() == ["↵", "next", "level", "o", "see", "one", "case"]
         await player.press("s")
-        await player.until(lambda: not isinstance(player.app.screen, PostmortemScreen))
+        await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
         assert player.shift is player.app.screen

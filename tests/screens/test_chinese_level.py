@@ -24,9 +24,7 @@ async def whole(player: Player) -> str:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-async def test_chinese_level_renders_correctly_from_briefing_to_postmortem(
-    size: tuple[int, int], tmp_path: Path
-) -> None:
+async def test_chinese_level_renders_correctly_from_briefing_to_debrief(size: tuple[int, int], tmp_path: Path) -> None:
     async with playing(tmp_path, level=chinese.level(), size=size, won=True) as player:
         while not isinstance(player.app.screen, ShiftScreen):
             before = await whole(player)

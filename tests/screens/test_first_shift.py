@@ -14,8 +14,8 @@ from capgame.i18n import tr, tr_term
 from capgame.moves import parse_move
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 
@@ -30,7 +30,7 @@ def moves(player: Player) -> list[str]:
 
 def result_of(player: Player) -> RunResult:
     screen = player.app.screen
-    assert isinstance(screen, PostmortemScreen)
+    assert isinstance(screen, DebriefScreen)
     return screen._result
 
 
@@ -210,7 +210,7 @@ async def test_leaving_an_unstarted_shift_goes_home_and_records_nothing(tmp_path
 
 @pytest.mark.slow
 async def test_first_win_unlocks_the_second_strategy(tmp_path: Path) -> None:
-    """It is under `2` in the briefing, and the postmortem compares both."""
+    """It is under `2` in the briefing, and the debrief compares both."""
     async with playing(tmp_path, won=True) as player:
         assert isinstance(player.app.screen, HomeScreen)
         await player.press("enter")
@@ -221,7 +221,7 @@ async def test_first_win_unlocks_the_second_strategy(tmp_path: Path) -> None:
         await player.end_with(idle_result(strategy="pb-async"))
         await player.press("d")
         assert tr("harm.stale-read.name", count=9).upper() in player.text.upper()
-        await player.until(lambda: quote("postmortem.alone-tonight") in player.text)
+        await player.until(lambda: quote("debrief.alone-tonight") in player.text)
         await player.press("1")
         assert player.shift.config.offer.name == "raft"
 

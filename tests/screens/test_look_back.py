@@ -20,6 +20,7 @@ from capgame.records.share_code import decode_run, encode_run
 from capgame.rewind.keeper import KeeperRequest, ReplayKeeper
 from capgame.rewind.past import RewindableRun
 from capgame.rewind.race import Race
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.rewind_history import RewindHistory
@@ -27,7 +28,6 @@ from capgame.tui.engine.workers import KeeperProcess
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import LookBackScreen, Takeover
 from capgame.tui.messages import ResumeRun, StartShift
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.sharing import screens
 from capgame.tui.shift.input_state import InputMode
@@ -84,12 +84,12 @@ async def play_until(player: Player, at: int) -> None:
 
 
 @pytest.mark.slow
-async def test_lost_shift_can_be_won_by_resuming_from_the_postmortem(tmp_path: Path) -> None:
+async def test_lost_shift_can_be_won_by_resuming_from_the_debrief(tmp_path: Path) -> None:
     """The look-back opens at the first page, where the missing move is made."""
     async with playing(tmp_path, level=SHORT) as player:
         await player.until_it_is_over()
         lost = player.app.screen
-        assert isinstance(lost, PostmortemScreen)
+        assert isinstance(lost, DebriefScreen)
         assert not lost._result.won
         await player.press("left")
         await player.until(lambda: quote("game.looking-back") in player.text)
@@ -113,7 +113,7 @@ async def test_lost_shift_can_be_won_by_resuming_from_the_postmortem(tmp_path: P
         )
         await player.until_it_is_over()
         won = player.app.screen
-        assert isinstance(won, PostmortemScreen)
+        assert isinstance(won, DebriefScreen)
         assert won._result.won
         moves = [f"{move.at_us // S}s {move.text}" for move in won._result.moves]
         assert moves == ["4s route eu n1"]
@@ -179,7 +179,7 @@ async def test_cancelled_move_in_the_look_back_keeps_the_later_run(tmp_path: Pat
         assert (shift.live.session.now, len(shift.live.session.operator.records)) == (5 * S, 0)
 
 
-def test_look_back_from_a_postmortem_starts_at_a_page() -> None:
+def test_look_back_from_a_debrief_starts_at_a_page() -> None:
     """Not a second earlier, because no move is allowed until then."""
     level = load_text(new_level_text("night").replace("at: 6s..11s", "at: 6500ms"))
     past = RewindableRun(configure_run(level), (), 40 * S)

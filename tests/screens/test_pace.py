@@ -12,7 +12,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
 from capgame.sim.stepped import run_stepped
-from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
 from capgame.views.shift.quiet import is_quiet
@@ -139,7 +139,7 @@ async def test_one_key_skips_a_page_and_a_loss_to_the_same_result(tmp_path):
         await run_until_paused(player)
         assert shift.live.session.now == 30 * S
         await player.until_it_is_over()
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)
         assert player.app.screen._result.digests == run_level(find_level("sold-out"), strategy="crdt").result.digests
 
 

@@ -17,13 +17,13 @@ from capgame.playground.request_list import with_request
 from capgame.playground.state import PlaygroundState
 from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
 from capgame.sim.stepped import run_stepped
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.playground.comparison_screen import ComparisonScreen
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground as playground
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.values.units import SECOND_US
 
 QUIET = level_text_from_form({"customers": "0/s", "length": "6s"})
@@ -125,13 +125,13 @@ async def test_manual_write_value_is_unique_and_traffic_can_be_toggled(tmp_path)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("text", [QUIET, with_request(CUT, READ)], ids=["nothing asked", "one request"])
-async def test_a_shift_without_traffic_has_a_postmortem(tmp_path, text):
+async def test_a_shift_without_traffic_has_a_debrief(tmp_path, text):
     async with playing(tmp_path) as player:
         await open_playground(player, text)
         await player.frames(9, real_us=SECOND_US)
         await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
         await player.press("w")
-        await player.until(lambda: isinstance(player.app.screen, PostmortemScreen))
+        await player.until(lambda: isinstance(player.app.screen, DebriefScreen))
 
 
 @pytest.mark.slow

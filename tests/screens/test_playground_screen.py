@@ -18,6 +18,7 @@ from capgame.playground.cluster_form import level_text_from_form as begin_text
 from capgame.playground.fault_list import add_fault, remove_fault
 from capgame.playground.state import PlaygroundState
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.home.screen import HomeScreen
@@ -25,7 +26,6 @@ from capgame.tui.playground.comparison_screen import ComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground, open_smallest_cluster
-from capgame.tui.postmortem.screen import PostmortemScreen
 
 S = 1_000_000
 
@@ -189,7 +189,7 @@ async def test_finished_run_opens_the_comparison_and_can_be_rewound(tmp_path: Pa
         await player.frames(15, real_us=S)
         await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
         await player.press("w")
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)
         await player.press("a", "enter", "escape")  # there is no level to be tried again
         await built(player)
         assert "0:10.0 / 0:10" in player.text

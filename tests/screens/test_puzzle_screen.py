@@ -24,10 +24,10 @@ from capgame.tui.app.application import CapgameApp
 from capgame.tui.attack import screens
 from capgame.tui.attack.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.detail_screens import SequenceScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import CodePasted, OpenLevel
 from capgame.tui.playground.screen import PlaygroundScreen
-from capgame.tui.postmortem.detail_screens import SequenceScreen
 from capgame.tui.sharing import screens as sharing_screens
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.clipboard import CopyResult
@@ -184,7 +184,7 @@ def test_puzzle_progress_keeps_the_lowest_price_and_tolerates_malformed_entries(
 
 @pytest.mark.slow
 def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The code opens the same night with moves allowed, and the postmortem compares both runs."""
+    """The code opens the same night with moves allowed, and the debrief compares both runs."""
     sent: list[str] = []
 
     async def send(_: object, text: str) -> CopyResult:

@@ -27,7 +27,7 @@ from capgame.render.glyphs import RenderMode
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.tui.real.debrief import DebriefScreen
+from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.logs import LogScreen
 from capgame.tui.real.playground import RealPlaygroundScreen, start_playground
 from capgame.tui.real.shift import RealShiftScreen, start_shift
@@ -107,7 +107,7 @@ async def debriefed(player, clock):
     """Let a finished shift settle, and wait for its debrief and the simulation."""
     await wait(player, clock, 0.1)
     await wait(player, clock, 3)
-    await shown(player, DebriefScreen)
+    await shown(player, RealDebriefScreen)
     await player.until(lambda: "…" not in row(player, "servers.row-score"))
 
 
@@ -267,10 +267,10 @@ async def test_servers_can_be_cancelled_while_they_start(tmp_path, monkeypatch, 
 
 async def test_a_server_that_fails_to_start_is_reported(tmp_path, monkeypatch, servers, clock):
     use_driver(monkeypatch, ExitingDriver)
-    async with opened(tmp_path, shift(), StartingScreen | DebriefScreen) as player:
+    async with opened(tmp_path, shift(), StartingScreen | RealDebriefScreen) as player:
         await player.until(lambda: servers.processes and not servers.running)
         await clock.sleep(1)
-        await shown(player, DebriefScreen)
+        await shown(player, RealDebriefScreen)
         assert "status 7" in player.text
         assert "disk on fire" in player.text
         assert quote("servers.key-save") not in player.text
@@ -284,7 +284,7 @@ async def test_a_server_that_dies_ends_the_shift(tmp_path, servers, clock):
         servers.processes[1].kill()
         servers.processes[1].wait()
         await wait(player, clock, 1)
-        await shown(player, DebriefScreen)
+        await shown(player, RealDebriefScreen)
         assert "n2 exited unexpectedly" in player.text
         assert servers.is_clean
 
@@ -381,7 +381,7 @@ async def test_cluster_form_rejects_unsupported_values_and_starts_the_chosen_clu
         assert len(player.shift.view.nodes) == 2
 
 
-async def test_a_postmortem_offers_the_same_night_on_an_installed_server(tmp_path, clock):
+async def test_a_debrief_offers_the_same_night_on_an_installed_server(tmp_path, clock):
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True)
     async with playing(tmp_path, size=(80, 24), options=options, platform=Platform(offers_servers=True)) as player:
         await player.end_with(idle_result(strategy="pb-async", seed="MANGO"))

@@ -1,4 +1,4 @@
-"""Opening a cause's sequence diagram from the postmortem, and returning."""
+"""Opening a cause's sequence diagram from the debrief, and returning."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ import pytest
 from players import idle_result, playing
 from quotes import QuotableText, quote
 
-from capgame.tui.postmortem.detail_screens import SequenceScreen
-from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.debrief.detail_screens import SequenceScreen
+from capgame.tui.debrief.screen import DebriefScreen
 
 
 @pytest.mark.slow
 async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
-    """The anomaly is marked after its proof. The last cause viewed stays selected in the postmortem's details."""
+    """The anomaly is marked after its proof. The last cause viewed stays selected in the debrief's details."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(idle_result(strategy="pb-async"))
         await player.press("w")
@@ -43,7 +43,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
         assert quote("harm.stale-read.name", count=178) not in QuotableText(player.text.splitlines()[0])
         assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
         await player.press("escape", "d")
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)
         marked = next(line for line in player.text.splitlines() if "▸" in line)
         assert "≠" not in marked
 
@@ -53,4 +53,4 @@ async def test_sequence_screen_does_not_open_without_a_cause(tmp_path: Path) -> 
         result = idle_result()
         await player.end_with(replace(result, refusals=(), anomalies=()))
         await player.press("v")
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)

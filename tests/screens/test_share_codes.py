@@ -21,9 +21,9 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.share_code import decode_run, encode_run
 from capgame.records.verification import verify
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import ShiftOver
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.sharing import screens
 from capgame.tui.sharing.screens import PASTED_SCREEN_NAME
 from capgame.tui.terminal.capabilities import Platform
@@ -57,7 +57,7 @@ def written(monkeypatch: pytest.MonkeyPatch) -> list[str]:
 async def finish(player: Player, result: RunResult) -> None:
     """End the shift with this result, without playing it."""
     player.app.post_message(ShiftOver(result))
-    await until(player, lambda: isinstance(player.app.screen, PostmortemScreen))
+    await until(player, lambda: isinstance(player.app.screen, DebriefScreen))
 
 
 async def paste(player: Player, text: str) -> None:
@@ -110,7 +110,7 @@ async def test_y_copies_the_code_by_osc_52_and_shows_it(
         assert verify(decode_run(line)).result == result
         assert "copied" not in player.text.lower()  # no terminal says whether it has
         await player.press("escape")
-        assert isinstance(player.app.screen, PostmortemScreen)
+        assert isinstance(player.app.screen, DebriefScreen)
 
         monkeypatch.setenv("TMUX", "/tmp/tmux-1000/default,1,0")
         written.clear()

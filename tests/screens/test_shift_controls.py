@@ -14,8 +14,8 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import Move
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
-from capgame.tui.postmortem.screen import PostmortemScreen
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
 
@@ -141,7 +141,7 @@ async def test_leave_prompt_is_cancelled_by_other_keys_without_their_usual_actio
 
 
 @pytest.mark.slow
-async def test_leaving_shows_the_postmortem_of_the_run_so_far(tmp_path: Path) -> None:
+async def test_leaving_shows_the_debrief_of_the_run_so_far(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 20 * S)
         await player.press("escape", "y")
@@ -149,7 +149,7 @@ async def test_leaving_shows_the_postmortem_of_the_run_so_far(tmp_path: Path) ->
             await player.frames(1)
             await player.pilot.pause()
         screen = player.app.screen
-        assert isinstance(screen, PostmortemScreen)
+        assert isinstance(screen, DebriefScreen)
         assert screen._result.outcome == "pending"
         assert screen._result.virtual_s == 20
         assert screen._result.uptime.value < 1

@@ -125,7 +125,7 @@ async def test_confirmation_resists_key_repeat_and_moves_that_would_make_it_unaf
 
 
 @pytest.mark.slow
-async def test_postmortem_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path):
+async def test_debrief_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path):
     tempted = run_level(LEVEL, seed=CUT, moves=["page 1 + 2s promote n2", "page 1 + 2s route north n2"]).result
     lost = run_level(LEVEL).result
 

@@ -83,9 +83,9 @@ class Visitor:
     def move(self, text: str) -> None:
         self.page.keyboard.type(f":{text}\n")
 
-    def to_the_postmortem(self) -> None:
-        """Play on to the postmortem, resuming whenever the clock pauses."""
-        while self.until(tr("screens.postmortem"), *STANDS) != tr("screens.postmortem"):
+    def to_the_debrief(self) -> None:
+        """Play on to the debrief, resuming whenever the clock pauses."""
+        while self.until(tr("screens.debrief"), *STANDS) != tr("screens.debrief"):
             self.press("Space")
             self.page.wait_for_timeout(500)
 

@@ -77,7 +77,7 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             player.until("‖ 0:14")
             player.move("route eu n1")
             player.until("◆◆◇")
-            player.to_the_postmortem()
+            player.to_the_debrief()
             player.until(tr("summary.kept"))
             link = player.shared()
             assert player.page.evaluate(WAIT_FOR_CACHE)

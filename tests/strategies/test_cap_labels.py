@@ -18,7 +18,7 @@ from capgame.levels.nights import freeze_night
 from capgame.levels.sections.cluster import RateStep
 from capgame.strategies.cap import CapLabel
 from capgame.views.briefing.cards import offer_label, strategy_card
-from capgame.views.postmortem.cap_labels import run_label
+from capgame.views.debrief.cap_labels import run_label
 
 CP, AP, NEITHER = CapLabel.CP, CapLabel.AP, CapLabel.NEITHER
 S = 1_000_000

@@ -1,4 +1,4 @@
-"""The quorum store's timers, hint delivery and evidence for postmortems, each at its boundary."""
+"""The quorum store's timers, hint delivery and evidence for debriefs, each at its boundary."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The pager, headline and postmortem claim no more than is true, and don't repeat themselves."""
+"""The pager, headline and debrief claim no more than is true, and don't repeat themselves."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
 from capgame.render.shift.top_bar import remaining_budget_text
 from capgame.views.analysis.mechanism import OBSERVATION_IDS
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.view import postmortem_view
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import debrief_view
 from capgame.views.preview.claims import UpdatesLost
 from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.help import describe_knobs
@@ -161,10 +161,10 @@ def test_first_page_is_the_same_for_every_cause():
         ("clock: leader, jump: 20s", [], False),
     ],
 )
-def test_postmortem_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
+def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
     shift = level("raft", faults=(f"at: 1s, {fault}",), duration="6s", rates=("2/s", "2/s"))
     run = run_level(shift, moves=moves)
-    (span,) = postmortem_view(run.result, shift, None, None).faults
+    (span,) = debrief_view(run.result, shift, None, None).faults
     assert span.ends == (fault_spans(run.judged)[0].ends if is_over else None)
     assert (span.ends is not None and span.ends < 6 * S) is is_over
 
@@ -206,7 +206,7 @@ def test_money_lost_with_a_disk_is_reported_once_the_crash_is_seen(how: str, exp
 
 @pytest.mark.parametrize("fog", ["off", "on"])
 def test_stranded_money_is_reported_as_an_upper_bound(fog: str) -> None:
-    """n2 pays out behind a cut and nobody learns of it. In fog, only the postmortem reports it."""
+    """n2 pays out behind a cut and nobody learns of it. In fog, only the debrief reports it."""
     text = (BANK % 0).replace("opening: 100", "opening: 400").replace("20ms}", f"20ms}}\n  fog: {fog}")
     text = text.replace("  fog:", "  monitor: {sites: [a], at: a}\n  fog:")
     bank = load_text(text.replace("n1 | n2}", "n1 | n2}, {at: 3s, for: 3s, crash: n2, disk: wipe}"))

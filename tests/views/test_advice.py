@@ -1,4 +1,4 @@
-"""The postmortem's advice when the player's own moves caused most of the harm."""
+"""The debrief's advice when the player's own moves caused most of the harm."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.analysis.move_review import correct_moves
 from capgame.views.analysis.rerun import RerunBudget
 from capgame.views.analysis.root_cause import RootCause, _rerun_without_each_move
-from capgame.views.postmortem.advice import advice_for_impact
-from capgame.views.postmortem.summary import _what_to_try
+from capgame.views.debrief.advice import advice_for_impact
+from capgame.views.debrief.summary import _what_to_try
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -15,7 +15,7 @@ from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
-from capgame.render.postmortem.case import CasePage, draw_case
+from capgame.render.debrief.case import CasePage, draw_case
 from capgame.render.state import RenderState
 from capgame.views.case.selection import CaseFinder, is_overtaken_list
 from capgame.views.case.story import build_case, list_cases

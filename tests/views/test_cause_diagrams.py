@@ -11,7 +11,7 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_level
 from capgame.views.analysis.rerun import rerun_night
-from capgame.views.postmortem.summary import summarize_run
+from capgame.views.debrief.summary import summarize_run
 from capgame.views.sequence.story import build_cause_diagrams
 from capgame.views.sequence.tracing import OperationTracer
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, format_step_times

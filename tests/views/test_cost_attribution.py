@@ -1,4 +1,4 @@
-"""A postmortem focuses on what cost most: the interval, the move and the anomaly kind."""
+"""A debrief focuses on what cost most: the interval, the move and the anomaly kind."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from capgame.views.analysis.gap import find_gap, question_decision
 from capgame.views.analysis.impacts import narrow_to_worst_interval, ranked_impacts
 from capgame.views.analysis.move_review import correct_moves, corrected_moves
 from capgame.views.analysis.rerun import RerunBudget
-from capgame.views.postmortem.advice import advice_for_impact
-from capgame.views.postmortem.ending import describe_costliest_interval
-from capgame.views.postmortem.next_star import next_star_outlook
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.view import PostmortemSummary
+from capgame.views.debrief.advice import advice_for_impact
+from capgame.views.debrief.ending import describe_costliest_interval
+from capgame.views.debrief.next_star import next_star_outlook
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import DebriefSummary
 from capgame.views.wording.anomalies import anomaly_name
 
 S = 1_000_000
@@ -88,7 +88,7 @@ score: {uptime: 50%, truth: 70%, prices: {lost-add: 1, stale-read: 0.001}, stars
 """
 
 
-def summary_of(level: Level, *moves: str) -> PostmortemSummary:
+def summary_of(level: Level, *moves: str) -> DebriefSummary:
     return summarize_run(level, run_level(level, moves=moves))
 
 

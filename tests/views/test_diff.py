@@ -19,7 +19,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
-from capgame.views.postmortem.diff import diff_results
+from capgame.views.debrief.diff import diff_results
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

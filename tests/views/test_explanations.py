@@ -1,4 +1,4 @@
-"""Postmortems of levels that are not shipped name the faults and the mechanism that the run shows."""
+"""Debriefs of levels that are not shipped name the faults and the mechanism that the run shows."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
 from capgame.views.analysis.claims import BetterChoices, FaultsSuffice, MechanismAtWork, claims_of
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.theorem import theorem_sentence
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.builder import build_shift_view
 
 S = 1_000_000

@@ -12,9 +12,9 @@ from capgame.levels.loader import load_text
 from capgame.playground.cleanup import describe_dropped, drop_invalid_plays_and_requests
 from capgame.report.text import text_report
 from capgame.views.analysis.claims import LostOnOtherNights
-from capgame.views.postmortem.lesson import lesson_view
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.view import postmortem_view
+from capgame.views.debrief.lesson import lesson_view
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import debrief_view
 
 LEVEL = """
 capgame: 1
@@ -88,7 +88,7 @@ def test_lucky_win_ending_says_how_other_seeds_go():
     (claim,) = (claim for claim in summary.claims if isinstance(claim, LostOnOtherNights))
     assert run.result.won
     assert claim.lost == sum(not night.run(level, traced=False).result.won for night in claim.nights)
-    aha = postmortem_view(run.result, level, None, None, lines=summary).lesson.aha
+    aha = debrief_view(run.result, level, None, None, lines=summary).lesson.aha
     assert aha == f"{summary.luck} {level.debrief.endings[0].say.strip()}"
     assert not summarize_run(level, run_level(level, strategy="causal", seed="DERI6")).luck
 

@@ -21,7 +21,7 @@ from capgame.levels.loader import load_file, load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run, read_replay_or_code
 from capgame.records.verification import verify
-from capgame.report.text import postmortem_text
+from capgame.report.text import debrief_text
 
 LEVEL = load_file(Path(__file__).parent.parent / "levels" / "two-products.yaml")
 
@@ -156,7 +156,7 @@ def test_invalid_product_choice_is_rejected(choice: dict[str, object], complaint
 
 
 def test_text_report_lists_every_product() -> None:
-    page = QuotableText(postmortem_text(played().result, LEVEL))
+    page = QuotableText(debrief_text(played().result, LEVEL))
     prices, bank = played().result.products
     assert (
         quote(

@@ -1,4 +1,4 @@
-"""A briefing's numbers can be reproduced, and a postmortem's praise, blame and advice rest on a replay."""
+"""A briefing's numbers can be reproduced, and a debrief's praise, blame and advice rest on a replay."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
-from capgame.render.postmortem.details import draw_postmortem_details
+from capgame.render.debrief.details import draw_debrief_details
 from capgame.render.state import RenderState
 from capgame.report.text import text_report
 from capgame.views.analysis.claims import BetterChoices, Effect, MoveEffect, SpareMove, claims_of
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
-from capgame.views.postmortem.advice import advice_for_impact
-from capgame.views.postmortem.ending import describe_ending
-from capgame.views.postmortem.summary import summarize_against_best, summarize_run
-from capgame.views.postmortem.view import postmortem_view
+from capgame.views.debrief.advice import advice_for_impact
+from capgame.views.debrief.ending import describe_ending
+from capgame.views.debrief.summary import summarize_against_best, summarize_run
+from capgame.views.debrief.view import debrief_view
 from tests.render.briefing_views import brief, details
 
 LEVELS = Path(__file__).parents[1] / "oracle" / "levels"
@@ -62,7 +62,7 @@ def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
     for kind, (cost, count) in parts.items():
         assert tr("causes.part", cost=cost, number=count, kind=tr(f"harm.{kind}.name", count=count)) in sentence
     page = " ".join(
-        draw_postmortem_details((120, 40), postmortem_view(result, level, None, None), RenderState()).text().split()
+        draw_debrief_details((120, 40), debrief_view(result, level, None, None), RenderState()).text().split()
     )
     assert all(cost in page for cost, _ in parts.values())
 

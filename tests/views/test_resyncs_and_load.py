@@ -24,7 +24,7 @@ from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.analysis.impacts import ranked_impacts
-from capgame.views.postmortem.advice import advice_for_impact
+from capgame.views.debrief.advice import advice_for_impact
 from capgame.views.shift.builder import build_shift_view
 
 S = 1_000_000

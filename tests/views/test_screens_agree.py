@@ -1,4 +1,4 @@
-"""Refusals, previews, the map and the postmortem use the same names."""
+"""Refusals, previews, the map and the debrief use the same names."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import Move
 from capgame.values.units import SECOND_US
-from capgame.views.postmortem.summary import summarize_run
-from capgame.views.postmortem.view import postmortem_view
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import debrief_view
 from capgame.views.preview.dispatch import preview_now
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
@@ -29,17 +29,17 @@ def test_a_group_with_several_nodes_lists_them_in_words():
 
 
 @pytest.mark.parametrize("name", ["sold-out", pytest.param("43-seconds", marks=pytest.mark.slow)])
-def test_the_postmortem_labels_faults_as_the_shift_did(name):
+def test_the_debrief_labels_faults_as_the_shift_did(name):
     level = find_level(name)
     run = run_level(level)
     during = {span.label for span in fault_spans(run.judged) if span.kind == "cut"}
-    after = {span.label for span in postmortem_view(run.result, level, None, None).faults}
+    after = {span.label for span in debrief_view(run.result, level, None, None).faults}
     assert during
     assert during <= after
 
 
 @pytest.mark.slow
-def test_the_postmortem_blames_the_side_that_the_map_marked():
+def test_the_debrief_blames_the_side_that_the_map_marked():
     level = find_level("sold-out")
     happened = summarize_run(level, run_level(level, strategy="crdt")).happened
     assert happened.index("EU") < happened.index("US")  # the side that is cut off comes first

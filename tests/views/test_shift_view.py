@@ -101,7 +101,7 @@ def test_group_bar_counts_each_answer_once() -> None:
     [("first-cut", "raft", "eu", 20, "refused"), ("two-rooms", "pb-async", "north", 50, "unanswered")],
     ids=["n3 is alone and says no", "n1 is down and says nothing"],
 )
-def test_failure_has_the_same_name_in_the_shift_and_the_postmortem(
+def test_failure_has_the_same_name_in_the_shift_and_the_debrief(
     level: str, offer: str, group: str, at: int, word: str
 ) -> None:
     views: list[ShiftView] = []

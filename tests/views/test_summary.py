@@ -1,4 +1,4 @@
-"""The postmortem's three-line summary. Its statements are checked against other runs of the same seed."""
+"""The debrief's three-line summary. Its statements are checked against other runs of the same seed."""
 
 from __future__ import annotations
 
@@ -26,22 +26,22 @@ from capgame.views.analysis.intervals import describe_interval
 from capgame.views.analysis.mechanism import explain_impact
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.analysis.root_cause import RootCause
-from capgame.views.postmortem.advice import advice_for_impact, advice_from_result, general_advice
-from capgame.views.postmortem.offer_advice import explain_unwinnable_offer
-from capgame.views.postmortem.summary import (
+from capgame.views.debrief.advice import advice_for_impact, advice_from_result, general_advice
+from capgame.views.debrief.offer_advice import explain_unwinnable_offer
+from capgame.views.debrief.summary import (
     _describe_prevented_harm,
     preliminary_summary,
     summarize_against_best,
     summarize_result,
     summarize_run,
 )
-from capgame.views.postmortem.view import PostmortemSummary
+from capgame.views.debrief.view import DebriefSummary
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
 
 @cache
-def summary_of(level: str, *moves: str, strategy: str = "") -> PostmortemSummary:
+def summary_of(level: str, *moves: str, strategy: str = "") -> DebriefSummary:
     return summarize_run(find_level(level), run_level(find_level(level), strategy=strategy, moves=moves))
 
 
@@ -260,9 +260,9 @@ def test_comparison_falls_back_to_the_better_budget_if_no_count_differs(half: st
 def test_three_star_comparison_needs_no_rerun(monkeypatch) -> None:
     level = find_level("two-rooms")
     result = run_level(level, moves=("45.5s promote n2", "46s route north n2")).result
-    monkeypatch.setattr("capgame.views.postmortem.summary.rerun_night", None)
+    monkeypatch.setattr("capgame.views.debrief.summary.rerun_night", None)
     monkeypatch.setattr("capgame.views.analysis.root_cause.rerun_night", None)
-    assert summarize_against_best(level, result) == PostmortemSummary("", "", tr("verdict.even-with-the-best"))
+    assert summarize_against_best(level, result) == DebriefSummary("", "", tr("verdict.even-with-the-best"))
 
 
 CARTS = """
@@ -319,7 +319,7 @@ def test_next_star_advice_is_already_in_the_preliminary_summary() -> None:
 def test_preliminary_and_full_summaries_share_one_rerun(monkeypatch) -> None:
     level, plays = small_level("raft", duration="3s"), []
     result = run_level(level).result
-    for module in ("postmortem.summary", "analysis.root_cause"):
+    for module in ("debrief.summary", "analysis.root_cause"):
         monkeypatch.setattr(
             f"capgame.views.{module}.rerun_night", lambda *args: plays.append(args) or rerun_night(*args)
         )

@@ -13,15 +13,15 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.render.charts.promise_chart import PromiseAxis
+from capgame.render.debrief.trade_off import draw_trade_off
 from capgame.render.glyphs import RenderMode
-from capgame.render.postmortem.trade_off import draw_trade_off
 from capgame.render.state import RenderState
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.knob import FailureMode
-from capgame.views.postmortem.advice import advice_from_result
-from capgame.views.postmortem.summary import summarize_result
-from capgame.views.postmortem.trade_off import PlaySource, RivalOffer, explain_trade_off, run_rival, trade_off_view
-from capgame.views.postmortem.view import postmortem_view
+from capgame.views.debrief.advice import advice_from_result
+from capgame.views.debrief.summary import summarize_result
+from capgame.views.debrief.trade_off import PlaySource, RivalOffer, explain_trade_off, run_rival, trade_off_view
+from capgame.views.debrief.view import debrief_view
 
 LEVEL = """
 capgame: 1
@@ -180,7 +180,7 @@ def test_rival_uses_the_same_seed_and_the_best_known_play(plays, played, moves):
 
 
 def view_of(level, result, unlocked=None):
-    report = postmortem_view(result, level, None, None, unlocked)
+    report = debrief_view(result, level, None, None, unlocked)
     return report, trade_off_view(level, result, report.offers)
 
 

@@ -8,7 +8,7 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.sim.cluster import Leadership
-from capgame.views.postmortem.summary import summarize_run
+from capgame.views.debrief.summary import summarize_run
 from capgame.workloads import WORKLOADS
 from tests.checkers.recording import Recording
 

@@ -11,7 +11,7 @@ from capgame.cli.output import print_json
 from capgame.cli.recordings import load_one_recording, verify_with_progress
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr_lazy
-from capgame.views.postmortem.diff import diff_results
+from capgame.views.debrief.diff import diff_results
 
 DIFF_FORMAT = "capgame-diff-1"
 DIFF_ARGUMENTS = (

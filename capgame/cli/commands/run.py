@@ -1,4 +1,4 @@
-"""`capgame run`: run a level without a screen, print its postmortem, and save its replay, history or trace.
+"""`capgame run`: run a level without a screen, print its debrief, and save its replay, history or trace.
 
 Scripts call it in loops, and a short level takes less time to play than to import. So each kind of output imports its
 modules only when it is asked for.
@@ -78,7 +78,7 @@ def run_headless(options: argparse.Namespace) -> int:
         edition = resolved.edition_document()
         print_json({**as_json(run.result), **({"edition": edition} if edition else {}), "wall_s": wall_s})
     else:
-        print(_postmortem_text(run))
+        print(_debrief_text(run))
         if options.save is not None:
             print_notice(tr("cli.saved", path=Path(options.save).absolute()))
     for at, node in sorted(abort for service in run.session.services for abort in service.cluster.aborts):
@@ -115,7 +115,7 @@ def _meets_expectations(request: RunRequest, until_us: int | None) -> bool:
     )
 
 
-def _postmortem_text(run: HeadlessRun) -> str:
+def _debrief_text(run: HeadlessRun) -> str:
     from capgame.report.text import text_report
 
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):

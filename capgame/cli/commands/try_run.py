@@ -12,7 +12,7 @@ from capgame.cli.recordings import load_one_recording, verify_with_progress
 from capgame.cli.terminal import has_terminal, open_game
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
-from capgame.views.postmortem.diff import diff_results
+from capgame.views.debrief.diff import diff_results
 
 TRY_ARGUMENTS = (
     CliArgument("FILE|CODE", tr_lazy("usage.a-recording"), repeatable=True),

@@ -60,7 +60,7 @@ CauseKey = tuple[str, ResponseStatus, str, AvailabilityBound]
 @wire("Cause", "cause group count first_us last_us ceiling sentence")
 @dataclass(frozen=True, slots=True)
 class RefusalCause:
-    """Unserved operations with one cause: a line of NOT ANSWERED in the postmortem. Times refer to first sends."""
+    """Unserved operations with one cause: a line of NOT ANSWERED in the debrief. Times refer to first sends."""
 
     cause: str  # the status and the untranslated error: "refused: no leader", "late", "unanswered"
     group: str

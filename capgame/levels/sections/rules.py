@@ -332,7 +332,7 @@ class Ending:
 @wire("Debrief", "aha ask sources endings frontier nouns")
 @dataclass(frozen=True, slots=True)
 class Debrief:
-    """The closing text of the postmortem: the general lesson (`aha`), a question (`ask`) and further reading."""
+    """The closing text of the debrief: the general lesson (`aha`), a question (`ask`) and further reading."""
 
     aha: Annotated[ProseField, FileKey("aha", tr_lazy("lesson.aha-key"))] = ""
     ask: Annotated[ProseField, FileKey("ask", tr_lazy("reference.a-question-to-take"))] = ""

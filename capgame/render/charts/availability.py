@@ -13,15 +13,15 @@ from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.indicators import allocate_cells
 from capgame.values.units import format_amount
-from capgame.views.postmortem.causes import BOUND_LABEL_IDS
-from capgame.views.postmortem.view import AvailabilitySegment
+from capgame.views.debrief.causes import BOUND_LABEL_IDS
+from capgame.views.debrief.view import AvailabilitySegment
 
 _PART_STYLES = {  # glyph, and message id of the long label
-    None: ("█", "postmortem.served"),
-    AvailabilityBound.MAJORITY: ("╱", "postmortem.majority-could"),
-    AvailabilityBound.ONE_HISTORY: ("▒", "postmortem.one-side-could"),
-    AvailabilityBound.ANY_REPLICA: ("░", "postmortem.any-copy-could"),
-    AvailabilityBound.NOBODY: ("·", "postmortem.nobody-could"),
+    None: ("█", "debrief.served"),
+    AvailabilityBound.MAJORITY: ("╱", "debrief.majority-could"),
+    AvailabilityBound.ONE_HISTORY: ("▒", "debrief.one-side-could"),
+    AvailabilityBound.ANY_REPLICA: ("░", "debrief.any-copy-could"),
+    AvailabilityBound.NOBODY: ("·", "debrief.nobody-could"),
 }
 
 

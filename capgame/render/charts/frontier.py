@@ -17,7 +17,7 @@ from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.palette import blend
 from capgame.render.text import clip, text_width
-from capgame.views.postmortem.view import FrontierPoint, FrontierPointKind
+from capgame.views.debrief.view import FrontierPoint, FrontierPointKind
 
 MAX_POINTS = 1000  # for an untouched budget
 PROMISE_POINTS = 500  # for a budget that is exactly spent

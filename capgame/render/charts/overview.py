@@ -29,15 +29,15 @@ from capgame.values.units import SECOND_US, format_clock
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView, fit_faults_in_one_lane
 
 if TYPE_CHECKING:
-    from capgame.views.postmortem.causes import CauseView
-    from capgame.views.postmortem.view import PostmortemView
+    from capgame.views.debrief.causes import CauseView
+    from capgame.views.debrief.view import DebriefView
 
 
 MIN_OVERVIEW_HEIGHT = 5  # heading, faults, one row of bars, axis, moves
 _MAX_BAR_HEIGHT = 5
 
 
-def draw_shift_overview(canvas: Canvas, rect: Rect, report: PostmortemView, selected: CauseView | None) -> None:
+def draw_shift_overview(canvas: Canvas, rect: Rect, report: DebriefView, selected: CauseView | None) -> None:
     """Draw the overview, or nothing if `rect` is too small. `selected` is a cause to underline on the axis."""
     if rect.height < MIN_OVERVIEW_HEIGHT or rect.width < 24 or not report.seconds:
         return
@@ -56,18 +56,18 @@ def draw_shift_overview(canvas: Canvas, rect: Rect, report: PostmortemView, sele
     _draw_move_labels(canvas, rect, axis_y, report)
 
 
-def overview_column(report: PostmortemView, width: int, at: int) -> int:
+def overview_column(report: DebriefView, width: int, at: int) -> int:
     return min(width - 1, TimeAxis(0, width, report.duration).column(at))
 
 
-def _seconds_in_column(report: PostmortemView, width: int, x: int) -> tuple[SecondView, ...]:
+def _seconds_in_column(report: DebriefView, width: int, x: int) -> tuple[SecondView, ...]:
     """Return the seconds that column `x` covers. On a wide canvas, neighbouring columns share a second."""
     seconds = len(report.seconds)
     first = x * seconds // width
     return report.seconds[first : max(first + 1, (x + 1) * seconds // width)]
 
 
-def _draw_fault_row(canvas: Canvas, rect: Rect, y: int, report: PostmortemView) -> None:
+def _draw_fault_row(canvas: Canvas, rect: Rect, y: int, report: DebriefView) -> None:
     canvas.put(rect.x, y, "·" * rect.width, canvas.palette.faint)
     report = replace(report, faults=tuple(fit_faults_in_one_lane(report.faults, report.duration)))
     faults = sorted(report.faults, key=lambda fault: (fault.begins, fault.ends or report.duration))  # longer on top
@@ -77,7 +77,7 @@ def _draw_fault_row(canvas: Canvas, rect: Rect, y: int, report: PostmortemView) 
 
 
 def _draw_fault_span(
-    canvas: Canvas, rect: Rect, y: int, report: PostmortemView, fault: FaultSpan, next_start: int
+    canvas: Canvas, rect: Rect, y: int, report: DebriefView, fault: FaultSpan, next_start: int
 ) -> None:  # fmt: skip
     """Draw one fault, with its label or short tag inside if that fits before the next fault."""
     palette = canvas.palette
@@ -90,7 +90,7 @@ def _draw_fault_span(
     canvas.put(rect.x + begin + 2, y, name, palette.text, palette.fault_band)
 
 
-def _draw_time_axis(canvas: Canvas, rect: Rect, y: int, report: PostmortemView, selected: CauseView | None) -> None:
+def _draw_time_axis(canvas: Canvas, rect: Rect, y: int, report: DebriefView, selected: CauseView | None) -> None:
     palette = canvas.palette
     canvas.put(rect.x, y, "─" * rect.width, palette.faint)
     if selected is not None:
@@ -104,7 +104,7 @@ def _draw_time_axis(canvas: Canvas, rect: Rect, y: int, report: PostmortemView, 
             canvas.put(rect.x + x, y, label, palette.muted)
 
 
-def _draw_move_labels(canvas: Canvas, rect: Rect, axis_y: int, report: PostmortemView) -> None:
+def _draw_move_labels(canvas: Canvas, rect: Rect, axis_y: int, report: DebriefView) -> None:
     """Mark each move on the axis and label it below. Labels that would overlap are joined."""
     palette = canvas.palette
     marks = [(overview_column(report, rect.width, move.at), move) for move in report.moves]

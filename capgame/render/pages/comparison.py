@@ -19,7 +19,7 @@ from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, pad, text_width, wrap
 from capgame.strategies import STRATEGIES
 from capgame.values.units import MILLISECOND_US, format_clock
-from capgame.views.postmortem.cap_labels import STRICT_MODELS
+from capgame.views.debrief.cap_labels import STRICT_MODELS
 
 MARKERS = PLAYER_MARKER + "123456789" + ascii_lowercase
 NAME_X = 4

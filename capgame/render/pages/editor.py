@@ -27,7 +27,7 @@ from capgame.render.map.layout import min_map_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap
 from capgame.values.units import format_clock
-from capgame.views.postmortem.view import AvailabilitySegment, availability_segments
+from capgame.views.debrief.view import AvailabilitySegment, availability_segments
 from capgame.views.shift.view import ShiftView
 
 MIN_MAP_HEIGHT, MAX_MAP_HEIGHT = 8, 20  # rows

@@ -181,7 +181,7 @@ class Majority(Strategy):
         return Ok(answer.value, self.name, answer.no)
 
     def sight_if_overwriting(self, write: Write, key: str, seen: Version, version: Version) -> None:
-        """Report, for postmortems, a read-modify-write update that did not start from the latest one."""
+        """Report, for debriefs, a read-modify-write update that did not start from the latest one."""
         versions = self.cluster.evidence.acknowledged
         latest = versions.get(key, ZERO_VERSION)
         if seen < latest and not self.sequential.blind(write.f):

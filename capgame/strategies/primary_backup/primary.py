@@ -67,7 +67,7 @@ class Primary(Role):
             await node.sleep(HEARTBEAT_US)
 
     def sight_missing_writes(self) -> None:
-        """Report, for postmortems, each write that a primary has acknowledged and that this log lacks."""
+        """Report, for debriefs, each write that a primary has acknowledged and that this log lacks."""
         node, acknowledged = self.node, self.node.cluster.evidence.acknowledged
         for (index, epoch), (write, by, at) in list(acknowledged.items()):
             if not self.log.entries.matches(index, epoch):

@@ -275,7 +275,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         )
 
     def warm_up(self) -> None:
-        """Load what the first screen did without, so that the first shift and its postmortem open quickly."""
+        """Load what the first screen did without, so that the first shift and its debrief open quickly."""
         self.analysis.warm()
         loop = asyncio.get_running_loop()
         loop.run_in_executor(None, self.campaign.preload)

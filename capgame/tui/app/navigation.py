@@ -237,7 +237,7 @@ class Navigator:
         """A link to what is on screen. It points to the game's start if others could not open that."""
         from capgame.records.links import ShareLink
         from capgame.tui.attack.screens import PuzzleScreen
-        from capgame.tui.postmortem.screen import PostmortemScreen
+        from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.shift.screen import ShiftScreen
         from capgame.tui.week.screens import DayScreen, NightScreen
 
@@ -251,7 +251,7 @@ class Navigator:
             return ShareLink(puzzle=level.id) if self._is_linkable(level) else ShareLink()
         if type(screen) is ShiftScreen:
             seed = screen.config.seed
-        elif screen is self._briefing or isinstance(screen, PostmortemScreen):
+        elif screen is self._briefing or isinstance(screen, DebriefScreen):
             seed = campaign.current_night
         else:
             return ShareLink()
@@ -304,8 +304,8 @@ class Navigator:
 
     async def resume_run(self, message: ResumeRun) -> None:
         """Start a shift from a moment of an earlier run, with that run's night and plan."""
+        from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.engine.attempt import ResumePoint
-        from capgame.tui.postmortem.screen import PostmortemScreen
         from capgame.tui.shift.screen import ShiftScreen
 
         if message.borrowed and self.has_unsaved_shift:
@@ -327,7 +327,7 @@ class Navigator:
         def restore_earlier_run(_: None) -> None:
             """Go back to the earlier run because the player made no move after all."""
             rewind.restore(points)
-            if isinstance(previous_screen, PostmortemScreen):
+            if isinstance(previous_screen, DebriefScreen):
                 previous_screen.action_look_back(moment)
 
         if tentative:
@@ -387,11 +387,11 @@ class Navigator:
         return self._player_campaign
 
     async def go_home(self) -> None:
-        """Open the home screen. After a postmortem or an ending, select the level to continue with."""
+        """Open the home screen. After a debrief or an ending, select the level to continue with."""
+        from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.home.ending_screen import EndingScreen
-        from capgame.tui.postmortem.screen import PostmortemScreen
 
-        is_finished = isinstance(self._app.screen, PostmortemScreen | EndingScreen)
+        is_finished = isinstance(self._app.screen, DebriefScreen | EndingScreen)
         if is_finished and self.home_screen is None and self.campaign is self._player_campaign:
             self.campaign.select_where_left_off(self.campaign.level.campaign)
         await self._open_home()
@@ -421,9 +421,9 @@ class Navigator:
             self._app.install_screen(message.editor, "desk")
 
     async def shift_over(self, message: ShiftOver, *, offers_servers: bool) -> None:
-        from capgame.tui.postmortem.analysis import PostmortemAnalysis
-        from capgame.tui.postmortem.screen import PostmortemScreen
-        from capgame.views.postmortem.view import WinScore
+        from capgame.tui.debrief.analysis import DebriefAnalysis
+        from capgame.tui.debrief.screen import DebriefScreen
+        from capgame.views.debrief.view import WinScore
 
         campaign, result = self.campaign, message.result
         previous_best = campaign.progress.best(campaign.key)
@@ -435,7 +435,7 @@ class Navigator:
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             self._show_save_warning()
         next_level = campaign.next_level()
-        analysis = PostmortemAnalysis(
+        analysis = DebriefAnalysis(
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier,
@@ -447,7 +447,7 @@ class Navigator:
 
             backend = suggest_backend(campaign.level, result)
         await self._switch_to(
-            PostmortemScreen(
+            DebriefScreen(
                 analysis, next_level=next_level_key, played=message.played, backend=backend, ends_act=campaign.ends_act
             )
         )

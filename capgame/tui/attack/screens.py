@@ -314,15 +314,15 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
 
 async def show_violation(screen: PuzzleScreen, kind: str) -> None:
     """Open the sequence diagram for the first wrong answer of this kind."""
-    from capgame.tui.postmortem.analysis import PostmortemAnalysis
-    from capgame.tui.postmortem.detail_screens import SequenceScreen
+    from capgame.tui.debrief.analysis import DebriefAnalysis
+    from capgame.tui.debrief.detail_screens import SequenceScreen
 
     worker, attempt = screen.game.analysis, screen.attempt
     night = await run_on_script(worker, run_as_level, attempt.puzzle, attempt.script)
     if night is None or screen.app.screen is not screen:
         return
     level, result = night
-    analysis = PostmortemAnalysis(worker, level, result, best=None, unlocked=[result.offer], watched=True)
+    analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=[result.offer], watched=True)
     causes = analysis.report.causes
     index = next((index for index, cause in enumerate(causes) if cause.kind == kind), None)
     if index is not None:

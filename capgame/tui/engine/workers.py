@@ -1,4 +1,4 @@
-"""The app's two worker processes: the keeper of a run's moments, and the postmortem analysis.
+"""The app's two worker processes: the keeper of a run's moments, and the debrief analysis.
 
 They are processes because trio occupies the main thread, and simulating in another thread would slow the frames. If one
 is unavailable, the game carries on with less information.
@@ -27,9 +27,9 @@ if TYPE_CHECKING:
     from capgame.game.frontier import Frontier
     from capgame.rewind.keeper import KeeperRequest
     from capgame.rewind.past import RewindableRun
-    from capgame.views.postmortem.comparison import ComparisonView
-    from capgame.views.postmortem.trade_off import TradeOffExplanation, TradeOffPoint
-    from capgame.views.postmortem.view import PostmortemSummary
+    from capgame.views.debrief.comparison import ComparisonView
+    from capgame.views.debrief.trade_off import TradeOffExplanation, TradeOffPoint
+    from capgame.views.debrief.view import DebriefSummary
     from capgame.views.sequence.view import CauseDiagrams
 
 
@@ -114,31 +114,31 @@ class AnalysisWorker:
 
     async def explanation(self, level: Level, result: RunResult) -> TradeOffExplanation | None:
         """Return one customer's experience of the run, as an illustration of the CAP theorem."""
-        from capgame.views.postmortem.trade_off import explain_trade_off
+        from capgame.views.debrief.trade_off import explain_trade_off
 
         return await self.run_on_level(explain_trade_off, level, result)
 
     async def rival(self, level: Level, product: str, offer: str, seed: str) -> TradeOffPoint | None:
         """Run an offer on this seed with the level's best play for it."""
-        from capgame.views.postmortem.trade_off import run_rival
+        from capgame.views.debrief.trade_off import run_rival
 
         return await self.run_on_level(run_rival, level, product, offer, seed)
 
-    async def comparison_summary(self, level: Level, result: RunResult) -> PostmortemSummary | None:
+    async def comparison_summary(self, level: Level, result: RunResult) -> DebriefSummary | None:
         """Return an early summary of a three-star run, after replaying only the best known play."""
-        from capgame.views.postmortem.summary import summarize_against_best
+        from capgame.views.debrief.summary import summarize_against_best
 
         return await self.run_on_level(summarize_against_best, level, result)
 
-    async def partial_summary(self, level: Level, result: RunResult) -> PostmortemSummary | None:
+    async def partial_summary(self, level: Level, result: RunResult) -> DebriefSummary | None:
         """Return the part of the summary that takes one or two extra runs; all of it may take seven."""
-        from capgame.views.postmortem.summary import preliminary_summary
+        from capgame.views.debrief.summary import preliminary_summary
 
         return await self.run_on_level(preliminary_summary, level, result)
 
-    async def summary(self, level: Level, result: RunResult) -> PostmortemSummary | None:
-        """Return the three summary lines of the run's postmortem."""
-        from capgame.views.postmortem.summary import summarize_result
+    async def summary(self, level: Level, result: RunResult) -> DebriefSummary | None:
+        """Return the three summary lines of the run's debrief."""
+        from capgame.views.debrief.summary import summarize_result
 
         return await self.run_on_level(summarize_result, level, result)
 
@@ -153,7 +153,7 @@ class AnalysisWorker:
     ) -> ComparisonView | None:
         """Play `old` to its end and compare it with `result`."""
         from capgame.game.headless import RunChoices
-        from capgame.views.postmortem.comparison import compare_with_rerun
+        from capgame.views.debrief.comparison import compare_with_rerun
 
         knob_values, moves = old.config.knob_texts, tuple(replace(move, at=at).line for at, move in old.moves)
         knobs = tuple((knob, knob_values[knob]) for knob in level.plan_knobs if knob in knob_values)
@@ -163,7 +163,7 @@ class AnalysisWorker:
 
     def warm(self) -> None:
         """Start the process and let it import its modules, so that the first job is answered quickly."""
-        from capgame.views.postmortem.summary import warm_up
+        from capgame.views.debrief.summary import warm_up
 
         with suppress(RuntimeError, OSError):  # the game works without this process
             self._process.submit(warm_up)

@@ -1,6 +1,6 @@
 """The look-back screen: any earlier moment of a run as it appeared on screen, from which the player can resume.
 
-It covers a shift, postmortem or replay. Views come from the keeper process more slowly than keys can be pressed, so
+It covers a shift, debrief or replay. Views come from the keeper process more slowly than keys can be pressed, so
 only the most recently requested moment is fetched.
 """
 

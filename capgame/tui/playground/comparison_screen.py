@@ -58,7 +58,7 @@ class ComparisonActions:
     """What the page can ask of its playground. It closes before the last three."""
 
     set_pins: Callable[[tuple[StrategySetting, ...]], None]
-    explain: Callable[[], None] | None  # opens the postmortem; None until the night is over
+    explain: Callable[[], None] | None  # opens the debrief; None until the night is over
     switch_to: Callable[[StrategySetting], object]
     change_model: Callable[[], object]
     add_partition: Callable[[], object]

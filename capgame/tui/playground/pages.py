@@ -11,11 +11,11 @@ from capgame.playground.export import export_level_text
 from capgame.playground.state import (
     PlaygroundState,
 )
-from capgame.tui.postmortem.analysis import PostmortemAnalysis
-from capgame.tui.postmortem.screen import PostmortemScreen
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
-from capgame.views.postmortem.view import WinScore
+from capgame.views.debrief.view import WinScore
 
 
 def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> ScrollingPageScreen:
@@ -27,8 +27,8 @@ def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> Sc
     return survivors_screen(game, puzzle_forbidding_all(level), level.faults)
 
 
-def playground_postmortem(game: GameContext, stage: PlaygroundState, result: RunResult) -> PostmortemScreen:
-    """Return the postmortem of a playground night.
+def playground_debrief(game: GameContext, stage: PlaygroundState, result: RunResult) -> DebriefScreen:
+    """Return the debrief of a playground night.
 
     The analysis uses the level as it would be saved, because that allows the moves made. A night without moves is
     described as unattended, and no result counts as a record.
@@ -36,5 +36,5 @@ def playground_postmortem(game: GameContext, stage: PlaygroundState, result: Run
     built = stage.level
     level = load_text(export_level_text(stage, built.id, built.title, built.story, built.teaches), UNNAMED_LEVEL_ID)
     score, unattended = WinScore(result.stars, result.score), not result.moves_done
-    analysis = PostmortemAnalysis(game.analysis, level, result, best=score, unlocked=[result.offer], watched=unattended)
-    return PostmortemScreen(analysis, in_playground=True)
+    analysis = DebriefAnalysis(game.analysis, level, result, best=score, unlocked=[result.offer], watched=unattended)
+    return DebriefScreen(analysis, in_playground=True)

@@ -47,7 +47,7 @@ from capgame.tui.playground.form import FormDefinition, FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.level_files import edit_file, play_file
 from capgame.tui.playground.menus import model_menu
-from capgame.tui.playground.pages import playground_postmortem, playground_survivors_screen
+from capgame.tui.playground.pages import playground_debrief, playground_survivors_screen
 from capgame.tui.playground.replaying import prepare_rewind
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestSelection
@@ -214,7 +214,7 @@ class Workshop:
 
         def explain() -> None:
             assert result is not None
-            screen.app.push_screen(playground_postmortem(screen.game, self._accepted_stage, result))
+            screen.app.push_screen(playground_debrief(screen.game, self._accepted_stage, result))
 
         async def add_partition() -> None:
             if change := toggle_partition(screen.config.topology, ()):

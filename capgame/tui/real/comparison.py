@@ -19,7 +19,7 @@ from capgame.render.text import clip, text_width, wrap_document
 from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_headless
 from capgame.values.units import SECOND_US
-from capgame.views.postmortem.view import PostmortemView
+from capgame.views.debrief.view import DebriefView
 from capgame.views.wording.anomalies import anomaly_name
 
 COLUMN_WIDTH = 18
@@ -32,7 +32,7 @@ class RunColumn:
     """One run of the comparison. Without a `report`, `placeholder` says why it has no figures."""
 
     name: str
-    report: PostmortemView | None = None
+    report: DebriefView | None = None
     placeholder: str = ""
 
 

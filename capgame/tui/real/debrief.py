@@ -21,8 +21,8 @@ from capgame.tui.real.logs import LOG_KEY, LogScreen
 from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.scrolling_page import ScrollScreen
 from capgame.values.units import format_clock
-from capgame.views.postmortem.lesson import lesson_view
-from capgame.views.postmortem.view import postmortem_view
+from capgame.views.debrief.lesson import lesson_view
+from capgame.views.debrief.view import debrief_view
 
 HINTS_BY_ACTION = {
     "again": ("↵", tr_lazy("keys.again")),
@@ -33,7 +33,7 @@ HINTS_BY_ACTION = {
 }
 
 
-class DebriefScreen(ScrollScreen):
+class RealDebriefScreen(ScrollScreen):
     """Compares an ended run with its simulation, or says why it has no result. Nothing is recorded."""
 
     BINDINGS = [
@@ -83,7 +83,7 @@ class DebriefScreen(ScrollScreen):
         if result is None or session is None or stopped_us is None:
             return RunColumn(name, placeholder=placeholder)
         result = mark_if_unfinished(result, stopped_us, session.duration)
-        return RunColumn(name, postmortem_view(result, session.simulated_config.level, None, None))
+        return RunColumn(name, debrief_view(result, session.simulated_config.level, None, None))
 
     async def _simulate(self, until_us: int) -> None:
         session = self._run.session

@@ -14,7 +14,7 @@ from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.render.shift.headline import suggestions_fit
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.keys import KeyHints
-from capgame.tui.real.debrief import DebriefScreen
+from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.logs import LOG_KEY, LogScreen
 from capgame.tui.real.run import ServerRun, WallClock
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
@@ -69,7 +69,7 @@ class RealShiftScreen(ShiftScreen):
         run = self.server_run
         if run.ended:
             self.game.clock.stop(self)
-            self.app.switch_screen(DebriefScreen(run, self._again))
+            self.app.switch_screen(RealDebriefScreen(run, self._again))
         elif self._state.settling:
             run.finish()
             self.renderer.frame(real_us, was_running=True, due=False)

@@ -13,7 +13,7 @@ from capgame.render.canvas import Canvas
 from capgame.render.screen import draw_page
 from capgame.tui.messages import GoHome
 from capgame.tui.preferences.keys import HOME_KEY
-from capgame.tui.real.debrief import DebriefScreen
+from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
 
@@ -55,7 +55,7 @@ class StartingScreen(PageScreen, inherit_bindings=False):
         if run is None or not run.ready.is_set() or not self.is_active:
             return
         self._run = None
-        open_screen = DebriefScreen if run.ended else self._open_shift
+        open_screen = RealDebriefScreen if run.ended else self._open_shift
         self.app.switch_screen(open_screen(run, self._start_again))
 
     def _start_again(self) -> Screen[None]:

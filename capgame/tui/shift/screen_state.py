@@ -17,7 +17,7 @@ class ShiftScreenState:
     coach: bool = False  # the opening headline explains the first keys to a new player
     offers_help: bool = False  # alerts offer moves and the footer offers hints; not in the playground or a week
     new_details: frozenset[str] = frozenset()  # those of the full screen that the player has not met
-    lesson: str = ""  # from the previous attempt's postmortem
+    lesson: str = ""  # from the previous attempt's debrief
     script: tuple[PlannedFault, ...] | None = None  # the timeline's faults; set only in the playground
     actions: KeyHints = ()  # the playground's common actions
     tip: str = ""  # what a click would do where the pointer is

@@ -29,7 +29,7 @@ class Platform:
     desktop: bool = True  # this machine's files, shell, editor and clipboard are the player's
     verify_timeout_s: float = 20  # for a pasted code; a shipped level takes under a second
     site: str = ""  # base URL for share links
-    offers_servers: bool = False  # a postmortem may offer to play on an installed database server
+    offers_servers: bool = False  # a debrief may offer to play on an installed database server
     download: Callable[[str, str], None] | None = None  # in a browser: gives the player a file, by its name and text
 
 

@@ -71,7 +71,7 @@ GAME_HELP = (
     ("i", tr_lazy("keyhelp.hint")),
     ("w", tr_lazy("keyhelp.watch")),
     ("y", tr_lazy("keyhelp.share-best")),
-    ("", tr_lazy("keyhelp.postmortem")),
+    ("", tr_lazy("keyhelp.debrief")),
     ("a", tr_lazy("keyhelp.retry")),
     ("s", tr_lazy("keyhelp.retry-same")),
     ("p", tr_lazy("tradeoff.choose-again")),

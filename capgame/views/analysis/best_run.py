@@ -92,7 +92,7 @@ def rival_score(level: Level, rival: RunResult) -> RivalScore:
 
 
 def precompute_best_run(level: Level, seed: str) -> None:
-    """Fill the cache while the shift is being played, so that the postmortem need not wait for this run."""
+    """Fill the cache while the shift is being played, so that the debrief need not wait for this run."""
     best_known_run(level, seed)
 
 

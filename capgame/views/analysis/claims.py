@@ -1,4 +1,4 @@
-"""What a postmortem's counts, praise, blame and advice assert, as data that a test can check by replaying the night.
+"""What a debrief's counts, praise, blame and advice assert, as data that a test can check by replaying the night.
 
 A replay has the run's level, seed, offer, knobs and moves, and stops where the run stopped, except for what the claim
 changes. One run *goes better* than another if it wins where the other does not, breaks fewer contracts, scores more,

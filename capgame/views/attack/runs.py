@@ -96,7 +96,7 @@ def run_undefended(puzzle: Puzzle, script: FaultScript) -> tuple[Level, RunResul
 
 
 def run_as_level(puzzle: Puzzle, script: FaultScript) -> tuple[Level, RunResult]:
-    """Convert the puzzle and script to an ordinary level and run all of it, so that it can have a postmortem."""
+    """Convert the puzzle and script to an ordinary level and run all of it, so that it can have a debrief."""
     level = load_text(script_to_level_text(puzzle, script), puzzle.level.path)
     return level, run_level(level).result
 

@@ -21,7 +21,7 @@ from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.selection import LIMIT_KINDS, Case, CaseFinder
 from capgame.views.case.view import CaseOption, CaseSource, CaseStep
-from capgame.views.postmortem.trade_off import play_rival
+from capgame.views.debrief.trade_off import play_rival
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 
 

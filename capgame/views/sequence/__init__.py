@@ -1,4 +1,4 @@
-"""Sequence diagrams that show how each postmortem cause came about.
+"""Sequence diagrams that show how each debrief cause came about.
 
 - `view`: the diagram's view models.
 - `tracing`: records the messages and replica contents for chosen operations during a rerun.

@@ -1,4 +1,4 @@
-"""Explains each postmortem cause through one example operation, with a sentence per step.
+"""Explains each debrief cause through one example operation, with a sentence per step.
 
 A wrong answer is shown with the operations that prove it. A lost write is shown with the stale read that it caused, if
 any, and with the moment at which its last copy disappeared. An unserved request is followed until such requests are

@@ -1,7 +1,7 @@
 """Describes wrong answers by their effect on a customer, in the workload's own terms.
 
 These sentences are used by the pager and the headline. The checker's sentence, with the proof, appears in the
-postmortem. Each workload declares its nouns in a `WorkloadVocabulary`.
+debrief. Each workload declares its nouns in a `WorkloadVocabulary`.
 """
 
 from __future__ import annotations
@@ -98,7 +98,7 @@ class AnomalyMessages(NamedTuple):
 
     incident: str  # one customer's experience; takes {group}, {where} (the key) and {amount}
     ongoing: str  # for the headline while it is happening; empty for merely stale answers
-    outcome: str  # for the postmortem; takes {count} and {what}; kinds that share it form one family
+    outcome: str  # for the debrief; takes {count} and {what}; kinds that share it form one family
     forecast: str  # what would happen if the run ended now
 
 

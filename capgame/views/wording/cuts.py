@@ -1,4 +1,4 @@
-"""Chooses which side of a cut counts as cut off, so that the map, the timelines and the postmortem agree."""
+"""Chooses which side of a cut counts as cut off, so that the map, the timelines and the debrief agree."""
 
 from __future__ import annotations
 

@@ -44,7 +44,7 @@ BROWSER_VARIABLES = {"TERM": "xterm-256color", "COLORTERM": "truecolor"}
 def run_game(connection: socket, request: GameRequest, keeper: Connection, worker: Connection) -> None:
     """Run the game until the player quits, the browser disconnects or the server exits.
 
-    `keeper` connects to the process that holds the rewind snapshots, `worker` to the one that runs the postmortem's
+    `keeper` connects to the process that holds the rewind snapshots, `worker` to the one that runs the debrief's
     simulations.
     """
     if hasattr(os, "setsid"):

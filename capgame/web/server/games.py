@@ -142,7 +142,7 @@ PAUSING_SIZE = {"width": 20, "height": 8}  # too small to play in, which pauses 
 # and bracketed paste.
 TERMINAL_SETUP = b"\x1b[?1049h\x1b[?1000h\x1b[?1003h\x1b[?1006h\x1b[?25l\x1b[?2004h"
 OUTPUT_CHUNK_BYTES = 1 << 16
-TYPICAL_GAME_MB = 100  # about 60 during a shift, 150 after its postmortem
+TYPICAL_GAME_MB = 100  # about 60 during a shift, 150 after its debrief
 
 GameStreams: TypeAlias = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 

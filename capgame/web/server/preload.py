@@ -11,11 +11,11 @@ PRELOADED_MODULES = (
     "capgame.game.results.builder",
     "capgame.game.headless",
     "capgame.rewind.keeper",
-    "capgame.views.postmortem.summary",
+    "capgame.views.debrief.summary",
     "capgame.tui.briefing.screen",
     "capgame.tui.home.screen",
     "capgame.tui.lookback.screen",
-    "capgame.tui.postmortem.screen",
+    "capgame.tui.debrief.screen",
     "capgame.tui.shift.screen",
     "capgame.web.server.game_process",
 )

@@ -1,0 +1,86 @@
+"""Plays the cases of a debrief, one step for each key press. They are built only once this screen opens."""
+
+from __future__ import annotations
+
+from textual.binding import Binding
+
+from capgame.i18n import tr, tr_lazy
+from capgame.render.canvas import Canvas
+from capgame.render.debrief.case import CasePage, draw_case, draw_case_notice
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
+from capgame.tui.widgets.animated_screen import AnimatedScreen
+from capgame.tui.widgets.page_screen import ScreenSize
+from capgame.views.case.view import CaseOption, CaseStep
+
+
+class CaseScreen(AnimatedScreen, inherit_bindings=False):
+    BINDINGS = [
+        Binding("enter,space,right", "next", tr_lazy("tutorial.key-next"), id="case.next"),
+        Binding("left,backspace", "back", tr_lazy("tutorial.key-back"), id="case.back"),
+        Binding("o,tab", "other", tr_lazy("case.key-other"), id="case.other"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="case.help"),
+        Binding("escape,q", "dismiss", tr_lazy("keys.back"), id="case.close"),
+    ]
+
+    def __init__(self, analysis: DebriefAnalysis) -> None:
+        super().__init__()
+        self._analysis = analysis
+        self._options: tuple[CaseOption, ...] = ()
+        self._option_index = 0
+        self.steps: tuple[CaseStep, ...] = ()
+        self.index = 0
+        self._notice = "case.loading"  # the id of the message that is shown while there are no steps
+
+    def on_mount(self) -> None:
+        self._load()
+
+    def retranslate(self) -> None:
+        self._load()
+
+    def _load(self) -> None:
+        async def fetch() -> None:
+            options = await self._analysis.case_options()
+            self._options = options or ()
+            if options:
+                self.steps = await self._analysis.case_steps(options[self._option_index].source) or ()
+            self._notice = "case.none" if options == () else "case.failed"
+            self.repaint()
+
+        self.steps, self._notice = (), "case.loading"
+        self.show_end()
+        self.run_worker(fetch(), exclusive=True, exit_on_error=False)
+
+    def paint(self, size: ScreenSize) -> Canvas:
+        if not self.steps:
+            return draw_case_notice(size, tr(self._notice), self.render_state((BACK_KEY,)))
+        step = self.steps[self.index]
+        actions = () if self.is_playing else self._actions()
+        page = CasePage(step, self.frame_of(step.animation), self.index + 1, len(self.steps), actions)
+        back = (("←", tr("tutorial.key-back")),) if self.index else ()
+        other = (("o", tr("case.key-other")),) if len(self._options) > 1 else ()
+        return draw_case(size, page, self.render_state((BACK_KEY, *back, *other, HELP_KEY)))
+
+    def _actions(self) -> KeyHints:
+        if self.index + 1 < len(self.steps):
+            return (("↵", self.steps[self.index + 1].action or tr("tutorial.do-next")),)
+        following = self._options[self._option_index + 1 : self._option_index + 2]
+        return (("↵", tr("case.do-close")), *(("o", option.title) for option in following))
+
+    def action_next(self) -> None:
+        if self.is_playing:
+            self.show_end()
+        elif self.index + 1 < len(self.steps):
+            self.index += 1
+            self.play(self.steps[self.index].animation)
+        elif self._notice != "case.loading":
+            self.dismiss()
+
+    def action_back(self) -> None:
+        self.index = max(0, self.index - 1)
+        self.show_end()
+
+    def action_other(self) -> None:
+        if len(self._options) > 1:
+            self._option_index, self.index = (self._option_index + 1) % len(self._options), 0
+            self._load()

@@ -1,0 +1,392 @@
+"""The debrief's view models, built from the result document so that a replay shows the same.
+
+Every number is in the result or is a sum, difference or share of numbers in it. The level adds the title, star
+thresholds, faults and lesson. Shares are in ppm, and times in microseconds from the start of the shift.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from enum import Enum
+from typing import NamedTuple
+
+from capgame.game.config import build_topology
+from capgame.game.frontier import Frontier
+from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, worst_product_index
+from capgame.game.scoring.bounds import AvailabilityBound
+from capgame.game.scoring.refusals import ResponseStatus
+from capgame.i18n import punctuate, tr, tr_prose, tr_term
+from capgame.levels.campaign import position_label
+from capgame.levels.level import Level
+from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
+from capgame.moves import MoveKind
+from capgame.nemesis.descriptions import fault_tag
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.partitions.parser import parse_machines
+from capgame.values.units import WHOLE_PPM
+from capgame.views.analysis.claims import claims_of
+from capgame.views.briefing.cards import display_order, find_matching_offer
+from capgame.views.claims import Claim
+from capgame.views.debrief.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
+from capgame.views.debrief.ending import describe_ending, displayed_uptime_budget, format_score
+from capgame.views.debrief.lesson import LessonView, lesson_view
+from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
+from capgame.views.wording.cuts import FaultStart, timeline_labels
+
+
+@dataclass(frozen=True, slots=True)
+class OfferView:
+    """An offer that the player can retry with by pressing `key`."""
+
+    key: str  # "1"
+    name: str  # with several products, the name of the weakest product's offer
+    chosen: bool
+    newly_unlocked: bool = False
+    offer: str = ""  # the level's offer; with several products, the other products keep their offers
+
+
+def weakest_product(result: RunResult) -> str:
+    """Return the product that a result is about; empty if the level has only one."""
+    return result.products[worst_product_index(result.products)].name if result.products else ""
+
+
+def offer_views(
+    level: Level, result: RunResult, unlocked: Collection[str] | None = None, *, fresh: bool = False
+) -> tuple[OfferView, ...]:
+    """Return the played offer and those that are unlocked (None: all), in the chooser's order. `fresh` marks those
+    that a first win has just unlocked."""
+    if level.products and not result.products:  # a result that was stored without its per-product lists
+        return ()
+    product = weakest_product(result)
+    picks = {entry.name: entry.offer for entry in result.products}
+    offers = next((entry.offers for entry in level.products if entry.name == product), level.offers)
+    views: list[OfferView] = []
+    for offer in display_order(offers):
+        name = find_matching_offer(level, {**picks, product: offer.name}).name
+        chosen = name == result.offer
+        if unlocked is None or name in unlocked or chosen:
+            views.append(
+                OfferView(str(len(views) + 1), offer.name, chosen, fresh and offer.unlock == "first-win", name)
+            )
+    return tuple(views)
+
+
+MIN_LEFT_PPM = -999_000_000  # the lowest value that fits a bar's label
+
+
+@dataclass(frozen=True, slots=True)
+class FinalBudgetView:
+    name: str  # "UPTIME", "TRUTH"
+    value_ppm: int
+    slo_ppm: int
+    left_ppm: int  # share of the budget left; negative if overspent
+    points: int
+    kept: bool  # the budget was not overspent
+    spent: float  # in units of one served operation
+    budget: float
+
+
+@dataclass(frozen=True, slots=True)
+class AvailabilitySegment:
+    """One segment of the bar of all requests: those served, or those that `bound` could have served."""
+
+    bound: AvailabilityBound | None  # None for the served requests
+    share_ppm: int
+    end_ppm: int  # cumulative share at the segment's right end
+
+
+class FrontierPointKind(Enum):
+    """Whose run a point on the frontier chart represents."""
+
+    ALONE = "alone"  # an offer run with no moves
+    EARLIER = "earlier"
+    YOU = "you"
+
+
+@dataclass(frozen=True, slots=True)
+class FrontierPoint:
+    name: str
+    uptime: int
+    truth: int  # correctness
+    kind: FrontierPointKind
+
+
+class WinScore(NamedTuple):
+    """Orders wins by stars, then score. Stars come first because the third star's threshold varies by cause."""
+
+    stars: int
+    score: int
+
+
+@dataclass(frozen=True, slots=True)
+class DebriefView:
+    title: str
+    level_number: str  # "1·1"
+    offer: str
+    seed: str
+    outcome: str  # "won", "lost", "pending"
+    score: int
+    stars: int
+    stars_at: tuple[int, int]
+    best: WinScore | None  # the player's best before this run
+    watched: bool  # a demonstration run without a player, which never counts as a best run
+    left_at: int | None  # when the player abandoned the run; the view shows how it would have ended
+    lead: str  # how the run ended, in a few words
+    sentence: str  # why it ended that way
+    uptime: FinalBudgetView
+    truth: FinalBudgetView  # correctness
+    offered: int
+    counts: tuple[tuple[ResponseStatus, int], ...]  # these add up to `offered`
+    contracts: tuple[tuple[str, bool], ...]  # ("no lost writes", kept)
+    availability_bar: tuple[AvailabilitySegment, ...]
+    ceilings: tuple[tuple[str, int], ...]  # the share that each bound could serve: ("a majority", 982_000)
+    wrong: tuple[CauseView, ...]
+    unanswered: tuple[CauseView, ...]
+    frontier: tuple[FrontierPoint, ...]
+    frontier_note: str
+    lesson: LessonView
+    duration: int
+    seconds: tuple[SecondView, ...]
+    faults: tuple[FaultSpan, ...]
+    moves: tuple[MoveMark, ...]  # completed moves only
+    offers: tuple[OfferView, ...]
+    hints: tuple[str, ...]
+    summary: DebriefSummary | None  # None while it is being computed
+    # (name, description) of each achievement that this run earned for the first time.
+    achievements: tuple[tuple[str, str], ...] = ()
+    cause: str = ""  # tonight's hidden cause, in a level with several
+    other_causes: int = 0
+    rewound: bool = False  # the player rewound, so the stars are drawn hollow
+
+    @property
+    def causes(self) -> tuple[CauseView, ...]:
+        """Both cause lists, in the order in which the selection moves through them."""
+        return self.wrong + self.unanswered
+
+    @property
+    def worst_cause_index(self) -> int:
+        """The index of the cause that the summary is about, or else of the one that cost most points."""
+        causes = self.causes
+        summary = self.summary
+        if summary is not None and summary.kind:
+            matching = [
+                index
+                for index, cause in enumerate(causes)
+                if (cause.is_wrong_answer, cause.kind) == (summary.is_wrong_answer, summary.kind)
+            ]
+            if matching:
+                return max(matching, key=lambda index: causes[index].count)
+        return max(range(len(causes)), key=lambda index: causes[index].points, default=0)
+
+    @property
+    def is_finished(self) -> bool:
+        """Whether the shift was played to its end. Otherwise it has no stars and is not compared with other runs."""
+        return self.outcome != "pending"
+
+    @property
+    def new_best(self) -> bool:
+        better = self.best is None or WinScore(self.stars, self.score) > self.best
+        return self.outcome == "won" and not self.watched and better
+
+
+def debrief_view(
+    result: RunResult, level: Level, frontier: Frontier | None, best: WinScore | None,
+    unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
+    lines: DebriefSummary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
+) -> DebriefView:  # fmt: skip
+    """Build the view of a result. `best` is the best earlier win; `unlocked` names the offers to list (None: all)."""
+    if varies_by_night(level):
+        level = draw_night(level, result.seed)
+    end = describe_ending(result)
+    first_win = result.won and best is None and not watched
+    offers = offer_views(level, result, unlocked, fresh=first_win)
+    return DebriefView(
+        title=tr_prose(level.title),
+        level_number=position_label(level),
+        offer=result.offer,
+        seed=result.seed,
+        outcome=result.outcome,
+        score=result.score,
+        stars=result.stars,
+        stars_at=level.stars_at,
+        best=best,
+        watched=watched,
+        left_at=result.stopped_us if left else None,
+        lead=end.lead,
+        sentence=end.sentence,
+        uptime=_final_budget_view(tr("common.uptime"), result.uptime),
+        truth=_final_budget_view(tr("common.truth"), result.truth),
+        offered=result.uptime.offered,
+        counts=tuple((status, getattr(result.uptime, status.name.lower())) for status in ResponseStatus),
+        contracts=tuple((tr_term(name.replace("-", " ")), state == "kept") for name, state in result.contracts.items()),
+        availability_bar=availability_segments(result),
+        ceilings=_availability_bounds(result.uptime),
+        wrong=wrong_answer_causes(result),
+        unanswered=unserved_causes(result),
+        frontier=_frontier_points(
+            result,
+            frontier,
+            [offer.offer for offer in offers],
+            tr("debrief.watched") if watched else tr("debrief.you"),
+        ),
+        frontier_note=_frontier_note(result, frontier),
+        lesson=lesson_view(level, result, lines.luck if lines else ""),
+        duration=level.duration_us,
+        seconds=tuple(_second_view(row) for row in result.timeline),
+        faults=_fault_spans(level, result),
+        moves=tuple(MoveMark(move.at_us, move.text, True) for move in result.moves_done),
+        offers=offers,
+        hints=tuple(map(tr_prose, level.hints)),
+        summary=lines,
+        achievements=deeds,
+        cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
+        other_causes=max(0, len(level.causes) - 1),
+        rewound=went_back,
+    )
+
+
+def _final_budget_view(name: str, promise: SloResult) -> FinalBudgetView:
+    return FinalBudgetView(
+        name, _to_ppm(promise.value), _to_ppm(promise.slo), _left_ppm(promise), promise.points, not promise.overspent,
+        promise.spent, displayed_uptime_budget(promise) if isinstance(promise, UptimeResult) else promise.budget,
+    )  # fmt: skip
+
+
+def _left_ppm(promise: SloResult) -> int:
+    spent = promise.spent
+    budget = promise.budget
+    if not spent:
+        return WHOLE_PPM
+    if not budget:
+        return MIN_LEFT_PPM
+    return max(MIN_LEFT_PPM, int((budget - spent) * WHOLE_PPM // budget))
+
+
+def availability_segments(result: RunResult) -> tuple[AvailabilitySegment, ...]:
+    """Return the bar's segments. They are summed from the causes, so that bar and cause list agree."""
+    uptime = result.uptime
+    offered = uptime.offered or 1
+    reached = uptime.in_time if uptime.offered else 1
+    parts = [AvailabilitySegment(None, _to_ppm(reached / offered), _to_ppm(reached / offered))]
+    for bound in BOUND_LABEL_IDS:
+        reached += sum(cause.count for cause in result.refusals if cause.ceiling == bound)
+        end_ppm = _to_ppm(reached / offered)
+        parts.append(AvailabilitySegment(bound, end_ppm - parts[-1].end_ppm, end_ppm))
+    return tuple(parts)
+
+
+def _availability_bounds(uptime: UptimeResult) -> tuple[tuple[str, int], ...]:
+    """Return the bounds that exist and exceed what was served. A run can beat the one-side bound in other ways."""
+    limits = uptime.ceilings
+    served = uptime.in_time / (uptime.offered or 1)
+    bounds = {
+        AvailabilityBound.MAJORITY: limits.majority,
+        AvailabilityBound.ONE_HISTORY: limits.one_history,
+        AvailabilityBound.ANY_REPLICA: limits.any_replica,
+    }
+    return tuple(
+        (tr(BOUND_LABEL_IDS[bound]), _to_ppm(share))
+        for bound, share in bounds.items()
+        if share is not None and share > served
+    )
+
+
+def _frontier_points(
+    result: RunResult, frontier: Frontier | None, shown: Collection[str], label: str
+) -> tuple[FrontierPoint, ...]:
+    alone = [
+        FrontierPoint(
+            offer_result.offer, offer_result.uptime.points, offer_result.truth.points, FrontierPointKind.ALONE
+        )
+        for offer_result in (frontier.offers if frontier else ())
+        if offer_result.offer in shown
+    ]
+    you = FrontierPoint(label, result.uptime.points, result.truth.points, FrontierPointKind.YOU)
+    return (*alone, you)
+
+
+def _frontier_note(result: RunResult, frontier: Frontier | None) -> str:
+    if frontier is None:
+        return tr("debrief.only-you")
+    same = frontier.seed == result.seed
+    return tr("debrief.alone-tonight") if same else tr("debrief.alone-on", night=frontier.seed)
+
+
+def _second_view(row: TimelineRow) -> SecondView:
+    """Split a timeline row into disjoint counts. In the result, wrong answers are included in `in_time`."""
+    wrong = row.wrong
+    ok = max(0, row.in_time - wrong)
+    return SecondView(row.offered, ok, row.late, max(0, row.offered - row.in_time - row.late), wrong)
+
+
+def _fault_spans(level: Level, result: RunResult) -> tuple[FaultSpan, ...]:
+    topology = build_topology(level)
+    # A result doesn't record who led when, so a tie between two sides goes to the first node's.
+    starts = [FaultStart(fault, fault.target, topology.nodes[0]) for fault in level.faults]
+    named = zip(level.faults, timeline_labels(starts, topology), strict=True)
+    spans = [
+        FaultSpan(name, fault.spec.drawn_as, fault.at, _fault_end_us(fault, level, result), fault_tag(fault))
+        for fault, name in named
+    ]
+    return tuple(sorted(spans, key=lambda span: span.begins))
+
+
+def _fault_end_us(fault: Fault, level: Level, result: RunResult) -> int | None:
+    if not fault.spec.lasts:
+        return fault.at
+    ends = (None if fault.for_us is None else fault.at + fault.for_us, _clocks_reset_us(fault, level, result))
+    return min((at for at in ends if at is not None), default=None)
+
+
+def _clocks_reset_us(fault: Fault, level: Level, result: RunResult) -> int | None:
+    """Return when the last clock that the fault made jump was reset; None if one never was, or for other faults."""
+    if not fault.is_a_jump:
+        return None
+    set_at: dict[str, int] = {}
+    for played in result.moves_done:
+        move = played.move
+        if move.verb == MoveKind.CLOCK and (due := played.at_us + move.row.takes_us) >= fault.at:
+            set_at.setdefault(move.args[0], due)
+    # A target such as `leader` is never resolved here, because the result does not record which node it was.
+    regions = build_topology(level).regions
+    named = parse_machines(fault.target, fault.word)
+    nodes = [node for name in named for node in regions.get(name.text, (name.text,))]
+    return max(set_at[node] for node in nodes) if nodes and set_at.keys() >= {*nodes} else None
+
+
+def _to_ppm(share: float) -> int:
+    return round(share * WHOLE_PPM)
+
+
+@dataclass(frozen=True, slots=True)
+class DebriefSummary:
+    """The three opening lines of a debrief, each one or two sentences. `debrief.summary` computes them."""
+
+    happened: str
+    cost: str
+    advice: str
+    is_wrong_answer: bool = False  # with `kind`, identifies the impact that the lines are about
+    kind: str = ""
+    cause_start_us: int = 0  # when the blamed move or fault began
+    prevented: str = ""  # after a win: how the night goes without the move that saved it
+    distance_to_best: str = ""  # after a win: the part of `advice` that says how far ahead the best run is
+    luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
+
+    @property
+    def claims(self) -> tuple[Claim, ...]:
+        """What the counts, praise, blame and advice in these lines assert."""
+        lines = self.happened, self.cost, self.advice, self.prevented, self.luck
+        return tuple(claim for line in lines for claim in claims_of(line))
+
+    @property
+    def labelled_lines(self) -> list[tuple[str, str]]:
+        """(heading, line) for each non-empty line."""
+        lines = {"pages.happened": self.happened, "pages.cost": self.cost, "pages.to-try": self.advice}
+        return [(tr(heading_id), line) for heading_id, line in lines.items() if line]
+
+
+def summary_without_reruns(result: RunResult) -> DebriefSummary:
+    """Summarize from the result alone, for when the run cannot be simulated again."""
+    end = describe_ending(result)
+    return DebriefSummary(end.sentence or end.lead, punctuate("{}.", format_score(result)), "")

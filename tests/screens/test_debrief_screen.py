@@ -1,0 +1,183 @@
+"""The debrief screen: its summary, hints, and keys for playing again."""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import replace
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from players import idle_result, playing
+from quotes import QuotableText, quote
+
+from capgame.game.headless import run_level
+from capgame.game.results.schema import RunResult
+from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.home.screen import HomeScreen
+from capgame.views.analysis.best_run import precompute_best_run
+from capgame.views.debrief.comparison import CauseOutcome
+
+
+@pytest.fixture(scope="module")
+def lost() -> RunResult:
+    return idle_result()
+
+
+@pytest.mark.slow
+async def test_loss_shows_the_summary_with_details_and_hints_one_key_away(tmp_path: Path, lost: RunResult) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.end_with(lost)
+        await player.press("w")
+        await player.until(
+            lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
+        )
+        text = QuotableText(" ".join(player.text.split()))
+        assert (
+            quote(
+                "summary.fault",
+                at="0:12",
+                fault=quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1),
+            )
+            in text
+        )
+        assert quote("report.not-served") not in text
+        await player.press("d")
+        assert quote("report.not-served") in player.text
+        await player.press("escape")
+        assert quote("report.to-try") in player.text
+        for number in range(1, 4):
+            assert "h " + tr("keys.hint") in player.text
+            await player.press("h")
+            assert quote("screens.hint-of", number=number, most=3) in player.text
+        assert "h hint" not in player.text
+        await player.press("escape", "escape")
+        assert isinstance(player.app.screen, HomeScreen)
+
+
+@pytest.mark.slow
+async def test_a_win_that_lacks_a_star_has_hints_too(tmp_path: Path, lost: RunResult) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.end_with(replace(lost, outcome=RunOutcome.WON, stars=1))
+        await player.press("h")
+        assert quote("screens.hint-of", number=1, most=3) in player.text
+
+
+@pytest.mark.slow
+async def test_s_retries_the_same_seed_and_enter_a_new_one(tmp_path: Path, lost: RunResult) -> None:
+    async with playing(tmp_path) as player:
+        await player.end_with(lost)
+        assert "pb-async" not in player.text  # only a win unlocks it
+        await player.press("s")
+        assert player.shift.config.seed == lost.seed
+        await player.end_with(lost)
+        assert "pb-async" not in player.text  # only a win unlocks it
+        await player.press("enter")
+        assert player.shift.config.seed != lost.seed
+
+
+@pytest.mark.slow
+async def test_abandoned_shift_is_marked_as_not_counted(tmp_path: Path) -> None:
+    """It shows no stars and no best run on either page."""
+    result = idle_result(until_us=6_000_000)
+    assert result.stars == 3
+
+    async with playing(tmp_path, size=(80, 24), won=True, skip_home=True) as player:
+        await player.end_with(result, left=True)
+        assert quote("tradeoff.so-far") in player.text
+        await player.press("w")
+        await player.until(lambda: player.app.screen.report.summary and quote("report.cost") in player.text)
+        assert quote("report.you-left", left="0:06") in player.text
+        assert quote("report.you-left") in QuotableText(" ".join(player.text.split()))
+        first = player.text
+        await player.press("d")
+        for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):
+            assert tr("screens.not-counted") in head
+            assert "★" not in head
+            assert "best" not in head
+
+
+@pytest.mark.slow
+async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path: Path) -> None:
+    async with playing(tmp_path, won=True) as player:
+        await player.end_with(run_level(find_level("first-cut"), moves=["page 1 + 2s route eu n1"]).result)
+        debrief = player.app.screen
+        debrief.action_brief(following=True)
+        debrief.action_again(1)
+        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+        await player.pilot.pause()
+        assert isinstance(player.app.screen, BriefingScreen)
+        assert "Two Rooms" in player.text
+
+
+@pytest.mark.slow
+async def test_outcome_and_cost_are_shown_while_the_analysis_is_running(
+    tmp_path: Path, lost: RunResult, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        sought, summary = asyncio.Event(), player.app.analysis.summary
+
+        async def slowly(*given):
+            await sought.wait()
+            return await summary(*given)
+
+        monkeypatch.setattr(player.app.analysis, "summary", slowly)
+        await player.end_with(lost)
+        await player.press("w")
+        await player.until(lambda: quote("report.cost") in player.text)
+        assert quote("summary.theirs", group="EU") in player.text
+        assert quote("report.waiting") in player.text
+        sought.set()
+        await player.until(
+            lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
+        )
+        assert quote("report.waiting") not in player.text
+
+
+@pytest.mark.slow
+async def test_initial_advice_is_shown_before_the_worker_answers(tmp_path: Path, lost: RunResult, monkeypatch) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        monkeypatch.setattr(player.app.analysis, "run_on_level", lambda *_: asyncio.Event().wait())
+        await player.end_with(lost)
+        await player.press("w")
+        text = " ".join(player.text.split())
+        assert f"{tr('advice.start-there')} {tr('report.waiting')}" in text
+
+
+@pytest.mark.slow
+async def test_the_best_known_run_is_played_during_the_shift_once_the_worker_is_warm(tmp_path: Path) -> None:
+    async with playing(tmp_path) as player:
+        tasks = []
+        player.app.analysis.adopt(SimpleNamespace(submit=tasks.append, close=lambda: None))
+        await player.press("ctrl+r")
+        assert not tasks
+        nights = [player.shift.config.seed]
+        player.app.analysis.warm()
+        await player.press("ctrl+r")
+        nights.append(player.shift.config.seed)
+        assert [(task.args[0], task.args[-1]) for task in tasks[1:]] == [
+            (precompute_best_run, night) for night in nights
+        ]
+
+
+@pytest.mark.slow
+async def test_stars_won_with_rewind_are_hollow_on_the_causes_page(
+    tmp_path: Path, lost: RunResult, monkeypatch
+) -> None:
+    async def with_each_cause() -> list[CauseOutcome]:
+        return [CauseOutcome("A cable.", tonight, True, 2, 750, "") for tonight in (True, False)]
+
+    async with playing(tmp_path, size=(80, 24)) as player:
+        findings = DebriefAnalysis(player.app.analysis, find_level("first-cut"), lost, best=None, unlocked=())
+        findings.report = replace(findings.report, other_causes=1, rewound=True)
+        monkeypatch.setattr(findings, "load_summary", lambda _: asyncio.sleep(0))
+        monkeypatch.setattr(findings, "with_each_cause", with_each_cause)
+        await player.app.push_screen(DebriefScreen(findings))
+        await player.press("c")
+        await player.until(lambda: "A cable." in player.text)
+        assert player.text.count("750 ✧✧☆") == 2

@@ -1,0 +1,292 @@
+"""Every number on the debrief screen agrees with the JSON of the same replay.
+
+Expected values are computed from the output of `capgame replay F --json`, not from the view or the renderer.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+from dataclasses import dataclass
+from fractions import Fraction
+from math import floor
+from pathlib import Path
+from typing import Any
+
+import pytest
+from players import playing
+from quotes import QuotableText, Quote, quote, verbatim
+from run_cache import replayed_once  # noqa: F401 - a fixture
+from sampling import few_levels
+
+from capgame.game.headless import run_level
+from capgame.game.results.schema import RunResult
+from capgame.game.results.serialization import as_json
+from capgame.i18n import tr, tr_term
+from capgame.levels.catalogue import find_level
+from capgame.levels.level import Level
+from capgame.render.debrief.details import draw_debrief_details
+from capgame.render.debrief.header import _LARGE_DIGITS
+from capgame.render.state import RenderState
+from capgame.views.debrief.view import debrief_view
+from capgame.views.wording.anomalies import anomaly_name
+
+pytestmark = pytest.mark.usefixtures("replayed_once")
+
+MARKS = {"–": "refused", "~": "late", "?": "unanswered"}
+
+
+@dataclass(frozen=True)
+class Case:
+    """One run: its debrief screen and its replay's JSON."""
+
+    level: Level
+    result: RunResult
+    document: dict[str, Any]
+
+    def screen(self, width: int, height: int) -> str:
+        view = debrief_view(self.result, self.level, None, None)
+        return draw_debrief_details((width, height), view, RenderState()).text()
+
+
+def plays() -> list[tuple[str, str, tuple[str, ...]]]:
+    """Return every offer of the first level without moves, and a few reference plays."""
+    alone = [("first-cut", offer.name, ()) for offer in find_level("first-cut").offers]
+    references = [(level.id, play) for level in few_levels() for play in level.plays if play.name == "reference"]
+    return [*alone, *((name, play.strategy, play.moves) for name, play in references)]
+
+
+@pytest.fixture(scope="module", params=plays(), ids=lambda play: f"{play[0]}, {play[1]}, {len(play[2])} moves")
+def case(request: pytest.FixtureRequest) -> Case:
+    name, offer, moves = request.param
+    level = find_level(name)
+    result = run_level(level, strategy=offer, moves=moves).result
+    return Case(level, result, json.loads(json.dumps(as_json(result))))
+
+
+def number(text: str) -> int:
+    return int(text.replace(",", "").replace("−", "-"))
+
+
+def amount(value: float) -> str:
+    """Format like a budget: 116.7, or 18."""
+    return f"{value:,.1f}".removesuffix(".0")
+
+
+def found(pattern: str, text: str) -> re.Match[str]:
+    match = re.search(pattern, text, re.MULTILINE)
+    assert match, f"{pattern} is not on\n{text}"
+    return match
+
+
+def figures(id_: str, *names: str) -> str:
+    """Return the message's pattern, with a group for each named number."""
+    return quote(id_, **dict.fromkeys(names, Quote(r"([\d.,]+)", "N"))).pattern
+
+
+# ── the ending
+
+
+@pytest.mark.parametrize("size", [(120, 40), (80, 24)])
+def test_title_shows_the_run_its_stars_and_its_score(case: Case, size: tuple[int, int]) -> None:
+    document = case.document
+    count = len([move for move in document["moves"] if move["result"] == "done"])
+    moves = tr("screens.moves", count=count) if count else tr("screens.no-moves")
+    title = case.screen(*size).splitlines()[0]
+    night = tr("screens.night", night=document["seed"])
+    assert f"{document['level']['title']}  {document['offer']} · {moves} · {night}" in title
+    assert title.endswith(f"{'★' * document['stars']}{'☆' * (3 - document['stars'])} {document['score']}")
+
+
+def test_the_large_digits_are_the_score(case: Case) -> None:
+    rows = case.screen(120, 40).splitlines()[2:5]
+    digits = [_LARGE_DIGITS[digit] for digit in str(case.document["score"])]
+    for row, line in enumerate(rows):
+        assert line[2:].startswith(" ".join(digit[row] for digit in digits).rstrip())
+
+
+@pytest.mark.parametrize("half", ["uptime", "truth"])
+def test_each_budget_shows_its_percentage_promise_remainder_and_points(case: Case, half: str) -> None:
+    """Percentages are rounded down."""
+    of = case.document[half]
+    promised = quote("screens.promised", share=Quote(r"([\d.]+)%", "N%")).pattern
+    budget = f"(?:{figures('screens.budget-spent', 'percent')}|{figures('screens.budget-left', 'percent')})"
+    shown = found(
+        rf"{tr(f'common.{half}')} +([\d.]+)% +{promised} .*? {budget} +(\d+) {tr('screens.points')}$",
+        case.screen(120, 40),
+    )
+    assert 0 <= round(of["value"] * 100, 4) - float(shown[1]) < 0.1
+    assert float(shown[2]) == round(of["slo"] * 100, 4)
+    left = (Fraction(str(of["budget"])) - Fraction(str(of["spent"]))) / Fraction(str(of["budget"])) * 100
+    if shown[3]:
+        assert of["spent"] > of["budget"]
+        assert number(shown[3]) == floor(100 - left)
+    else:
+        assert number(shown[4]) == (max(1, floor(left)) if left else 0)
+    assert int(shown[5]) == of["points"]
+
+
+def test_small_screen_shows_the_same_percentages_and_points(case: Case) -> None:
+    row = case.screen(80, 24).splitlines()[1]
+    for half, shown in zip(("uptime", "truth"), (row[:40], row[40:]), strict=True):
+        of = case.document[half]
+        share, points = found(rf"{tr(f'common.{half}')} ([\d.]+)% .* (\d+) *$", shown).groups()
+        assert 0 <= round(of["value"] * 100, 4) - float(share) < 0.1
+        assert int(points) == of["points"]
+
+
+def test_summary_sentence_has_the_numbers_of_the_overspent_budget(case: Case) -> None:
+    document = case.document
+    text = QuotableText(case.screen(120, 40))
+    uptime, truth = document["uptime"], document["truth"]
+    missing, offered = uptime["offered"] - uptime["in_time"], uptime["offered"]
+    served = quote("causes.missed", missing=missing, offered=offered, budget=int(uptime["budget"])) in text
+    spent, budget = amount(truth["spent"]), amount(truth["budget"])
+    wrong = quote("causes.cost", count=len(document["anomalies"]), spent=spent, budget=budget) in text
+    lost = {"uptime": uptime["spent"] > uptime["budget"], "truth": truth["spent"] > truth["budget"]}
+    assert (document["outcome"] == "lost") == any(lost.values()) or "broken" in document["contracts"].values()
+    assert served == lost["uptime"]
+    assert wrong == lost["truth"]
+
+
+# ── who could have served it
+
+MAJORITY, SIDE, ANY, NOBODY = (tr(f"causes.could-{who}") for who in ("majority", "one-side", "any-copy", "nobody"))
+SERVED = tr("debrief.served")
+COULD = {
+    "served": SERVED,
+    "yours": f"(?:{tr('debrief.majority-could')}|{MAJORITY})",
+    "hindsight": f"(?:{tr('debrief.one-side-could')}|{SIDE})",
+    "theorem": f"(?:{tr('debrief.any-copy-could')}|{ANY})",
+    "nobody": f"(?:{tr('debrief.nobody-could')}|{NOBODY})",
+}
+REACH = {MAJORITY: "majority", SIDE: "one_history", ANY: "any_replica"}
+
+
+def test_availability_legend_equals_the_sums_of_the_causes(case: Case) -> None:
+    uptime = case.document["uptime"]
+    legend = next(line for line in case.screen(120, 40).splitlines() if f"█ {SERVED}" in line)
+    total = 0.0
+    for ceiling, word in COULD.items():
+        shown = re.search(rf"{word} (<?[\d.]+)", legend)
+        share = 0.0 if shown is None or shown[1].startswith("<") else float(shown[1])
+        causes = [cause["count"] for cause in case.document["refusals"] if cause["ceiling"] == ceiling]
+        count = uptime["in_time"] if word == SERVED else sum(causes)
+        assert abs(count / uptime["offered"] * 100 - share) < 0.1001, word
+        assert bool(shown) == bool(count or word == SERVED)
+        total += share
+    assert total == pytest.approx(100, abs=0.01)
+
+
+def test_availability_bar_is_to_scale(case: Case) -> None:
+    uptime = case.document["uptime"]
+    bar = next(line for line in case.screen(120, 40).splitlines() if line.startswith(" ███"))
+    assert abs(bar.count("█") - 118 * uptime["in_time"] / uptime["offered"]) <= len(COULD)
+
+
+def test_availability_bounds_match_the_json(case: Case) -> None:
+    """Only bounds above what was served are shown."""
+    head = next(line for line in case.screen(120, 40).splitlines() if quote("report.served") in QuotableText(line))
+    served = case.document["uptime"]["in_time"] / case.document["uptime"]["offered"]
+    for word, key in REACH.items():
+        shown, reached = re.search(rf"{word} ([\d.]+)%", head), case.document["uptime"]["ceilings"][key]
+        assert bool(shown) == (reached is not None and reached > served)
+        assert shown is None or 0 <= round(reached * 100, 4) - float(shown[1]) < 0.1
+
+
+# ── the causes
+
+
+def test_list_headings_show_total_counts_and_points_lost(case: Case) -> None:
+    text, uptime = case.screen(120, 40), case.document["uptime"]
+    none, charged = tr("report.none"), figures("report.charged-note", "count", "points")
+    wrong = found(f"{tr('report.wrong-answers')} ─+ (?:{none}|{charged})", text)
+    assert number(wrong[1] or "0") == len(case.document["anomalies"])
+    assert number(wrong[2] or "0") == 1000 - case.document["truth"]["points"]
+    unserved = figures("report.unserved-note", "count", "offered", "points")
+    missed = found(f"{tr('report.not-served')} ─+ (?:{none}|{unserved})", text)
+    assert number(missed[1] or "0") == uptime["offered"] - uptime["in_time"]
+    assert number(missed[2] or str(uptime["offered"])) == uptime["offered"]
+    assert number(missed[3] or "0") == 1000 - uptime["points"]
+
+
+def merged(refusals: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Merge causes that differ only in node names, largest first."""
+    found: dict[tuple[str, ...], dict[str, Any]] = {}
+    for cause in refusals:
+        key = re.sub(r"\b[a-z][a-z0-9-]*\d\b", "", cause["cause"]), cause["group"], cause["ceiling"]
+        first = found.setdefault(key, cause | {"count": 0})
+        first["count"] += cause["count"]
+        first["first_us"] = min(first["first_us"], cause["first_us"])
+        first["last_us"] = max(first["last_us"], cause["last_us"])
+    return sorted(found.values(), key=lambda cause: -cause["count"])
+
+
+def test_every_listed_cause_matches_the_json(case: Case) -> None:
+    """Its count, time span, ceiling and share of the lost points."""
+    lines = re.findall(
+        r"^ [▸ ] +([\d,]+) ([–~?≠]) (.+?) +([\d:]+)(?:–([\d:]+))? +([−\d]+)(?: +\S.*)?$",
+        "\n".join(line[:69].rstrip() for line in case.screen(120, 40).splitlines()), re.MULTILINE,
+    )  # fmt: skip
+    document, uptime = case.document, case.document["uptime"]
+    missed = uptime["offered"] - uptime["in_time"]
+    refusals = merged(document["refusals"])
+    causes = len(refusals)
+    for count, mark, what, first, last, points in lines:
+        if mark == "≠":
+            kind = next(kind for kind in document["counts"] if what == anomaly_name(kind, document["counts"][kind]))
+            same = [anomaly for anomaly in document["anomalies"] if anomaly["kind"] == kind]
+            assert number(count) == document["counts"][kind] == len(same)
+            spans = [anomaly["at_us"] for anomaly in same]
+            price = sum(anomaly["price"] for anomaly in document["anomalies"])
+            share = sum(anomaly["price"] for anomaly in same) / price if price else 0
+            loss = 1000 - document["truth"]["points"]
+        else:
+            cause = refusals.pop(0)
+            assert (number(count), what) == (cause["count"], f"{tr_term(MARKS[mark])}, {cause['group'].upper()}")
+            assert cause["cause"].startswith(MARKS[mark])
+            spans = [cause["first_us"], cause["last_us"]]
+            share, loss = cause["count"] / missed, 1000 - uptime["points"]
+        assert (first, last or first) == tuple(
+            f"{at // 60_000_000}:{at // 1_000_000 % 60:02}" for at in (min(spans), max(spans))
+        )
+        assert abs(-number(points) - share * loss) < 1
+    assert len(lines) == len(document["counts"]) + causes - len(refusals)
+    assert lines or not (document["counts"] or document["refusals"])
+
+
+def test_request_counts_match_the_json(case: Case) -> None:
+    text, uptime, truth = case.screen(120, 90), case.document["uptime"], case.document["truth"]
+    counted = found(
+        " +".join(rf"{tr_term(fate)} ([\d,]+)" for fate in ("in time", "late", "refused", "unanswered")), text
+    )
+    counts = [number(count) for count in counted.groups()]
+    assert counts == [uptime[key] for key in ("in_time", "late", "refused", "unanswered")]
+    asked = found(f"{tr('report.counted')} ─+ {figures('report.asked', 'offered')}", text)
+    assert sum(counts) == uptime["offered"] == number(asked[1])
+    for name, half, spent_on in ("uptime", uptime, "report.unserved"), ("truth", truth, "report.spent-on-wrong"):
+        expected = tr(f"common.{name}").lower(), amount(half["spent"])
+        budget = int(half["budget"]) if half is uptime else half["budget"]  # requests are missed whole
+        spare = tr("report.spare", what=tr(spent_on), budget=amount(budget))
+        assert verbatim(" ".join((*expected, spare))) in QuotableText(text)
+
+
+# ── the same in the game
+
+
+def test_game_shows_the_same_debrief_as_these_tests_draw(tmp_path: Path) -> None:
+    level = find_level("first-cut")
+    result = run_level(level, strategy="pb-async").result
+
+    async def main() -> str:
+        async with playing(tmp_path) as player:
+            await player.end_with(result)
+            await player.press("d")
+            return player.text
+
+    shown = asyncio.run(main()).splitlines()
+    drawn = Case(level, result, {}).screen(120, 40).splitlines()
+    body = slice(1, -2)  # beside the footer, and the offers that are unlocked
+    for one, other in zip(shown[body], drawn[body], strict=True):
+        assert one[:69].rstrip() == other[:69].rstrip()  # the frontier may have arrived already
