@@ -1,0 +1,31 @@
+"""The correctness budget is a count of the level's one harm, or else a priced sum."""
+
+from decimal import Decimal
+
+import pytest
+
+from capgame.levels.catalogue import find_level
+from capgame.views.wording.correctness import measure_correctness
+
+
+@pytest.mark.parametrize(
+    ("level", "charges", "budget", "text"),
+    [
+        ("overbooked", [], "179.46", "0 of 59 oversold seats"),
+        ("overbooked", [("oversold", "3")] * 42, "179.46", "42 of 59 oversold seats"),
+        ("overbooked", [("lost-seat", "1"), ("oversold", "3")], "179", "1 oversold seat × 3 + 1 lost seat = 4 of 179"),
+        ("payday", [("overdraft", "3"), ("overdraft", "6")], "30", "2 overdrafts costing 9 = 9 of 30"),
+        ("go-on-without-me", [("stale-read", "1"), ("lost-write", "1")], "9.5", "2 of 9 wrong answers"),
+        ("man-overboard", [], "60.5", "0 of 60 penalty points"),
+        (
+            "man-overboard",
+            [("stale-read", "1")] * 5 + [("lost-write", "3")] * 12 + [("lost-write", "0")],
+            "60.5",
+            "12 lost writes × 3 + 5 stale reads = 41 of 60",
+        ),
+        ("two-rooms", [("stale-read", "0.1")] * 52, "5.3", "52 stale reads × 0.1 = 5.2 of 5.3"),
+    ],
+)
+def test_usage_is_a_count_or_a_sum_with_the_largest_cost_first(level, charges, budget, text):
+    priced = [(kind, Decimal(price)) for kind, price in charges]
+    assert measure_correctness(find_level(level), priced, Decimal(budget)).text == text
