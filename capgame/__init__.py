@@ -23,10 +23,9 @@ if TYPE_CHECKING:
     from capgame.api.observation import Observation, Page
     from capgame.api.policy import Desk
     from capgame.api.request_result import RequestResult
-    from capgame.api.result import Result
+    from capgame.api.result import Result, UnknownNameWarning
     from capgame.api.runs import LevelWarning, run, start, verify
     from capgame.api.strategies import load_strategies, register
-    from capgame.api.tables import UnknownNameWarning
     from capgame.errors import BadInput, CapgameError, NotVerified, SimulationError, Undecided
 else:
     __getattr__, __dir__ = lazy.lazy_exports(
@@ -39,10 +38,9 @@ else:
             "capgame.api.observation": "Observation Page",
             "capgame.api.policy": "Desk",
             "capgame.api.request_result": "RequestResult",
-            "capgame.api.result": "Result",
+            "capgame.api.result": "Result UnknownNameWarning",
             "capgame.api.runs": "LevelWarning run start verify",
             "capgame.api.strategies": "load_strategies register",
-            "capgame.api.tables": "UnknownNameWarning",
             "capgame.errors": "BadInput CapgameError NotVerified SimulationError Undecided",
         },
     )

@@ -25,7 +25,6 @@ from __future__ import annotations
 
 import os
 import re
-import sys
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from difflib import get_close_matches
@@ -124,14 +123,6 @@ def pytest_sessionstart(session: pytest.Session) -> None:
             load_strategies(path)
         except BadInput as error:
             raise pytest.UsageError(*(str(replace(problem, thing=source)) for problem in error.problems)) from None
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item) -> None:
-    """Put the test's misleading assertions in its report, which also reaches the summary from a worker of xdist."""
-    if assertions := sys.modules.get("capgame.api.assertions"):
-        folder = f"{item.config.invocation_params.dir}{os.sep}"
-        item.user_properties += [(NOTICE, notice.removeprefix(folder)) for notice in assertions.take_notices()]
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -286,7 +277,7 @@ def _read_start(path: Path) -> str:
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
-    """Print the notices about plays and assertions, and rewrite the outdated numbers in claims."""
+    """Print the notices about plays, and rewrite the outdated numbers in claims."""
     if notices := _properties(terminalreporter, NOTICE):
         terminalreporter.section("capgame")
         for notice in dict.fromkeys(notices):

@@ -6,9 +6,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from os import PathLike, fspath
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from capgame.api import assertions
 from capgame.api.argument_types import require_type
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.budget import CheckBudget
@@ -44,13 +43,6 @@ class HistoryCheck:
 
     def __bool__(self) -> bool:
         return self.valid
-
-    if not TYPE_CHECKING:  # a type checker would accept any attribute
-
-        def __getattribute__(self, name: str) -> Any:
-            if name == "verdict":
-                assertions.check_assertion(assertions.tests_attribute(name), tr("authoring.assert-verdict"))
-            return object.__getattribute__(self, name)
 
 
 def read_history(path: str | PathLike[str], *, file_format: str | None = None) -> RecordedHistory:

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import astuple, fields
-from typing import TYPE_CHECKING, Any, Self
+from typing import Self
 
-from capgame.api import assertions
 from capgame.history.operation import Completion, Operation
-from capgame.i18n import tr
 
 
 class RequestResult(Operation):
@@ -28,14 +26,3 @@ class RequestResult(Operation):
         return astuple(self) == astuple(other) if isinstance(other, Operation) else NotImplemented
 
     __hash__ = None  # type: ignore[assignment]  # mutable, like its base class
-
-    def __bool__(self) -> bool:
-        assertions.check_assertion(assertions.tests_truth, tr("authoring.assert-request"))
-        return True
-
-    if not TYPE_CHECKING:  # a type checker would accept any attribute
-
-        def __getattribute__(self, name: str) -> Any:
-            if name == "completion":
-                assertions.check_assertion(assertions.tests_attribute(name), tr("authoring.assert-request"))
-            return object.__getattribute__(self, name)

@@ -1,20 +1,16 @@
-"""Assertions that pass whatever happened are reported, and have a plain boolean to use instead."""
+"""Results are plain data, with booleans to assert."""
 
 from __future__ import annotations
 
 import inspect
-import json
-import pickle
+import marshal
 import subprocess
 import sys
-import warnings
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
 
 import capgame
-from capgame.api import assertions
 
 CASES = Path(__file__).parent / "cases"
 LEVEL = """
@@ -35,68 +31,12 @@ def names() -> dict[str, object]:
     with capgame.start(LEVEL) as game:
         game.inject("crash: n1 n2")
         failed = game.write("n1", "price", 12)
-    check = capgame.check_history(lost.history())
-    return {"lost": lost, "stopped": capgame.run(LEVEL, until=0), "failed": failed, "check": check}
-
-
-def notices_for(code: str, names: dict[str, object], folder: Path) -> list[str]:
-    path = folder / "test_it.py"
-    path.write_text(code)
-    with warnings.catch_warnings(action="error"):
-        exec(compile(code, path, "exec"), dict(names))
-    return assertions.take_notices()
+    return {"lost": lost, "stopped": capgame.run(LEVEL, until=0), "failed": failed}
 
 
 def run_pytest(folder: Path, *words: str) -> subprocess.CompletedProcess[str]:
     command = [sys.executable, "-m", "pytest", "-q", *words]
     return subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-
-
-@pytest.mark.parametrize(
-    ("code", "advice"),
-    [
-        ("assert lost", "result"),
-        ("assert (\n    lost\n), 'why'", "result"),
-        ("assert all([lost, stopped])", "result"),
-        ("assert lost.seed and lost", "result"),
-        ("assert lost.outcome", "outcome"),
-        ("assert lost.correctness", "budget"),
-        ("assert lost.contracts['no-lost-writes']", "contract"),
-        ("assert all(lost.contracts.values())", "contract"),
-        ("status = lost.contracts.get('no-lost-writes'); assert status", "contract"),
-        ("assert failed", "request"),
-        ("assert failed.completion", "request"),
-        ("assert check.verdict", "verdict"),
-        ("assert stopped.stars == 3", "unfinished"),
-        ("assert not stopped.won", "unfinished"),
-    ],
-)
-def test_assertion_that_cannot_fail_is_reported(code: str, advice: str, names, tmp_path: Path) -> None:
-    (notice,) = notices_for(code, names, tmp_path)
-    assert "test_it.py:1" in notice
-    assert quote(f"authoring.assert-{advice}") in QuotableText(notice)
-
-
-@pytest.mark.parametrize(
-    "code",
-    [
-        "assert lost is not None",
-        "assert lost and not lost.won",
-        "assert (run := lost) and run.finished",
-        "assert (lost or stopped).finished",
-        "assert [run for run in (lost, None) if run]",
-        "if lost:\n    assert lost.stars == 0",
-        "assert lost.outcome == 'lost' and lost.correctness.overspent",
-        "assert lost.contracts['no-lost-writes'] == 'broken'",
-        "assert 'lost-add' not in lost.counts and lost.counts.get('G0', 0) == 0",
-        "assert not stopped.finished and stopped.stars == 3",
-        "assert stopped.seed, stopped.stars",
-        "assert repr(stopped)",
-        "assert failed.completion != 'ok'",
-    ],
-)
-def test_a_correct_assertion_is_left_alone(code: str, names, tmp_path: Path) -> None:
-    assert notices_for(code, names, tmp_path) == []
 
 
 def test_result_booleans_reflect_the_run(names) -> None:
@@ -110,24 +50,11 @@ def test_result_booleans_reflect_the_run(names) -> None:
             ask(name)
 
 
-@pytest.mark.parametrize(
-    ("table", "name"), [("counts", "lost_write"), ("by_kind", "lost-writes"), ("contracts", "no-lost")]
-)
-def test_an_unknown_name_warns_outside_an_assertion_too(table: str, name: str, names) -> None:
-    values = getattr(names["lost"], table)
-    with pytest.warns(capgame.UnknownNameWarning, match="lost-write") as caught:
-        answers = (name in values, values.get(name))
-    assert answers == (False, None)
-    assert [warning.filename for warning in caught] == [__file__] * 2
-    with pytest.raises(KeyError, match="lost-write"):
-        values[name]
-
-
-def test_result_tables_serialize_as_plain_data(names) -> None:
+def test_result_tables_are_builtin_types(names) -> None:
     lost = names["lost"]
-    assert json.dumps(lost.contracts) == '{"no-lost-writes": "broken"}'
-    assert pickle.loads(pickle.dumps(lost.counts)) == dict(lost.counts)
-    assert type(lost.to_dict()["contracts"]["no-lost-writes"]) is str
+    assert marshal.loads(marshal.dumps(lost.contracts)) == {"no-lost-writes": "broken"}  # refuses subclasses
+    assert marshal.loads(marshal.dumps(lost.counts)).keys() >= {"lost-write"}
+    assert type(lost.by_kind) is dict
 
 
 @pytest.mark.parametrize(
@@ -144,16 +71,6 @@ def test_game_methods_accept_none_for_optional_arguments() -> None:
     with capgame.start(LEVEL) as game:
         game.advance_until(lambda seen: seen.now >= 0.1, within=None, every=None, product=None)
         assert game.write("n1", "price", 12, group=None, product=None).ok
-
-
-@pytest.mark.slow
-def test_pytest_summary_lists_misleading_assertions_from_xdist_workers(tmp_path: Path) -> None:
-    (tmp_path / "test_it.py").write_text((CASES / "cannot_fail.py").read_text())
-    output = run_pytest(tmp_path, "-n1").stdout
-    source = (tmp_path / "test_it.py").read_text().splitlines()
-    asserts = [number for number, line in enumerate(source, 1) if line.lstrip().startswith("assert")]
-    assert [int(line.split(":")[1]) for line in output.splitlines() if "`assert" in line] == asserts
-    assert "1 passed" in output
 
 
 @pytest.mark.slow
