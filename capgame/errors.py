@@ -71,6 +71,12 @@ class Problem:
         return with_advice(self.complaint, self.advice) if self.thing == name else str(self)
 
 
+class Notice(Problem):
+    """A problem with input that a release accepted silently. It is printed, because a warning fails `-W error`."""
+
+    __slots__ = ()
+
+
 class BadInput(CapgameError):
     """An input that cannot be used; carries every problem found, not only the first."""
 

@@ -17,12 +17,14 @@ from capgame.api.levels import LevelSource, load_level, with_user_strategies
 from capgame.api.policy import PolicySource
 from capgame.api.result import Result
 from capgame.api.simulation import Simulation
+from capgame.errors import Notice
 from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.named_files import read_text
+from capgame.runtime.user_errors import print_notice
 from capgame.strategies.registry import STRATEGIES
 from capgame.strategies.strategy import Strategy
 from capgame.strategies.user_strategies import is_built_in, register_strategy
@@ -35,7 +37,7 @@ Knobs: TypeAlias = Mapping[str, str | int | bool]
 
 
 class LevelWarning(UserWarning):
-    """A key or knob has no effect, or an earlier edition was played because the current one could not be."""
+    """A key has no effect, or an earlier edition was played because the current one could not be."""
 
 
 def run(
@@ -134,9 +136,13 @@ def _prepare(
     script = RunArguments(offer="" if user_strategies else offer, seed=choices.seed, moves=choices.moves)
     resolved = resolve_edition(source if isinstance(source, str) else "", current, [script], accept)
     level, chosen = resolved.value
-    capped = capped_knobs(level, chosen.offer, dict(chosen.knobs))
-    for notice in filter(None, (resolved.notice, *(() if current.shipped else current.warnings), *capped)):
-        warnings.warn(str(notice), LevelWarning, stacklevel=3)
+    for problem in filter(None, (resolved.notice, *(() if current.shipped else current.warnings))):
+        if isinstance(problem, Notice):
+            print_notice(str(problem))
+        else:
+            warnings.warn(str(problem), LevelWarning, stacklevel=3)
+    for problem in capped_knobs(level, chosen.offer, dict(chosen.knobs)):
+        print_notice(str(problem))
     return level, chosen
 
 

@@ -7,16 +7,16 @@ so a method that the simulator calls for each message changes its keywords only 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from functools import wraps
+from functools import partial, wraps
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from inspect import Parameter, Signature, isfunction, signature
+from typing import Any, TypeVar, cast
 
 from capgame.compat.renamed import RENAMED
 
-if TYPE_CHECKING:
-    from inspect import Signature
-
 _Released = TypeVar("_Released", bound=Callable[..., Any])
+
+_old_members: list[_OldMember] = []  # those that a program could patch on their class
 
 
 def aliased(released: _Released) -> _Released:
@@ -33,8 +33,23 @@ def aliased(released: _Released) -> _Released:
         old_wins = old == "__init__" and hasattr(released, "__dataclass_fields__")
         method = _accept_old_keywords(getattr(released, old), keywords, old_wins=old_wins)
         setattr(released, old, staticmethod(method) if old == "__new__" else method)
-    _call_old_overrides(released, {old: new for old, new, _ in entries if old != new})
+        if old_wins:
+            _on_subclass(released, partial(_keep_old_fields, keywords))
+    renamed = {old: new for old, new, _ in entries if old != new}
+    _old_members.extend(vars(released)[old] for old, new in renamed.items() if new in vars(released))
+    _on_subclass(released, partial(_call_old_overrides, released, renamed))
     return cast("_Released", released)
+
+
+def follow_patches() -> None:
+    """Make capgame call what a program has assigned to a class under an old name, as `mock.patch.object` does.
+
+    Only a metaclass could see the assignment itself, and it would conflict with those of users' base classes.
+    """
+    for member in _old_members:
+        members = vars(member.owner)
+        if members.get(member.old, member) is not member and not isinstance(members[member.new], _PatchedMember):
+            setattr(member.owner, member.new, _PatchedMember(member, members[member.new]))
 
 
 def moved(module: str, name: str) -> Callable[..., Any]:
@@ -57,23 +72,38 @@ class _OldMember:
     """Reads, sets and deletes a member under its new name."""
 
     def __init__(self, owner: type, old: str, new: str, keywords: Mapping[str, str]) -> None:
-        self._owner, self._old, self._new, self._keywords = owner, old, new, keywords
+        self.owner, self.old, self.new, self._keywords = owner, old, new, keywords
 
     def __get__(self, instance: object, cls: type) -> Any:
         if instance is None:
-            member: Any = getattr(cls, self._new, self)  # a class lacks the attributes that `__init__` sets
+            member: Any = getattr(cls, self.new, self)  # a class lacks the attributes that `__init__` sets
         else:
             # If a subclass overrides the old name, this is its `super()` call, which must not return to the override.
-            subclasses = cls.__mro__[: cls.__mro__.index(self._owner)]
-            overriders: list[Any] = [subclass for subclass in subclasses if self._old in vars(subclass)]
-            member = getattr(super(overriders[-1], instance) if overriders else instance, self._new)
+            subclasses = cls.__mro__[: cls.__mro__.index(self.owner)]
+            overriders: list[Any] = [subclass for subclass in subclasses if self.old in vars(subclass)]
+            member = getattr(super(overriders[-1], instance) if overriders else instance, self.new)
         return _accept_old_keywords(member, self._keywords) if self._keywords else member
 
     def __set__(self, instance: object, value: object) -> None:
-        setattr(instance, self._new, value)
+        setattr(instance, self.new, value)
 
     def __delete__(self, instance: object) -> None:
-        delattr(instance, self._new)
+        delattr(instance, self.new)
+
+
+class _PatchedMember:
+    """Stands under the new name for as long as the old one is patched."""
+
+    def __init__(self, alias: _OldMember, original: Any) -> None:
+        self._alias, self._original = alias, original
+
+    def __get__(self, instance: object, cls: type) -> Any:
+        alias = self._alias
+        member = vars(alias.owner).get(alias.old, alias)
+        if member is alias:
+            member = self._original
+            setattr(alias.owner, alias.new, member)
+        return member.__get__(instance, cls) if hasattr(type(member), "__get__") else member
 
 
 class _SignatureWithOldKeywords:
@@ -84,8 +114,6 @@ class _SignatureWithOldKeywords:
 
     @property
     def __signature__(self) -> Signature:
-        from inspect import Parameter, signature  # imported late to keep start-up fast
-
         current = signature(self.__wrapped__)
         old = [Parameter(name, Parameter.KEYWORD_ONLY, default=...) for name in self._keywords]
         return current.replace(parameters=sorted([*current.parameters.values(), *old], key=lambda each: each.kind))
@@ -107,16 +135,67 @@ def _accept_old_keywords(
     return call
 
 
-def _call_old_overrides(owner: Any, names: Mapping[str, str]) -> None:
-    """Make a subclass's override of an old name override the new one, which is what capgame calls."""
+def _on_subclass(owner: Any, adapt: Callable[[Any], None]) -> None:
     own_hook = vars(owner).get("__init_subclass__")
 
     def init_subclass(cls: Any, /, **options: Any) -> None:
-        for old, new in names.items():
-            nearest = next(vars(base) for base in cls.__mro__ if old in vars(base) or new in vars(base))
-            if new not in nearest and not isinstance(nearest[old], _OldMember):
-                setattr(cls, new, nearest[old])
+        adapt(cls)
         hook = own_hook.__get__(None, cls) if own_hook else super(owner, cls).__init_subclass__
         hook(**options)
 
     owner.__init_subclass__ = classmethod(init_subclass)
+
+
+def _keep_old_fields(keywords: Mapping[str, str], subclass: Any) -> None:
+    """Accept the old keywords in the `__init__` that `@dataclass` generates, which happens after this call."""
+
+    def create(cls: Any, /, *_: Any, **given: Any) -> Any:
+        if keywords.keys() & given.keys() - signature(cls.__init__).parameters.keys():
+            cls.__init__ = _accept_old_keywords(cls.__init__, keywords, old_wins=True)
+        return object.__new__(cls)
+
+    if subclass.__new__ is object.__new__:
+        subclass.__new__ = staticmethod(create)
+
+
+def _call_old_overrides(owner: type, names: Mapping[str, str], cls: type) -> None:
+    """Make a subclass's override of an old name override the new one, which is what capgame calls."""
+    for old, new in names.items():
+        nearest = next(base for base in cls.__mro__ if old in vars(base) or new in vars(base))
+        if nearest is owner:
+            continue
+        name = new if new in vars(nearest) else old
+        override, original = vars(nearest)[name], vars(owner).get(new)
+        if isfunction(override) and isfunction(original) and not _accepts(override, *_positional(original)):
+            message = (
+                f"{nearest.__name__}.{name} replaces {owner.__name__}.{new} (formerly {old}), but takes other "
+                f"arguments; if it is a method of your own, rename it"
+            )
+            setattr(cls, new, _explain_collision(override, message))
+        elif name == old:
+            setattr(cls, new, override)
+
+
+def _explain_collision(override: Callable[..., Any], message: str) -> Callable[..., Any]:
+    """Raise only in a call that would fail anyway, because a run may never need the method."""
+
+    @wraps(override)
+    def call(*args: Any, **given: Any) -> Any:
+        if not _accepts(override, *args, **given):
+            raise TypeError(message)
+        return override(*args, **given)
+
+    return call
+
+
+def _positional(function: Callable[..., Any]) -> list[Parameter]:
+    parameters = signature(function).parameters.values()
+    return [each for each in parameters if each.kind <= each.POSITIONAL_OR_KEYWORD and each.default is each.empty]
+
+
+def _accepts(function: Callable[..., Any], /, *args: Any, **given: Any) -> bool:
+    try:
+        signature(function).bind(*args, **given)
+    except TypeError:
+        return False
+    return True

@@ -96,7 +96,7 @@ RENAMED: dict[str, str] = {
         "acknowledges=acknowledgeable_index waits_for=awaited_backups enough=missing_acks be_confirmed=confirm_epoch "
         "safe=safe_index first=first_index copy=replica"
     ),
-    "strategies.PrimaryBackup": "copy=replica",
+    "strategies.PrimaryBackup": "copy=_replica",
     "strategies.RaftServer": (
         "heed_timeout=reload_timeout counts=is_voter promise=save_vote rest=reset_election_timer foreign=is_foreign "
         "electable=is_up_to_date led=has_recent_leader report=send_append_reply welcome=on_readmit "

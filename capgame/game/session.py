@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import zip_longest
 
-from capgame.compat.members import aliased, moved
+from capgame.compat.members import aliased, follow_patches, moved
 from capgame.errors import BadInput, Problem
 from capgame.game import events
 from capgame.game.attribution import describe_circumstances, is_link_affected
@@ -154,6 +154,7 @@ class Session:
 
     async def advance(self, until: int) -> None:
         """Run to virtual time `until`, at most to the end of the shift, and log what happened on the way."""
+        follow_patches()
         counts_before = [(len(service.cluster.takeovers), len(service.cluster.news)) for service in self.services]
         await self.timeline.advance(min(until, self.duration))
         if self.level.cluster.fog:

@@ -1,10 +1,9 @@
-"""Tells an exception in a user's strategy from a bug in capgame, and finds its line."""
+"""Tells an exception in a user's strategy from a bug in capgame, and finds its line. Prints notices."""
 
 from __future__ import annotations
 
-import ast
-import inspect
 import linecache
+import sys
 import traceback
 from functools import lru_cache
 
@@ -34,25 +33,12 @@ def as_user_error(error: BaseException) -> SimulationError | None:
     return SimulationError(sanitize(f"{type(error).__name__}: {error}") + location) if location else None
 
 
-def current_user_call() -> ast.Call | None:
-    """Return the call that a user's strategy is making, or None if there is none or its source is unavailable."""
-    frames = (frame for frame, _ in traceback.walk_stack(inspect.currentframe()))
-    frame = next((frame for frame in frames if frame.f_globals.get("__name__") in STRATEGY_MODULES), None)
-    if frame is None or (span := inspect.getframeinfo(frame, context=0).positions) is None:
-        return None
-    return _calls_by_end(_read_source(frame.f_code.co_filename)).get((span.end_lineno, span.end_col_offset))
+@lru_cache(maxsize=256)
+def print_notice(text: str) -> None:
+    """Print a likely mistake on standard error, once however many runs make it."""
+    print(sanitize(tr("unused.warning", problem=text)), file=sys.stderr)
 
 
 def _read_source(path: str) -> str:
     loaded = LOADED_FILES.get(path)
     return loaded.source.decode("utf-8-sig", errors="replace") if loaded else "".join(linecache.getlines(path))
-
-
-@lru_cache(maxsize=8)
-def _calls_by_end(source: str) -> dict[tuple[int | None, int | None], ast.Call]:
-    """Index the calls by their last line and column, which an `await` of the call shares."""
-    try:
-        tree = ast.parse(source)
-    except SyntaxError:  # the file has been edited since it was imported
-        return {}
-    return {(node.end_lineno, node.end_col_offset): node for node in ast.walk(tree) if isinstance(node, ast.Call)}

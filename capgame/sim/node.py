@@ -25,6 +25,7 @@ from math import floor
 from typing import Any, ClassVar, NamedTuple, TypeVar
 
 from capgame.i18n import Reason, ReasonCode, tr
+from capgame.runtime.user_errors import print_notice
 from capgame.sim import misuse
 from capgame.sim.call import NoQuorum, PendingCall
 from capgame.sim.cluster import Cluster, Leadership
@@ -339,7 +340,7 @@ class Node:
         bound = self._dispatch.get(kind)
         if bound is None:
             if call_id and kind not in HANDLED_MESSAGES:
-                raise misuse.missing_handler(self, body)
+                print_notice(str(misuse.missing_handler(self, body)))
             return  # meant for a previous role, such as a late reply to a deposed leader
         handler, is_async, scope = bound
         if is_async:

@@ -26,6 +26,7 @@ from collections.abc import Awaitable, Callable, Coroutine
 from heapq import heappop, heappush
 from typing import Any
 
+from capgame.compat.members import follow_patches
 from capgame.errors import SimulationError
 from capgame.runtime.user_errors import locate_user_error
 from capgame.sim.rng import RandomStreams
@@ -103,6 +104,7 @@ class Timeline(ABC):
     """Virtual time and its event queue. `now` is in microseconds; `events` counts the events run so far."""
 
     def __init__(self, seed: str, trace: Trace | None = None) -> None:
+        follow_patches()
         self.seed = seed
         self.seed_as_typed = seed  # for messages: KIWI, where `seed` is K1W1
         self.now = 0

@@ -334,11 +334,6 @@ class Strategy(Node):
     # Predictions made without running the simulation.
 
     @classmethod
-    def implements(cls, prediction: Literal["asked", "when_cut"]) -> bool:
-        """Return whether the strategy overrides this method, which a user's need not."""
-        return any(prediction in vars(base) for base in cls.__mro__ if base is not Strategy)
-
-    @classmethod
     def first_leader(cls, knobs: Mapping[str, Any], members: Sequence[str]) -> str:
         """Return the initial leader, or "" if there is none or it is not known in advance."""
         return ""
@@ -374,3 +369,18 @@ class Strategy(Node):
         return mean_latency(
             [BaselineLatency(client_rtt_us + latency.road_us, latency.agreement_us) for latency in latencies]
         )
+
+
+def implements(strategy: type[Strategy], prediction: Literal["asked", "when_cut"]) -> bool:
+    """Return whether the strategy overrides this method, which a user's need not."""
+    return any(prediction in vars(base) for base in strategy.__mro__ if base is not Strategy)
+
+
+def mechanisms_of(strategy: type[Strategy]) -> Sequence[Mechanism]:
+    """Return the strategy's `mechanisms`. A class from before version 0.3.0 may use that name for something else."""
+    declared = (vars(base).get("mechanisms") for base in strategy.__mro__)
+    return next(
+        items
+        for items in declared
+        if isinstance(items, Sequence) and all(isinstance(item, Mechanism) for item in items)
+    )

@@ -12,6 +12,8 @@ import sys
 import traceback
 import zlib
 from dataclasses import dataclass
+from importlib.machinery import SourceFileLoader
+from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
 from types import ModuleType
 
@@ -55,8 +57,10 @@ class StrategyFile(UserFile):
 
     def _execute(self) -> ModuleType:
         stem = re.sub(r"[^0-9A-Za-z]", "_", Path(self.path).stem)
-        module = ModuleType(f"capgame_loaded_{stem}_{zlib.crc32(os.fsencode(self.path)):08x}")  # stems may be equal
-        module.__file__ = self.path
+        name = f"capgame_loaded_{stem}_{zlib.crc32(os.fsencode(self.path)):08x}"  # stems may be equal
+        spec = spec_from_file_location(name, self.path, loader=SourceFileLoader(name, self.path))
+        assert spec is not None, "a file with a loader has a spec"
+        module = module_from_spec(spec)
         sys.modules[module.__name__] = module
         try:
             exec(compile(self.source, self.path, "exec", dont_inherit=True), vars(module))

@@ -1,15 +1,17 @@
 """A key that has no effect gets a warning at its line."""
 
 import json
+import warnings
 from pathlib import Path
 
 import pytest
 from command import capgame
 
-from capgame import LevelWarning, run
+from capgame import run
 from capgame.game.config import configure_run
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
+from capgame.runtime.user_errors import print_notice
 
 LEVEL = """capgame: 1
 id: unused
@@ -91,12 +93,14 @@ def test_the_monitors_detection_time_is_used_by_a_chain():
     assert level.warnings == ()
 
 
-def test_a_planned_quorum_above_n_gets_a_warning_and_acts_as_n(tmp_path):
+def test_a_planned_quorum_above_n_gets_a_warning_and_acts_as_n(tmp_path, capsys):
     path = tmp_path / "unused.yaml"
     path.write_text(LEVEL.replace("raft: {}", "quorum: {}") + "plan: {knobs: [r]}\n")
     warning = tr("unused.capped", value=4, other="n", cap=3)
     assert warning in capgame("run", str(path), "--knob", "r=4", "--json").stderr
     sweep = capgame("sweep", str(path), "--knob", "r=3..4", "--seeds", "2", "--jobs", "1")
     assert (sweep.returncode, sweep.stderr.count("`n`"), warning in sweep.stderr) == (0, 1, True)
-    with pytest.warns(LevelWarning, match=warning):
+    print_notice.cache_clear()
+    with warnings.catch_warnings(action="error"):
         assert run(path, knobs={"r": 4}).digest == run(path, knobs={"r": 3}).digest
+    assert warning in capsys.readouterr().err

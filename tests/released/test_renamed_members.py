@@ -160,6 +160,14 @@ def test_overrides_under_the_old_and_the_new_name_can_be_mixed() -> None:
     assert calls == ["old", "new"]
 
 
+@pytest.mark.parametrize("name", ["tell", "store_at_majority"])
+def test_an_unrelated_method_with_either_name_is_named_in_the_error(name: str) -> None:
+    mine = type("Mine", (Majority,), {name: lambda _, text: text})
+    assert getattr(mine, name)(None, "own") == "own"
+    with pytest.raises(CapgameError, match=rf"Mine.{name} replaces Majority.store_at_majority .*tell.*rename it"):
+        write_with(mine)
+
+
 def test_dataclass_takes_an_old_field_in_its_constructor_and_in_replace() -> None:
     recording = Recording("file", None, said="ann")
     assert recording == Recording("file", None, sender="ann")

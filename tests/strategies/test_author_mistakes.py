@@ -8,6 +8,8 @@ import pytest
 from command import CommandResult, capgame
 from quotes import quote
 
+from capgame.runtime.user_errors import print_notice
+
 CASES = Path(__file__).parents[1] / "api" / "cases"
 NIGHT, SOURCE = str(CASES / "abd-night.yaml"), (CASES / "lazy_abd.py").read_text()
 QUORUM = "within=500_000"
@@ -52,12 +54,23 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
     [
         (QUORUM, "within=0.5", "seconds"),
         (QUORUM, "within=5", "seconds"),
-        (VIEW, f"    T = 2\n    async def main(self): await self.call('n5', Done(), self.T)\n{VIEW}", "seconds"),
-        (QUORUM, 'within="500ms"', "not-microseconds"),
         (VIEW, f"    async def main(self):\n        await self.sleep(0.25)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        self.after(2.0, print)\n{VIEW}", "seconds"),
+        (VIEW, f"    async def main(self):\n        self.send('n5', Done(), 9)\n{VIEW}", "no-handler"),
+    ],
+)
+def test_a_likely_mistake_gets_one_notice_and_the_run_goes_on(tmp_path: Path, old: str, new: str, message: str) -> None:
+    print_notice.cache_clear()
+    result = run_changed(tmp_path, old, new)
+    assert (result.returncode, result.stderr.count("warning:")) == (0, 1)
+    assert quote(f"authoring.{message}") in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        (QUORUM, 'within="500ms"', "not-microseconds"),
         ("    @on(Query)\n", "", "no-handler"),
-        (VIEW, f"    async def main(self):\n        await self.call('n5', Done(), 9_000)\n{VIEW}", "no-handler"),
         ("    def query(", "    async def query(", "async-handler"),
         ("return Ok(newest.value, self.name)", "return 5", "not-a-message"),
         ("return Ok(newest.value, self.name)", "return 'five'", "not-a-message"),
@@ -70,15 +83,10 @@ def test_misusing_the_node_api_says_what_to_write_instead(tmp_path: Path, old: s
     assert quote(f"authoring.{message}") in result.stderr
 
 
-@pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()", "len(self.members) / 2", "len(self.members)"])
-def test_a_computed_number_is_accepted_as_a_duration(tmp_path: Path, within: str) -> None:
-    assert run_changed(tmp_path, QUORUM, f"within={within}").returncode == 0
-
-
-@pytest.mark.parametrize("duration", ["delay / 2", "delay", "1"])
-def test_a_short_sleep_is_accepted_unless_it_is_a_constant_float(tmp_path: Path, duration: str) -> None:
-    main = f"    async def main(self):\n        delay = 50.0\n        await self.sleep({duration})\n"
-    assert run_changed(tmp_path, VIEW, main + VIEW).returncode == 0
+@pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()"])
+def test_a_computed_duration_gets_no_notice(tmp_path: Path, within: str) -> None:
+    result = run_changed(tmp_path, QUORUM, f"within={within}")
+    assert (result.returncode, result.stderr.count("warning:")) == (0, 0)
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from capgame.i18n import tr
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.registry import BUILTIN_STRATEGIES
-from capgame.strategies.strategy import Strategy
+from capgame.strategies.strategy import Strategy, implements
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Lock, Register, Tickets
 
 SAFE_FAILOVER = "failover=auto fencing=must reads=confirmed"
@@ -287,8 +287,8 @@ def test_the_predicted_first_leader_is_the_one_that_leads(name: str) -> None:
 def test_a_strategy_that_overrides_no_hook_gets_cautious_defaults() -> None:
     bare = type("Bare", (Strategy,), {})
     cluster = Lab(bare).cluster
-    assert not bare.implements("asked")
-    assert not bare.implements("when_cut")
+    assert not implements(bare, "asked")
+    assert not implements(bare, "when_cut")
     with pytest.raises(NotImplementedError):
         bare.asked(cluster.geography, {}, "n1", "read")
     with pytest.raises(NotImplementedError):

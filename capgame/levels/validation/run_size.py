@@ -11,7 +11,7 @@ factor of three. `EVENTS_MAX` allows for that: 100,000 operations are accepted o
 
 from __future__ import annotations
 
-from capgame.errors import BadInput, Problem
+from capgame.errors import BadInput, Notice, Problem
 from capgame.i18n import tr
 from capgame.levels.level import PRODUCTS_KEY, Level
 from capgame.levels.schema.diagnostics import locate_problem
@@ -56,7 +56,7 @@ def size_warnings(level: Level, tree: YamlMapping, name: str) -> tuple[Problem, 
         return ()
     where = format_position(name, tree.key_marks[PRODUCTS_KEY if level.products else "workload"])
     reason = tr("sizes.large-cart", items=f"{max(sizes):,}")
-    return (Problem("workload", "", reason, where=where, missing=True),)
+    return (Notice("workload", "", reason, where=where, missing=True),)
 
 
 def _final_cart_size(workload: WorkloadSpec, operations: int) -> int:

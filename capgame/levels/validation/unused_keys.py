@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
-from capgame.errors import Problem
+from capgame.errors import Notice, Problem
 from capgame.i18n import join_names, tr
 from capgame.levels.level import Level, Product
 from capgame.levels.nights import as_written
@@ -33,6 +33,7 @@ from capgame.workloads.lock import LockWorkload
 class UnusedKey:
     path: KeyPath
     reason: str
+    kind: type[Problem] = Problem  # `Notice` for every new rule
 
 
 def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Problem, ...]:
@@ -48,11 +49,11 @@ def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Proble
     for product in _products_of(level):
         prefix = ("products", product.name) if level.products else ()
         in_product = (*_unused_in_score(product), *_unused_in_workload(product), *_unused_in_offers(level, product))
-        candidates += [UnusedKey((*prefix, *unused.path), unused.reason) for unused in in_product]
+        candidates += [replace(unused, path=(*prefix, *unused.path)) for unused in in_product]
     located = [(mark, unused) for unused in candidates if (mark := _position_of(tree, unused.path)) is not None]
     located.sort(key=lambda pair: (pair[0].line, pair[0].column))
     return tuple(
-        Problem(format_key_path(unused.path), "", unused.reason, where=format_position(name, mark), missing=True)
+        unused.kind(format_key_path(unused.path), "", unused.reason, where=format_position(name, mark), missing=True)
         for mark, unused in located
     )
 
@@ -121,8 +122,8 @@ def _unused_in_workload(product: Product) -> Iterator[UnusedKey]:
     hold_us, deadline_us = product.workload.parameters.get("hold", 0), max(product.deadline_us.values())
     if hold_us and hold_us >= deadline_us:
         reason = tr("unused.overlong-job", hold=format_duration(hold_us), deadline=format_duration(deadline_us))
-        yield UnusedKey(("workload", "hold"), reason)
-        yield UnusedKey(("deadline",), reason)
+        yield UnusedKey(("workload", "hold"), reason, Notice)
+        yield UnusedKey(("deadline",), reason, Notice)
 
 
 def _unused_in_offers(level: Level, product: Product) -> Iterator[UnusedKey]:
@@ -139,7 +140,7 @@ def _unused_in_offers(level: Level, product: Product) -> Iterator[UnusedKey]:
             if key := lacking.get(STRATEGIES[offer.strategy].knobs[knob].needs):
                 yield UnusedKey(("strategies", offer.name, knob), tr("unused.without", key=key))
         for problem in find_capped_counts(STRATEGIES[offer.strategy].knobs, dict(offer.presets)):
-            yield UnusedKey(("strategies", offer.name, problem.thing), problem.expected)
+            yield UnusedKey(("strategies", offer.name, problem.thing), problem.expected, Notice)
 
 
 def _has_queues(level: Level) -> bool:
@@ -178,7 +179,9 @@ def _unused_in_faults(level: Level) -> Iterator[UnusedKey]:
     leaderless = all(strategy.leaderless for strategy in _offered_strategies(level))
     for index, fault in enumerate(level.faults):
         if leaderless and names_leader(fault.target):
-            yield UnusedKey(("faults", index, fault.word), tr("authoring.no-leader", node=level.cluster.nodes[0]))
+            yield UnusedKey(
+                ("faults", index, fault.word), tr("authoring.no-leader", node=level.cluster.nodes[0]), Notice
+            )
         if fault.spec.loads and not _has_queues(level):
             yield UnusedKey(("faults", index, fault.word), tr("unused.without", key="cluster.capacity"))
         if fault.word == FaultKind.STALE_PLAN and MoveKind.PROMOTE not in verbs:

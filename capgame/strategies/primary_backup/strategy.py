@@ -129,20 +129,29 @@ class PrimaryBackup(Strategy):
 
     def __init__(self, machine: Machine, cluster: Cluster, boot: int) -> None:
         super().__init__(machine, cluster, boot)
-        self.replica = self.hold(ReplicaState(self, self.play))
-        self.log = self.replica.log
+        self._replica = self.hold(ReplicaState(self, self.play))
+        self.log = self._replica.log
         self.monitor_seat = self.hold(self.controller(self))
+
+    @property
+    def replica(self) -> Any:
+        """The `ReplicaState`, unless a subclass from before version 0.3.0 uses this name for a value of its own."""
+        return vars(self).get("replica", self._replica)
+
+    @replica.setter
+    def replica(self, value: Any) -> None:
+        vars(self)["_replica" if isinstance(value, ReplicaState) else "replica"] = value
 
     async def main(self) -> None:
         if self.log.persistence.uses_snapshots:
             self.spawn(self.log.persistence.save_snapshots)
-            if self.boot > 1 and self.replica.primary == self.name:
-                self.replica.leave_lost_epoch()
+            if self.boot > 1 and self._replica.primary == self.name:
+                self._replica.leave_lost_epoch()
         self.log.apply(self.log.entries.last)
         watches = self.cluster.geography.monitor or self.knob(FAILOVER) == "auto"
         if watches and self.name in self.monitor_seat.seats:
             self.spawn(self.monitor_seat.patrol)
-        self.become(Primary(self.replica) if self.replica.primary == self.name else Backup(self.replica))
+        self.become(Primary(self._replica) if self._replica.primary == self.name else Backup(self._replica))
 
     def play(self, primary: bool) -> None:
         """Switch to the primary role, or to the backup role if `primary` is false."""
@@ -150,10 +159,10 @@ class PrimaryBackup(Strategy):
             others = [node.role for node in self.cluster.nodes if node is not self]
             if any(isinstance(role, Primary) and role.can_serve for role in others):
                 self.reached("duel")
-            self.become(Primary(self.replica))  # always a new role, which announces the epoch to the others
+            self.become(Primary(self._replica))  # always a new role, which announces the epoch to the others
         elif not isinstance(self.role, Backup):
-            self.note(f"steps down for {self.replica.primary or 'whoever comes'} in {self.replica.epoch}")
-            self.become(Backup(self.replica))
+            self.note(f"steps down for {self._replica.primary or 'whoever comes'} in {self._replica.epoch}")
+            self.become(Backup(self._replica))
 
     def copy_of(self, key: str) -> State:
         return self.log.state_machine.states.get(key, self.sequential.initial)
@@ -167,18 +176,18 @@ class PrimaryBackup(Strategy):
         waiting = self.log.entries.last - self.log.applied
         notes = (
             tr("strategies.pb-unacknowledged", count=waiting) if waiting else "",
-            tr("strategies.pb-revoked", epoch=self.replica.epoch) if revoked else "",
+            tr("strategies.pb-revoked", epoch=self._replica.epoch) if revoked else "",
             tr("strategies.pb-threw", thrown=self.log.thrown) if self.log.thrown else "",
             *(self.role.notes() if isinstance(self.role, Primary) else ()),
         )
         return NodeStatus(
             role="" if self.role is None else self.role.word,
             leads=primary and not revoked,
-            epoch=self.replica.epoch,
+            epoch=self._replica.epoch,
             newest=self.log.entries.last,
             log_from=self.log.entries.start,
             log_tail=self.log.entries.terms(),
-            leader=self.replica.primary,
+            leader=self._replica.primary,
             waits_for=self.role.awaited_backups() if isinstance(self.role, Primary) else (),
             enough=self.role.missing_acks() if isinstance(self.role, Primary) else 0,
             notes=tuple(filter(None, notes)),

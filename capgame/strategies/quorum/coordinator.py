@@ -33,6 +33,7 @@ class Coordinator(NodeComponent):
         self.observer = QuorumObserver(node, replica, self.actor)
         self.written: dict[str, VersionSet] = {}  # this incarnation's latest write to each key
         self.begun: dict[int, tuple[KeyVersions, StepResult]] = {}  # updates started here, by identity
+        self._unreported_polls: dict[str, ReplicaPoll] = {}  # of acknowledged writes, by key
 
     @on(Read)
     async def read(self, client: str, read: Read) -> Reply:
@@ -72,7 +73,7 @@ class Coordinator(NodeComponent):
             return Refused(Reason(ReasonCode.NO_CAS_QUORUMS))  # Herlihy 1991: registers cannot agree
         if write.identity in self.begun:
             cells, answer = self.begun[write.identity]  # a retry stores the same version again
-            return await self.have_stored(write, cells, answer, None) if cells else None
+            return await self._store_observed(write, cells, answer, None) if cells else None
         self.begun[write.identity] = (), StepResult(None)
         spec = self.node.sequential
         touched = spec.keys(write.f, write.key, write.value)
@@ -92,7 +93,7 @@ class Coordinator(NodeComponent):
         )
         if self.node.cluster.clients_retry:  # the versions of a cart would take memory quadratic in its size
             self.begun[write.identity] = cells, answer
-        return await self.have_stored(write, cells, answer, {} if spec.blind(write.f) else seen)
+        return await self._store_observed(write, cells, answer, {} if spec.blind(write.f) else seen)
 
     def is_blind(self, write: Write) -> bool:
         """Return whether the write can skip the read: it overwrites the state, and timestamps resolve conflicts.
@@ -101,21 +102,29 @@ class Coordinator(NodeComponent):
         """
         return self.node.sequential.blind(write.f) and self.store.by_clock
 
-    async def have_stored(
+    async def have_stored(self, cells: KeyVersions, answer: StepResult) -> Reply:
+        """Store each key's versions on W replicas. If fewer reply, the outcome is unknown."""
+        polls = {key: self.polls.put(key, cell) for key, cell in cells}
+        if not await self.polls.enough_answer(*polls.values()):
+            return Unsure(TOO_FEW_REPLICAS)
+        self._unreported_polls |= polls
+        return Ok(answer.value, self.node.name, answer.no)
+
+    async def _store_observed(
         self, write: Write, cells: KeyVersions, answer: StepResult, seen: Mapping[str, VersionSet] | None
     ) -> Reply:
-        """Store each key's versions on W replicas. If fewer reply, the outcome is unknown.
+        """Call `have_stored`, and report an acknowledged write to the observer.
 
         `seen` holds the states that a read-modify-write update started from. It is None for a retry, whose
         timestamp is that of its first attempt.
         """
         prior = {key: NOTHING_PRIOR if seen is None else self.observer.prior_state(key) for key, _ in cells}
-        polls = [self.polls.put(key, cell) for key, cell in cells]
-        if not await self.polls.enough_answer(*polls):
-            return Unsure(TOO_FEW_REPLICAS)
-        for (key, cell), poll in zip(cells, polls, strict=True):
-            self.observer.write_acknowledged(write.identity, prior[key], seen.get(key) if seen else None, poll, cell)
-        return Ok(answer.value, self.node.name, answer.no)
+        reply = await self.have_stored(cells, answer)
+        for key, cell in cells:
+            if (poll := self._unreported_polls.pop(key, None)) is not None:
+                base = seen.get(key) if seen else None
+                self.observer.write_acknowledged(write.identity, prior[key], base, poll, cell)
+        return reply
 
     def next_cell(self, key: str, seen: VersionSet, state: State) -> VersionSet:
         """Return the key's state after a new write that replaces `seen`.

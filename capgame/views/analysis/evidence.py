@@ -16,6 +16,7 @@ from capgame.moves import MoveKind
 from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS, Mechanism, RareState, Scope
+from capgame.strategies.strategy import mechanisms_of
 from capgame.values.sequential import READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, Register
 
 
@@ -39,7 +40,7 @@ class RunEvidence:
         """Return the first of the strategy's mechanisms that applies to the anomaly, with its evidence."""
         if not anomaly.operations or (anomaly.kind is AnomalyKind.DIVERGED_WRITE and len(anomaly.nodes) > 1):
             return None  # no request is to blame for replicas that differ
-        for mechanism in self.service.config.strategy.mechanisms:
+        for mechanism in mechanisms_of(self.service.config.strategy):
             if anomaly.kind not in mechanism.kinds:
                 continue
             sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)

@@ -17,6 +17,7 @@ from capgame.levels.sections.display import VALUE_PLACEHOLDER
 from capgame.sim.geography import Geography
 from capgame.strategies.knob import FailureMode, Knob, KnobValue, NodeName, Risk
 from capgame.strategies.latency import BaselineLatency
+from capgame.strategies.strategy import implements
 from capgame.values.units import MILLISECOND_US, format_ms
 
 OPERATIONS = ("read", "write")
@@ -90,7 +91,7 @@ def _describe_latency_cost(config: RunConfig, knob: Knob) -> str:
     """Describe the latency that the value adds over the fastest value where it adds most: `+80 ms per read in EU`."""
     if isinstance(knob, NodeName):
         return ""  # a node that is far from some groups is near others; the latency bars show that
-    if not config.strategy.implements("asked"):
+    if not implements(config.strategy, "asked"):
         return ""
     geography = build_geography(config.level)
     values = [knob.parse(step) for step in knob.steps(config.level.cluster.nodes)]

@@ -15,6 +15,7 @@ from capgame.moves import MoveKind, Verb
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.moves.verbs import READ_MODES
 from capgame.strategies.knob import Count, FailureMode, NodeName, Switch
+from capgame.strategies.strategy import implements
 from capgame.values.sequential import READ
 from capgame.views.shift.view import KnobView, NodeView, VerbView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -83,7 +84,7 @@ def _is_futile(session: Session, verb: Verb, nodes: tuple[NodeView, ...]) -> boo
 def _always_reads_locally(service: Service) -> bool:
     """Return whether every replica answers reads on its own already, and `reads NODE strong` would not stop it."""
     strategy, cluster = service.config.strategy, service.cluster
-    if strategy.reads_laxly(cluster.knobs) or not strategy.implements("when_cut"):
+    if strategy.reads_laxly(cluster.knobs) or not implements(strategy, "when_cut"):
         return False
     alone = (strategy.when_cut(cluster.geography, cluster.knobs, (node,), READ) for node in cluster.copies)
     return FailureMode.UNANSWERED not in alone

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from capgame.i18n import tr, tr_term
 from capgame.strategies.knob import NodeName
+from capgame.strategies.strategy import implements
 from capgame.values.sequential import READ, WRITE
 from capgame.values.units import MILLISECOND_US, format_bare_ms, format_ms
 
@@ -20,7 +21,7 @@ def describe_detour(session: Session, group: str, node: str) -> str:
     """Return `112 ms a read instead of 84`, or "" if the node is no slower than the group's home."""
     f = next((f for f in (READ, WRITE) if f in session.service.level.deadline_us), None)
     config = session.service.config
-    if f is None or not config.strategy.implements("asked"):
+    if f is None or not implements(config.strategy, "asked"):
         return ""
     geography = session.cluster.geography
     routed_us = latency_at_node_us(session, group, node, f)
@@ -48,7 +49,7 @@ def latency_at_node_us(session: Session, group: str, node: str, f: str, leader: 
     A caller that has looked up the current `leader` may pass it, which saves asking every node again.
     """
     strategy = session.service.config.strategy
-    if not strategy.implements("asked"):
+    if not implements(strategy, "asked"):
         return session.round_trip_us(group, node)  # a lower bound
     leader = leader or session.service.leader_name()
     leads = {name: leader for name, knob in strategy.knobs.items() if isinstance(knob, NodeName)}

@@ -18,7 +18,7 @@ from capgame.nemesis.kinds import FaultKind, TargetKind
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.workers import LockWorkers
 from capgame.strategies.knob import FailureMode, NodeName
-from capgame.strategies.strategy import NodeStatus
+from capgame.strategies.strategy import NodeStatus, implements
 from capgame.values.sequential import WRITE
 from capgame.values.units import WHOLE_PPM
 from capgame.views.claims import NodeDown, ShiftLost
@@ -178,7 +178,7 @@ def _replaced_leaders(session: Session) -> list[str]:
 def _accepts_writes(session: Session, nodes: Mapping[str, NodeView], primary: str) -> bool:
     """Return whether a primary can acknowledge writes with the peers that it is seen to be connected to."""
     strategy, cluster = session.service.config.strategy, session.cluster
-    if not strategy.implements("when_cut"):
+    if not implements(strategy, "when_cut"):
         return False
     peers = (nodes[name] for name in nodes[primary].hears)
     side = [primary, *(peer.name for peer in peers if peer.state in RUNNING_STATES and primary in peer.hears)]
@@ -230,7 +230,7 @@ def _known_faults(session: Session, visibility: VisibilityFilter, spans: Sequenc
 def _writes_need_peers(session: Session) -> bool:
     strategy, cluster = session.service.config.strategy, session.cluster
     outcomes = (strategy.when_cut(cluster.geography, cluster.knobs, (name,), WRITE) for name in cluster.members)
-    return strategy.implements("when_cut") and all(outcome is FailureMode.UNANSWERED for outcome in outcomes)
+    return implements(strategy, "when_cut") and all(outcome is FailureMode.UNANSWERED for outcome in outcomes)
 
 
 def _describe_fault(session: Session, active: ActiveFault, label: str) -> tuple[str, str]:

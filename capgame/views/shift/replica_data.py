@@ -14,7 +14,7 @@ from capgame.game.session import Session
 from capgame.history.operation import OK, Operation
 from capgame.i18n import tr, tr_prose
 from capgame.strategies.knob import FailureMode
-from capgame.strategies.strategy import Strategy
+from capgame.strategies.strategy import Strategy, implements
 from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, WRITE, Feed, State, Tickets
 from capgame.values.units import SECOND_US
 from capgame.views.claims import Overbooked, ReplicasDiffer
@@ -139,7 +139,7 @@ def _reference_replicas(session: Session, nodes: Sequence[NodeView]) -> list[str
         side = (node.name, *node.hears)
         return strategy.when_cut(cluster.geography, cluster.knobs, side, WRITE) is not FailureMode.UNANSWERED
 
-    writers = [node for node in nodes if can_write(node)] if strategy.implements("when_cut") else []
+    writers = [node for node in nodes if can_write(node)] if implements(strategy, "when_cut") else []
     return [node.name for node in writers or nodes]
 
 
