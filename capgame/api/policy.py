@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import inspect
 import os
-import runpy
 import sys
 from collections.abc import Callable
 from contextlib import redirect_stdout
 from dataclasses import dataclass
 from functools import partial
+from pathlib import Path
+from types import ModuleType
 from typing import Protocol, TypeAlias, TypeVar
 
 from capgame.api.durations import TimeSpan, to_microseconds
@@ -87,7 +88,21 @@ class Policy:
     on_error: Callable[[Game], None] | None = None  # receives the game as far as it was played, if a callback raises
 
 
-PolicySource: TypeAlias = str | os.PathLike[str] | Callback | PageHandler | TickHandler | Policy
+@dataclass(frozen=True, slots=True)
+class PolicyFile:
+    """A file's content, so that every worker runs the same code even if it cannot see the file."""
+
+    name: str  # as the user wrote it
+    path: str  # absolute
+    source: bytes
+
+    @classmethod
+    def read(cls, name: str) -> PolicyFile:
+        require_python_file(name, "--policy")
+        return cls(name, str(Path(name).resolve()), call_policy_code(name, Path(name).read_bytes))
+
+
+PolicySource: TypeAlias = str | os.PathLike[str] | PolicyFile | Callback | PageHandler | TickHandler | Policy
 
 
 def load_policy(source: PolicySource) -> Policy:
@@ -95,7 +110,9 @@ def load_policy(source: PolicySource) -> Policy:
     if isinstance(source, Policy):
         return source
     if isinstance(source, str | os.PathLike):
-        return _load_file(os.fspath(source))
+        source = PolicyFile.read(os.fspath(source))
+    if isinstance(source, PolicyFile):
+        return _load_file(source)
     if isinstance(source, type):
         raise BadInput(Problem("policy", source.__name__, tr("week.desk.a-policy"), tr("api.pass-an-instance")))
     callbacks = _find_callbacks(lambda name: getattr(source, name, None))
@@ -151,9 +168,16 @@ def _reject_returned_moves(returned: object) -> None:
         raise BadInput(Problem("policy", "", complaint, tr("api.call-move"), missing=True))
 
 
-def _load_file(path: str) -> Policy:
-    require_python_file(path, "--policy")
-    defined = _call_in_file(path, runpy.run_path, path)
+def _execute(file: PolicyFile) -> dict[str, Callback]:
+    module = sys.modules["capgame_policy"] = ModuleType("capgame_policy")  # `dataclass` looks the module up
+    module.__file__ = file.path
+    exec(compile(file.source, file.name, "exec", dont_inherit=True), vars(module))
+    return vars(module)
+
+
+def _load_file(file: PolicyFile) -> Policy:
+    path = file.name
+    defined = _call_in_file(path, _execute, file)
     callbacks = {name: partial(_call_in_file, path, found) for name, found in _find_callbacks(defined.get).items()}
     if not callbacks:
         raise BadInput(Problem("--policy", path, tr("week.desk.a-policy"), tr("api.define-callback")))

@@ -194,12 +194,17 @@ DASK = CliArgument("--dask", tr_lazy("usage.dask"), "ADDRESS")
 
 
 def make_pool(
-    options: argparse.Namespace, *, default_jobs: int | None = None, max_jobs: int | None = None, isolated: bool = False
+    options: argparse.Namespace,
+    *,
+    default_jobs: int | None = None,
+    max_jobs: int | None = None,
+    isolated: bool = False,
+    scripts: Sequence[bytes] = (),
 ) -> Pool:
     """Return the pool that `--jobs` or `--dask` asks for.
 
     `default_jobs` applies without `--jobs` (None means one per core), and `max_jobs` is how many can be kept busy. A
-    single job runs in this process unless `isolated` is set.
+    single job runs in this process unless `isolated` is set. `scripts` is user code that the tasks carry.
     """
     from capgame.runtime.pools.base import InlinePool
     from capgame.runtime.pools.processes import ProcessPool
@@ -209,7 +214,7 @@ def make_pool(
             raise BadInput(Problem("--jobs", options.jobs, tr("cli.with", other="--dask"), tr("cli.dask-advice")))
         from capgame.runtime.pools.dask import DaskPool
 
-        return DaskPool(options.dask)
+        return DaskPool(options.dask, scripts)
     jobs = default_jobs if default_jobs is not None and options.jobs is None else arguments.parse_jobs(options.jobs)
     if max_jobs is not None:
         jobs = min(jobs, max_jobs)

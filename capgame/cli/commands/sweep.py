@@ -7,12 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import islice
-from pathlib import Path
 
 from capgame.api.faults import add_faults
 from capgame.api.headless import play
 from capgame.api.levels import with_user_strategies
-from capgame.api.policy import load_policy
+from capgame.api.policy import PolicyFile, load_policy
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand, level_folders
 from capgame.cli.output import column_headings, print_error, print_json, print_table
@@ -80,9 +79,10 @@ def run_sweep(options: argparse.Namespace) -> int:
     for level_points in filter(None, (level.value for level in levels)):
         warn_about_capped_knobs(level_points[0].level, (point.choices for point in level_points))
     names = parse_knobs(options.knob)
-    player = _player(options.policy)
+    policy = _read_policy(options.policy)
+    player = partial(play, policy=policy)
     results: list[SweepResult] = []
-    with make_pool(options, max_jobs=len(points)) as pool:
+    with make_pool(options, max_jobs=len(points), scripts=[policy.source] if policy else []) as pool:
         lines = _csv_lines(sweep.run_sweep(points, pool, player), len(points), results, list(names))
         write_error = _run_and_write(options.out, lines, results)
     if options.json:
@@ -112,12 +112,12 @@ def run_sweep(options: argparse.Namespace) -> int:
     return 0 if all(run.result for run in results) else Undecided.exit_code
 
 
-def _player(policy: str | None) -> sweep.PlayLevel:
-    """Return the function that plays each run. A bad policy file is reported now, not once per run."""
-    if policy is None:
-        return play
-    load_policy(policy)
-    return partial(play, policy=str(Path(policy).resolve()))
+def _read_policy(path: str | None) -> PolicyFile | None:
+    if path is None:
+        return None
+    policy = PolicyFile.read(path)
+    load_policy(policy)  # report a bad file now, not once per run
+    return policy
 
 
 def _run_and_write(out: str | None, lines: Iterator[str], results: Sequence[SweepResult]) -> BadInput | None:

@@ -1,20 +1,22 @@
 """A Dask cluster as a pool.
 
 Its scheduler and workers must run identical capgame code. Dask runs tasks in threads, so each thread passes its tasks
-to a process of its own.
+to a process of its own. A command that runs the user's code gets new processes, which have imported none of it.
 """
 
 from __future__ import annotations
 
 import logging
+import pickle
 import socket
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import CancelledError, Future
 from contextlib import suppress
 from functools import partial
 from importlib import import_module
 from typing import Any
 from urllib.parse import urlsplit
+from uuid import uuid4
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
@@ -22,6 +24,8 @@ from capgame.runtime.cache import code_digest
 from capgame.runtime.installation import install_command
 from capgame.runtime.pools.base import Pool, PoolUnavailable, T, WorkerLost, pack_task, unpack_result
 from capgame.runtime.pools.processes import WorkerGroup
+from capgame.runtime.pools.user_modules import collect_user_modules, run_with_modules
+from capgame.runtime.user_files import LOADED_FILES
 
 _CONNECT_TIMEOUT_S = 5
 EXAMPLE_ADDRESS = "tcp://127.0.0.1:8786"
@@ -31,9 +35,12 @@ _dask_workers = WorkerGroup()  # on a Dask worker: one process per thread
 
 
 class DaskPool(Pool):
-    """Raises BadInput if there is no usable cluster at the address."""
+    """Raises BadInput if there is no usable cluster at the address. `scripts` is user code that the tasks carry."""
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, scripts: Sequence[bytes] = ()) -> None:
+        scripts = [*scripts, *(file.source for file in LOADED_FILES.values())]
+        self._modules = collect_user_modules(scripts) if scripts else []
+        self._run = partial(_run_on_dask_worker, owner=uuid4().hex if scripts else "")
         try:
             dask: Any = import_module("distributed")  # optional, and so are its type stubs
         except ImportError:
@@ -94,9 +101,9 @@ class DaskPool(Pool):
 
     def submit(self, task: Callable[[], T]) -> Future[T]:
         future: Future[T] = Future()
-        pickled = pack_task(task)
+        pickled = pickle.dumps(partial(run_with_modules, self._modules, pack_task(task)))
         try:
-            dask_future = self._executor.submit(_run_on_dask_worker, code_digest(), pickled)
+            dask_future = self._executor.submit(self._run, code_digest(), pickled)
         except Exception:
             future.set_exception(PoolUnavailable(str(_SCHEDULER_GONE)))
         else:
@@ -118,10 +125,10 @@ def _check_listening(address: str) -> None:
     socket.create_connection((parts.hostname, parts.port), _CONNECT_TIMEOUT_S).close()
 
 
-def _run_on_dask_worker(expected_digest: str, task: bytes) -> bytes:
+def _run_on_dask_worker(expected_digest: str, task: bytes, owner: str = "") -> bytes:
     if code_digest() != expected_digest:
         raise PoolUnavailable(tr("pool.late-worker"))
-    return _dask_workers.run(task)
+    return _dask_workers.run(task, owner)
 
 
 def _forward_result(future: Future[Any], dask_future: Future[bytes]) -> None:

@@ -89,8 +89,15 @@ class WorkerGroup:
         self._lock = threading.Lock()
         self._closed = False
 
-    def run(self, task: bytes) -> bytes:
-        """Return the packed result, retrying in a new worker if one dies."""
+    def run(self, task: bytes, owner: str = "") -> bytes:
+        """Return the packed result, retrying in a new worker if one dies. No worker serves two owners."""
+        if getattr(self._thread_local, "owner", owner) != owner and (
+            used := getattr(self._thread_local, "child", None)
+        ):
+            used.kill()
+            self._all.remove(used)
+            self._thread_local.child = None
+        self._thread_local.owner = owner
         for _ in range(MAX_ATTEMPTS):
             child = self._worker_for_thread()
             try:
