@@ -17,7 +17,8 @@ from capgame.lint.trials import trial_of_play
 from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.state import PlaygroundState
-from capgame.values.units import SECOND_US, TENTH_US, format_duration
+from capgame.values.page_instants import format_page_instant
+from capgame.values.units import SECOND_US, TENTH_US
 
 IDLE_PLAY = {"name": "idle", "expect": ["outcome is lost"]}
 GENERATED_PLAYS = (IDLE_PLAY["name"], REFERENCE_PLAY)  # replaced on every export
@@ -63,12 +64,9 @@ def format_play_move(level: Level, at: int, move: Move) -> str:
     The author caused the fault and may have acted before the page. A player must read the page first, so the move is
     put at least `REACTION_MIN_US` after it.
     """
-    pages = [(number, page_us) for number, page_us in enumerate(page_times(level), 1) if page_us - PAGE_DELAY_US <= at]
-    if not pages:
-        return f"{format_duration(_round_up_to_tenth(at))} {move.text}"
-    number, page_us = pages[-1]
-    delay_us = max(REACTION_MIN_US, _round_up_to_tenth(at - page_us))
-    return f"page {number} + {format_duration(delay_us)} {move.text}"
+    pages = [page_us for page_us in page_times(level) if page_us - PAGE_DELAY_US <= at]
+    at = pages[-1] + max(REACTION_MIN_US, _round_up_to_tenth(at - pages[-1])) if pages else _round_up_to_tenth(at)
+    return f"{format_page_instant(at, pages)} {move.text}"
 
 
 def _round_up_to_tenth(time_us: int) -> int:

@@ -17,7 +17,8 @@ from capgame.lint.variations import useful_first_moves
 from capgame.moves import Move, MoveKind
 from capgame.moves.attention import Attention
 from capgame.moves.verbs import HOME, READ_MODES, MoveArgument
-from capgame.values.units import SECOND_US, format_duration
+from capgame.values.page_instants import format_page_instant
+from capgame.values.units import SECOND_US
 
 MOVES_MAX = 4
 
@@ -59,7 +60,7 @@ class PlaySpace:
 
     def script(self, candidate: Candidate) -> tuple[str, ...]:
         """Return the moves as a play writes them, counted from the latest page so that they fit other nights."""
-        return tuple(self._script_line(move) for move in candidate.moves)
+        return tuple(f"{format_page_instant(move.at or 0, self._pages)} {move.text}" for move in candidate.moves)
 
     def choices(self, candidate: Candidate, seed: str) -> RunChoices:
         return RunChoices(candidate.offer, seed, candidate.knobs, self.script(candidate))
@@ -143,13 +144,6 @@ class PlaySpace:
         else:
             restored = HOME if last is MoveArgument.WAY else move.row.resets
         return Move(move.verb, (*move.args[:-1], restored)) if restored and restored != move.args[-1] else None
-
-    def _script_line(self, move: Move) -> str:
-        at = move.at or 0
-        number = sum(page <= at for page in self._pages)
-        if not number:
-            return move.line
-        return f"page {number} + {format_duration(at - self._pages[number - 1])} {move.text}"
 
 
 def _whole_seconds_after(starts: Sequence[int], end_us: int) -> list[int]:

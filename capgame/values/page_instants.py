@@ -21,6 +21,12 @@ def starts_with_page_instant(text: str) -> bool:
     return _PAGE_INSTANT.fullmatch(text) is not None
 
 
+def format_page_instant(at_us: int, rings: Sequence[int]) -> str:
+    """Return a time counted from the latest page, so that it fits other nights; absolute if no page has rung."""
+    rung = [page_us for page_us in rings if page_us <= at_us]
+    return f"page {len(rung)} + {format_duration(at_us - rung[-1])}" if rung else format_duration(at_us)
+
+
 def parse_leading_instant(text: str, rings: Sequence[int]) -> int:
     """Return the time at which a timed move or claim starts, whether absolute or relative to a page. Raise BadInput."""
     return parse_instant(resolve_page_instant(text, rings).split()[0])

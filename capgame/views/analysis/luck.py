@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import MoveResult, RunResult
+from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
@@ -14,8 +14,7 @@ from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import winning_plays
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.moves.parser import parse_timed_move
-from capgame.values.page_instants import resolve_page_instant
-from capgame.values.units import format_duration
+from capgame.values.page_instants import format_page_instant, resolve_page_instant
 from capgame.views.analysis.claims import LostOnOtherNights, Statement
 from capgame.views.analysis.move_review import winning_plays_tonight
 from capgame.views.analysis.rerun import RerunBudget
@@ -29,7 +28,7 @@ def describe_luck(level: Level, result: RunResult, budget: RerunBudget) -> str:
         return ""
     night = draw_night(level, result.seed)
     pages = page_times(night)
-    moves = tuple(_timed_from_page(move, pages) for move in result.moves_done)
+    moves = tuple(f"{format_page_instant(move.at_us, pages)} {move.text}" for move in result.moves_done)
     seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)
     won: dict[RunChoices, bool] = {}
     for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
@@ -59,9 +58,3 @@ def _lesson_verbs(night: Level, play: Play) -> list[str]:
     lines = moves_for_cause(play.written or play.moves, night.cause)
     verbs = [parse_timed_move(resolve_page_instant(line, None)).verb for line in lines]
     return [verb for verb in verbs if verb in night.lesson.without or not night.lesson.without]
-
-
-def _timed_from_page(move: MoveResult, pages: tuple[int, ...]) -> str:
-    """Return the move's script line, timed from the last page before it, because pages ring at other times."""
-    rung = [at for at in pages if at <= move.at_us]
-    return f"page {len(rung)} + {format_duration(move.at_us - rung[-1])} {move.text}" if rung else move.line
