@@ -90,17 +90,17 @@ def verify(replay: str | PathLike[str]) -> Result:
     Raises NotVerified if it differs, Undecided if it was made under other rules, and BadInput if it is malformed.
     """
     from capgame.records import verification
-    from capgame.records.replay_file import BYTES_MAX, is_replay
-    from capgame.records.share_code import contains_code, read_replay_or_code
+    from capgame.records.extraction import find_recordings, read_first_recording
+    from capgame.records.replay_file import BYTES_MAX
 
     require_type(replay, str | PathLike, "replay", '"run.capreplay"')
-    if isinstance(replay, str) and (is_replay(replay) or contains_code(replay)):
+    if isinstance(replay, str) and find_recordings(replay, "replay"):
         text, name = replay, "replay"
     else:
         name = fspath(replay)
         text = read_text(name, "replay", BYTES_MAX)
     sessions: list[Session] = []
-    verified = verification.verify(read_replay_or_code(text, name), sessions.append)
+    verified = verification.verify(read_first_recording(text, name), sessions.append)
     return Result.of(verified.result, sessions[0])
 
 

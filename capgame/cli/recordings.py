@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import os
+import re
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 from capgame.attack.defence import original_puzzle
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
-from capgame.errors import BadInput, Problem
+from capgame.errors import BadInput, CapgameError, Problem
 from capgame.game.headless import SessionHook, no_hook
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.records.extraction import Recording, extract_recordings
-from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
+from capgame.records.extraction import NothingSubmitted, Recording, extract_recordings, find_recordings, run_identity
+from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX
 from capgame.records.share_code import contains_code
 from capgame.records.verification import VerifiedRun, verify
 from capgame.runtime.named_files import read_text
@@ -21,13 +23,17 @@ from capgame.runtime.named_files import read_text
 STDIN = "-"
 FALLBACK_ENCODING = "cp1252"  # Excel's default for CSV; share codes are ASCII in any encoding
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code
-# In a folder, files with other suffixes are skipped.
-TEXT_SUFFIXES = (REPLAY_SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html")
-# These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
-REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+# In a folder, a damaged file with one of these suffixes is refused. Any other is only listed as skipped.
+TEXT_SUFFIXES = (REPLAY_SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html", ".eml", ".mbox")
+
+SkipHandler = Callable[[str], None]  # receives what was skipped, and why
 
 
-def load_recordings(words: Sequence[str]) -> list[Recording]:
+def print_skipped(reason: str) -> None:
+    print_error(tr("records.skipped", why=reason))
+
+
+def load_recordings(words: Sequence[str], on_skip: SkipHandler = print_skipped) -> list[Recording]:
     """Return the recordings in the named files and folders, then those in the other arguments. Raises BadInput.
 
     The other arguments are joined into one text, because the shell splits an unquoted paste at its spaces.
@@ -38,7 +44,7 @@ def load_recordings(words: Sequence[str]) -> list[Recording]:
         raise BadInput(Problem("replay", "", tr("cli.given"), tr("cli.replay-advice"), missing=True))
     if pasted and not contains_code(pasted_text):
         read_text(pasted[0], "replay")  # raises BadInput with the reason
-    recordings = [recording for word in words if names_a_file(word) for recording in _load_path(word)]
+    recordings = [recording for word in words if names_a_file(word) for recording in _load_path(word, on_skip)]
     recordings += extract_recordings(pasted_text, PASTED_CODE_NAME) if pasted else []
     if not recordings:
         raise BadInput(Problem("replay", words[0], tr("cli.a-folder-of-replays", suffix=REPLAY_SUFFIX)))
@@ -53,37 +59,55 @@ def names_a_file(word: str) -> bool:
         return False
 
 
-def _load_path(word: str) -> list[Recording]:
+def drop_repeats(recordings: Sequence[Recording], on_skip: SkipHandler) -> list[Recording]:
+    """Keep one copy of a run per sender. Without a sender, files that differ only in their suffix are one person's."""
+    kept: dict[object, Recording] = {}
+    for recording in recordings:
+        owner = recording.sender or re.sub(r"\.\w+\Z", "", os.path.realpath(recording.name))
+        first = kept.setdefault((owner, run_identity(recording)), recording)
+        if first is not recording:
+            on_skip(tr("records.repeated", name=recording.name, other=first.name))
+    return list(kept.values())
+
+
+def _load_path(word: str, on_skip: SkipHandler) -> list[Recording]:
     if word != STDIN and Path(word).is_dir():
-        return _load_folder(Path(word))
-    return extract_recordings(read_text(word, "replay", BYTES_MAX, fallback_encoding=FALLBACK_ENCODING), word)
+        return drop_repeats(list(_load_folder(Path(word), on_skip)), on_skip)
+    recordings = extract_recordings(_read(word), word)
+    if all(isinstance(recording.found, NothingSubmitted) for recording in recordings):
+        return recordings
+    return list(_skip_errors(recordings, NothingSubmitted, on_skip))
 
 
-def _load_folder(folder: Path) -> list[Recording]:
-    """Return the recordings in a folder and its subfolders, skipping text files without a share code.
-
-    A recording inside a report is included only if the same run is not there in another file.
-    """
-    recordings: list[Recording] = []
-    from_reports: list[Recording] = []
+def _load_folder(folder: Path, on_skip: SkipHandler) -> Iterator[Recording]:
+    """Yield the recordings in a folder and its subfolders."""
     for path in sorted(folder.rglob("*")):
-        if path.suffix.lower() not in TEXT_SUFFIXES or not path.is_file():
-            continue
+        name, suffix = str(path), path.suffix.lower()
+        in_hidden_folder = any(part.startswith(".") for part in path.relative_to(folder).parent.parts)
+        if (path.is_dir() and not path.is_symlink()) or (in_hidden_folder and suffix not in TEXT_SUFFIXES):
+            continue  # nobody wants a list of `.git`
+        find = extract_recordings if suffix == REPLAY_SUFFIX else find_recordings
         try:
-            text = read_text(str(path), "replay", BYTES_MAX, fallback_encoding=FALLBACK_ENCODING)
+            recordings = find(_read(name), name) if path.is_file() else []
         except BadInput as error:
-            recordings.append(Recording(str(path), error))
-            continue
-        if path.suffix.lower() == REPLAY_SUFFIX or contains_code(text):
-            destination = from_reports if any(mark in text for mark in REPORT_MARKERS) else recordings
-            destination += extract_recordings(text, str(path))
-    digests = {_claimed_digest(recording) for recording in recordings}
-    return recordings + [recording for recording in from_reports if _claimed_digest(recording) not in digests]
+            recordings = [Recording(name, error)] if suffix in TEXT_SUFFIXES else []
+        if not recordings:
+            on_skip(tr("records.file-without-run", name=name))
+        yield from _skip_errors(recordings, NothingSubmitted if suffix in TEXT_SUFFIXES else CapgameError, on_skip)
 
 
-def _claimed_digest(recording: Recording) -> str:
-    """Return the digest that the recording claims, or its name if it could not be parsed."""
-    return recording.found.claims["digest"] if isinstance(recording.found, Replay) else recording.name
+def _skip_errors(
+    recordings: Sequence[Recording], kind: type[CapgameError], on_skip: SkipHandler
+) -> Iterator[Recording]:
+    for recording in recordings:
+        if isinstance(recording.found, kind):
+            on_skip(str(recording.found))
+        else:
+            yield recording
+
+
+def _read(path: str) -> str:
+    return read_text(path, "replay", BYTES_MAX, fallback_encoding=FALLBACK_ENCODING)
 
 
 def load_one_recording(word: str | Sequence[str], argument: str) -> Recording:

@@ -4,7 +4,7 @@ A recording is never trusted: `verification` replays it and compares everything 
 
 - `replay_file` is a run as text. `share_code` and `code_body` are the same run as one line, and `share_text`, `links`
   and `homepage` wrap that for a chat.
-- `extraction` and `senders` find recordings in pasted text, and `ranking` orders them.
+- `extraction`, `mail` and `senders` find recordings in pasted text, and `ranking` orders them.
 - `progress` is the player's save, built on `save_file`, `save_entries`, `save_merge` and `puzzle_progress`.
 - `achievements` and `daily` build on the save.
 """

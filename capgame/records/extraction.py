@@ -1,22 +1,31 @@
-"""Extract recordings from text: one replay file, or any number of share codes in a chat log, an e-mail or a table."""
+"""Finds the replays and share codes in a text: a replay file, a chat log, a table, saved mail or a report."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import PurePath
 
 from capgame.compat.members import aliased
-from capgame.errors import CapgameError
+from capgame.errors import BadInput, CapgameError, Problem
+from capgame.i18n import tr
 from capgame.records.links import strip_trailing_url
-from capgame.records.replay_file import Replay, is_replay, parse_replay
-from capgame.records.senders import guess_sender, last_author
-from capgame.records.share_code import decode_run, find_codes
+from capgame.records.replay_file import Replay, find_replays, is_replay, parse_replay
+from capgame.records.senders import NAME_LENGTH_MAX, guess_sender, last_author
+from capgame.records.share_code import code_format, decode_frame, decode_run, find_codes
 from capgame.records.share_text import add_header_claims
 
 _LINE_NUMBER_SUFFIX = re.compile(r":\d+\Z")
+# These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
+_REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+
+
+class NothingSubmitted(BadInput):
+    """A mail has no run, or only quotes this one. Among other submissions that is a notice, not a failure."""
 
 
 @aliased
@@ -44,23 +53,39 @@ class Recording:
 
 
 def extract_recordings(text: str, name: str) -> list[Recording]:
-    """Return at least one recording. `name` stands for the text in messages; several codes also get line numbers."""
-    codes = [] if is_replay(text) else find_codes(text)
-    if not codes:
-        return [_try_read_recording(name, lambda: parse_replay(text, name))]
-    recordings = []
-    previous_start = 0
-    line = 1
-    author = ""
-    for start, code in codes:
-        before = strip_trailing_url(text[previous_start:start])
-        author = last_author(before) or author
-        line += before.count("\n")
-        label = name if len(codes) == 1 else f"{name}:{line}"
-        recording = _try_read_recording(label, lambda: add_header_claims(decode_run(code, label), before))  # noqa: B023 (called at once)
-        recordings.append(replace(recording, sender=guess_sender(before, author), code=code, before=before))
-        previous_start = start
+    """Return at least one recording. `name` stands for the text in messages; several also get line or mail numbers."""
+    return find_recordings(text, name) or [_try_read_recording(name, lambda: parse_replay(text, name))]
+
+
+def find_recordings(text: str, name: str) -> list[Recording]:
+    """Like `extract_recordings`, but return [] for a text that is no mail and has nothing like a recording."""
+    from capgame.records.mail import markup_to_text, read_mails  # `email` is slow to import
+
+    mails = read_mails(text)
+    if not mails:
+        return _find_in_text(markup_to_text(text) if text.startswith("<svg") else text, name)
+    recordings: list[Recording] = []
+    for number, mail in enumerate(mails, 1):
+        label = name if len(mails) == 1 else f"{name}:{number}"
+        sender = mail.sender[:NAME_LENGTH_MAX]
+        recordings += (replace(found, name=label, sender=sender) for found in _find_in_mail(mail.texts, label, sender))
     return recordings
+
+
+def read_first_recording(text: str, name: str) -> Replay:
+    """Return the first recording, without the claims of any share text around it. Raises like `parse_replay`."""
+    first = extract_recordings(text, name)[0]
+    return decode_run(first.code, name) if first.code else first.replay
+
+
+def run_identity(recording: Recording) -> tuple[object, ...]:
+    """Return a key that is equal for the code and the replay of one run, if they claim the same result."""
+    if isinstance(replay := recording.found, Replay):
+        claims = (replay.claims[key] for key in ("digest", "outcome", "stars", "score"))
+        return replay.level_hash, replay.choices, *claims
+    with suppress(CapgameError):
+        return decode_frame(recording.code, "", code_format(recording.code))  # a week
+    return (str(replay),)
 
 
 def assign_unique_names(found: Sequence[Recording]) -> list[Recording]:
@@ -74,6 +99,48 @@ def assign_unique_names(found: Sequence[Recording]) -> list[Recording]:
     uses.update({recording.sender for recording in found if recording.sender})
     chosen = {file: next((name for name in names if uses[name] == 1), file) for file, names in candidates.items()}
     return [replace(recording, sender=recording.sender or chosen[recording.name]) for recording in found]
+
+
+def _find_in_mail(texts: Sequence[str], name: str, sender: str) -> list[Recording]:
+    """Return each run once, though a mail repeats it as HTML or attaches it. A reply may quote another's run."""
+    runs: dict[object, Recording] = {}
+    for recording in (recording for text in texts for recording in _find_in_text(text, name, numbered=False)):
+        runs.setdefault(run_identity(recording), recording)
+    own = [run for run in runs.values() if not run.before.rpartition("\n")[2].startswith(">")] or list(runs.values())
+    if own and len(own) == len(runs):
+        return own
+    reason = tr("records.quoted-run", sender=sender) if own else tr("records.mail-without-run", sender=sender)
+    return [*own, Recording(name, NothingSubmitted(Problem(name, "", reason, missing=True)))]
+
+
+def _find_in_text(text: str, name: str, *, numbered: bool = True) -> list[Recording]:
+    replays = list(find_replays(text))
+    codes = [code for code in find_codes(text) if not any(start <= code[0] < end for start, end, _ in replays)]
+    if not replays and is_replay(text):  # a damaged one
+        return [_try_read_recording(name, lambda: parse_replay(text, name))]
+    spans = sorted([*replays, *((start, start, code) for start, code in codes)])
+    is_report = len(spans) == 1 and any(marker in text for marker in _REPORT_MARKERS)
+    recordings = []
+    previous_start, previous_end, line, author = 0, 0, 1, ""
+    for start, end, content in spans:
+        before = strip_trailing_url(text[previous_end:start])
+        author = last_author(before) or author
+        line += text.count("\n", previous_start, start)
+        label = f"{name}:{line}" if numbered and len(spans) > 1 else name
+        code = content if start == end else ""
+        read = (
+            partial(_read_code, code, label, before)
+            if code
+            else partial(parse_replay, "\n" * (line - 1) + content, name)
+        )
+        sender = "" if is_report else guess_sender(re.sub(r"```\w*\s*\Z", "", before), author)
+        recordings.append(replace(_try_read_recording(label, read), sender=sender, code=code, before=before))
+        previous_start, previous_end = start, end
+    return recordings
+
+
+def _read_code(code: str, name: str, before: str) -> Replay:
+    return add_header_claims(decode_run(code, name), before)
 
 
 def _candidate_names(file: str) -> Iterator[str]:

@@ -21,6 +21,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 from operator import attrgetter
@@ -85,6 +86,9 @@ VALUE_FORMATS = {
 KNOWN_KEYS = tuple(dict.fromkeys((*INPUT_KEYS, "knob", "move", "until", *VALUE_FORMATS, "second")))
 
 _EMBEDDED_LEVEL_HEADER = re.compile(rf"\n{EMBEDDED_LEVEL_KEY}:[^\S\n]*\n")
+_REPLAY_START = re.compile(r"capgame\sreplay\s\d+[^\S\n]*\n[>\s]*rules:")
+_LAST_REQUIRED_LINE = ("second: ", "digest: ")
+_END_OF_MESSAGE = ("```", "~~~", "--")
 _NOT_PRINTABLE_ASCII = re.compile(r"[^\x20-\x7e]")
 _KEYS_ALLOWING_UNICODE = ("offer", "move")  # these contain the level's own names, which may be in any script
 
@@ -163,6 +167,29 @@ def is_replay(text: str) -> bool:
     return re.match(rf"{MAGIC}(?!\s+\S*(?:cap[0-9]|[0-9A-Za-z]{{16}}))", start, re.ASCII) is not None
 
 
+def find_replays(text: str) -> Iterator[tuple[int, int, str]]:
+    """Yield the start, the end and the unquoted text of each replay in a mail or chat."""
+    starts = [match.start() for match in _REPLAY_START.finditer(text)]
+    for start, limit in zip(starts, [*starts[1:], None], strict=False):
+        quoted = text[start:limit].split("\n")
+        lines = [line.lstrip("> \t\u00a0") for line in quoted]
+        count = _count_replay_lines([line.translate(PLAIN_SPACES).rstrip() for line in lines])
+        yield start, start + len("\n".join(quoted[:count])), "\n".join(lines[:count]).rstrip().removesuffix("```")
+
+
+def _count_replay_lines(lines: list[str]) -> int:
+    """Return where a replay ends. Foreign lines in its midst count, so that the parser reports them."""
+    count = max((n for n, line in enumerate(lines, 1) if line.startswith(_LAST_REQUIRED_LINE)), default=len(lines))
+    in_level = False
+    for number, line in enumerate(lines[count:], count + 1):
+        key = line.partition(":")[0]
+        if line.startswith("|") or (not in_level and key in (*KNOWN_KEYS, EMBEDDED_LEVEL_KEY)):
+            count, in_level = number, key not in KNOWN_KEYS
+        elif line.startswith(_END_OF_MESSAGE) or (line and not in_level):
+            break
+    return count
+
+
 def strip_leading_blanks(text: str) -> str:
     """Remove the byte order mark, spaces and empty lines that editors and chats put before a text."""
     return text.lstrip("\ufeff\u00a0 \t\r\n")
@@ -191,7 +218,7 @@ class _ReplayParser:
         number.
         """
         magic, _, version = lines[0].rpartition(" ")
-        rules = lines[1].removeprefix("rules: ") if len(lines) > 1 else ""
+        rules = next(filter(None, lines[1:]), "").removeprefix("rules: ")
         if magic != MAGIC or not version.isdigit():
             advice = tr("records.replay-advice", magic=MAGIC, format=REPLAY_FORMAT, suffix=REPLAY_SUFFIX)
             raise BadInput(Problem("file", lines[0], tr("records.a-replay"), advice, f"{self.name}:{first}"))
@@ -261,10 +288,10 @@ class _ReplayParser:
         """Parse the embedded level, removing the bar before each line. `first` is its first line's number."""
         lines = text.split("\n")
         for number, line in enumerate(lines, first):
-            if not line.startswith("|"):
+            if line.strip() and not line.startswith("|"):
                 where = f"{self.name}:{number}"
                 raise BadInput(Problem("line", line, tr("records.of-level"), tr("records.level-last"), where))
-        self.source = "\n".join(line[1:].rstrip() for line in lines)
+        self.source = "\n".join(line[1:].rstrip() for line in lines if line.strip())
 
     def replay(self) -> Replay:
         """Return the replay, or raise BadInput if any line was invalid or a key is missing."""

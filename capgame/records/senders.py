@@ -27,7 +27,7 @@ _TIMESTAMPED_MESSAGE = re.compile(rf"{_TIMESTAMP}(?P<name>.*?):(?:\s|$)", re.IGN
 _MESSAGE_HEADER = re.compile(  # a line for `Mia  16:05`, `Mia — Today at 4:05 PM` or `Mia, [20.12.2026 16:05]`
     rf"{_NAME}(?:\s\s+|\s[–—-]\s|,\s(?=\[))(?:(?:yester|to)day at )?[\[(]?{_DATE}{_TIME}[\])]?", re.IGNORECASE
 )
-_CODE_LABELS = ("capgame replay", "as a code:")  # every label that the game has ever printed before a code
+_CODE_LABELS = ("capgame replay", "capgame try", "as a code:")  # all that the game has ever printed before a code
 _TELEGRAM_SENDER = re.compile(r'(?:class="from_name">|"from": ")([^"<]+)')  # by Telegram, as HTML or JSON
 _NAME_PREFIX = re.compile(rf"{_NAME}:(?:\s|$)")  # `Mia: look`
 

@@ -175,8 +175,13 @@ class Unverified(Undecided):
         if today:
             outcome = _describe_outcome(OUTCOME_LABELS[today.outcome], today.score, today.stars)
             lines.append(tr("records.by-today", came=outcome))
-        self.command = shell.join(["capgame", "play", replay.level, "--seed", replay.seed])
-        super().__init__("\n  ".join([*lines, tr("records.night-again", command=self.command)]), of=replay.name)
+        advice, words = "records.night-again", ["play", replay.level, "--seed", replay.seed]
+        if replay.source is not None and today:
+            advice, words = "records.look-and-take-over", ["replay", "--look", replay.name if replay.whole else "CODE"]
+        elif replay.source is not None:
+            advice, words[1] = "records.night-again-own", f"{replay.level}.yaml"
+        self.command = shell.join(["capgame", *words])
+        super().__init__("\n  ".join([*lines, tr(advice, command=self.command)]), of=replay.name)
         self.replay = replay
         self.why = why
         self.today = today

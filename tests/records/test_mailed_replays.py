@@ -31,6 +31,11 @@ CHANGES: dict[str, Callable[[str], str]] = {
     "every space": lambda text: text.replace(" ", "\u00a0"),
     "runs of spaces": lambda text: text.replace("  ", "\u00a0 "),
     "trailing space": lambda text: text.replace("\n", "\u00a0\n"),
+    "fenced": lambda text: f"Mine:\n```text\n{text}```\n| not | the level |",
+    "fenced inline": lambda text: f"```{text.strip()}```",
+    "signed": lambda text: f"Hello,\n\n{text}\n-- \nAda\nlevel: undergraduate\n",
+    "double-spaced": lambda text: text.replace("\n", "\n\n"),
+    "quoted": lambda text: re.sub("(?m)^", "> ", text),
     "dashes": lambda text: re.sub(" - ", " \u2013 ", text),
 }
 

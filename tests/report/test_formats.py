@@ -125,7 +125,7 @@ def test_reports_beside_a_replay_are_not_counted_as_recordings(tmp_path: Path) -
     """They count only if the folder has no replay."""
     (tmp_path / "best.html").write_text(playback_page(shot()), "utf-8")
     (tmp_path / "best.md").write_text(markdown_report(shot()), "utf-8")
-    assert len(load_recordings([str(tmp_path)])) == 2
+    assert len(load_recordings([str(tmp_path)])) == 1
     (tmp_path / "best.capreplay").write_text(format_replay(shot().result, shot().level))
     assert [one.name for one in load_recordings([str(tmp_path)])] == [str(tmp_path / "best.capreplay")]
 

@@ -288,4 +288,4 @@ def test_ctrl_c_ranks_the_finished_runs(
     assert run(["rank", str(evening), "--jobs", "1"]) == 130
     output = capsys.readouterr()
     assert "700" in output.out
-    assert output.err == tr("cli.rank-interrupted", done=1, count=6) + "\n"
+    assert output.err.splitlines()[-1] == tr("cli.rank-interrupted", done=1, count=6)

@@ -12,7 +12,7 @@ from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
-from capgame.cli.recordings import load_recordings
+from capgame.cli.recordings import drop_repeats, load_recordings, print_skipped
 from capgame.cli.run_options import DASK, allow_partial_results, make_pool
 from capgame.errors import BadInput, Problem, Undecided, sanitize
 from capgame.game.results.schema import RunResult
@@ -47,14 +47,22 @@ TABLE_COLUMNS = ("score", "ended", "level", "night", "strategy", "moves", "who")
 
 def run_rank(options: argparse.Namespace) -> int:
     """Return 1 if any run is rejected, else 3 if any cannot be verified here, else 0. Ctrl-C ranks those done."""
-    recordings = load_recordings(options.file_or_dir_or_code)
+    skipped: list[str] = []
+
+    def skip(reason: str) -> None:
+        skipped.append(reason)
+        print_skipped(reason)
+
+    recordings = drop_repeats(load_recordings(options.file_or_dir_or_code, skip), skip)
     for option, path in (("--csv", options.csv), ("--html", options.html)):
         if path and not options.replace:
             _refuse_to_overwrite(option, Path(path))
-    return (week_codes.rank_weeks if week_codes.has_week_codes(recordings) else _rank_runs)(recordings, options)
+    if week_codes.has_week_codes(recordings):
+        return week_codes.rank_weeks(recordings, options)
+    return _rank_runs(recordings, skipped, options)
 
 
-def _rank_runs(recordings: Sequence[Recording], options: argparse.Namespace) -> int:
+def _rank_runs(recordings: Sequence[Recording], skipped: Sequence[str], options: argparse.Namespace) -> int:
     judged: list[JudgedRecording] = []
     with (
         allow_partial_results(),
@@ -70,6 +78,7 @@ def _rank_runs(recordings: Sequence[Recording], options: argparse.Namespace) -> 
             {
                 "format": RANK_FORMAT,
                 "runs": [dict(zip(RANKING_COLUMNS, ranking_row(entry), strict=True)) for entry in entries],
+                "skipped": skipped,
             }
         )
     else:

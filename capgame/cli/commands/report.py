@@ -16,8 +16,8 @@ from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, veri
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import join_names, tr, tr_lazy
-from capgame.records.replay_file import BYTES_MAX, is_replay
-from capgame.records.share_code import contains_code
+from capgame.records.extraction import find_recordings
+from capgame.records.replay_file import BYTES_MAX
 from capgame.records.verification import Unverified, load_replay_level
 from capgame.report.asciicast import asciicast, parse_size
 from capgame.report.capture import CapturedRun, FrameRecorder
@@ -108,7 +108,7 @@ def _is_history(options: argparse.Namespace) -> bool:
         return True
     except OSError:  # reported when the file is read again
         return False
-    return not is_replay(text) and not contains_code(text)
+    return not find_recordings(text, name)
 
 
 def _report_history(options: argparse.Namespace) -> int:

@@ -13,8 +13,8 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import load_all_editions
 from capgame.levels.level import Level
+from capgame.records.extraction import read_first_recording
 from capgame.records.replay_file import Replay
-from capgame.records.share_code import read_replay_or_code
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
 from capgame.render.canvas import Canvas
@@ -154,15 +154,15 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> ScrollingPageScreen:
     async def verify(screen: ScrollingPageScreen) -> None:
         view = await verify_code(text, screen.game.platform)
         if view.is_attack:
-            defend = OpenLevel(load_replay_level(read_replay_or_code(text, CODE_SOURCE_NAME)), view.result)
+            defend = OpenLevel(load_replay_level(read_first_recording(text, CODE_SOURCE_NAME)), view.result)
             screen.set_extra_action(tr("chair.defend-it"), partial(_post, screen, defend))
         elif view.result is not None:
             screen.set_extra_action(
-                tr("keys.look-at-it"), partial(open_replay, screen, read_replay_or_code(text, CODE_SOURCE_NAME), view)
+                tr("keys.look-at-it"), partial(open_replay, screen, read_first_recording(text, CODE_SOURCE_NAME), view)
             )
         screen.show(view.title, partial(_paint_code_page, view))
         if autoplay and view.result is not None and not view.is_attack and screen.is_active:
-            open_replay(screen, read_replay_or_code(text, CODE_SOURCE_NAME), view, autoplay=True)
+            open_replay(screen, read_first_recording(text, CODE_SOURCE_NAME), view, autoplay=True)
             if view.state is CodeState.VERIFIED:
                 ended = format_outcome(view.result.outcome, view.result.stars, view.result.score)
                 message = tr("site.link-plays", ended=ended)
@@ -179,7 +179,7 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> ScrollingPageScreen:
 def unverified_view(text: str) -> CodeView:
     """Return what the code claims, without playing it, or why it cannot be read."""
     try:
-        return pending_code_view(read_replay_or_code(text, CODE_SOURCE_NAME))
+        return pending_code_view(read_first_recording(text, CODE_SOURCE_NAME))
     except CapgameError as error:
         return code_verdict_view(error.exit_code, None, str(error))
 

@@ -19,9 +19,8 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.discovery import LEVEL_SUFFIX
 from capgame.levels.loader import load_bytes
 from capgame.playground.archive import describe_contents, export_archive, import_archive, import_level
+from capgame.records.extraction import find_recordings
 from capgame.records.progress import Progress
-from capgame.records.replay_file import is_replay
-from capgame.records.share_code import contains_code
 from capgame.runtime import files
 from capgame.runtime.pools.base import run_packed_task
 from capgame.tui.app.application import CapgameApp
@@ -137,7 +136,7 @@ class BrowserTab:
             self._notify(tr("site.imported", what=describe_contents(self.app.progress, tr("site.this-browser"))))
             if self.app.progress.won_any and self.app.may_leave:
                 self.app.post_message(GoHome())
-        elif is_replay(text) or contains_code(text):
+        elif find_recordings(text, name):
             self.app.post_message(CodePasted(text))
         else:
             raise BadInput(Problem("file", name, tr("site.openable"), tr("site.openable-advice")))

@@ -1,0 +1,105 @@
+"""`capgame rank` on runs as a class sends them."""
+
+import json
+import re
+from email.message import EmailMessage
+from functools import cache
+from pathlib import Path
+
+import pytest
+from command import capgame
+
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_text
+from capgame.records.replay_file import format_replay
+from capgame.records.share_code import encode_run
+
+LEVEL = load_text(
+    """
+capgame: 1
+id: homework
+cluster: {regions: {dc: {nodes: n1 n2, clients: 5/s}}}
+strategies: [crdt]
+workload: {kind: register}
+duration: 2s
+faults: [{at: 1s, crash: n1, say: Ça tombe.}]
+score: {uptime: 50%}
+""",
+    "homework.yaml",
+)
+
+
+@pytest.fixture(autouse=True)
+def in_empty_folder(tmp_path_factory, monkeypatch):
+    monkeypatch.chdir(tmp_path_factory.mktemp("inbox"))
+
+
+@cache
+def code(seed="KIWI"):
+    return encode_run(run_level(LEVEL, seed=seed).result, LEVEL)
+
+
+@cache
+def replay(seed="KIWI"):
+    return format_replay(run_level(LEVEL, seed=seed).result, LEVEL)
+
+
+def mail(sender, text, **encoding):
+    message = EmailMessage()
+    message["From"], message["Subject"] = f"{sender} <student@example.org>", "homework"
+    message.set_content(text, **encoding)
+    message.add_alternative("<div>{}</div>".format(text.replace("\n", "<br>")), subtype="html", **encoding)
+    return message
+
+
+def rank(*words):
+    """Return each run's player and seed, and the names of what was skipped."""
+    done = capgame("rank", *words, "--json", "--jobs=1")
+    assert done.returncode == 0, done.stdout + done.stderr
+    document = json.loads(done.stdout)
+    assert all(reason in done.stderr for reason in document["skipped"])
+    runs = sorted((run["who"], run["night"]) for run in document["runs"])
+    return runs, [reason.partition(": ")[0] for reason in document["skipped"]]
+
+
+@pytest.mark.parametrize("form", [code, replay])
+@pytest.mark.parametrize("charset", ["utf-8", "latin-1"])
+@pytest.mark.parametrize("cte", ["base64", "quoted-printable", "8bit"])
+def test_a_mail_counts_once_under_its_senders_name(form, charset, cte):
+    Path("1.eml").write_bytes(bytes(mail("Zoë 李", f"Here it is:\n{form()}\nBye", cte=cte, charset=charset)))
+    assert rank(".") == rank("1.eml") == ([("Zoë 李", "KIWI")], [])
+
+
+def test_a_mailbox_with_attachments_replies_and_forwards():
+    attached, forward = mail("Ada", code()), mail("Tutor", "Late, sorry.")
+    attached.add_attachment(replay().encode("utf-16"), "application", "octet-stream", filename="run.capreplay")
+    attached.add_attachment(b"\x89PNG\0\xff", "image", "png")
+    forward.add_attachment(mail("Cy", code("FERN")))
+    mails = [attached, mail("Bo", f"{code('PEAR')}\n> Beat this:\n> {code()}"), forward, mail("Ada", code())]
+    Path("box").write_bytes(b"\n".join(message.as_bytes(unixfrom=True) for message in mails))
+    assert rank("box") == ([("Ada", "KIWI"), ("Bo", "PEAR"), ("Cy", "FERN")], ["box:2", "box:4", "box:5"])
+
+
+def test_a_chat_may_mix_replays_and_codes():
+    Path("chat.txt").write_text(f"Ada:\n```\n{replay()}```\nBo: {code('PEAR')}\nCy: {replay('FERN')}", "utf-8")
+    assert rank("chat.txt") == ([("Ada", "KIWI"), ("Bo", "PEAR"), ("Cy", "FERN")], [])
+
+
+def test_every_file_of_a_folder_is_ranked_or_listed():
+    for name, text in {"ada": code(), "bo.txt": "I forgot.", "cy.zip": "PK\0", "di.capreplay": replay()}.items():
+        Path(name).write_text(text, "utf-8")
+    assert rank(".", "di.capreplay") == ([("ada", "KIWI"), ("di", "KIWI")], ["bo.txt", "cy.zip", "di.capreplay"])
+
+
+@pytest.mark.slow
+def test_reports_are_named_after_their_files():
+    capgame("run", "first-cut", "--move=0.5s route eu n1", "--until=1s", "--save=ada.capreplay")
+    capgame("report", "ada.capreplay", "--out=ada.md", "--out=bo.html", "--out=cy.md", "--out=di.svg")
+    assert rank(".") == ([(name, "KIWI") for name in ("ada", "bo", "cy", "di")], ["ada.md"])
+
+
+def test_an_older_replay_of_a_custom_level_advises_opening_the_replay():
+    older = re.sub(r"(?m)^score: \d+", "score: 1", re.sub(r"rules: \d+", "rules: 5", replay()))
+    Path("old.capreplay").write_text(older, "utf-8")
+    done = capgame("replay", "old.capreplay", "--json")
+    assert (done.returncode, json.loads(done.stdout)["command"]) == (3, "capgame replay --look old.capreplay")
