@@ -56,7 +56,7 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
         (QUORUM, "within=5", "seconds"),
         (VIEW, f"    async def main(self):\n        await self.sleep(0.25)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        self.after(2.0, print)\n{VIEW}", "seconds"),
-        (VIEW, f"    async def main(self):\n        self.send('n5', Done(), 9)\n{VIEW}", "no-handler"),
+        (VIEW, f"    async def main(self):\n        self.send(self.peers[0], Done(), 9)\n{VIEW}", "no-handler"),
     ],
 )
 def test_a_likely_mistake_gets_one_notice_and_the_run_goes_on(tmp_path: Path, old: str, new: str, message: str) -> None:
