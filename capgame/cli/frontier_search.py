@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+from statistics import median_low
 
 from capgame.cli import arguments
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
@@ -12,15 +13,22 @@ from capgame.errors import SimulationError
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
-from capgame.levels.yaml.writer import format_flow
+from capgame.levels.yaml.writer import format_block
+from capgame.lint.promises import Measurement
 from capgame.render.text import to_printable, wrap
 from capgame.report.frontier_chart import searched_frontier_svg
 from capgame.report.text import format_fraction
 from capgame.runtime.named_files import write_text
-from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS, FoundPlay, SearchResult, expected_runs, search_frontier
-from capgame.search.measurements import Measurement
+from capgame.search.frontier import (
+    DEFAULT_RUNS,
+    DEFAULT_SEEDS,
+    FoundPlay,
+    SearchResult,
+    expected_runs,
+    proposed_keys,
+    search_frontier,
+)
 from capgame.search.targets import Obstacle, Targets
-from capgame.values.units import WHOLE_PPM, format_share
 
 FORMAT = "capgame-frontier-search-1"
 RUNS_MAX = 100_000
@@ -35,7 +43,7 @@ def run_search(level: Level, options: argparse.Namespace) -> int:
     status = ProgressStatus()
 
     def show_progress(runs: int) -> None:
-        status.update(tr("search.progress", level=level.id, runs=runs, most=expected), runs / expected)
+        status.update(tr("search.progress", level=level.id, runs=runs, most=expected), min(1, runs / expected))
 
     with make_pool(options) as pool, DelayedProgressBar(status.text, status.fraction):
         result = search_frontier(
@@ -46,13 +54,13 @@ def run_search(level: Level, options: argparse.Namespace) -> int:
     if options.json:
         print_json(_document(level, result))
     else:
-        _print_text(result)
+        _print_text(level, result)
     for crash in result.crashes:
         print_error(crash)
     return SimulationError.exit_code if result.crashes else 0
 
 
-def _print_text(result: SearchResult) -> None:
+def _print_text(level: Level, result: SearchResult) -> None:
     tried = "search.tried-all" if result.exhausted else "search.tried"
     _print_paragraph(
         tr(tried, count=result.runs, budget=result.budget, seed=result.seeds[0]),
@@ -60,7 +68,13 @@ def _print_text(result: SearchResult) -> None:
         tr("search.legend", count=len(result.frontier), shown=sum(play.on_frontier for play in result.plays)),
         tr("search.medians", count=len(result.seeds), seeds=join_names(result.seeds, "")),
     )
-    head = ("", tr("search.head-play"), *column_headings("won", "score", "uptime", "truth"), tr("search.head-how"))
+    head = (
+        "",
+        tr("search.head-play"),
+        *column_headings("won", "score", "uptime", "truth"),
+        tr("search.head-wrong"),
+        tr("search.head-how"),
+    )
     print_table(head, map(_row, result.plays))
     print()
     if isinstance(result.targets, Obstacle):
@@ -70,11 +84,14 @@ def _print_text(result: SearchResult) -> None:
         _print_paragraph(tr("search.no-targets"), reason)
     else:
         offers = join_names(result.targets.winning_offers)
-        _print_paragraph(tr("search.targets", count=len(result.seeds), offers=offers))
-        print("\n".join(_score_lines(result.targets)))
-    print("plays:")
-    for play in result.plays:
-        print(to_printable(f"  - {format_flow(_play_keys(play, result.targets))}"))
+        _print_paragraph(
+            tr("search.targets", offers=offers), tr("search.lint-fails") if result.unmet else tr("search.lint-passes")
+        )
+        for finding in result.unmet:
+            _print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
+        _print_paragraph(tr("search.paste"))
+    for line in format_block(proposed_keys(level, result.targets, result.plays)):
+        print(to_printable(line))
 
 
 def _print_paragraph(*sentences: str) -> None:
@@ -89,28 +106,15 @@ def _row(play: FoundPlay) -> tuple[str, ...]:
         str(play.median_score),
         format_fraction(play.median_uptime),
         format_fraction(play.median_correctness),
+        _wrong_answers(play),
         ", ".join([play.offer, *(f"{name}={value}" for name, value in play.knobs), *play.moves]),
     )
 
 
-def _score_lines(targets: Targets) -> list[str]:
-    promises = targets.promises
-    uptime, correctness = (format_share(round(share * WHOLE_PPM)) for share in (promises.uptime, promises.correctness))
-    return ["score:", f"  uptime: {uptime}", f"  correctness: {correctness}", f"  stars: {list(targets.stars)}"]
-
-
-def _play_keys(play: FoundPlay, targets: Targets | Obstacle) -> dict[str, object]:
-    keys = {"name": play.name, "strategy": play.offer, "knobs": dict(play.knobs), "moves": list(play.moves)}
-    return {key: value for key, value in {**keys, "expect": _claims(play, targets)}.items() if value}
-
-
-def _claims(play: FoundPlay, targets: Targets | Obstacle) -> list[str]:
-    """Return what the play does on the level's own seed under the proposed targets, or else under the level's."""
-    night = play.own_night
-    if night is None:
-        return []
-    stars = night.stars if isinstance(targets, Obstacle) else targets.stars_for(night)
-    return [f"stars is {stars}" if stars else "outcome is lost"]
+def _wrong_answers(play: FoundPlay) -> str:
+    nights = [dict(night.counts) for night in play.nights]
+    medians = {kind: median_low(other.get(kind, 0) for other in nights) for counts in nights for kind in counts}
+    return ", ".join(f"{count} {kind}" for kind, count in medians.items() if count)
 
 
 def _document(level: Level, result: SearchResult) -> dict[str, object]:
@@ -127,20 +131,21 @@ def _document(level: Level, result: SearchResult) -> dict[str, object]:
             {"strategy": point.offer, "knobs": dict(point.knobs), "moves": point.moves, **_night(point.result)}
             for point in result.frontier
         ],
-        "plays": [_play_document(play, targets) for play in result.plays],
+        "plays": [_play_document(play) for play in result.plays],
         "targets": None if isinstance(targets, Obstacle) else _targets_document(targets),
         "obstacle": targets if isinstance(targets, Obstacle) else None,
         "crashes": result.crashes,
+        "unmet": [{"rule": found.rule, "tried": found.tried, "happened": found.happened} for found in result.unmet],
     }
 
 
-def _play_document(play: FoundPlay, targets: Targets | Obstacle) -> dict[str, object]:
+def _play_document(play: FoundPlay) -> dict[str, object]:
     return {
         "name": play.name,
         "strategy": play.offer,
         "knobs": dict(play.knobs),
         "moves": play.moves,
-        "expect": _claims(play, targets),
+        "expect": play.expect,
         "on_frontier": play.on_frontier,
         "nights": [_night(night) for night in play.nights],
     }
@@ -156,4 +161,5 @@ def _targets_document(targets: Targets) -> dict[str, object]:
 
 
 def _night(night: Measurement) -> dict[str, object]:
-    return {name: getattr(night, name) for name in ("seed", "won", "stars", "score", "uptime", "correctness")}
+    figures = {name: getattr(night, name) for name in ("seed", "won", "stars", "score", "uptime", "correctness")}
+    return {**figures, "counts": dict(night.counts)}

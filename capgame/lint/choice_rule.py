@@ -65,12 +65,16 @@ def judge_choice(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
         if better := next((trial for trial in simple_trials(level, name) if outcomes[trial].won), None):
             tried = tr("lint.choice-better", offer=name, moves=_format_moves(better), play=play.name)
             advice = tr("lint.choice-better-advice")
-            yield finding_for_run(level, "choice", tried, outcomes[better], where=play.where, advice=advice)
+            finding = finding_for_run(level, "choice", tried, outcomes[better], where=play.where, advice=advice)
+            yield replace(finding, better_run=outcomes[better].result)
     if losers:
         return
     for trials in _shared_scripts(level):
         if all(outcomes[trial].won for trial in trials):
-            yield LintFinding("choice", level.path, _format_moves(trials[0]), tr("lint.choice-same"))
+            weakest = min((outcomes[trial].result for trial in trials), key=lambda result: result.score)
+            yield LintFinding(
+                "choice", level.path, _format_moves(trials[0]), tr("lint.choice-same"), unwanted_win=weakest
+            )
             return
 
 

@@ -29,6 +29,8 @@ class LintFinding:
     rerun_command: str = ""  # a shell command that reproduces it; empty if no run does
     is_note: bool = False
     advice: str = ""  # overrides the rule's advice
+    unwanted_win: RunResult | None = None  # a run that has to lose
+    better_run: RunResult | None = None  # a run that beats the play that is called best
 
 
 def schema_findings(error: BadInput) -> list[LintFinding]:
@@ -54,6 +56,12 @@ def finding_for_run(
         return LintFinding(rule, where or level.path, tried, happened, outcome.crash.command, note, CRASH_ADVICE)
     command = rerun_command(outcome.result, level)
     return LintFinding(rule, where or level.path, tried, describe_ending(outcome.result), command, note, advice)
+
+
+def finding_for_unwanted_win(
+    level: Level, rule: str, tried: str, outcome: TrialOutcome, where: str = ""
+) -> LintFinding:
+    return replace(finding_for_run(level, rule, tried, outcome, where=where), unwanted_win=outcome.result)
 
 
 def crash_findings(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]:

@@ -22,7 +22,8 @@ from capgame.levels.paging import page_calls, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
 from capgame.lint.choice_rule import choice_trials, judge_choice
-from capgame.lint.findings import LintFinding, finding_for_run
+from capgame.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
+from capgame.lint.promises import Measurement, advise_easier, advise_harder
 from capgame.lint.trials import LintTrial, TrialOutcome, TrialOutcomes, trial_of_play
 from capgame.lint.variations import (
     OTHER_NIGHTS,
@@ -227,7 +228,28 @@ class LintRule:
         """Yield the rule's findings, with advice appended to all but notes."""
         for finding in self.judge(level, outcomes):
             advice = finding.advice or self.advice
+            if not finding.advice and (numbers := _score_advice(level, outcomes, finding)):
+                advice = tr("linter.or-else", first=numbers, second=advice)
             yield finding if finding.is_note else replace(finding, happened=with_advice(str(finding.happened), advice))
+
+
+def _score_advice(level: Level, outcomes: TrialOutcomes, finding: LintFinding) -> str:
+    """Name values of `score` that remove the finding and suit every run of the reference, or return ""."""
+    own, late, others = (
+        [
+            Measurement.of_result(result)
+            for trial in trials(level, outcomes)
+            if trial in outcomes and (result := outcomes[trial].summary)
+        ]
+        for trials in (_reference_trials, _late_trials, robustness_trials)
+    )
+    if level.products or not own:
+        return ""
+    starred = own + sorted(others, key=lambda night: (not night.keeps_contracts, -night.score))[:GOOD_NIGHTS_MIN]
+    if finding.unwanted_win:
+        return advise_harder(level, Measurement.of_result(finding.unwanted_win), starred + late)
+    is_about_a_run = finding.rerun_command and finding.rule in ("winnable", "in-time", "robust")
+    return advise_easier(level, late, starred) if is_about_a_run else ""
 
 
 def _reference_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
@@ -253,14 +275,8 @@ def _judge_winnable(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFindi
 
 def _judge_reference_run(level: Level, play: Play, outcome: TrialOutcome) -> Iterable[LintFinding]:
     if outcome.stars < 3:
-        yield finding_for_run(
-            level,
-            "winnable",
-            _label_with_cause(level, play, tr("linter.the-reference-play")),
-            outcome,
-            where=play.where,
-            advice=tr("search.third-star-advice") if outcome.won else "",
-        )
+        tried = _label_with_cause(level, play, tr("linter.the-reference-play"))
+        yield finding_for_run(level, "winnable", tried, outcome, where=play.where)
     for at, move in timed_moves(level, play):
         if latest_page_time(level, at, play.seed) is None:  # a move at the page's instant is fair: the clock pauses
             happened = tr("linter.before-page")
@@ -303,7 +319,7 @@ def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
 def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
     for trial in _loss_trials(level, outcomes):
         if outcomes[trial].won:
-            yield finding_for_run(level, "left-alone", tr("linter.idle", offer=trial.offer), outcomes[trial])
+            yield finding_for_unwanted_win(level, "left-alone", tr("linter.idle", offer=trial.offer), outcomes[trial])
 
 
 def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
@@ -321,7 +337,7 @@ def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
         if trial == trial_of_play(level, play):
             yield LintFinding("lesson", play.where, tr("linter.without", what=omitted), tr("linter.same-play"))
         elif outcomes[trial].won:
-            yield finding_for_run(
+            yield finding_for_unwanted_win(
                 level, "lesson", tr("linter.without", what=omitted), outcomes[trial], where=play.where
             )
 
@@ -337,7 +353,7 @@ def _judge_tricks(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
     idle_winners = {idle.offer for idle in _loss_trials(level, outcomes) if outcomes[idle].won}
     for trial in _trick_trials(level, outcomes):
         if outcomes[trial].won and trial.offer not in idle_winners:
-            yield finding_for_run(level, "tricks", f"{trial.offer}: {', '.join(trial.moves)}", outcomes[trial])
+            yield finding_for_unwanted_win(level, "tricks", f"{trial.offer}: {', '.join(trial.moves)}", outcomes[trial])
 
 
 def _foresight_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
@@ -351,7 +367,7 @@ def _judge_foresight(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFind
         if offer_wins := [trial for trial in winning if trial.offer == offer.name]:
             best = max(offer_wins, key=lambda trial: (outcomes[trial].score, -len(trial.moves)))
             tried = tr("linter.foresight", name=offer.name, moves=", ".join(best.moves))
-            yield finding_for_run(level, "foresight", tried, outcomes[best])
+            yield finding_for_unwanted_win(level, "foresight", tried, outcomes[best])
 
 
 def _cause_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[LintTrial]:

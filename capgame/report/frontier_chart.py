@@ -8,6 +8,7 @@ from capgame.game.frontier import Frontier
 from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
+from capgame.lint.promises import Measurement
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.frontier import draw_frontier
 from capgame.render.glyphs import RenderMode
@@ -15,7 +16,6 @@ from capgame.render.palette import DARK_PALETTE, DARK_THEME
 from capgame.report.svg import canvas_to_svg
 from capgame.report.text import format_fraction
 from capgame.search.frontier import SearchResult
-from capgame.search.measurements import Measurement
 from capgame.views.debrief.view import FrontierPoint, FrontierPointKind
 
 CHART_WIDTH = 72

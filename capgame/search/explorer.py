@@ -15,8 +15,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice, zip_longest
 
+from capgame.lint.promises import Measurement
 from capgame.moves import Move
-from capgame.search.measurements import Measurement, Runner, unbeaten
+from capgame.search.measurements import Runner, unbeaten
 from capgame.search.space import Candidate, PlaySpace
 
 PROPOSALS_PER_ROUND = 8  # by each offer
@@ -42,8 +43,8 @@ class Explorer:
         batch = [Candidate(offer) for offer in offers]
         while batch:
             self._tried |= dict.fromkeys(batch)
-            results = self._runner.measure([(candidate, self._seed) for candidate in batch])
-            self.measured |= {candidate: result for (candidate, _), result in results.items()}
+            plays = {self._space.choices(candidate, self._seed): candidate for candidate in batch}
+            self.measured |= {plays[choices]: result for choices, result in self._runner.measure(plays).items()}
             self._rounds += 1
             for play in (play for play in batch if len(play.moves) == 1 and play in self.measured):
                 self._gains[play.moves[0]] = max(self._gain(play), self._gains.get(play.moves[0], 0))

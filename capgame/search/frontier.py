@@ -1,25 +1,41 @@
-"""Searches a level on one seed, and confirms the plays that it finds on several."""
+"""Searches a level on one seed, confirms the plays that it finds on several, and lints the level that it proposes.
+
+A run that the lint finds winning when it should not is a counterexample, which the next proposal takes into account.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from statistics import median, median_low
+from typing import Any
 
+from capgame.errors import BadInput
 from capgame.game.config import configure_run
+from capgame.game.headless import RunChoices
 from capgame.game.sweep import sweep_seeds
+from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
+from capgame.levels.loader import load_text
+from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.lint.findings import LintFinding, schema_findings
+from capgame.lint.linter import lint_level
+from capgame.lint.outcome_cache import OutcomeCache
+from capgame.lint.promises import Measurement, Promises
+from capgame.lint.variations import OTHER_NIGHTS
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer
-from capgame.search.measurements import Measurement, Runner, unbeaten
+from capgame.search.measurements import Runner, unbeaten
 from capgame.search.space import Candidate, PlaySpace
-from capgame.search.targets import ConfirmedPlay, Obstacle, Promises, Targets, propose_targets
+from capgame.search.targets import Obstacle, Targets, best_play
+from capgame.search.tuning import Tuner, score_keys
+from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
-from capgame.values.units import WHOLE_PPM
 
 DEFAULT_RUNS = 240
 DEFAULT_SEEDS = 5
+LINT_ROUNDS_MAX = 3
 FRONTIER_PLAYS_MAX = 8  # neighbours on a long frontier differ by a second, which tells an author nothing
 
 
@@ -43,7 +59,7 @@ class FoundPlay:
     moves: tuple[str, ...]
     on_frontier: bool
     nights: tuple[Measurement, ...]
-    own_night: Measurement | None  # on the level's own seed, where a pasted play runs
+    expect: tuple[str, ...]  # its claims on the level's own seed, where a pasted play runs
 
     @property
     def wins(self) -> int:
@@ -74,6 +90,7 @@ class SearchResult:
     plays: tuple[FoundPlay, ...]
     targets: Targets | Obstacle
     crashes: tuple[str, ...]
+    unmet: tuple[LintFinding, ...]  # what the lint finds once the targets and plays are pasted
 
 
 def search_frontier(
@@ -90,53 +107,64 @@ def search_frontier(
     others = [other for other in sweep_seeds(level, seed_count) if canonical_seed(other) != canonical_seed(seed)]
     seeds = (seed, *others)[:seed_count]
     space = PlaySpace(level, seed)
-    runner = Runner(space, pool, on_progress)
+    runner = Runner(level, pool, on_progress)
     explorer = Explorer(space, runner, seed)
     explorer.explore(budget)
     search_runs = runner.runs
 
     measured = {play: result for play, result in explorer.measured.items() if not result.has_refused_move}
     frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
-    best = _best_by_offer(measured)
-    chosen = dict.fromkeys([*_spread(frontier, measured), *best.values(), *(play for play in measured if play.is_idle)])
-    confirmed = _confirm(runner, list(chosen), measured, seeds)
-    targets = _targets(level, confirmed, varied=len(explorer.measured) > len(level.offers))
-    confirmed.sort(key=lambda play: (-play.nights[0].correctness, play.nights[0].uptime))
-    names = _name_plays([play.candidate for play in confirmed], best, targets)
-    plays = tuple(
-        FoundPlay(
-            names[play],
-            play.offer,
-            play.knobs,
-            space.script(play),
-            play in frontier,
-            nights,
-            _on_seed(nights, level.seed),
-        )
-        for play, nights in ((entry.candidate, entry.nights) for entry in confirmed)
-    )
     points = tuple(UnbeatenPlay(play.offer, play.knobs, space.script(play), measured[play]) for play in frontier)
-    return SearchResult(seeds, budget, search_runs, explorer.exhausted, points, plays, targets, tuple(runner.crashes))
+    tried = {space.choices(play, ""): result for play, result in measured.items()}
+    tuner = Tuner(level, runner, seeds)
+    tuner.confirm(space.choices(play, "") for play in _spread(frontier, measured))
+    tuner.confirm([*_best_by_offer(tried, Promises.of_level(level)), *filter(_is_idle, tried)])
+    targets = _targets(level, tuner, varied=len(explorer.measured) > len(level.offers))
+    on_frontier = [space.choices(play, "") for play in frontier]
+    plays = _found_plays(level, runner, tuner, targets, on_frontier)
+    unmet: list[LintFinding] = []
+    for _ in range(LINT_ROUNDS_MAX):
+        if isinstance(targets, Obstacle):
+            break
+        tuner.confirm(_best_by_offer(tried, targets.promises))  # other promises favour other plays
+        targets = _targets(level, tuner)
+        plays = _found_plays(level, runner, tuner, targets, on_frontier)
+        unmet = _lint_with(level, proposed_keys(level, targets, plays), pool)
+        if not _learn_from(unmet, level, tuner):
+            break
+    crashes = tuple(runner.crashes)
+    return SearchResult(seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet))
+
+
+def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
+    """Return the top-level keys that replace the level's own."""
+    rows = (
+        {
+            "name": play.name,
+            "strategy": play.offer,
+            "knobs": dict(play.knobs),
+            "moves": [*play.moves],
+            "expect": [*play.expect],
+        }
+        for play in plays
+    )
+    score = {"score": score_keys(level, targets)} if isinstance(targets, Targets) else {}
+    return {**score, "plays": [{key: value for key, value in row.items() if value} for row in rows]}
 
 
 def expected_runs(level: Level, budget: int, seed_count: int) -> int:
-    """Return the most runs that a search and its confirmation can take."""
-    return budget + (FRONTIER_PLAYS_MAX + 2 * len(level.offers)) * (seed_count - 1)
+    """Estimate the runs of a search, of confirming its plays, and of vetting a few of them."""
+    return budget + (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count - 1) + 3 * OTHER_NIGHTS
 
 
-def _on_seed(nights: Sequence[Measurement], seed: str) -> Measurement | None:
-    return next((night for night in nights if canonical_seed(night.seed) == canonical_seed(seed)), None)
+def _is_idle(play: RunChoices) -> bool:
+    return not play.knobs and not play.moves
 
 
-def _best_by_offer(measured: Mapping[Candidate, Measurement]) -> dict[str, Candidate]:
-    def rank(play: Candidate) -> tuple[object, ...]:
-        result = measured[play]
-        return not result.won, not result.keeps_contracts, -round(result.balance), play.complexity
-
-    best: dict[str, Candidate] = {}
-    for play in sorted(measured, key=rank):
-        best.setdefault(play.offer, play)
-    return best
+def _best_by_offer(results: Mapping[RunChoices, Measurement], promises: Promises) -> list[RunChoices]:
+    scores = {play: promises.score(night) if night.keeps_contracts else 0 for play, night in results.items()}
+    offers = dict.fromkeys(play.offer for play in scores)
+    return [best_play({play: score for play, score in scores.items() if play.offer == offer}) for offer in offers]
 
 
 def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, Measurement]) -> list[Candidate]:
@@ -155,31 +183,62 @@ def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, Measurem
     return taken
 
 
-def _confirm(
-    runner: Runner, plays: Sequence[Candidate], measured: Mapping[Candidate, Measurement], seeds: Sequence[str]
-) -> list[ConfirmedPlay]:
-    results = runner.measure([(play, seed) for play in plays for seed in seeds[1:]])
-    results |= {(play, seeds[0]): measured[play] for play in plays}
-    return [
-        ConfirmedPlay(play, tuple(results[play, seed] for seed in seeds if (play, seed) in results)) for play in plays
-    ]
-
-
-def _targets(level: Level, confirmed: Sequence[ConfirmedPlay], *, varied: bool) -> Targets | Obstacle:
+def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:
     if level.products:
         return Obstacle.SEVERAL_PRODUCTS
-    if not varied:
-        return Obstacle.NOTHING_TO_VARY
-    return propose_targets(confirmed, Promises(level.score.uptime_ppm / WHOLE_PPM, level.score.truth_ppm / WHOLE_PPM))
+    idle = sorted(filter(_is_idle, tuner.plays), key=lambda play: tuner.plays[play].nights[0].balance)
+    targets = tuner.propose(idle) if varied else Obstacle.NOTHING_TO_VARY
+    if isinstance(targets, Obstacle) and level.lesson.choice and not level.lesson.without:
+        # Choosing the right offer may be all that such a level asks.
+        proposals = (tuner.propose([loser]) for loser in idle)
+        return next((proposal for proposal in proposals if isinstance(proposal, Targets)), targets)
+    return targets
+
+
+def _lint_with(level: Level, keys: Mapping[str, Any], pool: Pool) -> list[LintFinding]:
+    try:
+        report = lint_level(load_text(replace_keys(level.source, keys), level.path), pool, OutcomeCache(None))
+    except BadInput as error:
+        return schema_findings(error)
+    return [finding for finding in report.findings if not finding.is_note]
+
+
+def _learn_from(findings: Sequence[LintFinding], level: Level, tuner: Tuner) -> bool:
+    """Give the tuner the lint's counterexamples, and return whether any was new."""
+    known = len(tuner.plays), len(tuner.tricks)
+    for finding in findings:
+        if run := finding.better_run:
+            moves = tuple(f"{format_page_instant(move.at_us, page_times(level))} {move.text}" for move in run.moves)
+            tuner.confirm([RunChoices(run.offer, moves=moves)])
+        if finding.unwanted_win and (trick := Measurement.of_result(finding.unwanted_win)) not in tuner.tricks:
+            tuner.tricks.append(trick)
+    return known != (len(tuner.plays), len(tuner.tricks))
+
+
+def _found_plays(
+    level: Level, runner: Runner, tuner: Tuner, targets: Targets | Obstacle, frontier: Sequence[RunChoices]
+) -> tuple[FoundPlay, ...]:
+    ordered = sorted(tuner.plays.values(), key=lambda play: (-play.nights[0].correctness, play.nights[0].uptime))
+    results = runner.measure(replace(play.choices, seed=level.seed) for play in ordered)
+    own_nights = {replace(run, seed=""): night for run, night in results.items()}
+    promises = targets.promises if isinstance(targets, Targets) else Promises.of_level(level)
+    names = _name_plays(list(own_nights), _best_by_offer(own_nights, promises), targets)
+    found = []
+    for play, night in own_nights.items():
+        stars = targets.stars_for(night) if isinstance(targets, Targets) else night.stars
+        expect = (f"stars is {stars}" if stars else "outcome is lost",)
+        nights = tuner.plays[play].nights
+        found.append(FoundPlay(names[play], play.offer, play.knobs, play.moves, play in frontier, nights, expect))
+    return tuple(found)
 
 
 def _name_plays(
-    plays: Sequence[Candidate], best: Mapping[str, Candidate], targets: Targets | Obstacle
-) -> dict[Candidate, str]:
+    plays: Sequence[RunChoices], best: Sequence[RunChoices], targets: Targets | Obstacle
+) -> dict[RunChoices, str]:
     """Use the names that the lint looks for: `reference`, `best OFFER` and `idle OFFER`. The others are numbered."""
-    names = {play: f"idle {play.offer}" for play in plays if play.is_idle}
+    names = {play: f"idle {play.offer}" for play in plays if _is_idle(play)}
     reference = targets.reference if isinstance(targets, Targets) else None
-    names |= {play: f"best {offer}" for offer, play in best.items() if not reference or offer != reference.offer}
+    names |= {play: f"best {play.offer}" for play in best if not reference or play.offer != reference.offer}
     if reference:
         names[reference] = REFERENCE_PLAY
     unnamed = [play for play in plays if play not in names]

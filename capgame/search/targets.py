@@ -1,54 +1,43 @@
 """Proposes the promises and star thresholds that best separate good play from idling.
 
-Promises separate them if every offer that is left alone loses on every seed, while some play wins on every seed. Among
-such promises in whole percent, the proposal lets the most offers win, and then leaves the most room for luck on both
-sides. The level's own promises stay if they do as well, so that a search after each edit doesn't move them about.
+Promises separate them if every idle run loses, while some play wins on every seed. `_Rating` orders such promises.
+The level's own stay if they are only short of room for luck, so that a search after each edit doesn't move them about.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 from enum import StrEnum
 from itertools import product
+from typing import NamedTuple
 
-from capgame.game.scoring.budgets import MAX_LOSING_SCORE, compute_score
-from capgame.search.measurements import Measurement
-from capgame.search.space import Candidate
+from capgame.game.headless import RunChoices
+from capgame.lint.promises import LOWEST_THRESHOLD, SHARES, STAR_STEP, Measurement, Promises
+from capgame.lint.rules import GOOD_NIGHTS_MIN
+from capgame.lint.variations import OTHER_NIGHTS
 
-PERCENTS = range(1, 100)
-STAR_STEP = 10  # thresholds are rounded down to a multiple of this
-LOWEST_THRESHOLD = MAX_LOSING_SCORE + 1
+ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move further from the author's promises
+
+
+@dataclass(frozen=True, slots=True)
+class Vetting:
+    """The runs by which the lint judges a reference play."""
+
+    starred: tuple[Measurement, ...] = ()  # on the level's seed, and with each other cause
+    late: tuple[Measurement, ...] = ()  # with a slow player's timing
+    other_nights: tuple[Measurement, ...] = ()
+    without_lesson: tuple[Measurement, ...] = ()
+    is_playable: bool = True  # False if one of those runs crashes, or has no time for a move
 
 
 @dataclass(frozen=True, slots=True)
 class ConfirmedPlay:
-    """A candidate with its results on several seeds."""
+    """A play with its results on several seeds. Until it is vetted, it is assumed to pass as a reference."""
 
-    candidate: Candidate
+    choices: RunChoices  # without a seed
     nights: tuple[Measurement, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class Promises:
-    """Shares from 0 to 1."""
-
-    uptime: float
-    correctness: float
-
-    def spent(self, night: Measurement) -> tuple[float, float]:
-        """Return the shares of the uptime and the correctness budget that a run would spend."""
-        return (1 - night.uptime) / (1 - self.uptime), (1 - night.correctness) / (1 - self.correctness)
-
-    def load(self, night: Measurement) -> float:
-        """Return the share of the fuller budget. Above 1, the run is lost."""
-        return max(self.spent(night)) if night.keeps_contracts else float("inf")
-
-    def score(self, night: Measurement) -> int:
-        uptime, correctness = self.spent(night)
-        score = compute_score(Decimal(uptime), Decimal(1), Decimal(correctness), Decimal(1))
-        return score if self.load(night) <= 1 else min(score, MAX_LOSING_SCORE)
+    vetting: Vetting = Vetting()
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +45,7 @@ class Targets:
     promises: Promises
     stars: tuple[int, int]
     winning_offers: tuple[str, ...]
-    reference: Candidate  # earns the third star on every seed
+    reference: RunChoices  # earns the third star on every seed
 
     def stars_for(self, night: Measurement) -> int:
         if self.promises.load(night) > 1:
@@ -73,41 +62,84 @@ class Obstacle(StrEnum):
     IDLE_AS_GOOD = "idle-as-good"
 
 
-def propose_targets(plays: Sequence[ConfirmedPlay], current: Promises) -> Targets | Obstacle:
-    idle = [night for play in plays if play.candidate.is_idle for night in play.nights]
-    active = [play for play in plays if not play.candidate.is_idle]
-    if not any(all(night.keeps_contracts for night in play.nights) for play in active):
-        return Obstacle.CONTRACT_BROKEN if active else Obstacle.IDLE_AS_GOOD
-    grid = (Promises(uptime / 100, correctness / 100) for uptime, correctness in product(PERCENTS, PERCENTS))
-    rated = {promises: _rate(promises, idle, active) for promises in (current, *grid)}
-    best = max(rated, key=rated.__getitem__)
-    if not rated[best][0]:
+class _Rating(NamedTuple):
+    """Less is better, and earlier fields count first."""
+
+    lint_findings: int
+    losing_offers: int
+    lost_nights: int  # by the reference; the lint notes these
+    reference_is_beaten: bool
+    is_changed: bool
+    margin_lacking: float
+    distance: float  # from the level's promises
+
+
+def propose_targets(
+    plays: Sequence[ConfirmedPlay], current: Promises, idle: Sequence[Measurement], tricks: Sequence[Measurement] = ()
+) -> Targets | Obstacle:
+    """Return targets with which one of the plays wins, and `idle` lose. So do `tricks`, if possible."""
+    if plays and not any(all(night.keeps_contracts for night in play.nights) for play in plays):
+        return Obstacle.CONTRACT_BROKEN
+    grid = (Promises(*pair) for pair in product((current.uptime, *SHARES), (current.correctness, *SHARES)))
+    rated = [rated for promises in grid if (rated := _rate(promises, current, plays, idle, tricks))]
+    if not rated:
         return Obstacle.IDLE_AS_GOOD
-    return _with_stars(current if rated[current][0] == rated[best][0] else best, active)
+    _, promises, reference = min(rated, key=lambda entry: entry[0])
+    nights = (*reference.nights, *reference.vetting.starred, *reference.vetting.other_nights)
+    stars = promises.star_thresholds(night for night in nights if promises.load(night) <= 1)
+    offers = dict.fromkeys(play.choices.offer for play in _winners(promises, plays))
+    return Targets(promises, stars, tuple(offers), reference.choices)
 
 
-def _rate(promises: Promises, idle: Sequence[Measurement], active: Sequence[ConfirmedPlay]) -> tuple[int, float]:
-    """Return how many offers can win, and the narrowest margin of a win or an idle loss; zeros if idling can win."""
-    idle_margin = min(map(promises.load, idle), default=float("inf")) - 1
-    if idle_margin <= 0:
-        return 0, 0
-    margins = _winning_margins(promises, active)
-    return len(margins), min(idle_margin, *margins.values(), 1)
+def best_play(scores: Mapping[RunChoices, int]) -> RunChoices:
+    """Return the simplest of the plays that end like the best one and score about as much."""
+    top = max(scores.values())
+    enough = max(top - STAR_STEP, LOWEST_THRESHOLD if top >= LOWEST_THRESHOLD else 0)
+    equals = (play for play in scores if scores[play] >= enough)
+    return min(equals, key=lambda play: (len(play.moves), len(play.knobs), -scores[play]))
 
 
-def _winning_margins(promises: Promises, active: Sequence[ConfirmedPlay]) -> dict[str, float]:
-    """Return, for each offer that can win on every seed, the most budget that it has left on its worst seed."""
-    margins: dict[str, float] = {}
-    for play in active:
-        if (margin := 1 - max(map(promises.load, play.nights))) >= 0:
-            margins[play.candidate.offer] = max(margin, margins.get(play.candidate.offer, 0))
-    return margins
+def _winners(promises: Promises, plays: Sequence[ConfirmedPlay]) -> list[ConfirmedPlay]:
+    return [play for play in plays if all(promises.load(night) <= 1 for night in play.nights)]
 
 
-def _with_stars(promises: Promises, active: Sequence[ConfirmedPlay]) -> Targets:
-    """Put the third star just below the best play's worst night, and the second halfway there from a bare win."""
-    worst_night = {play.candidate: min(map(promises.score, play.nights)) for play in active}
-    reference = max(worst_night, key=worst_night.__getitem__)
-    third = max(LOWEST_THRESHOLD + 1, worst_night[reference] // STAR_STEP * STAR_STEP)
-    second = (LOWEST_THRESHOLD + third) // 2 // STAR_STEP * STAR_STEP
-    return Targets(promises, (second, third), tuple(_winning_margins(promises, active)), reference)
+def _rate(
+    promises: Promises,
+    current: Promises,
+    plays: Sequence[ConfirmedPlay],
+    idle: Sequence[Measurement],
+    tricks: Sequence[Measurement],
+) -> tuple[_Rating, Promises, ConfirmedPlay] | None:
+    """Return the promises with their rating and reference play, or None if they don't separate the plays."""
+    load = promises.load
+    if any(load(night) <= 1 for night in idle) or not (winners := _winners(promises, plays)):
+        return None
+    scores = {play.choices: min(map(promises.score, play.nights)) for play in winners}
+    flaws = {play.choices: _flaws(promises, play.vetting) for play in winners}
+    findings, lost_nights = fewest = min(flaws.values())
+    chosen = best_play({play: score for play, score in scores.items() if flaws[play] == fewest})
+    reference = next(play for play in winners if play.choices == chosen)
+    wins = (*reference.nights, *reference.vetting.other_nights)
+    margin = min(ENOUGH_MARGIN, *(load(night) - 1 for night in idle), *(1 - load(night) for night in wins))
+    rating = _Rating(
+        findings + sum(load(night) <= 1 for night in tricks),
+        len({play.choices.offer for play in plays} - {play.offer for play in scores}),
+        lost_nights,
+        chosen != best_play(scores),
+        promises != current,
+        round(ENOUGH_MARGIN - max(margin, 0), 2),
+        abs(promises.uptime - current.uptime) + abs(promises.correctness - current.correctness),
+    )
+    return rating, promises, reference
+
+
+def _flaws(promises: Promises, vetting: Vetting) -> tuple[int, int]:
+    """Return how many findings the lint would have with this reference, and how many other nights it loses."""
+    lost_nights = sum(promises.load(night) > 1 for night in vetting.other_nights)
+    findings = (
+        not vetting.is_playable,
+        lost_nights > OTHER_NIGHTS - GOOD_NIGHTS_MIN,
+        *(promises.load(night) > 1 for night in (*vetting.starred, *vetting.late)),
+        *(promises.load(night) <= 1 for night in vetting.without_lesson),
+    )
+    return sum(findings), lost_nights

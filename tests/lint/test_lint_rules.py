@@ -132,7 +132,13 @@ def test_finding_has_its_trial_outcome_and_rerun_command(report: Linted) -> None
     assert finding.tried == tr("linter.answering-late", play=tr("linter.the-reference"), late="8s")
     assert finding.happened == quote("linter.lost", reasons=tr("cli.head-uptime") + " 7" + verbatim("…"))
     assert QuotableText(finding.happened).endswith(
-        quote("linter.of-promised", value="72.88%", slo="74%") + " — " + quote("linter.in-time-advice")
+        quote("linter.of-promised", value="72.88%", slo="74%")
+        + " — "
+        + quote(
+            "linter.or-else",
+            first=quote("linter.passes-with", keys="uptime: 72%"),
+            second=quote("linter.in-time-advice"),
+        )
     )
     assert finding.rerun_command == 'capgame run sabotaged.yaml --move "13s route eu n1"'
     assert finding.where.startswith("sabotaged.yaml:")

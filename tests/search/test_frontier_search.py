@@ -1,6 +1,7 @@
 """`capgame frontier --search`."""
 
 import json
+import re
 from functools import cache
 from itertools import permutations
 from pathlib import Path
@@ -8,17 +9,17 @@ from pathlib import Path
 import pytest
 from command import capgame
 
-from capgame.game.headless import run_level
+from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_file, load_text
+from capgame.lint.promises import Measurement, Promises
 from capgame.lint.trials import run_play
 from capgame.moves import Move
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.search.frontier import search_frontier
-from capgame.search.measurements import Measurement
 from capgame.search.space import Candidate, PlaySpace
-from capgame.search.targets import ConfirmedPlay, Obstacle, Promises, propose_targets
+from capgame.search.targets import ConfirmedPlay, Obstacle, best_play, propose_targets
 from capgame.values.units import SECOND_US
 
 SCENARIO = """
@@ -49,9 +50,86 @@ def write_level(tmp_path, text=LEVEL):
 
 
 def confirmed(offer, *nights, idle=False, keeps_contracts=True):
-    candidate = Candidate(offer, moves=() if idle else (Move("freeze", ("n3",), 0),))
+    candidate = RunChoices(offer, moves=() if idle else ("0s freeze n3",))
     results = (Measurement("A", *night, True, 0, 0, keeps_contracts, (0, 0), False) for night in nights)
     return ConfirmedPlay(candidate, tuple(results))
+
+
+def propose(plays, current):
+    idle = [night for play in plays if not play.choices.moves for night in play.nights]
+    return propose_targets([play for play in plays if play.choices.moves], current, idle)
+
+
+def lint_findings(tmp_path, text):
+    done = capgame("lint", write_level(tmp_path, text), "--json", "--jobs=1", "--no-cache")
+    return {finding["rule"]: finding["happened"] for finding in json.loads(done.stdout)["levels"][0]["findings"]}
+
+
+def search_and_paste(tmp_path, text, runs=20):
+    """Return the search's output, and the level with the printed keys in place of its `score`."""
+    output = capgame(
+        "frontier", write_level(tmp_path, text), "--search", f"--runs={runs}", "--seeds=2", "--jobs=1"
+    ).stdout
+    return output, re.sub(r"(?m)^score:.*\n( .*\n)*", "", text) + output[output.index("score:\n") :]
+
+
+def read_level(name):
+    return Path(__file__).with_name(f"{name}.yaml").read_text().replace(f"id: {name}", "id: seats")
+
+
+@pytest.mark.slow
+def test_a_promise_that_decides_nothing_stays_as_the_author_wrote_it(tmp_path):
+    _, pasted = search_and_paste(tmp_path, read_level("lax"))
+    assert "correctness: 99%" in pasted
+    assert lint_findings(tmp_path, pasted) == {}
+
+
+@pytest.mark.slow
+def test_a_pasted_proposal_passes_the_lint(tmp_path):
+    output, pasted = search_and_paste(tmp_path, read_level("enrolment-day"))
+    assert re.search(r"idle crdt .* \d+ oversold", output)
+    assert lint_findings(tmp_path, pasted) == {}
+
+
+@pytest.mark.slow
+def test_the_search_names_the_rule_that_it_cannot_meet(tmp_path):
+    """A slow player's move would come after this shift."""
+    output, pasted = search_and_paste(tmp_path, read_level("lax").replace("20s", "13s"))
+    assert "\nin-time: " in output
+    assert list(lint_findings(tmp_path, pasted)) == ["in-time"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("score", "rule", "key"),
+    [
+        ({"uptime": "95%"}, "winnable", "uptime"),
+        ({"uptime": "65%", "stars": "[510, 520]"}, "in-time", "uptime"),
+        ({"uptime": "40%", "stars": "[900, 990]"}, "robust", "stars"),
+        ({"uptime": "5%"}, "left-alone", "uptime"),
+    ],
+)
+def test_the_values_in_the_lints_advice_pass_its_rule(tmp_path, score, rule, key):
+    def findings(keys):
+        text = read_level("lax").partition("score:")[0] + "lesson: {without: [promote]}\n"
+        text += "plays: [{name: reference, moves: [page 1 + 0s promote n2]}]\nscore:\n"
+        return lint_findings(tmp_path, text + "".join(f"  {name}: {value}\n" for name, value in keys.items()))
+
+    advised = dict(re.findall(r"(\w+): ([\d.]+%|\[.*?\])", findings(score)[rule].split("`")[1]))
+    assert key in advised
+    assert rule not in findings(score | advised)
+
+
+@pytest.mark.slow
+def test_a_loss_on_correctness_gets_advice_on_correctness(tmp_path):
+    advice = lint_findings(tmp_path, LEVEL + "plays: [{name: reference, strategy: crdt}]\n")["winnable"]
+    assert "`correctness: " in advice
+    assert "uptime" not in advice
+
+
+def test_the_simpler_of_two_equal_plays_is_best():
+    one, two = RunChoices(moves=("1s freeze n3",)), RunChoices(moves=("1s freeze n3", "9s freeze n1"))
+    assert [best_play({two: top, one: score}) for top, score in ((800, 790), (800, 789), (501, 499))] == [one, two, two]
 
 
 @pytest.mark.slow
@@ -76,6 +154,7 @@ def test_reported_results_equal_ordinary_runs_of_the_plays():
         for night in play.nights:
             result = run_level(level, strategy=play.offer, moves=play.moves, seed=night.seed).result
             assert Measurement.of_result(result) == night
+            assert Promises.of_level(level).score(night) == result.score
 
 
 @pytest.mark.slow
@@ -91,7 +170,7 @@ def test_the_printed_keys_make_a_level_whose_claims_hold(tmp_path):
     svg = tmp_path / "chart.svg"
     done = capgame("frontier", write_level(tmp_path), "--search", "--runs=30", "--seeds=2", "--jobs=1", f"--svg={svg}")
     assert tr("search.not-a-proof") in " ".join(done.stdout.split())
-    keys = done.stdout[done.stdout.index("score:\n") :].replace("score:\n", "score:\n  model: eventual\n")
+    keys = done.stdout[done.stdout.index("score:\n") :]
     level = load_text(SCENARIO + keys, "seats.yaml")
     outcomes = {play.name: run_play(level, play) for play in level.plays}
     assert all(play.expect for play in level.plays)
@@ -147,20 +226,20 @@ def test_proposed_promises_lie_between_idling_and_good_play():
         confirmed("raft", (0.70, 1), (0.72, 1)),
         confirmed("crdt", (0.90, 0.97), (0.88, 0.95)),
     ]
-    targets = propose_targets(plays, Promises(0.99, 0.99))
+    targets = propose(plays, Promises(0.99, 0.99))
     assert 0.52 < targets.promises.uptime <= 0.70
     assert 0.84 < targets.promises.correctness <= 0.95
     assert set(targets.winning_offers) == {"raft", "crdt"}
-    best = next(play for play in plays if play.candidate == targets.reference)
+    best = next(play for play in plays if play.choices == targets.reference)
     assert [targets.stars_for(night) for night in best.nights] == [3, 3]
-    assert propose_targets(plays, Promises(0.69, 0.85)).promises == Promises(0.69, 0.85)
+    assert propose(plays, Promises(0.69, 0.85)).promises == Promises(0.69, 0.85)
 
 
 def test_no_promises_are_proposed_if_idling_is_as_good_on_one_seed():
     plays = [confirmed("crdt", (1, 0.80), (1, 0.96), idle=True), confirmed("crdt", (0.9, 0.95), (0.9, 0.99))]
-    assert propose_targets(plays, Promises(0.5, 0.9)) is Obstacle.IDLE_AS_GOOD
+    assert propose(plays, Promises(0.5, 0.9)) is Obstacle.IDLE_AS_GOOD
 
 
 def test_no_promises_are_proposed_if_every_play_breaks_a_contract():
     plays = [confirmed("crdt", (0.5, 1), idle=True), confirmed("crdt", (1, 0.99), keeps_contracts=False)]
-    assert propose_targets(plays, Promises(0.5, 0.9)) is Obstacle.CONTRACT_BROKEN
+    assert propose(plays, Promises(0.5, 0.9)) is Obstacle.CONTRACT_BROKEN

@@ -1,0 +1,119 @@
+"""Judges finished runs under other promises and stars. Neither affects a run, so none has to be repeated."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from statistics import harmonic_mean
+
+from capgame.game.results.schema import RunResult
+from capgame.game.scoring.budgets import MAX_LOSING_SCORE
+from capgame.i18n import tr
+from capgame.levels.level import Level
+from capgame.values.units import WHOLE_PPM, format_share
+
+SHARES = (*(percent / 100 for percent in range(1, 100)), 0.995, 0.999)  # the promises that are ever proposed
+PROMISE_NAMES = ("uptime", "correctness")
+STAR_STEP = 10  # thresholds are rounded down to a multiple of this
+LOWEST_THRESHOLD = MAX_LOSING_SCORE + 1
+
+
+@dataclass(frozen=True, slots=True)
+class Measurement:
+    """What one run came to. `uptime` and `correctness` are shares from 0 to 1."""
+
+    seed: str
+    uptime: float
+    correctness: float
+    won: bool
+    score: int
+    stars: int
+    keeps_contracts: bool
+    points: tuple[int, int]  # for uptime and correctness, from 0 to 1000
+    has_refused_move: bool
+    counts: tuple[tuple[str, int], ...] = ()  # wrong answers by kind
+
+    @classmethod
+    def of_result(cls, result: RunResult) -> Measurement:
+        return cls(
+            result.seed,
+            result.uptime.value,
+            result.truth.value,
+            result.won,
+            result.score,
+            result.stars,
+            "broken" not in result.contracts.values(),
+            (result.uptime.points, result.truth.points),
+            any(move.refused for move in result.moves),
+            tuple((kind, count) for kind, count in result.counts.items() if count),
+        )
+
+    @property
+    def balance(self) -> float:
+        """The score without the cap on losses, so that it ranks lost runs too."""
+        return harmonic_mean(self.points)
+
+
+@dataclass(frozen=True, slots=True)
+class Promises:
+    """Shares from 0 to 1."""
+
+    uptime: float
+    correctness: float
+
+    @classmethod
+    def of_level(cls, level: Level) -> Promises:
+        return cls(level.score.uptime_ppm / WHOLE_PPM, level.score.truth_ppm / WHOLE_PPM)
+
+    @property
+    def texts(self) -> dict[str, str]:
+        """The keys of `score`, as a level writes them."""
+        return {name: format_share(round(getattr(self, name) * WHOLE_PPM)) for name in PROMISE_NAMES}
+
+    def spent(self, night: Measurement) -> tuple[float, float]:
+        """Return the shares of the uptime and the correctness budget that a run would spend."""
+        return (1 - night.uptime) / (1 - self.uptime), (1 - night.correctness) / (1 - self.correctness)
+
+    def load(self, night: Measurement) -> float:
+        """Return the share of the fuller budget. Above 1, the run is lost."""
+        return max(self.spent(night)) if night.keeps_contracts else float("inf")
+
+    def score(self, night: Measurement) -> int:
+        """Return `compute_score` in floating point, because a search asks for a million."""
+        uptime, correctness = self.spent(night)
+        score = round(2000 / (2 ** min(uptime, 99) + 2 ** min(correctness, 99)))
+        return score if self.load(night) <= 1 else min(score, MAX_LOSING_SCORE)
+
+    def star_thresholds(self, nights: Iterable[Measurement]) -> tuple[int, int]:
+        """Put the third star just below the worst of these wins, and the second halfway there from a bare win."""
+        third = max(LOWEST_THRESHOLD + 1, min(map(self.score, nights)) // STAR_STEP * STAR_STEP)
+        return (LOWEST_THRESHOLD + third) // 2 // STAR_STEP * STAR_STEP, third
+
+
+def advise_easier(level: Level, wins: Sequence[Measurement], starred: Sequence[Measurement]) -> str:
+    """Name the smallest change to `score` with which all these runs win, and `starred` get three stars, or ""."""
+    nights = [*wins, *starred]
+    if not all(night.keeps_contracts for night in nights):
+        return tr("linter.contract-advice")
+    promises = Promises.of_level(level)
+    for name in PROMISE_NAMES:
+        if (worst := min(getattr(night, name) for night in nights)) < getattr(promises, name):
+            promises = replace(promises, **{name: max((share for share in SHARES if share < worst), default=0)})
+    keys = _changed_keys(level, promises)
+    if min(map(promises.score, starred)) < level.score.stars[1]:
+        keys.append(f"stars: {list(promises.star_thresholds(starred))}")
+    return tr("linter.passes-with", keys=", ".join(keys)) if keys and promises.uptime and promises.correctness else ""
+
+
+def advise_harder(level: Level, loser: Measurement, wins: Sequence[Measurement]) -> str:
+    """Name a promise that `loser` breaks and `wins` keep, or return "" if there is none."""
+    for name in PROMISE_NAMES:
+        for share in SHARES:
+            if getattr(loser, name) < share <= min(getattr(night, name) for night in wins):
+                keys = _changed_keys(level, replace(Promises.of_level(level), **{name: share}))
+                return tr("linter.passes-with", keys=", ".join(keys))
+    return ""
+
+
+def _changed_keys(level: Level, promises: Promises) -> list[str]:
+    return [f"{name}: {text}" for name, text in promises.texts.items() if text != Promises.of_level(level).texts[name]]

@@ -1,0 +1,75 @@
+"""Measures what a proposal of targets needs, for `frontier --search` and for a level saved from the playground."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices
+from capgame.levels.level import Level
+from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.sections.plays import Play
+from capgame.levels.spellings import read_level_tree
+from capgame.levels.yaml.writer import InlineMapping
+from capgame.lint.promises import Measurement, Promises
+from capgame.lint.trials import trial_of_play
+from capgame.lint.variations import delayed_trial, other_night_trials, play_per_cause, trial_without_lesson
+from capgame.search.measurements import Runner, trial_on_night
+from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets
+
+
+class Tuner:
+    """Holds the plays that have run on all the seeds, and `tricks`: other runs that should lose."""
+
+    def __init__(self, level: Level, runner: Runner, seeds: Sequence[str]) -> None:
+        self._level = level
+        self._runner = runner
+        self._seeds = seeds
+        self.plays: dict[RunChoices, ConfirmedPlay] = {}
+        self.tricks: list[Measurement] = []
+
+    def confirm(self, plays: Iterable[RunChoices]) -> None:
+        runs = {play: [replace(play, seed=seed) for seed in self._seeds] for play in plays if play not in self.plays}
+        results = self._runner.measure(run for nights in runs.values() for run in nights)
+        for play, nights in runs.items():
+            if nights[0] in results:
+                self.plays[play] = ConfirmedPlay(play, tuple(results[run] for run in nights if run in results))
+
+    def propose(self, losers: Sequence[RunChoices]) -> Targets | Obstacle:
+        """Return targets with which `losers` lose. Vetting takes a dozen runs, so only a would-be reference gets it."""
+        idle = [night for play in self.plays.values() if play.choices in losers for night in play.nights]
+        while True:
+            plays = [play for play in self.plays.values() if play.choices not in losers]
+            targets = propose_targets(plays, Promises.of_level(self._level), idle, self.tricks)
+            if isinstance(targets, Obstacle) or (play := self.plays[targets.reference]).vetting != Vetting():
+                return targets
+            self.plays[play.choices] = replace(play, vetting=self._vet(play.choices))
+
+    def _vet(self, choices: RunChoices) -> Vetting:
+        level = self._level
+        play = Play(name=REFERENCE_PLAY, strategy=choices.offer, knobs=choices.knobs, moves=choices.moves)
+        per_cause = play_per_cause(level, play).values()
+        try:
+            groups = (
+                [trial_of_play(level, variant) for variant in per_cause],
+                [delayed_trial(level, variant) for variant in per_cause],
+                other_night_trials(level, play),
+                [trial_without_lesson(level, play)] if level.lesson.without else [],
+            )
+        except BadInput:  # a page doesn't ring on one of those nights
+            return Vetting(is_playable=False)
+        trials = [trial for group in groups for trial in group]
+        results = self._runner.measure(trials)
+        starred, late, others, without = (tuple(results[run] for run in group if run in results) for group in groups)
+        is_playable = all(trial in results and trial_on_night(level, trial) == trial for trial in trials)
+        return Vetting(starred, late, others, without, is_playable)
+
+
+def score_keys(level: Level, targets: Targets) -> dict[str, Any]:
+    """Return the level's whole `score` section with these targets, for `format_block`."""
+    written = read_level_tree(level.source.encode(), level.path).get("score")
+    keys = {key: value for key, value in written.items() if key != "truth"} if isinstance(written, dict) else {}
+    inline = {key: InlineMapping(value) for key, value in keys.items() if isinstance(value, dict)}
+    return {**keys, **inline, **targets.promises.texts, "stars": [str(threshold) for threshold in targets.stars]}
