@@ -23,6 +23,7 @@ from capgame.game.headless import RunChoices, build_move_script
 from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.real import SIMULATOR, choose_offer
+from capgame.runtime.gc import gc_paused
 from capgame.runtime.named_files import read_text
 from capgame.runtime.user_errors import print_notice
 from capgame.strategies.registry import STRATEGIES
@@ -67,8 +68,7 @@ def run(
         reject_simulator_options(backend, {"policy": policy, "until": until})
         return real_result(play_real(*_prepare(level, strategy, knobs, seed, moves, faults, backend), backend))
     until_us = None if until is None else to_microseconds(until, "until")
-    played = play(*_prepare(level, strategy, knobs, seed, moves, faults), policy=policy, until_us=until_us)
-    return Result.of(played.result, played.session)
+    return _simulate(*_prepare(level, strategy, knobs, seed, moves, faults), policy, until_us)
 
 
 def start(
@@ -102,6 +102,12 @@ def verify(replay: str | PathLike[str]) -> Result:
     sessions: list[Session] = []
     verified = verification.verify(read_first_recording(text, name), sessions.append)
     return Result.of(verified.result, sessions[0])
+
+
+@gc_paused()  # until the session is garbage, so that one collection visits it instead of three
+def _simulate(level: Level, choices: RunChoices, policy: PolicySource | None, until_us: int | None) -> Result:
+    played = play(level, choices, policy=policy, until_us=until_us)
+    return Result.of(played.result, played.session)
 
 
 def _prepare(

@@ -124,6 +124,8 @@ def _accept_old_keywords(
 ) -> Callable[..., Any]:
     @wraps(function)
     def call(*args: Any, **given: Any) -> Any:
+        if not given:
+            return function(*args)
         for old, new in keywords.items():
             if old in given:
                 if new in given and not old_wins:

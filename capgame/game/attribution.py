@@ -6,10 +6,12 @@ This is an observation, not a cause. Only the debrief's replays can tell which f
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache
 from typing import NamedTuple
 
 from capgame.checkers.messages import timed_text
 from capgame.game.service import Service
+from capgame.i18n import current_language
 from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.partitions.resolution import DirectedLink
 from capgame.nemesis.runner import ActiveFault, Nemesis
@@ -48,11 +50,17 @@ def describe_circumstances(
     by_effect = {
         entry.effect: entry for entry in reversed([*_attributions(service, node, nemesis.holding(at), is_undone)])
     }
-    clauses = [entry.clause for entry in sorted(by_effect.values(), key=lambda entry: entry.since)]
     losses = [loss for loss in disk_losses(nemesis) if loss.node == node and loss.since <= at]
     # A later loss is known only to the final reads.
-    if loss := next((loss for loss in losses if loss.at >= at), losses[-1] if losses else None):
-        clauses.append(timed_text.tr("mechanisms.disk-lost-at", node=node, at=timed_text.format_seconds(loss.at)))
+    loss = next((loss for loss in losses if loss.at >= at), losses[-1] if losses else None)
+    return _describe(tuple(by_effect.values()), loss, current_language())
+
+
+@lru_cache(maxsize=64)  # hundreds of wrong answers share their circumstances
+def _describe(attributions: tuple[Attribution, ...], loss: DiskLoss | None, _language: str) -> str:
+    clauses = [entry.clause for entry in sorted(attributions, key=lambda entry: entry.since)]
+    if loss:
+        clauses.append(timed_text.tr("mechanisms.disk-lost-at", node=loss.node, at=timed_text.format_seconds(loss.at)))
     return timed_text.tr("mechanisms.circumstances", clauses=timed_text.join_names(clauses)) if clauses else ""
 
 

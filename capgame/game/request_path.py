@@ -72,6 +72,8 @@ class PathTracer:
         body = body.body if type(body) is StreamSegment else body
         if type(body) is StreamAck:
             return
+        if lost and not call_id and self._was_lost_before(source, target, body):
+            return  # a partition repeats large batches, which are slow to search
         carries = self._carries_request(source, target, sent_us, body)
         machine = self._cluster.machines.get(target)
         lost = lost or (machine is not None and machine.node is None)
@@ -89,6 +91,10 @@ class PathTracer:
         if carries and not lost:
             self._holders.setdefault(target, arrives_us)
         self._add(hop)
+
+    def _was_lost_before(self, source: str, target: str, body: Any) -> bool:
+        sent = source, target, wire_name(type(body))
+        return any(hop.lost and (hop.source, hop.target, hop.message) == sent for hop in self.hops)
 
     def _add(self, hop: RequestHop) -> None:
         if not any(_is_retransmission(hop, earlier) for earlier in self.hops):

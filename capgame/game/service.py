@@ -225,7 +225,8 @@ class Service:
 
     def leader_name(self) -> str:
         """Return the leader with the highest term or epoch, else the last known leader, else the first member."""
-        leading = [(view.epoch, name) for name, view in self.statuses().items() if view.leads]
+        statuses = {} if self.config.strategy.leaderless else self.statuses()
+        leading = [(view.epoch, name) for name, view in statuses.items() if view.leads]
         if leading:
             highest = max(epoch for epoch, _ in leading)
             return next(name for epoch, name in leading if epoch == highest)

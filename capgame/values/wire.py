@@ -65,4 +65,5 @@ def _python_fields(cls: Any) -> list[str]:
 
 def _pin_repr(cls: Any, stored_names: list[str]) -> None:
     template = f"({', '.join(f'{name}=%r' for name in stored_names)})"
-    cls.__repr__ = lambda self: wire_name(type(self)) + template % self
+    named = _NAMES[cls] + template
+    cls.__repr__ = lambda self: named % self if type(self) is cls else wire_name(type(self)) + template % self

@@ -145,5 +145,5 @@ def _shortest_distinct_format(instants: set[int], at: int) -> str:
 
 
 def _truncate_seconds(at: int, decimals: int) -> str:
-    seconds, rest = divmod(at, 10**MAX_DECIMALS)
+    seconds, rest = divmod(int(at), 10**MAX_DECIMALS)  # a strategy may have slept for a float
     return f"{seconds}.{rest // 10 ** (MAX_DECIMALS - decimals):0{decimals}d} s"

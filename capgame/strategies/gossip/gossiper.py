@@ -123,7 +123,7 @@ class Gossiper(NodeComponent):
         if not entries:
             return
         upto = sent.upto + len(entries)
-        self.sent[peer] = sent._replace(upto=upto)
+        self.sent[peer] = UnackedBatch(upto, sent.at, sent.patience_us)
         self.sent_upto = max(self.sent_upto, upto)
         self.node.send(peer, DeltaBatch(self.log.actor, sent.upto, upto, self.concerning(peer, entries)))
 

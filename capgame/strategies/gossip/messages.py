@@ -8,12 +8,22 @@ from capgame.values.vector import VersionVector
 from capgame.values.wire import wire
 
 
-@wire("Delta", "key state")
-class Delta(NamedTuple):
-    """One update of one key, as a partial state."""
-
+class _DeltaFields(NamedTuple):
     key: str
     state: Any
+
+
+@wire("Delta", "key state")
+class Delta(_DeltaFields):
+    """One update of one key, as a partial state."""
+
+    _text = ""
+
+    def __repr__(self) -> str:
+        """Return the text for the trace. It is kept, because a delta is resent in every round of a partition."""
+        if not self._text:
+            self._text = f"Delta(key={self.key!r}, state={self.state!r})"
+        return self._text
 
 
 @wire("Gossip", "actor since upto deltas")
