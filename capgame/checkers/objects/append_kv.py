@@ -7,11 +7,13 @@ ACM TOPLAS 12(3), 1990). The search is that of G. Lowe, Testing for linearizabil
 Without puts a string only grows, so every get must return a prefix of the longest one returned. The state is then just
 the length of that prefix, and all strings that were never seen share the state `UNSEEN_TEXT`. An append that leads
 there is illegal if a get is still to be invoked, and useless if its outcome is unknown. Keys with a put use whole
-strings as states.
+strings as states, but a string that no get begins with is `UNSEEN_TEXT` there too. Otherwise each order of some
+concurrent appends would be searched, although a put erases them all.
 """
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Sequence
 from typing import Any, Final
 
@@ -63,9 +65,9 @@ def initial_text(initial: Any) -> str:
 
 
 def _start_search(calls: Sequence[SearchCall], initial: str) -> OrderSearch:
-    if any(call.f == PUT for call in calls):
-        return OrderSearch(calls, _text_step, [(initial, frozenset())])
     gets = [call for call in calls if call.f == GET]
+    if any(call.f == PUT for call in calls):
+        return OrderSearch(calls, _text_step(gets), [(initial, frozenset())])
     longest = max((call.argument for call in gets), key=len, default=initial)
     last_get_call = max((call.called for call in gets), default=-1)
     state = len(initial) if longest.startswith(initial) else UNSEEN_TEXT
@@ -84,11 +86,19 @@ def _prefix_length_step(longest: str, last_get_call: int) -> StepFunction:
     return step
 
 
-def _text_step(call: SearchCall, state: State) -> State:
-    """Apply a call to a whole string; the step function for keys that have a put."""
-    if call.f == GET:
-        return state if state == call.argument else ILLEGAL
-    return state + call.argument if call.f == APPEND else call.argument
+def _text_step(gets: Sequence[SearchCall]) -> StepFunction:
+    seen = sorted(call.argument for call in gets)
+
+    def step(call: SearchCall, state: State) -> State:
+        if call.f == GET:
+            return state if state == call.argument else ILLEGAL
+        if call.f == APPEND and state == UNSEEN_TEXT:
+            return state
+        text = state + call.argument if call.f == APPEND else call.argument
+        index = bisect_left(seen, text)
+        return text if index < len(seen) and seen[index].startswith(text) else UNSEEN_TEXT
+
+    return step
 
 
 def _make_anomaly(op: Operation, history: Sequence[Operation], context: NodeContext) -> Anomaly:
