@@ -29,6 +29,7 @@ from capgame.sim.rng import chance, random_below
 from capgame.sim.timeline import RANK_TIMER
 from capgame.sim.timeouts import TimeoutQueue
 from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.wire import format_value
 
 
 @dataclass(frozen=True, slots=True)
@@ -256,7 +257,7 @@ class RequestClients(ClientGroup):
         if answer.no:
             traced_value = f"{answer.value} {answer.no}"
         else:
-            traced_value = op.value if op.value is not None else answer.value
+            traced_value = op.value if op.value is not None else format_value(answer.value)
         self._record(op, completion, traced_value)
         if completion is INFO:
             pending.session.process = self.counters.new_process()

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from capgame.sim.misuse import not_a_message
-from capgame.values.wire import wire, wire_name
+from capgame.values.wire import format_value, wire, wire_name
 
 
 @wire("Read", "key identity f context")
@@ -101,6 +101,8 @@ def format_message(body: tuple[Any, ...]) -> str:
         if not isinstance(body, Iterable):
             raise not_a_message(body) from None
         template = _FORMATS[type(body)] = " ".join([wire_name(type(body)), *("%s" for _ in body)])
+    if type(body) is Ok and type(body.value) is tuple:
+        body = (format_value(body.value), *body[1:])
     try:
         return template % body
     except TypeError:

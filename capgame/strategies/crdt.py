@@ -44,7 +44,7 @@ from capgame.strategies.mechanisms import (
     sight_if_stamped_early,
 )
 from capgame.strategies.strategy import NodeStatus, Strategy
-from capgame.values.crdt import MVRegister
+from capgame.values.crdt import MVRegister, ORSet
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Register, SequentialSpec, State, StepResult
 from capgame.values.vector import total_count
@@ -99,6 +99,11 @@ class CrdtStates(KeyStates):
             value = self.shape.value(state, self.node.sequential)
             self._value_cache[key] = state, value
         return value
+
+    def remember_set(self, key: str, elements: State) -> None:
+        """Keep a set's value after a local update, to save sorting thousands of elements again."""
+        if type(state := self.get(key)) is ORSet and state is not self._value_cache.get(key, (state,))[0]:
+            self._value_cache[key] = state, elements
 
     def merge(self, delta: Delta) -> bool:
         previous = self.get(delta.key)
@@ -174,6 +179,7 @@ class Crdt(GossipStrategy):
             for key, before, new_state in zip(keys, states, new_states, strict=True):
                 change = KeyUpdate(self.log.author, self.stamp(), write.f, write.value, before, new_state)
                 self.log.publish(Delta(key, self.states.shape.delta(self.states.get(key), change)))
+                self.states.remember_set(key, new_state)
                 if self.sequential.blind(write.f):
                     sight_if_stamped_early(self, change.stamp, key, write.identity)
             self.answers.keep(write.identity, answer)

@@ -73,6 +73,8 @@ def crdt_mapping_for(sequential: SequentialSpec, operations: bool = False, regis
 
 
 def _set_delta(state: ORSet, change: KeyUpdate) -> ORSet:
+    if len(change.now) > len(change.was):  # a new element has no earlier add to look for
+        return ORSet(state.store.put(change.actor, change.argument, ()))
     adds = change.f in (CART_ADD, RESERVE)
     return state.add(change.actor, change.argument) if adds else state.remove(change.argument)
 

@@ -126,11 +126,10 @@ class DotStore(NamedTuple):
             index, present = _find_dot(entries, dot)
             if present and dot not in added:
                 entries = entries[:index] + entries[index + 1 :]
-        new = [entry for entry in delta.entries if not self.context.covers(entry[0])]
-        if new:
-            index, _ = _find_dot(entries, new[0][0])
-            tail = sorted([*new, *entries[index:]])  # sort only the short tail; thousands of entries may precede it
-            entries = entries[:index] + tuple(tail)
+        for entry in delta.entries:
+            if not self.context.covers(entry[0]):
+                index, _ = _find_dot(entries, entry[0])
+                entries = entries[:index] + (entry,) + entries[index:]  # noqa: RUF005 (unpacking copies twice as much)
         return entries
 
     def payload(self, dot: Dot) -> Any:
@@ -164,6 +163,8 @@ def _find_dot(entries: tuple[tuple[Dot, Any], ...], dot: Dot) -> tuple[int, bool
 
 
 def context_from_dots(dots: tuple[Dot, ...]) -> DotContext:
+    if len(dots) == 1 and dots[0].number > 1:
+        return DotContext(EMPTY_VECTOR, dots)
     return DotContext().join(DotContext(EMPTY_VECTOR, dots))
 
 

@@ -14,13 +14,10 @@ already defeated an unseen version on some replica, that version stays lost ther
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 from capgame.values.vector import EMPTY_VECTOR, Dot, VersionVector, actor_count, add_dot, covers_dot, join_vectors
-from capgame.values.wire import wire
-
-FORMAT_CHUNK = 128  # elements of a cart that are formatted, and cached, together
+from capgame.values.wire import format_value, wire
 
 
 @wire("Sibling", "at dot value")
@@ -32,7 +29,7 @@ class Sibling(NamedTuple):
     value: Any
 
     def __repr__(self) -> str:
-        return f"{_format_value(self.value)}@{self.at}/{self.dot.actor}.{self.dot.number}"
+        return f"{format_value(self.value)}@{self.at}/{self.dot.actor}.{self.dot.number}"
 
 
 @wire("Cell", "context settled versions")
@@ -103,19 +100,6 @@ def collapse_versions(cell: VersionSet, actor: str, at: int, value: Any) -> Vers
 def last_written(versions: tuple[Sibling, ...]) -> Sibling:
     """Return the version with the latest wall-clock time."""
     return max(versions)  # by time, then by dot, which is unique
-
-
-def _format_value(value: Any) -> str:
-    """Return `str(value)`. Every message has a whole cart, and successive carts differ in a few elements only."""
-    if type(value) is not tuple or len(value) <= FORMAT_CHUNK or type(value[0]) is not int:
-        return str(value)
-    chunks = [_format_chunk(value[start : start + FORMAT_CHUNK]) for start in range(0, len(value), FORMAT_CHUNK)]
-    return f"({', '.join(chunks)})"
-
-
-@lru_cache(maxsize=1024)
-def _format_chunk(elements: tuple[int, ...]) -> str:
-    return ", ".join(map(repr, elements))
 
 
 def _sort_by_dot(versions: tuple[Sibling, ...]) -> tuple[Sibling, ...]:

@@ -11,9 +11,12 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any, TypeVar
 
 _Class = TypeVar("_Class", bound=type)
+
+FORMAT_CHUNK = 64  # elements of a set that are formatted, and cached, together
 
 _NAMES: dict[type, str] = {}
 _FIELDS: dict[type, dict[str, str]] = {}
@@ -55,6 +58,19 @@ def wire_dict(instance: object) -> dict[str, Any]:
 def pinned_classes() -> list[type]:
     """Return the classes with `@wire` in the modules imported so far."""
     return list(_NAMES)
+
+
+def format_value(value: Any) -> str:
+    """Return `str(value)`. Messages hold whole carts and lists of tickets, and successive ones differ very little."""
+    if type(value) is not tuple or len(value) <= FORMAT_CHUNK or type(value[0]) is not int:
+        return str(value)
+    chunks = [value[start : start + FORMAT_CHUNK] for start in range(0, len(value), FORMAT_CHUNK)]
+    return f"({', '.join(map(_format_chunk, chunks))})"
+
+
+@lru_cache(maxsize=1024)
+def _format_chunk(elements: tuple[int, ...]) -> str:
+    return ", ".join(map(repr, elements))
 
 
 def _python_fields(cls: Any) -> list[str]:

@@ -15,9 +15,10 @@ from capgame.levels.sections import causes, cluster, requests, workload
 from capgame.levels.validation import run_size
 from capgame.levels.yaml import reader
 from capgame.nemesis import parser
-from capgame.values.siblings import FORMAT_CHUNK, Sibling
+from capgame.values.siblings import Sibling
 from capgame.values.units import PER_SECOND_MILLI, format_duration
 from capgame.values.vector import Dot
+from capgame.values.wire import FORMAT_CHUNK
 from capgame.workloads import WORKLOADS
 
 REFERENCE = (Path(__file__).parents[2] / "docs" / "level-reference.md").read_text(encoding="utf-8")
