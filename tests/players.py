@@ -85,16 +85,24 @@ class Player:
         assert isinstance(self.app.screen, ShiftScreen), self.app.screen
         return self.app.screen
 
+    async def input_handled(self) -> None:
+        async with asyncio.timeout(TIMEOUT_S):
+            while self.app.input.is_busy and self.app.return_code is None:
+                await asyncio.sleep(0.001)
+
     async def look(self) -> None:
         """Wait until the screen is laid out and painted. Textual does that on a timer, which may not have fired yet."""
         for _ in range(_MAX_LAYOUTS):
+            await self.input_handled()
             await self.pilot._wait_for_screen()
             if not self.app.screen_stack:  # the game has ended
                 return
             screen = self.app.screen
             parts = screen.walk_children(with_self=True)
-            waits = self.app.message_queue_size or any(
-                part.message_queue_size or part._layout_required for part in parts
+            waits = (
+                self.app.input.is_busy
+                or self.app.message_queue_size
+                or any(part.message_queue_size or part._layout_required for part in parts)
             )
             if not (waits or screen._scroll_required or screen._recompose_required or screen._callbacks):
                 return
@@ -263,6 +271,7 @@ async def playing(
         await player.look()
         yield player
     assert app.failure.error is None, app.failure.error
+    assert not app.failure.contained, "\n".join(app.failure.contained.values())
 
 
 def winning_result() -> RunResult:

@@ -37,7 +37,7 @@ def tried_preview(session, text):
 def input_state(session):
     """Return the state of move input at the session's present moment, without trials."""
     known = known_state(session)
-    return InputState(session.legal_moves, lambda verb, args: preview_move(known, Move(verb, args)))
+    return InputState(session.config, session.legal_moves, lambda verb, args: preview_move(known, Move(verb, args)))
 
 
 async def until_previewed(player, text):

@@ -127,12 +127,12 @@ def test_sweep_goes_on_and_prints_a_command(path: str, options: tuple[str, str])
 
 @pytest.mark.usefixtures("majority_crashes")
 def test_debrief_reports_a_background_run_and_keeps_the_others(path: str) -> None:
-    level, crashes, bugs = load_file(Path(path)), [], []
-    worker = AnalysisWorker(bugs.append, InlinePool(), crashes.append)
+    level, crashes = load_file(Path(path)), []
+    worker = AnalysisWorker(InlinePool(), crashes.append)
     product = run_level(level).result.products
     assert [offer.offer for offer in asyncio.run(worker.frontier(level, level.seed)).offers] == ["raft"]
     assert asyncio.run(worker.rival(level, product[0].name if product else "", "majority", level.seed)) is None
-    assert ([crash.offer for crash in crashes], bugs) == (["majority", "majority"], [])
+    assert [crash.offer for crash in crashes] == ["majority", "majority"]
     assert_repeats_crash(crashes[1].command)
 
 

@@ -43,7 +43,7 @@ from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.viewers.maelstrom_screen import MaelstromScreen
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, opening_screen
 from capgame.tui.week.tonight_screen import TonightScreen
-from capgame.tui.widgets.quit_screen import QuitScreen
+from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from tests.maelstrom.programs import lost_in_a_cut
 
 LEAST, ROOMY = (80, 24), (120, 40)
@@ -207,7 +207,9 @@ def test_daily_shifts_and_quit_dialog_are_not_clipped(tour: Tour, monkeypatch: p
     async def way(player: Player) -> None:
         await player.app.switch_screen(TonightScreen(player.app.progress))
         await player.press(*["down"] * 23)
-        await player.app.push_screen(QuitScreen())
+        await player.app.push_screen(
+            ConfirmScreen(tr("game.quit-question"), tr("game.quit-text"), tr("keys.quit"), print)
+        )
         await player.pilot.pause()
 
     tour(way)

@@ -136,10 +136,8 @@ async def test_projection_is_painted_at_once_while_paused(frames: int) -> None:
 
 
 def test_stopping_the_analysis_worker_does_not_wait_for_its_task() -> None:
-    bugs: list[Exception] = []
-
     async def main() -> None:
-        worker = AnalysisWorker(bugs.append)
+        worker = AnalysisWorker()
         asking = asyncio.create_task(worker.frontier(find_level("first-cut"), "KIWI"))
         while not worker._process._workers._all:
             await asyncio.sleep(0)
@@ -147,7 +145,6 @@ def test_stopping_the_analysis_worker_does_not_wait_for_its_task() -> None:
         assert await asking is None
 
     asyncio.run(main())
-    assert not bugs
 
 
 def test_analysis_exception_degrades_the_debrief_and_writes_a_crash_report(

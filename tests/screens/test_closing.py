@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 from players import playing
-from textual import events
 
 from capgame.tui.home.screen import HomeScreen
 
@@ -18,19 +17,6 @@ async def test_extra_close_key_does_not_close_the_screen_below(tmp_path: Path) -
         await player.burst("   ")
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
         assert player.app.is_running
-
-
-async def test_late_key_is_forwarded_only_once(tmp_path: Path) -> None:
-    """Each forwarded copy could arrive late again, causing a flood."""
-    async with playing(tmp_path) as player:
-        await player.press("enter")
-        shift = player.shift
-        await player.press("question_mark")
-        heard = []
-        player.app.post_message = heard.append  # type: ignore[method-assign]
-        shift.post_message(events.Key("i", "i"))
-        await player.pilot.pause()
-        assert [event.key for event in heard if isinstance(event, events.Key)] == ["i"]
 
 
 async def test_search_after_the_palette_has_closed_does_not_crash(tmp_path: Path) -> None:

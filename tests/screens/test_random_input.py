@@ -71,7 +71,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "knobs": ("BriefingScreen", OpenBriefing("man-overboard"), "2"),
     "ending": ("EndingScreen", OpenBriefing("opening-bell"), OpenEnding()),
     "shift": ("ShiftScreen", OpenBriefing("two-rooms"), "2", "enter", "space", 8),
-    "quit?": ("QuitScreen", StartShift(), "space", 8, "ctrl+c"),
+    "quit?": ("ConfirmScreen", StartShift(), "space", 8, "ctrl+c"),
     "look back": ("LookBackScreen", StartShift(), "space", 8, "left"),
     "space-time": ("SpaceTimeScreen", StartShift(), "space", 8, "left", "tab"),
     "watching": ("ShiftScreen", StartShift(watch=True), 8),

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import asyncio
 import os
+import re
+import traceback
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from functools import cached_property
@@ -21,6 +23,7 @@ from textual.driver import Driver
 from textual.filter import LineFilter
 from textual.screen import Screen
 from textual.theme import Theme
+from textual.widgets import Input
 
 from capgame.errors import Crashed, sanitize
 from capgame.i18n import ENGLISH, current_language, set_language, tr, tr_lazy
@@ -30,9 +33,11 @@ from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME, Palette
 from capgame.render.palette_256 import to_256_colours
+from capgame.tui.app.input_queue import InputQueue
 from capgame.tui.app.navigation import Navigator
 from capgame.tui.app.palette import PaletteProvider
 from capgame.tui.compat.common import BaseApp, SafeCommandPalette, active_driver
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost, describe_guest_error
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
@@ -55,7 +60,7 @@ from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import is_first_launch
 from capgame.tui.terminal.ambiguous_width import AmbiguousWidthDetector, configured_width
 from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.terminal.crashes import CrashRecord, save_crash_report, save_run_crash
+from capgame.tui.terminal.crashes import CrashRecord, replay_command, save_crash_report, save_run_crash
 from capgame.tui.terminal.keyboard_layouts import normalize_key
 from capgame.tui.terminal.size import forget_stale_size
 from capgame.tui.terminal.startup_locale import startup_environment
@@ -73,6 +78,7 @@ from capgame.tui.widgets.game_screen import GameContext, GameScreen
 
 if TYPE_CHECKING:
     from capgame.game.crashes import RunCrash
+    from capgame.game.session import Session
     from capgame.tui.engine.projector import Projector
 
 RUN_CRASH_NOTICE_S = 20
@@ -93,7 +99,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     ALLOW_SELECT = False
     BINDINGS = [
         Binding("ctrl+p", "command_palette", tr_lazy("keys.palette"), show=False, priority=True, id="app.palette"),
-        Binding("ctrl+q", "quit", tr_lazy("keys.quit"), show=False, id="app.quit"),
+        Binding("ctrl+q", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.quit"),
         Binding("ctrl+c", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.interrupt"),
         Binding("ctrl+v", "paste", tr_lazy("keys.paste-a-code"), show=False, id="app.paste"),
         Binding("ctrl+o", "settings", tr_lazy("keys.settings"), show=False, priority=True, id="app.settings"),
@@ -111,17 +117,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             self.record_crash(error)
             self.exit(Crashed.exit_code)
 
-        def on_analysis_error(error: Exception) -> None:
-            crash = save_crash_report(error, self.progress.folder, "", tr("game.worker"))
-            self.notify(sanitize(str(crash)), severity="warning", markup=False)
-
         def on_run_crash(crash: RunCrash) -> None:
-            if crash.command not in reported_commands:  # a projection meets the same crash again and again
-                reported_commands.add(crash.command)
+            if crash.command not in self.failure.contained:  # a projection meets the same crash again and again
+                self.failure.contained[crash.command] = str(crash)
                 message = save_run_crash(crash, self.progress.folder)
                 self.notify(sanitize(message), severity="warning", timeout=RUN_CRASH_NOTICE_S, markup=False)
 
-        reported_commands: set[str] = set()
         if not os.environ.get("NO_COLOR"):
             os.environ.pop("NO_COLOR", None)  # an empty value means unset (no-color.org), but Textual obeys it
         self.platform = platform or Platform()
@@ -134,9 +135,10 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.options = options or default_options()
         self.settings = PreferenceStore(progress, self.options, overrides or {})
         self.clock = clock or FrameClock(self.options.map_fps)
+        self.input = InputQueue(self, self._deliver_input)
         self.failure = CrashRecord()
         self.runs = RunHost(on_guest_died)
-        self.analysis = AnalysisWorker(on_analysis_error, self.platform.worker(), on_run_crash)
+        self.analysis = AnalysisWorker(self.platform.worker(), on_run_crash)
         self.keeper = KeeperProcess(self.platform.worker(), on_run_crash)
         campaign = Campaign(level, progress, self._load_catalogue, offer=offer, seed=seed)
         self._navigation = Navigator(
@@ -174,13 +176,24 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             self.refresh()
 
     async def on_event(self, event: events.Event) -> None:
-        """Normalize key events before any binding or screen sees them."""
-        if isinstance(event, events.Key) and not event.is_forwarded:
-            key = normalize_key(event, self.options.keymap.rebound.values())
-            if key is None:
-                return
-            event = key
+        """Queue the player's input, with keys under the names that bindings use."""
+        if not isinstance(event, events.InputEvent | events.Paste) or event.is_forwarded:
+            await super().on_event(event)
+        elif not isinstance(event, events.Key):
+            await self.input.put(event)
+        elif key := normalize_key(event, self.options.keymap.rebound.values()):
+            await self.input.put(key)
+
+    async def _deliver_input(self, event: events.Event) -> None:
+        if isinstance(event, events.Paste) and isinstance(self.focused, Input):
+            event.text = re.sub(r"\A\s*[\r\n]", "", event.text)  # it takes only the first line
         await super().on_event(event)
+
+    def simulate_key(self, key: str) -> None:
+        self.input.put_first(events.Key(key, None))
+
+    def ignore_late_keys(self) -> None:
+        self.input.ignore_keys(self.clock.reaction_time_s)
 
     @cached_property
     def projector(self) -> Projector:
@@ -250,12 +263,15 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         return self._appearance[1]
 
     async def on_mount(self) -> None:
-        def save_theme(theme: Theme) -> None:
+        def apply_theme(theme: Theme) -> None:
+            for screen in self.screen_stack:  # screens don't subscribe: the signal would keep closed ones alive
+                if isinstance(screen, GameScreen):
+                    screen.call_next(screen.repaint)
             if theme.name != (self.progress.chosen("theme") or DARK_THEME_NAME):
                 self.progress.choose(theme=theme.name)
 
         self._check_glyph_width()
-        self.theme_changed_signal.subscribe(self, save_theme)
+        self.theme_changed_signal.subscribe(self, apply_theme)
         first = None if self._first_screen is None else self._first_screen(self)
         await self._navigation.open_first_screen(first, self._tonight, self._link, tutorial=self._tutorial)
 
@@ -269,10 +285,22 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     def record_crash(self, error: BaseException | None) -> None:
         """Record a crash, to be reported after the terminal has been restored."""
+        self.failure.record(error or RuntimeError(describe_guest_error(error)), self._running_session)
+
+    def report_contained(self, error: Exception, title: str) -> None:
+        """Write a report and tell the player, once: a preview fails again in every frame."""
+        frame, line = list(traceback.walk_tb(error.__traceback__))[-1]
+        origin = title, type(error), frame.f_code, line
+        if origin not in self.failure.contained:
+            self.failure.contained[origin] = "".join(traceback.format_exception(error))
+            command = replay_command(self._running_session)
+            message = sanitize(str(save_crash_report(error, self.progress.folder, command, tr("terminal.this-part"))))
+            self.notify(message, title=title, severity="warning", timeout=RUN_CRASH_NOTICE_S, markup=False)
+
+    @property
+    def _running_session(self) -> Session | None:
         shift = self._navigation.running_shift
-        self.failure.record(
-            error or RuntimeError(describe_guest_error(error)), None if shift is None else shift.live.session
-        )
+        return None if shift is None else shift.live.session
 
     def warm_up(self) -> None:
         """Load what the first screen did without, so that the first shift and its debrief open quickly."""
@@ -313,7 +341,12 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         await self._navigation.open_editor(message)
 
     async def on_shift_over(self, message: ShiftOver) -> None:
-        await self._navigation.shift_over(message, offers_servers=self.platform.offers_servers)
+        with contain_errors(Extra.ANALYSIS):
+            await self._navigation.shift_over(message, offers_servers=self.platform.offers_servers)
+            if not message.left:
+                self.ignore_late_keys()
+            return
+        await self._navigation.go_home()  # the result is recorded before its debrief is built
 
     def on_paste(self, event: events.Paste) -> None:
         """Handle a paste outside a text field, where only share codes and links are accepted."""
@@ -355,16 +388,18 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.run_worker(paste(self))
 
     async def action_interrupt(self) -> None:
-        """Quit. If a shift would be lost, ask first; a second ctrl+c confirms."""
-        from capgame.tui.widgets.quit_screen import QuitScreen
+        """Quit. If a shift would be lost, ask first; a second press confirms."""
+        from capgame.tui.widgets.confirm_screen import ConfirmScreen
 
-        if self._navigation.has_unsaved_shift and not isinstance(self.screen, QuitScreen):
-            self.push_screen(QuitScreen())
+        if self._navigation.has_unsaved_shift and self.screen.name != "quit":
+            self.push_screen(
+                ConfirmScreen(tr("game.quit-question"), tr("game.quit-text"), tr("keys.quit"), self.exit, "quit")
+            )
         else:
             await self.action_quit()
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
-        """Disable the global ctrl+c on screens that bind it themselves; the editor uses it to copy."""
+        """Leave ctrl+c and ctrl+q to a screen that binds them itself; the editor copies with ctrl+c."""
         if action != "interrupt":
             return True
         bindings = Binding.make_bindings(self.screen.BINDINGS)

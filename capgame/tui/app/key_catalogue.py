@@ -40,7 +40,7 @@ SCREEN_MODULES = (
     "playground.menu_screen",
     "playground.comparison_screen",
     "week.screens",
-    "widgets.quit_screen",
+    "widgets.confirm_screen",
     "sharing.share_screen",
     "editor.screen",
     "home.manual_screen",

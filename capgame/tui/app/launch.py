@@ -57,7 +57,7 @@ def launch_game(
     options, overrides = default_options(ink=mode), external_overrides(ink=mode)
     progress = Progress(saves_folder(saves), on_over)
     app = CapgameApp(
-        find_level(FIRST_LEVEL_ID) if chosen.is_puzzle else chosen,  # a puzzle is in no campaign
+        find_first_level(folders) if chosen.is_puzzle else chosen,  # a puzzle is in no campaign
         progress,
         skip_home=level is not None,
         offer=offer,
@@ -141,7 +141,7 @@ def launch_playground(text: str, *, saves: str | None = None, ink: str = "") -> 
     state = PlaygroundState(reduce_to_one_cause(text)) if text else None
     return run_app(
         CapgameApp(
-            find_level(FIRST_LEVEL_ID), progress, options=options,
+            find_first_level(()), progress, options=options,
             first_screen=lambda game: open_new_playground(game) if state is None else open_playground(game, state),
         )
     )  # fmt: skip
@@ -156,5 +156,5 @@ def launch_real_playground(text: str, backend: str, *, saves: str | None = None,
         return start_playground(PlaygroundState(text).config, backend)
 
     options, progress = default_options(ink=RenderMode(ink) if ink else None), Progress(saves_folder(saves))
-    app = CapgameApp(find_level(FIRST_LEVEL_ID), progress, options=options, first_screen=first_screen)
+    app = CapgameApp(find_first_level(()), progress, options=options, first_screen=first_screen)
     return run_app(app, warm_up=False)

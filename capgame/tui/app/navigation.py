@@ -38,6 +38,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import record_tutorial
+from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
 if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
@@ -127,6 +128,8 @@ class Navigator:
     async def _load_and_go_home(self, code: str) -> None:
         """Load all levels, then open the home screen where the player left off and verify `code`, if any."""
         await asyncio.to_thread(self.campaign.preload)
+        while len(self._app.screen_stack) > 2:  # the player opened the settings meanwhile
+            await asyncio.sleep(0.05)
         self.campaign.select_where_left_off()
         await self._open_home()
         self._report_broken_files()
@@ -146,7 +149,7 @@ class Navigator:
         self._show_save_warning()
         await self._switch_to(SplashScreen())
         self._app.run_worker(
-            self._open_first_level() if message.finished else self._load_and_go_home(""), exclusive=True
+            self._open_first_level() if message.finished else self._load_and_go_home(""), group=BLOCKS_INPUT
         )
 
     async def _open_first_level(self) -> None:
@@ -357,7 +360,9 @@ class Navigator:
     async def open_level(self, message: OpenLevel) -> None:
         from capgame.rewind.race import Opponent
 
-        if message.level.is_puzzle:
+        if (message.level.is_puzzle or message.against is not None) and self.has_unsaved_shift:
+            self._app.notify(SHIFT_RUNNING_TEXT, markup=False)
+        elif message.level.is_puzzle:
             from capgame.attack.attempt import check_scored
             from capgame.tui.attack.screens import PuzzleScreen
 
@@ -367,8 +372,6 @@ class Navigator:
                 self._app.notify(sanitize(str(error)), severity="warning", markup=False)
                 return
             await self._switch_to(PuzzleScreen(message.level))
-        elif message.against is not None and self.has_unsaved_shift:
-            self._app.notify(SHIFT_RUNNING_TEXT, markup=False)
         else:
             campaign = self._single_level_campaign(message.level)
             campaign.opponent = None if message.against is None else Opponent(message.level, message.against)

@@ -61,7 +61,7 @@ class SettingsScreen(ListScreen):
         Binding("enter,space", "choose", tr_lazy("keys.change"), id="settings.take"),
         Binding("backspace,delete", "reset_key", tr_lazy("keys.reset"), id="settings.put_back"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="settings.help"),
-        Binding("escape,q", "dismiss", tr_lazy("keys.back"), id="settings.close"),
+        Binding("escape", "dismiss", tr_lazy("keys.back"), id="settings.close"),
     ]
 
     def __init__(self, settings: PreferenceStore) -> None:
@@ -183,7 +183,7 @@ class SettingsScreen(ListScreen):
 
     async def on_key(self, event: events.Key) -> None:
         """Capture the next key as the new binding while one is being asked for."""
-        if not self._capturing_key or self.app.screen is not self:
+        if not self._capturing_key:
             await super().on_key(event)
             return
         event.stop()

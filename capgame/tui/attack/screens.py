@@ -140,7 +140,7 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         Binding("b", "open_playground", tr_lazy("keys.live-in-the-playground"), id="chair.live"),
         Binding("n", "next", tr_lazy("keys.next-puzzle"), id="chair.next"),
         Binding("question_mark", "help", tr_lazy("keys.help"), id="chair.help"),
-        Binding("escape,q", "back", tr_lazy("keys.all-puzzles"), id="chair.back"),
+        Binding("escape", "back", tr_lazy("keys.all-puzzles"), id="chair.back"),
     ]
 
     def __init__(self, level: Level) -> None:
@@ -419,7 +419,7 @@ class PuzzleListScreen(ListScreen):
     BINDINGS = [
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="road.play"),
         Binding("question_mark", "help", tr_lazy("keys.help"), id="road.help"),
-        Binding("escape,o,q", "back", tr_lazy("keys.home"), id="road.back"),
+        Binding("escape,o", "back", tr_lazy("keys.home"), id="road.back"),
     ]
 
     def __init__(self, after: str = "", *, open_next: bool = False) -> None:
@@ -492,7 +492,7 @@ class PuzzleListScreen(ListScreen):
             self._story.update(tr("screens.reading"))
 
     def action_choose(self) -> None:
-        if self._levels and not self._puzzle_views[self.rows.index].unlock_hint and self.app.screen is self:
+        if self._levels and not self._puzzle_views[self.rows.index].unlock_hint:
             self.app.switch_screen(PuzzleScreen(self._levels[self.rows.index]))
 
     def action_help(self) -> None:

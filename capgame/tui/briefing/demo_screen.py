@@ -32,7 +32,7 @@ class DemoScreen(PageScreen, inherit_bindings=False):
         *(Binding(str(n), f"offer({n})", tr_lazy("game.strategy-n", n=n), id=f"demo.offer{n}") for n in range(1, 10)),
         Binding("b", "open_playground", tr_lazy("keys.break-it-in-the-playground"), id="plan.build"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="demo.help"),
-        Binding("escape,p,q", "dismiss", tr_lazy("keys.back"), id="demo.close"),
+        Binding("escape,p", "dismiss", tr_lazy("keys.back"), id="demo.close"),
     ]
 
     def __init__(self, offers: Sequence[tuple[OfferCard, RunConfig]], index: int) -> None:

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
+import re
 from typing import Any
 
 from rich.console import Console, ConsoleOptions, RenderResult
 from rich.segment import Segment
-from textual import events
+from textual import _time, _xterm_parser, events
+from textual._context import active_app
 from textual._keyboard_protocol import MODIFIER_FUNCTIONAL_KEYS
 from textual.app import App, ComposeResult
 from textual.await_complete import AwaitComplete
@@ -14,11 +17,18 @@ from textual.command import CommandList, CommandPalette, SearchIcon
 from textual.css.query import NoMatches
 from textual.driver import Driver
 from textual.keys import _character_to_key
+from textual.message_pump import MessagePump
 from textual.strip import Strip
 from textual.widget import Widget
 from textual.worker import WorkerFailed
 
 KITTY_MODIFIER_KEYS = frozenset(MODIFIER_FUNCTIONAL_KEYS)
+event_clock_s = _time.get_time  # the clock of `Event.time`
+
+# Under the kitty protocol an input method sends a phrase as one sequence, and Textual gives up after 32 characters. Its
+# pattern would take cubic time on longer ones; this one doesn't backtrack.
+vars(_xterm_parser)["_MAX_SEQUENCE_SEARCH_THRESHOLD"] = 4096
+vars(_xterm_parser)["_re_extended_key"] = re.compile(r"\x1b\[((?:[\d:]*+;?){2,3})([u~ABCDEFHPQRS])")
 
 
 def character_to_key(character: str) -> str:
@@ -31,6 +41,18 @@ def active_driver(app: App[Any]) -> Driver | None:
     return app._driver
 
 
+def running_app() -> BaseApp | None:
+    app = active_app.get(None)
+    return app if isinstance(app, BaseApp) else None
+
+
+async def wait_for_messages(pump: MessagePump) -> None:
+    """Wait until a widget or app has handled the messages that it has now, or has closed."""
+    handled: asyncio.Future[None] = asyncio.Future()
+    if pump._task is not None and pump.call_later(handled.set_result, None):
+        await asyncio.wait((handled, pump._task), return_when=asyncio.FIRST_COMPLETED)
+
+
 def crash_app(app: App[Any], error: Exception) -> None:
     """Treat an error as if a message handler had raised it."""
     app._handle_exception(error)
@@ -41,6 +63,10 @@ class BaseApp(App[int], inherit_bindings=False):
 
     def record_crash(self, error: BaseException | None) -> None:
         """Receive an unhandled exception before Textual shuts the app down."""
+        raise NotImplementedError
+
+    def report_contained(self, error: Exception, title: str) -> None:
+        """Receive an exception that the app goes on after."""
         raise NotImplementedError
 
     def _handle_exception(self, error: Exception) -> None:

@@ -14,7 +14,6 @@ from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.widgets import TextArea
-from textual.worker import Worker
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.editing.completion import CursorHelp
@@ -95,6 +94,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         Binding("ctrl+g", "external_editor", tr_lazy("keys.open-editor"), id="author.elsewhere"),
         Binding("ctrl+t", "file('take')", tr_lazy("keys.take-the-other-version"), id="author.take"),
         Binding("ctrl+q,ctrl+c", "leave", tr_lazy("keys.leave"), id="author.leave"),
+        Binding("escape", "back", tr_lazy("keys.back"), id="author.back"),
     ]
 
     def __init__(
@@ -117,7 +117,6 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._parser = BackgroundParser(file, lambda: self._text.text, self._on_parsed)
         self._preview = LevelPreview(self.repaint)
         self._linter = BackgroundLinter(self.repaint)
-        self._shift_worker: Worker[None] | None = None  # prepares a shift started from here
         self._painted: object = None  # the inputs from which the preview was last painted
         self._title, self._preview_panel, self._footer = (
             CanvasWidget("title"),
@@ -135,11 +134,13 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         for service in (self._parser, self._preview):
             self.run_worker(service.run())
         self.run_worker(self._file_sync.watch())
-        self.app.theme_changed_signal.subscribe(self, lambda _: self.repaint())
         self._parser.request_parse()
         self._file_sync.begin()
         if self._follows:
             self._set_status(FOLLOWING_TEXT)
+
+    def on_screen_resume(self) -> None:
+        self.repaint()  # the theme may have changed during a shift
 
     def on_unmount(self) -> None:
         self._parser.stop()
@@ -282,14 +283,13 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         if level is None:
             self._defer_or_refuse(self.action_play)
             return
-        if self._shift_worker is None or self._shift_worker.is_finished:
 
-            async def start_shift() -> None:
-                self.post_message(await prepare_shift_from(self.game, level, self._preview.offer(level), at))
-                self._set_status("")
+        async def start_shift() -> None:
+            self.post_message(await prepare_shift_from(self.game, level, self._preview.offer(level), at))
+            self._set_status("")
 
-            self._set_status(tr("editor.playing-to", at=format_clock(at, tenths=False)))
-            self._shift_worker = self.run_worker(start_shift())
+        self._set_status(tr("editor.playing-to", at=format_clock(at, tenths=False)))
+        self.run_before_input(start_shift())
 
     def action_offer(self) -> None:
         """Switch the preview, and shifts started from it, to the next offer."""
@@ -307,6 +307,12 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         if not self._parser.is_current:
             self._deferred_action = action, self._text.text
         self._set_status(INVALID_LEVEL_TEXT if self._parser.is_current else self._parser.error or WAIT_TEXT)
+
+    def action_back(self) -> None:
+        if self._returns_to_list:
+            self.action_leave()
+        else:
+            self._set_status(tr("terminal.nothing-behind"))
 
     def action_leave(self) -> None:
         if self._file.changed(self._text.text) and not self._warned_unsaved:

@@ -189,12 +189,11 @@ class LevelTextArea(TextArea, inherit_bindings=True):
             count = min(INDENT, len(line) - len(line.lstrip(" ")))
             self.delete((row, 0), (row, count))
 
-    async def on_key(self, event: events.Key) -> None:
+    def on_key(self, event: events.Key) -> None:
         """Indent a new line like the current one, or one step further after a key without a value."""
         # Straight to the screen: bubbling, it would arrive after the key and erase what that key's action reported.
         self.screen.post_message(self.Touched())
         if event.key != "enter" or self.read_only:
-            await self._run_binding(event)
             return
         event.stop()
         event.prevent_default()
@@ -208,17 +207,6 @@ class LevelTextArea(TextArea, inherit_bindings=True):
             indent += INDENT
             column = len(before.rstrip())  # drop the space that completion puts after a key
         self._insert("\n" + " " * indent, (row, column), end)
-
-    async def _run_binding(self, event: events.Key) -> None:
-        """Run the key's binding before the next key is handled.
-
-        Textual would first bubble the key to the screen, so letters typed quickly could overtake a deletion.
-        """
-        bound = None if event.is_printable else self.screen.active_bindings.get(event.key)
-        if bound is not None and bound.node is self and not bound.binding.priority:
-            event.stop()
-            event.prevent_default()
-            await self.app.run_action(bound.binding.action, self)
 
     def action_copy(self) -> None:
         """Copy the selection. Without one, ctrl+c leaves the screen as it does elsewhere."""

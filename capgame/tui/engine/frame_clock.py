@@ -35,6 +35,8 @@ class FrameClock:
     After a late frame the next one comes sooner. Textual's timer would wait for its next beat and halve the frame rate.
     """
 
+    reaction_time_s = 0.6  # how long a player goes on pressing keys for a screen that has closed by itself
+
     def __init__(self, fps: int) -> None:
         self.fps = fps
         self._ticking: asyncio.Task[None] | None = None
@@ -63,11 +65,13 @@ class FrameClock:
         """Stop ticking. If `pump` is given, do so only if it still owns the clock."""
         if self._ticking is not None and pump in (None, self._pump):
             self._ticking.cancel()
-            self._ticking = None
+            self._ticking = self._pump = None
 
 
 class ManualFrameClock(FrameClock):
     """A clock for tests that ticks only when `tick` is awaited."""
+
+    reaction_time_s = 0.0
 
     def __init__(self, fps: int = 15) -> None:
         super().__init__(fps)
@@ -78,7 +82,7 @@ class ManualFrameClock(FrameClock):
 
     def stop(self, pump: MessagePump | None = None) -> None:
         if pump in (None, self._pump):
-            self._on_frame = None
+            self._on_frame = self._pump = None
 
     async def tick(self, real_us: int | None = None) -> None:
         """Run one frame of `real_us`, by default 1/fps seconds, and wait for it to finish."""

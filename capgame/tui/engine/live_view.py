@@ -12,6 +12,7 @@ from dataclasses import replace
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.rewind.race import Race
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.projector import Projector
 from capgame.views.shift.builder import ShiftViewCache, advance_frame
@@ -64,7 +65,8 @@ class LiveView:
         Sets `just_projected` if the projection for this exact moment has just arrived.
         """
         was_exact = self._is_exact
-        self._is_exact = self._projector.poll(live.session, running=live.running, speed=live.speed)
+        with contain_errors(Extra.FORECAST):
+            self._is_exact = self._projector.poll(live.session, running=live.running, speed=live.speed)
         self.just_projected = self._is_exact and not was_exact
         self._waited_us = 0 if self._is_exact or live.running else self._waited_us + real_us
         return not (was_exact and self._is_exact)
@@ -108,8 +110,13 @@ class LiveView:
         if running and self.view.now:  # the headline for 0:00 was read before the clock started
             self.view = replace(self.view, headline=self._hold.show(self.view.headline, self.view.now, real_us))
 
+    def _view_with_forecast(self, session: Session) -> ShiftView:
+        with contain_errors(Extra.FORECAST):
+            return self._view_cache.view(session, lambda at: self._projector.latest(session, at))
+        return self._view_cache.view(session, lambda _: None)
+
     def _build_view(self, session: Session) -> ShiftView:
-        view = self._view_cache.view(session, lambda at: self._projector.latest(session, at))
+        view = self._view_with_forecast(session)
         if self.shows_everything and view.display is not None:
             view = replace(view, display=view.display._replace(everything=True))
         if not self._watched:

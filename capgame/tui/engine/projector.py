@@ -90,6 +90,9 @@ class Projector:
         exact = not running and (self._last_request == (moves, now) or self.is_current(session))
         if self._stopped or exact or (self._task is not None and not self._task.done()):
             return exact
+        finished, self._task = self._task, None
+        if finished is not None and not finished.cancelled():
+            finished.result()  # an unexpected error must not pass unnoticed
         if running and time.perf_counter() < self._next_request_at:
             return False
         lead_us = (

@@ -13,7 +13,6 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from capgame.errors import CapgameError
 from capgame.game.config import RunConfig
 from capgame.game.results.schema import RunResult
 from capgame.i18n import current_language
@@ -21,6 +20,7 @@ from capgame.levels.level import Level
 from capgame.levels.loader import call_with_level
 from capgame.runtime.pools.base import Pool, WorkerLost
 from capgame.runtime.pools.processes import ProcessPool
+from capgame.tui.engine.extras import Extra, contain_errors
 
 if TYPE_CHECKING:
     from capgame.game.crashes import RunCrash
@@ -86,16 +86,13 @@ MAX_CACHED_RESULTS = 40
 class AnalysisWorker:
     """Runs and caches analysis jobs in one process, started on first use or by `warm`.
 
-    A job that fails returns None. `on_crash` is called for a run that crashed, and `on_bug` with other unexpected
-    exceptions.
+    A job that fails returns None. `on_crash` is called for a run that crashed.
     """
 
-    def __init__(
-        self, on_bug: Callable[[Exception], None], process: Pool | None = None, on_crash: CrashListener = ignore_crash
-    ) -> None:
-        self._on_bug, self._on_crash = on_bug, on_crash
+    def __init__(self, process: Pool | None = None, on_crash: CrashListener = ignore_crash) -> None:
+        self._on_crash = on_crash
         self._results: dict[Hashable, Any] = {}
-        self._is_warm = False
+        self._is_warm = self._is_stopped = False
         self._deferred_precompute: tuple[Level, str] | None = None  # level and seed to precompute once warm
         self._process = process or ProcessPool(1)
 
@@ -195,7 +192,7 @@ class AnalysisWorker:
 
         `level` is the one that the job plays, for the command that repeats a crashed run.
         """
-        from capgame.game.crashes import find_crash
+        from capgame.game.crashes import find_crash, is_crash
 
         key = current_language(), job, key
         if key not in self._results:
@@ -204,12 +201,14 @@ class AnalysisWorker:
             except Exception as error:
                 if level is not None and (crash := find_crash(level, error)):
                     self._on_crash(crash)
-                elif not isinstance(error, RuntimeError | OSError | CapgameError):
-                    self._on_bug(error)
+                elif is_crash(error) and not self._is_stopped:
+                    with contain_errors(Extra.ANALYSIS):
+                        raise
                 return None
             for oldest in list(self._results)[:-MAX_CACHED_RESULTS]:
                 del self._results[oldest]
         return cast("T", self._results[key])
 
     def stop(self) -> None:
+        self._is_stopped = True
         self._process.close()

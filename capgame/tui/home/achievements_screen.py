@@ -7,15 +7,13 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas
 from capgame.render.home.achievements import draw_achievements_page
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, QUIT_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
 from capgame.tui.widgets.scrolling_page import ScrollScreen
 
 
 class AchievementsScreen(ScrollScreen):
     BINDINGS = [
         Binding("escape,enter,d", "dismiss", tr_lazy("keys.back"), id="deeds.close"),
-        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="deeds.help"),
-        Binding("q", "app.quit", tr_lazy("keys.quit"), id="deeds.quit"),
     ]
 
     def page_title(self) -> str:
@@ -24,7 +22,7 @@ class AchievementsScreen(ScrollScreen):
         return f"{tr('screens.deeds')}  {earned} {tr('screens.of-most', most=len(achievements))}"
 
     def footer_keys(self) -> KeyHints:
-        return (*self.scroll_keys, BACK_KEY, HELP_KEY, QUIT_KEY)
+        return (*self.scroll_keys, BACK_KEY, HELP_KEY)
 
     def paint_page(self, width: int) -> Canvas:
         size = width, self.app.size.height

@@ -26,7 +26,7 @@ class ManualScreen(ScrollScreen):
     ManualScreen Markdown { max-width: 100; }
     """
     BINDINGS = [
-        Binding("escape,q", "dismiss", tr_lazy("keys.close"), id="manual.close"),
+        Binding("escape", "dismiss", tr_lazy("keys.close"), id="manual.close"),
         Binding("tab", "other_page", tr_lazy("home.other-page"), id="manual.other_page"),
     ]
 

@@ -26,7 +26,6 @@ class TutorialScreen(AnimatedScreen, inherit_bindings=False):
         Binding("enter,space,right", "next", tr_lazy("tutorial.key-next"), id="tutorial.next"),
         Binding("left,backspace", "back", tr_lazy("tutorial.key-back"), id="tutorial.back"),
         Binding("escape", "skip", tr_lazy("tutorial.key-skip"), id="tutorial.skip"),
-        Binding("q", "app.quit", tr_lazy("keys.quit"), id="tutorial.quit"),
     ]
 
     def __init__(self) -> None:

@@ -251,12 +251,16 @@ class LookBackScreen(PageScreen, inherit_bindings=False):
             self.takeover = Takeover(self.moment, key)
             self.dismiss()
 
+    def uses_key(self, key: str) -> bool:
+        verbs = () if self.view is None else self.view.verbs
+        return super().uses_key(key) or key in ("colon", *(verb.key for verb in verbs))
+
     async def on_key(self, event: events.Key) -> None:
         """Resume from this moment when a verb's key or `:` is pressed, and start that move."""
-        move_keys = ["colon"] if self.view is None else ["colon", *(verb.key for verb in self.view.verbs)]
         key = self.resolve_key(event.key)
-        if key in move_keys and key not in self.active_bindings and self.app.screen is self:
+        if self.uses_key(key) and key not in self.active_bindings:
             event.stop()
+            event.prevent_default()
             self.action_take_over(event.key)
         else:
             await super().on_key(event)

@@ -66,7 +66,7 @@ class SpaceTimeScreen(PageScreen, inherit_bindings=False):
             "right_curly_bracket", "wrong_answer(1)", tr_lazy("keys.next-wrong-answer"), id="space_time.next_wrong"
         ),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="space_time.help"),
-        Binding("escape,enter,q", "dismiss", tr_lazy("keys.back"), id="space_time.close"),
+        Binding("escape,enter", "dismiss", tr_lazy("keys.back"), id="space_time.close"),
     ]
 
     def __init__(self, past_views: PastViews, moment: Moment) -> None:

@@ -185,7 +185,7 @@ class ComparisonScreen(ListScreen):
         self._details.repaint()
         if not self._is_measuring and self._next_run() is not None:
             self._is_measuring = True
-            self.run_worker(self._measure_all())
+            self.run_worker(self._measure_all(), exit_on_error=False)
 
     async def on_key(self, event: events.Key) -> None:
         """A run's digit selects it."""

@@ -87,7 +87,7 @@ class FormScreen(PageScreen, inherit_bindings=False):
         self._align_labels()
         yield self._dialog
 
-    async def on_mount(self) -> None:  # type: ignore[override]  # Textual also calls the base class's
+    async def on_mount(self) -> None:
         await self._show_buttons()
         self._fields[self._current].take_focus()
         self._show_current()
@@ -122,7 +122,7 @@ class FormScreen(PageScreen, inherit_bindings=False):
         """Run the key's binding, or else type it into the current field."""
         field = self._fields[self._current]
         is_typed = event.is_printable and self.resolve_key(event.key) not in self.active_bindings
-        if is_typed and event.character and self.app.screen is self:
+        if is_typed and event.character:
             event.stop()
             event.prevent_default()
             field.type(event.character)
@@ -140,10 +140,6 @@ class FormScreen(PageScreen, inherit_bindings=False):
         if field := self._field_of(self.focused):
             self._current = str(field.name)
             self._show_current()
-
-    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool:  # noqa: ARG002 (Textual's)
-        """Wait for the fields to exist: Textual offers this screen the keys that the previous one left unhandled."""
-        return self.is_mounted
 
     def action_move_cursor(self, delta: int) -> None:
         names = list(self._fields)

@@ -132,7 +132,7 @@ class MapActions:
 
     def _apply(self, change: FaultChange) -> None:
         self._state.tip = ""
-        self._shift.run_worker(self._change_faults(change))
+        self._shift.run_before_input(self._change_faults(change))
 
     def _key_entry(self, key: str, label: str, description: str = "", focus: str = "") -> MenuEntry:
         def press() -> None:

@@ -111,10 +111,15 @@ class MenuScreen(PageScreen, inherit_bindings=False):
         draw_footer(canvas, render_state)
         return canvas
 
+    def _entry_for(self, key: str) -> MenuEntry | None:
+        return next((entry for entry in self.entries if entry.key and key_for_label(entry.key) == key), None)
+
+    def uses_key(self, key: str) -> bool:
+        return super().uses_key(key) or self._entry_for(key) is not None
+
     async def on_key(self, event: events.Key) -> None:
-        key = self.resolve_key(event.key)
-        entry = next((entry for entry in self.entries if entry.key and key_for_label(entry.key) == key), None)
-        if entry is None or self.app.screen is not self:
+        entry = self._entry_for(self.resolve_key(event.key))
+        if entry is None:
             await super().on_key(event)
             return
         event.stop()

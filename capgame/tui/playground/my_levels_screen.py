@@ -43,7 +43,7 @@ class MyLevelsScreen(ListScreen):
         Binding("b", "open_playground", tr_lazy("keys.build-on"), id="own.build"),
         Binding("delete", "unlist", tr_lazy("keys.remove-from-the-list"), id="own.drop"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="own.help"),
-        Binding("escape,m,q", "back", tr_lazy("keys.home"), id="own.back"),
+        Binding("escape,m", "back", tr_lazy("keys.home"), id="own.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:

@@ -49,7 +49,6 @@ OWN_ACTIONS = (
     ("E", tr_lazy("playground.key-drafts")),
 )
 _FAULT_SPECS = tuple(FAULTS.values())
-_NEEDS_THE_RUN = ("clock", "move", "look", "show_request", "partition", "model", "drafts", "all_actions", "product")
 
 
 class PlaygroundScreen(ShiftScreen):
@@ -155,18 +154,16 @@ class PlaygroundScreen(ShiftScreen):
         if self._state.banner not in (None, WELCOME_BANNER):
             self.live.mark_unread()
         self.set_interval(AUTOSAVE_INTERVAL_S, self.workshop.save_draft)
-        self.run_worker(self.workshop.run_queued_command())
+        self.run_before_input(self.workshop.finish_replay())
 
     def on_unmount(self) -> None:
         self.workshop.save_draft(leaving=True)
         super().on_unmount()
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
-        """Disable hints, and disable the shift's actions while a replacement run is being prepared."""
-        replaying = self.workshop.is_replaying and action in _NEEDS_THE_RUN
         if action == "product" and self.is_mounted:  # with a single product, the digits open the nodes' menus
             action = "node"
-        return action != "hint" and not replaying and super().check_action(action, parameters)
+        return action != "hint" and super().check_action(action, parameters)
 
     def action_details(self) -> None:
         super().action_details()
@@ -200,8 +197,7 @@ class PlaygroundScreen(ShiftScreen):
             self.app.switch_screen(PlaygroundScreen(workshop, start))
 
         def choose(number: int, state: PlaygroundState) -> None:
-            self.workshop.begin_leaving()
-            self.run_worker(resume(number, state))
+            self.run_before_input(resume(number, state))
 
         if drafts := self.workshop.other_drafts:
             self.app.push_screen(drafts_menu(self.workshop.backdrop, drafts, choose))
@@ -210,12 +206,11 @@ class PlaygroundScreen(ShiftScreen):
             self.repaint()
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
-        if not self.workshop.is_replaying:
-            self._map.hover(click_target(event.style))
+        self._map.hover(click_target(event.style))
 
     def action_again(self) -> None:
         """Restart the same night from 0:00, without the moves made in it."""
-        self.run_worker(self.workshop.run_command("again"))
+        self.run_before_input(self.workshop.run_command("again"))
 
     async def action_clock(self, key: str) -> None:
         """Apply pending edits before resuming. Enter edits the selected fault, or opens the focused node's menu."""
@@ -231,14 +226,14 @@ class PlaygroundScreen(ShiftScreen):
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         """Select a fault, or edit it if already selected. A click on a future second adds a fault there."""
         kind, name = target
-        if self.workshop.is_replaying or self._map.click(target):
+        if self._map.click(target):
             return
         if kind == "knob" and self.move_input.state.mode is InputMode.IDLE:
-            self.run_worker(self.workshop.run_command("strategy", row=name))
+            self.run_before_input(self.workshop.run_command("strategy", row=name))
         elif kind == "fault":
-            self.run_worker(self.workshop.click_fault(int(name)))
+            self.run_before_input(self.workshop.click_fault(int(name)))
         elif kind == "second" and int(name) * SECOND_US >= self.view.now:
-            self.run_worker(self.workshop.run_command("fault", at=f"{name}s"))
+            self.run_before_input(self.workshop.run_command("fault", at=f"{name}s"))
         else:
             super().handle_click(target, clicks)
 

@@ -81,7 +81,7 @@ class Workshop:
         self.requests = RequestSelection()
         self._stale = False  # the run predates the latest edit
         self._replaying = self._was_running = False  # a replay is in progress; the clock was running before the command
-        self._queued_command: Callable[[], Awaitable[None]] | None = None
+        self._compares_next = False  # the comparison opens once the replay is over
         self._saver = LevelSaver(self._report_saved, drafts, lambda: self._screen.game.platform.worker())
 
     def attach(self, screen: ShiftScreen, open_next_screen: Callable[[ResumePoint], None]) -> None:
@@ -92,11 +92,12 @@ class Workshop:
         self.backdrop = Backdrop(screen, self.state)
         self.state.script = timeline_faults(screen.config.level, self.selected_fault)
 
-    async def run_queued_command(self) -> None:
-        """Run the command, if any, that arrived while this screen was being prepared."""
-        self._replaying, queued, self._queued_command = False, self._queued_command, None
-        if queued is not None:
-            await queued()
+    async def finish_replay(self) -> None:
+        """Continue on the new screen, once it is mounted."""
+        self._replaying = False
+        if self._compares_next:
+            self._compares_next = False
+            await self.run_command("compare")
 
     @property
     def stage(self) -> PlaygroundState:
@@ -119,26 +120,15 @@ class Workshop:
         """Whether the run on screen is about to be replaced."""
         return self._replaying
 
-    def begin_leaving(self) -> None:
-        """Take no more commands, because another playground is being prepared."""
-        self._replaying = True
-
-    async def _pause(self) -> bool:
-        """Pause the clock and wait for the session. Return False if a replay is in progress."""
-        if not self._replaying:
-            screen, self._was_running = self._screen, self._screen.live.running
-            screen.attempt.set_running(False)
-            await screen.live.wait_idle()
-        return not self._replaying
+    async def _pause(self) -> None:
+        """Pause the clock and wait for the session."""
+        screen, self._was_running = self._screen, self._screen.live.running
+        screen.attempt.set_running(False)
+        await screen.live.wait_idle()
 
     async def run_command(self, command: str, fault_kind: str = "", at: str = "", row: str = "") -> None:
-        """Pause and carry out a command. During a replay, the first command is queued and later ones are dropped.
-
-        `row` is the row at which a form opens.
-        """
-        if not await self._pause():
-            self._queued_command = self._queued_command or partial(self.run_command, command, fault_kind, at, row)
-            return
+        """Pause and carry out a command. `row` is the row at which a form opens."""
+        await self._pause()
         match command:
             case "compare" | "help" | "survivors":
                 self._open_page(command)
@@ -163,8 +153,7 @@ class Workshop:
 
     async def change_faults(self, change: FaultChange) -> None:
         """Start or end faults now. A paused clock stays paused, a moment later, where the change can be seen."""
-        if not await self._pause():
-            return
+        await self._pause()
         stage, live = self.stage, self._screen.live
         at = next_fault_time(live)
         try:
@@ -185,8 +174,7 @@ class Workshop:
 
     async def set_model(self, model: str, *, then_compare: bool = False) -> None:
         """Judge the same night by another consistency model."""
-        if not await self._pause():
-            return
+        await self._pause()
         answers = form_from_level(self.stage.level)
         problem = SetupForm(self._text, answers, title="", does="").validate({"model": model})
         if problem or model == answers["model"]:
@@ -195,8 +183,7 @@ class Workshop:
             if then_compare and not problem:
                 await self.run_command("compare")
             return
-        if then_compare:
-            self._queued_command = partial(self.run_command, "compare")
+        self._compares_next = then_compare
         await self.apply_text(apply_form(self._text, answers, {"model": model}))
 
     def _open_page(self, command: str) -> None:
@@ -218,17 +205,17 @@ class Workshop:
 
         async def add_partition() -> None:
             if change := toggle_partition(screen.config.topology, ()):
-                self._queued_command = partial(self.run_command, "compare")
+                self._compares_next = True
                 await self.change_faults(change)
                 if not self._replaying and screen is self._screen:  # it was refused
-                    self._queued_command = None
+                    self._compares_next = False
 
         actions = ComparisonActions(
             self._set_pins,
             None if result is None else explain,
-            lambda setting: screen.run_worker(self._switch_to(setting)),
+            lambda setting: screen.run_before_input(self._switch_to(setting)),
             partial(self.open_model_menu, then_compare=True),
-            lambda: screen.run_worker(add_partition()),
+            lambda: screen.run_before_input(add_partition()),
         )
         if screen.app.screen is screen:
             screen.app.push_screen(ComparisonScreen(self._accepted_stage, actions, self.backdrop))
@@ -237,7 +224,7 @@ class Workshop:
         screen = self._screen
 
         def choose(model: str) -> None:
-            screen.run_worker(self.set_model(model, then_compare=then_compare))
+            screen.run_before_input(self.set_model(model, then_compare=then_compare))
 
         if screen.app.screen is screen:
             screen.app.push_screen(model_menu(self.backdrop, choose))
@@ -247,8 +234,7 @@ class Workshop:
 
     async def _switch_to(self, setting: StrategySetting) -> None:
         """Continue with a point of the comparison, and so without moves. The player's own knobs become a pin."""
-        if not await self._pause():
-            return
+        await self._pause()
         stage, text = self.stage, with_setting(self._text, setting)
         if (own := tuned_setting(self._accepted_stage)).knobs:
             self._pins = tuple(dict.fromkeys((*self._pins, own)))
@@ -337,8 +323,6 @@ class Workshop:
 
     async def apply_pending_edits(self) -> bool:
         """Replay the edits made while paused. Return whether a replay has taken over."""
-        if self._replaying:
-            return True
         self.selected_fault = self.state.banner = None
         if self._stale:
             await self._replay(self.stage, self._undo_stack)
@@ -379,18 +363,14 @@ class Workshop:
 
         def take(answers: dict[str, str]) -> None:
             form_screen.dismiss()
-            self._screen.run_worker(on_submit(answers))
+            self._screen.run_before_input(on_submit(answers))
 
         def leave() -> None:
             form_screen.dismiss()
             self._screen.attempt.set_running(self._was_running)
 
-        screen = self._screen
-        # a second key arrived before the first form opened
-        if any(isinstance(other, FormScreen) for other in screen.app.screen_stack):
-            return
         form_screen = FormScreen(FormState(form, answers), take, leave, self.backdrop, row)
-        screen.app.push_screen(form_screen)
+        self._screen.app.push_screen(form_screen)
 
     async def _save(self, answers: dict[str, str]) -> None:
         screen = self._screen
@@ -480,7 +460,9 @@ class Workshop:
         """Open the comparison for the finished night, over a banner with what to do next."""
         self._result, self.state.settling, self.state.banner = result, False, banners.night_over_banner(result)
         self._screen.repaint()
-        self._open_comparison()
+        if not self._replaying:
+            self._open_comparison()
+            self._screen.game.ignore_late_keys()
 
     def save_draft(self, *, leaving: bool = False) -> None:
         """Save a draft, unless nothing was changed: an untouched cluster would displace a real draft."""

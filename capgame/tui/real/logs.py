@@ -27,7 +27,7 @@ class LogScreen(PageScreen, inherit_bindings=False):
     """Follows the end of one node's log. While it is scrolled back, the text stays as it is."""
 
     BINDINGS = [
-        Binding("escape,q,l", "dismiss", tr_lazy("keys.close"), id="log.close"),
+        Binding("escape,l", "dismiss", tr_lazy("keys.close"), id="log.close"),
         Binding("left,shift+tab", "select(-1)", tr_lazy("keys.previous-focus"), id="log.previous"),
         Binding("right,tab", "select(1)", tr_lazy("servers.key-node"), id="log.next"),
         Binding("up,k", "scroll_back(1)", tr_lazy("keys.up"), id="log.up"),

@@ -70,6 +70,7 @@ class RealShiftScreen(ShiftScreen):
         if run.ended:
             self.game.clock.stop(self)
             self.app.switch_screen(RealDebriefScreen(run, self._again))
+            self.game.ignore_late_keys()
         elif self._state.settling:
             run.finish()
             self.renderer.frame(real_us, was_running=True, due=False)
@@ -101,12 +102,12 @@ class RealShiftScreen(ShiftScreen):
     def _show_banner(self, banner: Headline) -> None:
         self._state.banner, self._banner_until_us = banner, self.session.now + BANNER_US
 
-    def explain_unmapped(self, event: events.Key) -> None:
+    def explain_unbound(self, event: events.Key) -> None:
         if self.resolve_key(event.key) in CLOCK_KEYS and self.move_input.state.mode is InputMode.IDLE:
             self.move_input.set_note(tr("servers.no-clock"), refused=True)
             self.repaint()
         else:
-            super().explain_unmapped(event)
+            super().explain_unbound(event)
 
     def action_hint(self) -> None:
         super().action_hint()
@@ -118,7 +119,7 @@ class RealShiftScreen(ShiftScreen):
             self._state.banner = None
         await super().action_back()
 
-    def action_again(self) -> None:
+    def restart(self) -> None:
         self.app.switch_screen(self._again())
 
     def action_log(self) -> None:

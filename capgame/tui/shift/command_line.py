@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from typing import cast
 
 from textual import events
 from textual.binding import Binding
@@ -11,10 +10,9 @@ from textual.suggester import Suggester
 from textual.widgets import Input
 
 from capgame.i18n import tr, tr_lazy
-from capgame.moves import LegalMoves
-from capgame.moves.validation import complete_command, parse_legal_move
+from capgame.moves import LegalMoves, Move
+from capgame.moves.validation import complete_command
 from capgame.tui.messages import CodePasted
-from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import SECOND_US
 
 
@@ -47,13 +45,13 @@ class MoveCommandLine(Input, inherit_bindings=True):
     ]
 
     def __init__(
-        self, legal_moves: LegalMoves, *, on_text: Callable[[str], None], on_run: Callable[[str], Awaitable[None]],
-        on_close: Callable[[], None],
+        self, legal_moves: LegalMoves, *, parse: Callable[[str], Move | None], on_text: Callable[[str], None],
+        on_run: Callable[[str], Awaitable[None]], on_close: Callable[[], None],
     ) -> None:  # fmt: skip
         super().__init__(
             id="line", compact=True, suggester=MoveSuggester(lambda: self.legal_moves), select_on_focus=False
         )
-        self.legal_moves = legal_moves
+        self.legal_moves, self._parse = legal_moves, parse
         self._on_text, self._on_run, self._on_close = on_text, on_run, on_close
         self._history: list[str] = []
         self._history_index = 0
@@ -76,17 +74,10 @@ class MoveCommandLine(Input, inherit_bindings=True):
     @property
     def note(self) -> str:
         """The legal next words or, for a complete move, its cost."""
-        move = parse_legal_move(self.value, self.legal_moves)
+        move = self._parse(self.value)
         if move is not None:
             return tr("game.price", price="◆" * move.cost or tr("game.nothing"), seconds=move.row.takes_us / SECOND_US)
         return " · ".join(line.rpartition(" ")[2] for line in complete_command(self.value, self.legal_moves))
-
-    async def on_key(self, event: events.Key) -> None:
-        """Handle keys in order, as GameScreen does, so that keys typed after Enter do not land in the closed line."""
-        if not self.has_class("-open"):
-            event.prevent_default()
-        elif not event.is_printable:
-            await cast("GameScreen", self.screen).on_key(event)
 
     def on_paste(self, event: events.Paste) -> None:
         """Pass a pasted share code to the app instead of inserting it."""

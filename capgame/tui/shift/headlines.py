@@ -19,6 +19,7 @@ from capgame.render.shift.headline import suggestions_fit
 from capgame.render.shift.replica_logs import ROLES_WITHOUT_DATA
 from capgame.render.shift.screen import has_side_panel
 from capgame.render.text import text_width
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
@@ -108,7 +109,9 @@ def _opening_headline(view: ShiftView, width: int, new_details: Container[str], 
 
 def add_move_suggestions(alert: Headline, view: ShiftView, run: LiveRun, width: int) -> Headline:
     """Suggest the moves that answer an alert: with descriptions if they fit, else by name, else only the first few."""
-    verbs = [] if run.session.operator.too_soon(view.now) else moves_for_alert(view)
+    verbs = []
+    with contain_errors(Extra.ADVICE):
+        verbs = [] if run.session.operator.too_soon(view.now) else moves_for_alert(view)
     if not verbs or (run.pause_reason is None and not view.is_simple):
         return alert
     rest = (*((HINT_SUGGESTION,) if run.session.level.hints else ()), KeySuggestion("space", tr("keys.resume")))

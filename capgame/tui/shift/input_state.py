@@ -11,7 +11,9 @@ from dataclasses import dataclass, field, replace
 from enum import Enum
 
 from capgame.errors import BadInput
+from capgame.game.config import RunConfig
 from capgame.game.operator.console import MoveRecord
+from capgame.game.operator.rules import check_move
 from capgame.i18n import tr
 from capgame.moves import VERBS, LegalMoves, Move, MoveKind, MoveStatus, parse_move
 from capgame.moves.parser import split_command
@@ -42,8 +44,9 @@ class InputMode(Enum):
 class InputState:
     """The move being entered, its preview, and the note shown on the command row."""
 
+    config: RunConfig
     legal_moves: LegalMoves
-    preview: PreviewProvider
+    preview: PreviewProvider  # gets only what `problem` has passed
     mode: InputMode = InputMode.IDLE
     draft: MoveDraft | None = None
     note: str = ""
@@ -57,6 +60,22 @@ class InputState:
     syntax_advice: str = ""  # otherwise why the text cannot become a move
     reported_failures: int = 0  # number of failed moves already reported
     reported_knob_changes: int = 0
+
+    def problem(self, move: Move) -> BadInput | None:
+        """Return what is wrong with a move, or with as many of its arguments as have been entered."""
+        try:
+            if len(move.args) < len(move.row.arguments):
+                validate_move(move, self.legal_moves)
+            else:
+                check_move(self.config, move, self.legal_moves)
+        except BadInput as error:
+            return error
+        return None
+
+    def parse(self, text: str) -> Move | None:
+        """Return the move if the text is a complete and valid one."""
+        move = parse_legal_move(text, self.legal_moves)
+        return None if move is None or self.problem(move) else move
 
     @property
     def current_value(self) -> str:
@@ -82,7 +101,7 @@ class InputState:
         moves = [draft.previewed_move]
         if draft.argument in (MoveArgument.NODE, MoveArgument.WAY):
             moves += [draft.move_with(name) for name in draft.candidates]
-        return [move for move in moves if parse_legal_move(move.text, self.legal_moves) is not None]
+        return [move for move in moves if self.parse(move.text)]
 
     def describe_knob_range(self, move: Move) -> str:
         """Describe the range of the knob that a `tune` move sets; empty if its values are listed instead."""
@@ -104,10 +123,7 @@ class InputState:
         )
 
     def _preview_or_none(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
-        try:
-            return self.preview(verb, args) if args else None
-        except BadInput:  # a value that is still being typed
-            return None
+        return self.preview(verb, args) if args and not self.problem(Move(verb, args)) else None
 
     def begin_move(self, name: str, view: ShiftView) -> None:
         """Start picking a verb's arguments, if there are any to pick from."""
@@ -129,6 +145,9 @@ class InputState:
         if draft is None:
             return False, None
         if key == "enter" and draft.ready_move is not None:
+            if error := self.problem(draft.ready_move):
+                self.set_note(str(error), refused=True, advice=error.problems[0].advice)
+                return True, None
             self.clear()
             return True, draft.ready_move
         if key in MARK_STEPS:
@@ -137,9 +156,9 @@ class InputState:
             self.back()
         elif key == "enter" or (key == "space" and draft.verb.repeats):
             self._accept(draft)
-        elif (typed := draft.type(character or key)) is not None:
+        elif (typed := draft.type((character or key).lower())) is not None:
             self._set_draft(typed)
-        elif name := draft.candidate_for_key(key):
+        elif name := draft.candidate_for_key(key.lower()):
             self.select(name)
         else:
             return False, None
@@ -201,7 +220,7 @@ class InputState:
 
     def update_text(self, text: str) -> None:
         """Parse the command line's current text and clear any earlier refusal."""
-        self.typed_move = parse_legal_move(text, self.legal_moves) if self.mode is InputMode.TYPING else None
+        self.typed_move = self.parse(text) if self.mode is InputMode.TYPING else None
         self.typed_draft = (
             _partial_draft(text, self.legal_moves)
             if self.mode is InputMode.TYPING and self.typed_move is None

@@ -6,13 +6,13 @@ from collections.abc import Callable
 
 from capgame.errors import BadInput
 from capgame.game.operator.console import TOO_SOON
-from capgame.i18n import tr
+from capgame.i18n import as_sentence, tr
 from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_immediate_move, split_command
-from capgame.moves.validation import parse_legal_move
 from capgame.moves.verbs import MoveArgument
 from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.attempt import ShiftAttempt
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.trials import TrialRunner
@@ -54,17 +54,23 @@ class MoveInput:
         self._prompt_us = 0  # how long the prompt has been shown
         self._unconfirmed: Move | None = None  # awaiting confirmation when the command line was opened
         legal_moves = attempt.live.session.legal_moves
-        self.state = InputState(legal_moves, self._preview)
+        self.state = InputState(attempt.live.session.operator.config, legal_moves, self._preview)
         self.line = MoveCommandLine(
-            legal_moves, on_text=self.update_text, on_run=self.run_command, on_close=self.close_command_line
+            legal_moves,
+            parse=self.state.parse,
+            on_text=self.update_text,
+            on_run=self.run_command,
+            on_close=self.close_command_line,
         )
 
     def _preview(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
         draft = self.state.draft
         session, move = self._attempt.live.session, Move(verb, args)
         is_ready = draft is not None and draft.ready_move == move
-        known = KnownState(session, self._live_view.view.nodes)
-        return preview_move(known, move, self._trials.result(session, move), confirming=is_ready)
+        with contain_errors(Extra.PREVIEW):
+            known = KnownState(session, self._live_view.view.nodes)
+            return preview_move(known, move, self._trials.result(session, move), confirming=is_ready)
+        return MovePreview("", True, as_sentence(tr(Extra.PREVIEW.value)), harmful=move.row.irreversible, unsure=True)
 
     def _poll_trials(self) -> None:
         """Request trials of the moves being considered, and show those that have arrived."""
@@ -180,7 +186,7 @@ class MoveInput:
         unconfirmed, self._unconfirmed = self._unconfirmed, None
         self.close_command_line()  # close first: keys typed while waiting belong to the next move
         self.line.add_to_history(text)
-        if unconfirmed is not None and self._would_starve(parse_legal_move(text, self.state.legal_moves), unconfirmed):
+        if unconfirmed is not None and self._would_starve(self.state.parse(text), unconfirmed):
             self._ask_confirmation(unconfirmed, tr("game.answer-first", move=text))
             self.update_hold()
             return
@@ -224,9 +230,7 @@ class MoveInput:
 
     async def confirm_or_submit(self, move: Move) -> None:
         """Submit a typed or palette move. One whose preview is harmful needs confirmation first."""
-        is_legal = parse_legal_move(move.text, self.state.legal_moves) is not None and not _unaffordable_reason(
-            move.verb, self._live_view.view
-        )
+        is_legal = self.state.parse(move.text) is not None and not _unaffordable_reason(move.verb, self._live_view.view)
         preview = self._preview(move.verb, move.args) if is_legal else None
         if preview is None or not preview.harmful:
             await self.submit(move)
@@ -270,7 +274,8 @@ class MoveInput:
     def tick(self, real_us: int) -> None:
         """Account for `real_us` of real time: poll trials, report finished moves and expire old notes."""
         self._prompt_us += real_us
-        self._poll_trials()
+        with contain_errors(Extra.PREVIEW):
+            self._poll_trials()
         session = self._attempt.live.session
         moves_now_allowed = self.state.note is TOO_SOON and not session.operator.too_soon(session.now)
         if moves_now_allowed or (self._note_while_paused and self._attempt.live.running):

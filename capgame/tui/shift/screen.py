@@ -9,8 +9,11 @@ Rules:
 
 from __future__ import annotations
 
+import asyncio
+import gc
 import time
 from collections.abc import Awaitable, Callable, Mapping
+from contextvars import Context
 
 from textual import events
 from textual.app import ComposeResult
@@ -49,6 +52,7 @@ from capgame.views.shift.view import ShiftView
 WATCHING_NOTE = tr_lazy("game.only-watching")
 # Time from the start of a frame until which rewind points may be prepared.
 RUNNING_PREPARE_BUDGET_S, PAUSED_PREPARE_BUDGET_S = 0.030, 0.045
+COLLECT_DELAY_S = 1.0  # after the next screen has been painted
 _CONFIRM_LEAVE_KEY = "y"  # deliberately not a key pressed out of habit
 _DISABLED_WHILE_WATCHING = frozenset({"take_back", "past", "again", "hint", "move"})
 # Each handler returns a note to show, or an empty string.
@@ -178,7 +182,6 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self.move_input.set_note(WATCHING_NOTE)
         if self._starts_running:
             self.attempt.set_running(True)
-        self.app.theme_changed_signal.subscribe(self, lambda _: self.repaint())
         self.renderer.resize(*self.app.size)  # paint before the first layout to avoid a blank frame
 
     def on_screen_resume(self) -> None:
@@ -193,6 +196,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     def on_unmount(self) -> None:
         self.attempt.close()
+        # A run is full of cycles, and by now too old for the frequent collections.
+        asyncio.get_running_loop().call_later(COLLECT_DELAY_S, gc.collect, context=Context())
 
     async def frame(self, real_us: int) -> None:
         """Advance the run by one frame and repaint."""
@@ -240,7 +245,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.renderer.resize(*event.size)
 
     async def on_key(self, event: events.Key) -> None:
-        """Route keys to argument picking first, and forward characters typed before the command line has focus."""
+        """Give the key to the open prompt, if there is one, before the bindings."""
         self.playback.cancel_fast_forward()
         input_state, key = self.move_input.state, self.resolve_key(event.key)
         self._hide_recalled_page(key)
@@ -256,14 +261,14 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 event.prevent_default()
                 return
         mode, typed = input_state.mode, event.character if event.is_printable else None
-        if mode is InputMode.PICKING and event.key not in _NON_TARGET_KEYS:
+        if mode is InputMode.PICKING and key not in _NON_TARGET_KEYS:
             handled = await self.move_input.press(event.key, to_us_key(event.character or ""))
             if not handled and self.view.display is not None and super().resolve_key(event.key) == HINT_KEY:
                 self.move_input.back()
                 self.action_hint()
                 self.move_input.update_hold()
             elif not handled:
-                self.explain_unmapped(event)
+                self.explain_unbound(event)
             consumed = handled or typed is not None
         else:
             consumed = mode is InputMode.TYPING and typed is not None
@@ -277,7 +282,18 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     def resolve_key(self, key: str) -> str:
         """Ignore rebindings while an argument is being picked, because candidates show their literal keys."""
-        return key if self.move_input.state.mode is InputMode.PICKING else super().resolve_key(key)
+        draft = self.move_input.state.draft
+        if draft is None:
+            return super().resolve_key(key)
+        is_argument = draft.type(key.lower()) or draft.candidate_for_key(key.lower())
+        return "escape" if not is_argument and super().resolve_key(key) == "escape" else key
+
+    def uses_key(self, key: str) -> bool:
+        return super().uses_key(key) or (self.move_input.state.mode is InputMode.LEAVING and key == _CONFIRM_LEAVE_KEY)
+
+    def explain_unbound(self, event: events.Key) -> None:
+        if not self._state.settling:
+            super().explain_unbound(event)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Disable what the level or the run lacks, and everything but "back" while the leave prompt is open."""
@@ -339,7 +355,17 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         await self.move_input.show_product(number)
 
     def action_again(self) -> None:
-        """Restart the shift on another night."""
+        from capgame.tui.widgets.confirm_screen import ConfirmScreen
+
+        if self.view.now and not self.live.over:
+            self.app.push_screen(
+                ConfirmScreen(tr("terminal.again-question"), tr("game.quit-text"), tr("keys.again"), self.restart)
+            )
+        else:
+            self.restart()
+
+    def restart(self) -> None:
+        """Start the shift again, on another night."""
         self._end(StartShift(self._offer))
 
     def action_details(self) -> None:
@@ -424,4 +450,4 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 self._state.drawer = INSPECT_DRAWER
             self.repaint()
 
-        self.run_worker(click(), exclusive=False)
+        self.run_before_input(click())

@@ -29,17 +29,15 @@ class CrashRecord:
     def __init__(self) -> None:
         self.error: BaseException | None = None
         self.replay_command = ""
+        self.contained: dict[object, str] = {}  # the errors that the game went on after, by where each was raised
 
     def record(self, error: BaseException, session: Session | None) -> None:
-        if self.error is not None:
-            return
-        self.error = error
-        with suppress(Exception):  # a broken session may be unable to describe itself
-            self.replay_command = "" if session is None else replay_command(session)
+        if self.error is None:
+            self.error, self.replay_command = error, replay_command(session)
 
 
-def replay_command(session: Session) -> str:
-    """Return the shell command that replays a session up to its current time."""
+def replay_command(session: Session | None) -> str:
+    """Return the shell command that replays a session up to its current time; empty if there is none."""
     from capgame.game.rerun import rerun_command
     from capgame.game.results.builder import build_result
     from capgame.game.scoring.budgets import RunOutcome
@@ -47,7 +45,10 @@ def replay_command(session: Session) -> str:
 
     if isinstance(session, WeekSession):
         return "capgame week"  # a week resumes from the save file
-    return rerun_command(dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING), session.level)
+    if session is not None:
+        with suppress(Exception):  # a broken session may be unable to describe itself
+            return rerun_command(dataclasses.replace(build_result(session), outcome=RunOutcome.PENDING), session.level)
+    return ""
 
 
 def save_crash_report(error: BaseException, folder: Path, command: str, who: str = "capgame") -> Crashed:

@@ -52,7 +52,9 @@ def normalize_key(event: events.Key, rebound: Collection[str] = ()) -> events.Ke
         return None
     if event.key in rebound:
         return event
-    character = event.character
+    character = " " if event.character in ("\u3000", "\xa0") else event.character  # text fields drop other spaces
+    if character == " ":
+        name = "space"
     if name in KEYPAD_KEYS:
         character = None if modifiers else character or KEYPAD_KEYS[name]
         name = character_to_key(character or KEYPAD_KEYS[name])

@@ -70,7 +70,7 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
         Binding("minus", "zoom(1)", tr_lazy("keys.more-events-per-row"), id="history.out"),
         Binding("plus,equals_sign", "zoom(-1)", tr_lazy("keys.fewer-events-per-row"), id="history.in"),
         Binding("question_mark", "help", tr_lazy("keys.help"), id="history.help"),
-        Binding("escape,q", "leave", tr_lazy("keys.leave"), id="history.leave"),
+        Binding("escape", "leave", tr_lazy("keys.leave"), id="history.leave"),
     ]
 
     def __init__(self, name: str, model: Model, result: CheckResult, history: RecordedHistory) -> None:

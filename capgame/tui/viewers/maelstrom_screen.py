@@ -122,7 +122,7 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
         Binding("H", f"inject_fault('{maelstrom.ORDER_REPAIR}')", tr_lazy("keys.heal-everything"), id="nodes.heal"),
         Binding("E", f"inject_fault('{maelstrom.ORDER_FINISH}')", tr_lazy("keys.end-the-load-now"), id="nodes.finish"),
         Binding("question_mark", "help", tr_lazy("keys.help"), id="nodes.help"),
-        Binding("escape,q,ctrl+c", "leave", tr_lazy("keys.leave"), id="nodes.leave"),
+        Binding("escape,ctrl+c,ctrl+q", "leave", tr_lazy("keys.leave"), id="nodes.leave"),
     ]
 
     def __init__(

@@ -40,6 +40,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.clipboard import copy
+from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.help_screen import help_screen
 from capgame.tui.widgets.list_screen import ListScreen
@@ -172,7 +173,7 @@ class WeekListScreen(ListScreen):
         Binding("y", "share", tr_lazy("keys.share"), id="weeks.share"),
         Binding("o", "daily_shifts", tr_lazy("keys.single-shifts-of-earlier-days"), id="weeks.old"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="weeks.help"),
-        Binding("escape,t,q", "back", tr_lazy("keys.home"), id="weeks.back"),
+        Binding("escape,t", "back", tr_lazy("keys.home"), id="weeks.back"),
     ]
 
     def __init__(self, progress: Progress, name: str = "") -> None:
@@ -298,7 +299,7 @@ class DayScreen(ScrollScreen):
     def on_mount(self) -> None:
         self.week_attempt.show_warnings(self)
         if self.week_attempt.week.results:
-            self.run_worker(self._analyse_nights())
+            self.run_worker(self._analyse_nights(), exit_on_error=False)
 
     async def _analyse_nights(self) -> None:
         week = self.week_attempt.week
@@ -385,12 +386,16 @@ class DayScreen(ScrollScreen):
         self._show_page(dawn=bool(self.week_attempt.week.results))
 
     def action_coffee(self) -> None:
-        if self._shows_dawn and self.week_attempt.record.coffee is not None:
-            self.notify(tr("week.coffee-drunk", day=day_name(self.week_attempt.record.coffee)), markup=False)
-        elif self._shows_dawn:
+        def drink() -> None:
             attempt = self.week_attempt.with_coffee()
             attempt.save()
             self.app.switch_screen(attempt.next_screen)
+
+        if self._shows_dawn and self.week_attempt.record.coffee is not None:
+            self.notify(tr("week.coffee-drunk", day=day_name(self.week_attempt.record.coffee)), markup=False)
+        elif self._shows_dawn:
+            question, warning = tr("terminal.coffee-question"), tr("terminal.coffee-text")
+            self.app.push_screen(ConfirmScreen(question, warning, tr("week.key.coffee"), drink))
 
     def action_rules(self) -> None:
         self.app.push_screen(_rules_screen())
@@ -477,6 +482,7 @@ class NightScreen(ShiftScreen):
             self.week_attempt.week.end_night()
             self.week_attempt.save()
             self.app.switch_screen(self.week_attempt.dawn_screen)
+            self.game.ignore_late_keys()
 
     def on_mount(self) -> None:  # type: ignore[override]  # Textual calls the shift's own as well
         self.week_attempt.show_warnings(self)
@@ -504,7 +510,7 @@ class NightScreen(ShiftScreen):
         self.repaint()
 
     def action_again(self) -> None:
-        self.run_worker(self.action_look("past"))
+        self.run_before_input(self.action_look("past"))
 
     def action_rules(self) -> None:
         self.app.push_screen(_rules_screen())

@@ -27,7 +27,7 @@ class TonightScreen(ListScreen):
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="tonight.play"),
         Binding("y", "share", tr_lazy("keys.share"), id="tonight.share"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="tonight.help"),
-        Binding("escape,t,q", "back", tr_lazy("keys.home"), id="tonight.back"),
+        Binding("escape,t", "back", tr_lazy("keys.home"), id="tonight.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:

@@ -10,6 +10,7 @@ from textual.strip import Strip
 
 from capgame.render.canvas import Canvas
 from capgame.render.text import wrap
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 
 if TYPE_CHECKING:
@@ -41,7 +42,9 @@ class CanvasBlock(CanvasWidget):
     def _canvas_at(self, width: int) -> Canvas:
         width = max(1, width)
         if self._canvas is None or self._canvas.width != width:
-            self._canvas = self._paint(width)
+            self._canvas = cast("GameContext", self.app).appearance.canvas(width, 1)
+            with contain_errors(Extra.PAGE):
+                self._canvas = self._paint(width)
             self.invalidate()
             self.show(self._canvas)
         return self._canvas

@@ -1,21 +1,25 @@
-"""The base class of all screens: clickable key hints, no inherited bindings, and keys handled in order.
+"""The base class of all screens: clickable key hints, no inherited bindings, and the rules that all keys follow.
 
-Textual looks up a key's binding only after the key has bubbled back to the app. By then the screen may have received
-the next key, so `r e 1` typed quickly would lose its `e`. Each screen therefore resolves its own bindings.
+1. Escape goes back one step, and so does `q` wherever it is not text. A screen binds only Escape.
+2. A letter that a screen has no use for acts as its other case, or else says that it does nothing.
 """
 
 from __future__ import annotations
 
 import time
+from collections.abc import Awaitable
 from typing import TYPE_CHECKING, Protocol, cast
 
 from textual import events
+from textual.await_complete import AwaitComplete
 from textual.screen import Screen
+from textual.worker import Worker, WorkerState
 
 from capgame.game.config import RunConfig
 from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.render.canvas import ClickTarget
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
@@ -29,6 +33,9 @@ from capgame.tui.widgets.canvas_widget import click_target
 
 if TYPE_CHECKING:
     from capgame.tui.engine.projector import Projector
+
+KEY_NOTICE_S = 4.0
+BLOCKS_INPUT = "blocks input"  # a group of workers
 
 
 class GameContext(Protocol):
@@ -53,6 +60,9 @@ class GameContext(Protocol):
 
     def apply_language(self) -> None: ...
 
+    def ignore_late_keys(self) -> None:
+        """Ignore keys for a moment, because the screen has changed without the player's doing."""
+
 
 class GameScreen(Screen[None], inherit_bindings=False):
     """A game screen. Subclasses override `handle_click` for clicks on anything but key hints."""
@@ -61,49 +71,73 @@ class GameScreen(Screen[None], inherit_bindings=False):
     CSS = "GameScreen { background: $background; overflow: hidden; }"
     help_keys: KeyHints = ()  # replaces the game's keys on the help screen
     _explained_until_s = 0.0  # an input method sends a whole phrase at once
+    _was_clicked = False
 
     @property
     def game(self) -> GameContext:
         return cast("GameContext", self.app)
 
     async def on_key(self, event: events.Key) -> None:
-        """Run the key's binding before the next key is handled.
-
-        A key that arrives while this screen is closing is forwarded to the screen below.
-        """
-        if self.app.screen is not self:
-            event.stop()
-            event.prevent_default()  # otherwise each handler in the class chain would forward it again
-            self.app.post_message(events.Key(event.key, event.character))
-            return
+        """Run the binding of the game key that the pressed key stands for."""
         key = self.resolve_key(event.key)
         bound = self.active_bindings.get(key)
-        if bound is None or bound.binding.priority:
-            if key != event.key:  # otherwise Textual would run the key's default binding
-                event.stop()
-                event.prevent_default()
-            elif self.focused is None:
-                self.explain_unmapped(event)
+        if bound is None and key == event.key != "escape" and self.focused is not None:
             return
         event.stop()
-        event.prevent_default()
-        if bound.enabled:
+        event.prevent_default()  # otherwise Textual would run the pressed key's default binding
+        if bound is None:
+            self.explain_unbound(event)
+        elif bound.enabled and self.app.screen is self:
             await self.app.run_action(bound.binding.action, bound.node)
 
-    def explain_unmapped(self, event: events.Key) -> None:
-        """Say why nothing happens if the key came from a layout or an input method that the game does not know."""
-        if is_unmapped(event) and time.monotonic() >= self._explained_until_s:
-            self._explained_until_s = time.monotonic() + self.app.NOTIFICATION_TIMEOUT
-            self.notify(tr("terminal.unmapped-key", character=event.character), markup=False)
+    def explain_unbound(self, event: events.Key) -> None:
+        """Say why nothing happens, if the key is a letter, Escape, or from an unknown layout or input method."""
+        if is_unmapped(event):
+            self.show_key_notice(tr("terminal.unmapped-key", character=event.character))
+        elif _is_letter(event.key):
+            self.show_key_notice(tr("terminal.unbound-key", key=event.key))
+        elif event.key == "escape":
+            self.show_key_notice(tr("terminal.nothing-behind"))
+
+    def show_key_notice(self, text: str) -> None:
+        if time.monotonic() >= self._explained_until_s:
+            self._explained_until_s = time.monotonic() + KEY_NOTICE_S
+            self.notify(text, timeout=KEY_NOTICE_S, markup=False)
 
     def resolve_key(self, key: str) -> str:
         """Return the game key that a pressed key stands for."""
-        return self.game.options.keymap.to_game_key(key)
+        to_game_key = self.game.options.keymap.to_game_key
+        if self.focused is None:  # otherwise letters are text
+            for meant in map(to_game_key, (key, key.swapcase()) if _is_letter(key) else (key,)):
+                if self.uses_key(meant):
+                    return meant
+                if meant == "q":
+                    return "escape"
+        return to_game_key(key)
+
+    def uses_key(self, key: str) -> bool:
+        """Return whether a game key does something now. A screen that handles keys outside its bindings adds those."""
+        return key in self.active_bindings
+
+    def run_before_input(self, work: Awaitable[None]) -> None:
+        """Run work that may change the screen. Painting goes on meanwhile, and input waits."""
+        self.run_worker(work, group=BLOCKS_INPUT)
+
+    def on_worker_state_changed(self, event: Worker.StateChanged) -> None:
+        """Report the error of a worker that was started with `exit_on_error=False`; Textual would only log it."""
+        if event.state is WorkerState.ERROR and event.worker.error and not event.worker.exit_on_error:
+            with contain_errors(Extra.ANALYSIS):
+                raise event.worker.error
+
+    def dismiss(self, result: None = None) -> AwaitComplete:
+        """Close this screen. Textual would close whichever is on top."""
+        return super().dismiss(result) if self.app.screen is self else AwaitComplete()
 
     def on_click(self, event: events.Click) -> None:
         """Press the key of a clicked key hint, and pass other click targets to `handle_click`."""
         target = click_target(event.style)
-        if target is None:
+        self._was_clicked |= event.chain != 2  # otherwise a double click began on the previous screen
+        if target is None or not self._was_clicked:
             return
         event.stop()
         kind, name = target
@@ -122,3 +156,10 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     def retranslate(self) -> None:
         """Rebuild any cached text after the language has changed."""
+
+    def repaint(self) -> None:
+        """Paint again, after the contents or the theme have changed."""
+
+
+def _is_letter(key: str) -> bool:
+    return len(key) == 1 and key.isalpha()

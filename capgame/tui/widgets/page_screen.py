@@ -5,9 +5,12 @@ from __future__ import annotations
 from textual import events, geometry
 from textual.app import ComposeResult
 
+from capgame.i18n import tr
 from capgame.render.canvas import Canvas
+from capgame.render.screen import draw_page
 from capgame.render.state import RenderState
-from capgame.tui.preferences.keys import KeyHints
+from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.preferences.keys import BACK_KEY, KeyHints
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.tui.widgets.game_screen import GameScreen
 
@@ -35,7 +38,12 @@ class PageScreen(GameScreen, inherit_bindings=False):
         size = (available.width, available.height)
         if all(size):
             self._page.place(0, 0, *size)
-            self._page.show(self.paint(size))
+            self._page.show(self._paint_or_explain(size))
+
+    def _paint_or_explain(self, size: ScreenSize) -> Canvas:
+        with contain_errors(Extra.PAGE):
+            return self.paint(size)
+        return draw_page(size, tr(Extra.PAGE.value), self.render_state((BACK_KEY,)), lambda _: None)
 
     def render_state(self, keys: KeyHints = ()) -> RenderState:
         appearance = self.game.appearance
@@ -46,9 +54,6 @@ class PageScreen(GameScreen, inherit_bindings=False):
     def compose(self) -> ComposeResult:
         self._paint_at(self.app.size)  # paint before the first layout to avoid a blank frame
         yield self._page
-
-    def on_mount(self) -> None:
-        self.app.theme_changed_signal.subscribe(self, lambda _: self.repaint())
 
     def on_resize(self, _: events.Resize) -> None:
         self._page.invalidate()

@@ -66,7 +66,7 @@ class ScrollingPageScreen(ScrollScreen):
     """
 
     BINDINGS = [
-        Binding("escape,enter,space,q,question_mark", "dismiss", tr_lazy("keys.close"), id="page.close"),
+        Binding("escape,enter,space,question_mark", "dismiss", tr_lazy("keys.close"), id="page.close"),
         Binding("v", "extra", tr_lazy("keys.look-at-it"), id="page.take_up"),
     ]
 
@@ -83,7 +83,7 @@ class ScrollingPageScreen(ScrollScreen):
 
     def on_mount(self) -> None:
         if self._on_open is not None:
-            self.run_worker(self._on_open(self))
+            self.run_worker(self._on_open(self), exit_on_error=False)
 
     def page_title(self) -> str:
         return self._title

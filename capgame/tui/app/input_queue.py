@@ -1,0 +1,103 @@
+"""Delivers the player's input one event at a time.
+
+Textual gives every widget its own message queue, and hands an event to whichever screen is on top when it arrives. Of
+two quick keys, the second would reach a screen that the first is about to close. So an event waits here until the one
+before it has had its whole effect, including any change of screen.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import deque
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from textual import events
+from textual.app import App
+
+from capgame.tui.compat.common import event_clock_s, wait_for_messages
+from capgame.tui.widgets.game_screen import BLOCKS_INPUT
+
+BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key stops repeating
+MAX_REPEATS = 4
+MAX_ROUNDS = 8  # of messages that cause more messages; an animation never runs out of them
+WORKER_POLL_S = 0.005
+
+
+class InputQueue:
+    """`deliver` hands an event to the current screen. It is called from the app's message loop."""
+
+    def __init__(self, app: App[Any], deliver: Callable[[events.Event], Awaitable[None]]) -> None:
+        self._app, self._deliver = app, deliver
+        self._waiting: deque[tuple[events.Event, type]] = deque()  # with the kind of screen that the player saw
+        self._task: asyncio.Task[None] | None = None
+        self._keys_ignored_until_s = 0.0
+
+    @property
+    def is_busy(self) -> bool:
+        return self._task is not None and not self._task.done()
+
+    async def put(self, event: events.Event) -> None:
+        seen = type(self._app.screen)
+        key = event.key if isinstance(event, events.Key) else ""
+        is_behind = bool(self._waiting) and event.time - self._waiting[0][0].time > BEHIND_S
+        if not (self.is_busy or self._is_blocked) or (is_behind and key == "ctrl+c"):
+            await self._deliver_unless_late(event, seen)
+        elif not (is_behind and self._is_repeating(key)):
+            self._waiting.append((event, seen))
+        self._start()
+
+    def put_first(self, event: events.Key) -> None:
+        """Queue a key that the current event stands for, such as a clicked hint's, ahead of what was typed since."""
+        self._waiting.appendleft((event, type(self._app.screen)))
+        self._start()
+
+    def ignore_keys(self, duration_s: float) -> None:
+        """Drop the keys that are waiting or arrive within `duration_s`, except those with ctrl."""
+        self._keys_ignored_until_s = event_clock_s() + duration_s
+
+    @property
+    def _is_blocked(self) -> bool:
+        return any(worker.group == BLOCKS_INPUT and not worker.is_finished for worker in self._app.workers)
+
+    def _is_repeating(self, key: str) -> bool:
+        latest = list(self._waiting)[-MAX_REPEATS:]
+        return [event.key for event, _ in latest if isinstance(event, events.Key)] == [key] * MAX_REPEATS
+
+    def _start(self) -> None:
+        if not self.is_busy:
+            self._task = asyncio.create_task(self._deliver_waiting(), name="input")
+
+    async def _deliver_waiting(self) -> None:
+        await self._wait_settled()
+        while self._waiting and self._app.return_code is None:
+            self._app.call_later(self._deliver_unless_late, *self._waiting.popleft())
+            await wait_for_messages(self._app)
+            await self._wait_settled()
+
+    async def _deliver_unless_late(self, event: events.Event, seen: type) -> None:
+        if isinstance(event, events.Key):
+            is_late = event.time < self._keys_ignored_until_s and not event.key.startswith("ctrl+")
+        else:  # the pointer was aimed at something on the previous screen
+            is_late = isinstance(event, events.MouseEvent) and seen is not type(self._app.screen)
+        if not is_late:
+            await self._deliver(event)
+
+    async def _wait_settled(self) -> None:
+        """Follow an event as it bubbles up to the app, and then the messages, work and screens that it has caused."""
+        app = self._app
+        for _ in range(MAX_ROUNDS):
+            if not app.screen_stack:
+                return
+            screen = app.screen
+            widgets = [
+                widget for widget in screen.walk_children() if widget.message_queue_size or widget is app.focused
+            ]
+            path = [node for widget in (*widgets, screen) for node in reversed(widget.ancestors_with_self)]
+            for node in reversed(dict.fromkeys(path)):
+                await wait_for_messages(node)
+            is_settled = not (self._is_blocked or screen.message_queue_size or app.message_queue_size)
+            while self._is_blocked:  # Textual cannot wait for a worker that has not started
+                await asyncio.sleep(WORKER_POLL_S)
+            if is_settled and app.screen_stack[-1:] == [screen]:
+                return
