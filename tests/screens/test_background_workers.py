@@ -161,5 +161,6 @@ def test_analysis_exception_degrades_the_debrief_and_writes_a_crash_report(
             await player.press("w")
             await player.until(lambda: quote("report.cost") in player.text)
             assert "[/lost]" in (tmp_path / CRASH_REPORT_FILE).read_text()
+            player.app.failure.contained.clear()
 
     asyncio.run(asyncio.wait_for(main(), 60))

@@ -91,7 +91,8 @@ async def test_play_key_waits_for_parsing_and_is_cancelled_by_more_typing(tmp_pa
             read()
             await player.until(lambda: desk._parser.is_current)
             await player.pilot.pause()
-            assert (desk._shift_worker is None) is bool(typed)
+            await player.press("f12")  # waits for a shift that is being prepared
+            assert (player.app.screen is desk) is bool(typed)
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
 
 

@@ -69,11 +69,8 @@ async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone
 @pytest.mark.slow
 async def test_two_quick_commands_open_only_the_first_form(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
-        workshop = (await begin(player)).workshop
-        await player.press("minus")
-        for what in ("fault", "setup"):
-            await workshop.run_command(what)
-        await player.pilot.pause()
+        await begin(player)
+        await player.burst("-FW")
         forms = [screen for screen in player.app.screen_stack if isinstance(screen, FormScreen)]
         assert [form.form_state.form.title for form in forms] == [tr("sandbox.fault")]
         assert "½×" in player.text
@@ -210,19 +207,20 @@ async def test_new_fault_is_drawn_at_once_and_keys_wait_for_the_replay(tmp_path:
         screen = await begin(player)
         await player.frames(2, real_us=S)
         seen: list[tuple[str, bool]] = []
-        keys: list[asyncio.Future[None]] = []
         approach = RewindHistory.prepare
 
         def look(self: RewindHistory, *given: Any) -> bool:
             banner, drawn = screen.workshop.state.banner, screen.workshop.state.script
             seen.append((banner.tag if banner else "", bool(drawn)))
-            assert not screen.check_action("clock", ("pause",))
-            keys.append(asyncio.ensure_future(screen.workshop.run_command("fault", "pause")))
+            if len(seen) == 1:
+                player.app.simulate_key("P")
             return approach(self, *given)
 
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(RewindHistory, "prepare", look)
-            await screen.workshop.apply_text(add_fault(screen.workshop.stage.text, {"at": "1s", "crash": "n2"}))
+            text = add_fault(screen.workshop.stage.text, {"at": "1s", "crash": "n2"})
+            screen.run_before_input(screen.workshop.apply_text(text))
+            await player.until(lambda: seen)
         assert seen[0] == (tr("sandbox.wait"), True)
         await player.until(lambda: quote("sandbox.fault") in player.text)
         assert player.app.screen.form_state.answers["fault"] == "pause"

@@ -330,7 +330,7 @@ async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, cl
         await player.press("A")
         listed = {(entry.key, entry.label) for entry in player.app.screen.entries}
         assert {kind for kind, spec in FAULTS.items() if (spec.key, kind) in listed} == {*BACKENDS["redis"].faults}
-        await player.press("escape", "T", "K")
+        await player.press("escape", "K")
         assert isinstance(player.app.screen, RealPlaygroundScreen)
         for kind in BACKENDS["redis"].faults:
             await player.press(FAULTS[kind].key)

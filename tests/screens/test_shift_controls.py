@@ -190,7 +190,7 @@ async def test_restart_key_starts_a_new_shift_with_a_new_seed(tmp_path: Path) ->
     async with playing(tmp_path) as player:
         before = player.shift
         await until(player, 5 * S)
-        await player.press("ctrl+r")
+        await player.press("ctrl+r", "y")
         assert player.shift is not before
         assert player.shift.config.seed != before.config.seed
         player.shift.attempt.set_running(True)

@@ -39,7 +39,7 @@ def test_the_tutorial_opens(tmp_path, words):
         record_tutorial(Progress(tmp_path), finished=True)
     terminal = Terminal(tmp_path, *words)
     assert terminal.shows(tr("tutorial.no-price"))
-    terminal.type(b"q")
+    terminal.type(b"\x11")
     assert terminal.ended()[0] == 0
 
 
@@ -237,7 +237,7 @@ def test_terminal_is_restored_after_random_input(tmp_path: Path, opened: str, wa
 def test_stale_size_variables_are_ignored(tmp_path: Path, columns: str, lines: str) -> None:
     terminal = Terminal(tmp_path, COLUMNS=columns, LINES=lines)
     assert terminal.shows(tr("tutorial.no-price"))
-    terminal.type(b"q")
+    terminal.type(b"\x11")
     assert terminal.ended()[0] == 0
     assert max(map(int, re.findall(rb"\x1b\[(\d+);\d+H", terminal.shown)), default=0) <= 24
 
@@ -247,5 +247,5 @@ def test_the_game_draws_on_the_terminal_when_standard_error_is_redirected(tmp_pa
     script = "import os; os.dup2(os.open('log', os.O_CREAT | os.O_WRONLY), 2); import capgame.__main__ as m; m.main([])"
     terminal = Terminal(tmp_path, "-c", script)
     assert terminal.shows(tr("tutorial.no-price"))
-    terminal.type(b"q")
+    terminal.type(b"\x11")
     assert (terminal.ended()[0], (tmp_path / "log").read_bytes()) == (0, b"")
