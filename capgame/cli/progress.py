@@ -104,13 +104,16 @@ def _make_batch_progress(kind: str, total: int) -> Progress:
 
 
 class DelayedProgressBar:
-    """A bar that appears if the `with` block lasts longer than `SHOW_AFTER_S`.
+    """A bar that appears if the `with` block lasts longer than `after_s`, by default `SHOW_AFTER_S`.
 
     A thread polls `fraction`, which returns a number from 0 to 1, or None if unknown. `description` is shown beside the
     bar.
     """
 
-    def __init__(self, description: str | Callable[[], str], fraction: Callable[[], float | None]) -> None:
+    def __init__(
+        self, description: str | Callable[[], str], fraction: Callable[[], float | None], after_s: float | None = None
+    ) -> None:
+        self._after_s = SHOW_AFTER_S if after_s is None else after_s
         self._description = description if callable(description) else lambda: description
         self._fraction = fraction
         self._stop = threading.Event()
@@ -128,7 +131,7 @@ class DelayedProgressBar:
             self._thread.join()  # so that later output starts on a clean line
 
     def _show_after_delay(self) -> None:
-        if not self._stop.wait(SHOW_AFTER_S):
+        if not self._stop.wait(self._after_s):
             self._show()
 
     def _show(self) -> None:
@@ -140,7 +143,7 @@ class DelayedProgressBar:
                 return Text() if task.total is None else Text(tr("cli.bar-left") + " ") + super().render(task)
 
         with _make_progress(BarColumn(bar_width=BAR_WIDTH), TaskProgressColumn(), TimeLeftColumn()) as progress:
-            task = progress.add_task("", total=None)
+            task = progress.add_task(sanitize(self._description()), total=None)
             while not self._stop.wait(REFRESH_INTERVAL_S):
                 fraction = self._fraction()
                 progress.update(

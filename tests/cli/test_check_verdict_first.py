@@ -7,8 +7,10 @@ import json
 import pytest
 from command import capgame
 
+from capgame.checkers.search import linearizability
 from capgame.cli.app import run
 from capgame.cli.checking import pipeline
+from tests.checkers.kv_histories import kv_history
 
 VALID = "0 :invoke :write 5\n0 :ok :write 5\n1 :invoke :read nil\n1 :ok :read 5\n"
 INVALID = VALID + "0 :invoke :cas [5 6]\n0 :ok :cas [5 6]\n" + "1 :invoke :read nil\n1 :ok :read 5\n"
@@ -22,15 +24,15 @@ def paths(tmp_path):
     return [str(tmp_path / name) for name in "abcd"]
 
 
-def spy(monkeypatch, capsys, name):
+def spy(monkeypatch, capsys, name, module=pipeline):
     """Return a list that gets what was printed before each call of a function."""
-    printed, original = [], getattr(pipeline, name)
+    printed, original = [], getattr(module, name)
 
     def function(*arguments, **named):
         printed.append(capsys.readouterr().out)
         return original(*arguments, **named)
 
-    monkeypatch.setattr(pipeline, name, function)
+    monkeypatch.setattr(module, name, function)
     return printed
 
 
@@ -43,6 +45,18 @@ def test_the_verdict_is_printed_before_the_explanation_is_computed(paths, index,
     assert printed[0].startswith("invalid")
     assert printed[0] + capsys.readouterr().out == whole
     assert whole.count("invalid: ") == 1
+
+
+def test_the_verdict_is_printed_before_the_anomalies_are_searched(paths, monkeypatch, capsys) -> None:
+    printed = spy(monkeypatch, capsys, "_AnomalyCollector", linearizability)
+    run(["check", paths[0], "--model", "cas-register"])
+    assert printed[0].startswith("invalid")
+
+
+@pytest.mark.parametrize(("stale", "code"), [(0, 0), (0.02, 1)])
+def test_fifty_clients_with_puts_are_decided_in_few_steps(stale, code, tmp_path) -> None:
+    (tmp_path / "kv").write_text(kv_history(0, operations=1_000, stale=stale))
+    assert run(["check", str(tmp_path / "kv"), "--model", "append-kv", "--steps", "200000"]) == code
 
 
 def test_each_line_is_printed_before_the_next_history_is_read(paths, monkeypatch, capsys) -> None:

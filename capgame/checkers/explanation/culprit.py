@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget
-from capgame.checkers.events import took_effect
+from capgame.checkers.events import NEVER, took_effect
 from capgame.checkers.explanation.witness import Witness
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.specs.model import Model
@@ -53,6 +53,9 @@ def with_one_culprit(model: Model, recorded: RecordedHistory, judged: CheckResul
     suspects = sorted(
         filter(took_effect, operations), key=lambda op: (op.id not in witness_ids, op.f not in READ_OPERATIONS)
     )
+    if model.id in PER_KEY_MODEL_IDS:  # these respect real time, so nothing later can mend the witness
+        end = max((NEVER if op.returned is None else op.returned for op in found.operations), default=NEVER)
+        suspects = [op for op in suspects if op.id in witness_ids or (op.f not in READ_OPERATIONS and op.called < end)]
     for op in suspects[: CULPRIT_WORK // max(1, len(operations))]:
         rest = replace(recorded, operations=[other for other in operations if other is not op])
         if model.judge(rest, CheckBudget(RECHECK_STEPS, verdict_only=True)).verdict is Verdict.VALID:

@@ -16,7 +16,7 @@ from typing import Any, BinaryIO
 from capgame.api.histories import infer_model, prepare_history
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.budget import CheckBudget
-from capgame.checkers.explanation.culprit import may_have_one_culprit, with_one_culprit
+from capgame.checkers.explanation.culprit import with_one_culprit
 from capgame.checkers.explanation.explainer import AnomalyExplanation, explain_first_anomaly
 from capgame.checkers.explanation.minimum_anomalies import minimum_anomaly_count
 from capgame.checkers.explanation.nemesis_events import collect_annotations
@@ -48,6 +48,8 @@ from capgame.history.source import open_decompressed
 from capgame.i18n import tr
 from capgame.runtime import gc
 
+SEARCHED_MODEL_IDS = ("append-kv", "cas-register")  # listing their anomalies takes many times as long as the verdict
+VERDICT_DELAY_S = 0.1  # a report that takes longer is preceded by its verdict
 RETRY_STEPS_FACTOR = 10  # the suggested `--steps`, as a multiple of the budget that ran out
 
 
@@ -81,24 +83,26 @@ def _check_and_report(plan: CheckPlan, history: HistoryInput, announce: Callable
     name = history_name(history)
     is_only_history = plan.history_count == 1
     with progress_bar(name, shown=is_only_history):
-        model, recorded, result, retry_option = _read_and_check(plan, history)
-    # Finding one culprit for several anomalies changes the counts at the end of the first line.
-    headline_is_final = not (plan.explains and _needs_witness(model, result) and may_have_one_culprit(result))
-    if announce is not None and plan.explains:
-        announce(
-            f"{headline(model, recorded, result, retry_option)}\n"
-            if headline_is_final
-            else headline(model, recorded, _without_anomalies(result))
+        model, prepared = _read_for_model(plan, history)
+        # The anomalies take a second pass, if someone is waiting for the verdict and they don't help to decide it.
+        verdict_first = announce is not None and model.id in SEARCHED_MODEL_IDS and not options.initial
+        recorded, result, retry_option = _check(
+            model, prepared, options, verdict_only=options.verdict_only or verdict_first
         )
+    verdict = headline(model, recorded, _without_anomalies(result))
+    # The counts of anomalies will complete this line. On a terminal the progress bar shows it meanwhile.
+    if announce is not None and plan.explains and not sys.stdout.isatty():
+        announce(verdict)
+    if verdict_first and result.verdict is Verdict.INVALID and not options.verdict_only:
+        with progress_bar(verdict, shown=is_only_history, after_s=VERDICT_DELAY_S):
+            recorded, result, retry_option = _check(model, prepared, options, verdict_only=False)
     stats = count_completions(recorded)
     warnings = never_succeeded_warnings(stats) if result.verdict is not Verdict.UNKNOWN else ()
     advice = stricter_model_note(model, recorded, result, run=plan.explains)
     recorded = replace(recorded, notes=(*recorded.notes, *warnings, *advice))
     explained: _ExplainedCheck = model, recorded, result, None, None, retry_option
     if plan.explains:
-        with progress_bar(
-            name, shown=is_only_history and headline_is_final
-        ):  # a progress bar would overwrite an unfinished line
+        with progress_bar(verdict, shown=is_only_history, after_s=VERDICT_DELAY_S):
             explained = _explain_if_possible(model, recorded, result, options, retry_option)
     lines = (
         verdict_lines(model, recorded, result, retry_option)
@@ -113,23 +117,26 @@ def _check_and_report(plan: CheckPlan, history: HistoryInput, announce: Callable
     )
 
 
-def _read_and_check(plan: CheckPlan, history: HistoryInput) -> tuple[Model, RecordedHistory, CheckResult, str]:
-    """Read and check a history. The text is the option that may settle an unknown verdict, or ""."""
+def _read_for_model(plan: CheckPlan, history: HistoryInput) -> tuple[Model, RecordedHistory]:
     options = plan.options
     recorded = _read_history(history, history_name(history), plan.read_options)
     model = plan.model or infer_model(recorded)
     validate_initial(model, options.initial)
-    recorded = prepare_history(model, recorded, plan.parameters, options.workload, options.ignore_field)
-    budget = replace(
-        CheckBudget.of(len(recorded.operations), parse_steps(options.steps)), verdict_only=options.verdict_only
-    )
+    return model, prepare_history(model, recorded, plan.parameters, options.workload, options.ignore_field)
+
+
+def _check(
+    model: Model, recorded: RecordedHistory, options: argparse.Namespace, *, verdict_only: bool
+) -> tuple[RecordedHistory, CheckResult, str]:
+    """Check a history. The text is the option that may settle an unknown verdict, or ""."""
+    budget = replace(CheckBudget.of(len(recorded.operations), parse_steps(options.steps)), verdict_only=verdict_only)
     retry_option = f"--steps {RETRY_STEPS_FACTOR * budget.steps}"
     recorded, result = _check_with_initial_values(model, recorded, budget, parse_initial(options.initial)[1])
     result = model.if_tested(recorded, result)
     retry_option = (
         retry_option if result.verdict is Verdict.UNKNOWN and budget.spent and not model.untested(recorded) else ""
     )
-    return model, recorded, _without_anomalies(result) if options.verdict_only else result, retry_option
+    return recorded, _without_anomalies(result) if options.verdict_only else result, retry_option
 
 
 def _without_anomalies(result: CheckResult) -> CheckResult:
@@ -137,12 +144,8 @@ def _without_anomalies(result: CheckResult) -> CheckResult:
     return replace(result, anomalies=(), lines=(), facts={})
 
 
-def progress_bar(name: str, *, shown: bool) -> AbstractContextManager[object]:
-    return DelayedProgressBar(name, lambda: None) if shown else nullcontext()
-
-
-def _needs_witness(model: Model, result: CheckResult) -> bool:
-    return not (model.explains or result.explained)
+def progress_bar(name: str, *, shown: bool, after_s: float | None = None) -> AbstractContextManager[object]:
+    return DelayedProgressBar(name, lambda: None, after_s) if shown else nullcontext()
 
 
 _ExplainedCheck = tuple[Model, RecordedHistory, CheckResult, AnomalyExplanation | None, int | None, str]
