@@ -20,7 +20,7 @@ from statistics import median
 from typing import Any, NamedTuple
 
 TREE = Path(__file__).resolve().parents[2]
-DATA = TREE.parent / "shared" / "data"  # the recorded histories are not shipped
+DATA = os.environ.get("RECORDED_HISTORIES")  # tests/README.md says where to get them
 RELEASED = "1f3bce3e"
 MIN_SPEEDUP = {"default": 4, "verdict-only": 10}  # in wall time, over the released version
 OPTIONS = {"before": [], "default": [], "verdict-only": ["--verdict-only"]}
@@ -75,7 +75,7 @@ def main() -> int:
     """Print the results, and return 1 if the speed-up is too small or memory use has grown."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--against", default=RELEASED, metavar="COMMIT")
-    parser.add_argument("--data", type=Path, default=DATA, help="the folder of recorded histories")
+    parser.add_argument("--data", type=Path, default=DATA, required=not DATA, help="default: $RECORDED_HISTORIES")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--json", action="store_true", help="print JSON")
     options = parser.parse_args()

@@ -1,11 +1,12 @@
 """Histories recorded from other systems, with known verdicts.
 
-They are kept outside the repository, because their licences are unclear.
+They are kept outside the repository, because their licences are unclear; tests/README.md says where to get them.
 """
 
 from __future__ import annotations
 
 import csv
+import os
 from pathlib import Path
 
 import pytest
@@ -14,12 +15,12 @@ from capgame.checkers.budget import CheckBudget
 from capgame.checkers.models import MODELS
 from capgame.history.read import read_history
 
-DATA = Path(__file__).parents[3] / "shared" / "data"
-MANIFEST = DATA / "MANIFEST.csv"
-ROWS = list(csv.DictReader(MANIFEST.open())) if MANIFEST.is_file() else []
+FOLDER = os.environ.get("RECORDED_HISTORIES", "")
+DATA = Path(FOLDER)
+ROWS = list(csv.DictReader((DATA / "MANIFEST.csv").read_text("utf-8-sig").splitlines())) if FOLDER else []
 
 
-@pytest.mark.skipif(not ROWS, reason="no recorded histories beside the project: shared/data/MANIFEST.csv is not there")
+@pytest.mark.skipif(not ROWS, reason="RECORDED_HISTORIES names no folder; see tests/README.md")
 @pytest.mark.parametrize("row", ROWS, ids=[row["file"] for row in ROWS])
 def test_a_recorded_history_gets_its_known_verdict(row: dict[str, str]) -> None:
     with (DATA / row["file"]).open("rb") as file:
