@@ -72,6 +72,8 @@ class PathTracer:
         body = body.body if type(body) is StreamSegment else body
         if type(body) is StreamAck:
             return
+        if target in self._holders and self._history.operations[self._operation_id - 1].completion is not None:
+            return  # after the answer, only replication to a further node is on the path
         if lost and not call_id and self._was_lost_before(source, target, body):
             return  # a partition repeats large batches, which are slow to search
         carries = self._carries_request(source, target, sent_us, body)

@@ -125,6 +125,8 @@ class RequestSender:
                 link.watcher = _ChainedWatcher(self._observe, link.watcher)
 
     def _observe(self, flight: MessageInFlight) -> None:
+        if not self._tracers:
+            return
         self._tracers = [tracer for tracer in self._tracers if not tracer.finished]
         for tracer in self._tracers:
             tracer.observe(flight)

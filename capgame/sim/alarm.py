@@ -38,7 +38,7 @@ class Alarm:
         return self._due <= self._clock.teller.now
 
     def _schedule_check(self, us: int) -> None:
-        self._check_at = self._node.now + us
+        self._check_at = self._clock.teller.now + us
         self._node.after(us, partial(self._check, self._check_at))
 
     def _check(self, at: int, _: None) -> None:

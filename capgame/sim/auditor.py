@@ -35,12 +35,13 @@ class Auditor:
         timeline = self._cluster.timeline
         self.finals = {key: {} for key in keys}
         self._key_by_call.clear()
+        links = [self._cluster.links[AUDITOR_ENDPOINT][node] for node in nodes]
         for key in keys:
-            for node in nodes:
+            for link in links:
                 timeline.calls = call_id = timeline.calls + 1
                 self._key_by_call[call_id] = key
                 request = Read(key, -call_id, self._f)
-                self._cluster.links[AUDITOR_ENDPOINT][node].carry(call_id, request, timeline.trace.words(request))
+                link.carry(call_id, request, timeline.trace.words(request))
 
     def arrive(self, envelope: tuple[str, int, Any]) -> None:
         node, call_id, reply = envelope

@@ -60,7 +60,8 @@ class StateMachine:
     @property
     def states(self) -> dict[str, State]:
         """The current state of each key."""
-        self._apply_pending()
+        if self._pending:
+            self._apply_pending()
         return self._states
 
     @property

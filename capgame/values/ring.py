@@ -32,6 +32,7 @@ class HashRing:
         self._tokens = sorted(
             (ring_position(f"{node}/{token}"), node) for node in nodes for token in range(TOKENS_PER_NODE)
         )
+        self._walks: dict[int, tuple[str, ...]] = {}  # by the first token
         self._cache: dict[str, tuple[str, ...]] = {}
 
     def preference(self, key: str) -> tuple[str, ...]:
@@ -47,8 +48,10 @@ class HashRing:
         return self._fixed_order or self._walk(bisect_right(self._tokens, (ring_position(key), "")))
 
     def _walk(self, start: int) -> tuple[str, ...]:
-        clockwise = [node for _, node in (*self._tokens[start:], *self._tokens[:start])]
-        return tuple(dict.fromkeys(clockwise))
+        if start not in self._walks:
+            clockwise = [node for _, node in (*self._tokens[start:], *self._tokens[:start])]
+            self._walks[start] = tuple(dict.fromkeys(clockwise))
+        return self._walks[start]
 
 
 def ring_position(name: str) -> int:

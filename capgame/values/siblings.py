@@ -45,7 +45,7 @@ class VersionSet(NamedTuple):
     versions: tuple[Sibling, ...]
 
     def __repr__(self) -> str:
-        seen = ",".join(f"{actor}.{count}" for actor, count in self.context)
+        seen = ",".join([f"{actor}.{count}" for actor, count in self.context])
         return f"{'|'.join(map(repr, self.versions))}<{seen}{'!' if self.settled else ''}>"
 
 

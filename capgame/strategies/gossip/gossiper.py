@@ -102,14 +102,14 @@ class Gossiper(NodeComponent):
     def tell(self, peer: str) -> None:
         """Send a peer what it has not acknowledged, or an empty batch if its position is unknown."""
         ack = self.acknowledged.get(peer)
-        length = len(self.log)
-        if self.log.is_blank:
+        length = len(self.log.entries)
+        if (ack is not None and ack.upto >= length) or self.log.is_blank:
             return
         if ack is None:
             self.node.send(peer, DeltaBatch(self.log.actor, 0, 0, ()))
         elif self.states.passes_on and length - ack.upto > MAX_DELTA_BACKLOG:
             self.tell_everything(peer)
-        elif ack.upto < length:
+        else:
             self.tell_since(peer, ack.upto)
 
     def tell_since(self, peer: str, acknowledged: int) -> None:

@@ -81,7 +81,7 @@ class DeltaLog:
     @property
     def is_blank(self) -> bool:
         """Whether it is waiting for a full state that cannot be joined, and so must not exchange updates."""
-        return bool(self.lacks) and not self.states.joins
+        return not self.states.joins and bool(self.lacks)
 
     @property
     def learned(self) -> int:

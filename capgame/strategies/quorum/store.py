@@ -52,7 +52,7 @@ class VersionStore(NodeComponent):
         """Merge several states of one key under the current conflict rule."""
         merged, by_clock = EMPTY_VERSION_SET, self.by_clock
         for cell in cells:
-            use_as_is = merged is EMPTY_VERSION_SET and len(cell.versions) < 2  # the first state needs no merging
+            use_as_is = (merged is EMPTY_VERSION_SET or merged == cell) and len(cell.versions) < 2
             merged = cell if use_as_is else merge_versions(merged, cell, by_clock)
         return merged
 
