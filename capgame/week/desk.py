@@ -9,7 +9,7 @@ from typing import TypeVar
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
 from capgame.moves.parser import parse_immediate_move
-from capgame.runtime.pools.fork import CAN_FORK, run_in_fork
+from capgame.runtime.pools.fork import can_fork_now, run_in_fork
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
@@ -152,4 +152,4 @@ class Desk:
 
 def run_on_copy(week: Week, job: Callable[[Week], T]) -> T:
     """Return the job's result on a copy of the week: a forked process if possible, otherwise a replay."""
-    return run_in_fork(partial(job, week)) if CAN_FORK else job(week.copy())
+    return run_in_fork(partial(job, week)) if can_fork_now() else job(week.copy())
