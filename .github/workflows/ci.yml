@@ -37,19 +37,24 @@ jobs:
           PYTHON: python3.11
 
   quick:
-    name: Quick tests on ${{ matrix.os }}
+    name: Quick tests on ${{ matrix.os }}, Python ${{ matrix.python }}
     if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
         os: [macos-latest, windows-latest]
+        python: ["3.11"]
+        include:
+          - os: ubuntu-24.04
+            python: "3.x" # the newest release
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version: ${{ matrix.python }}
+          check-latest: true
       - run: python -m pip install -c .ci/constraints.txt -e ".[test]"
       - run: pytest
 
