@@ -114,7 +114,7 @@ def test_a_witness_is_minimal(explained):
 def test_removing_any_read_from_a_witness_makes_it_valid(explained):
     model, found = explained
     if model in ENDINGS:
-        pytest.skip("what nobody reads at the end is unknown")
+        pytest.skip("this model's verdict is unknown without final reads")
     for recorded, explanation in found:
         operations = list(explanation.witness.operations)
         for op in operations:
@@ -126,7 +126,7 @@ def test_removing_any_read_from_a_witness_makes_it_valid(explained):
 def test_the_walkthrough_is_a_legal_linearization(explained):
     model, found = explained
     if model not in OBJECTS:
-        pytest.skip("its story is not one order of one copy")
+        pytest.skip("this model's walkthrough is not a single linear order")
     reported = 0
     for _, explanation in found:
         states, story = {}, [line.operation for line in explanation.story.lines]

@@ -114,7 +114,7 @@ def test_broken_pipe_prints_no_error() -> None:
     assert completed.stderr == b""
 
 
-@pytest.mark.skipif(not Path("/dev/full").exists(), reason="no device that is always full")
+@pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs /dev/full")
 def test_full_disk_exits_2_with_one_line() -> None:
     with Path("/dev/full").open("w") as full:
         completed = subprocess.run([*CAPGAME, "moves"], cwd=ROOT, stdout=full, stderr=subprocess.PIPE, check=False)

@@ -12,7 +12,7 @@ from quotes import QuotableText, quote
 from capgame.cli.app import run
 from capgame.runtime import files
 
-resource = pytest.importorskip("resource", reason="there are no limits")
+resource = pytest.importorskip("resource", reason="needs POSIX resource limits")
 SMALL = str(Path(__file__).parents[1] / "lint" / "small.yaml")
 QUICK = ("run", "first-cut", "--until", "1s", "--save")
 

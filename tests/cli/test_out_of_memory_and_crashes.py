@@ -35,7 +35,7 @@ def histories(tmp_path: Path) -> list[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(sys.platform != "linux", reason="only Linux holds a process to its address space")
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux enforces RLIMIT_AS")
 def test_history_too_large_for_memory_is_unknown_and_the_next_is_checked(tmp_path: Path, histories: list[str]) -> None:
     """Runs in a subprocess with a real memory limit."""
     large, junit = tmp_path / "large.edn", tmp_path / "junit.xml"

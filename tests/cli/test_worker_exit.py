@@ -22,7 +22,7 @@ pool.submit(partial(subprocess.call, ["sh", "-c", f"kill -9 {{os.getpid()}}; sle
 """
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere they finish first what they are at")
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux kills a busy worker when its parent dies")
 @pytest.mark.parametrize("copies", [False, True], ids=["begun anew", "copies"])
 def test_workers_exit_when_their_parent_dies(copies: bool) -> None:
     """So do their children. Any survivor would keep this test's pipes open."""
@@ -31,7 +31,7 @@ def test_workers_exit_when_their_parent_dies(copies: bool) -> None:
     assert (killed.returncode, killed.stdout) == (-9, b"")
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere it finds nobody who asks")
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's parent-death signal")
 def test_worker_exits_at_once_if_its_parent_died_before_it_started() -> None:
     begun = subprocess.run(
         [sys.executable, "-c", _WORKER_PROGRAM, "1"], stdin=subprocess.DEVNULL, timeout=60, check=False

@@ -217,7 +217,7 @@ def test_message_storm_is_reported_and_clients_are_still_answered(tmp_path: Path
     assert any(note["sentence"].startswith("n0 and n1 are exchanging") for note in found["notes"])
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere a process that leaves its group is not found")
+@pytest.mark.skipif(sys.platform != "linux", reason="finds escaped processes in /proc")
 @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGKILL, "crash"])
 def test_no_process_outlives_the_runner(end, tmp_path: Path) -> None:
     """Not even a child that has left its session. All hold a pipe, which is closed with the last of them."""

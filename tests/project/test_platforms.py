@@ -85,6 +85,6 @@ def test_a_watched_node_test_does_not_fork_on_macos(tmp_path, first_line, code):
 
 def test_git_checks_scripts_out_with_lf_whatever_autocrlf_says():
     if not (ROOT / ".git").exists():
-        pytest.skip("not a clone")
+        pytest.skip("needs a git clone")
     command = ["git", "-c", "core.autocrlf=true", "cat-file", "--filters", "HEAD:.ci/run"]
     assert b"\r" not in subprocess.run(command, cwd=ROOT, capture_output=True, check=True).stdout

@@ -20,7 +20,7 @@ from capgame.game.results.schema import RunResult
 from capgame.records.progress import Progress
 from capgame.records.save_file import SAVE_FILE_NAME
 
-resource = pytest.importorskip("resource", reason="there are no limits and no forks")
+resource = pytest.importorskip("resource", reason="needs POSIX resource limits and fork")
 SYSTEM = ("posix", "_io", "fcntl")  # modules whose functions reach the system
 
 

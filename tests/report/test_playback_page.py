@@ -68,7 +68,7 @@ def test_page_escapes_names_and_loads_nothing_from_the_network() -> None:
 
 
 @pytest.mark.soak
-@pytest.mark.skipif(CHROMIUM is None, reason="no Chromium here")
+@pytest.mark.skipif(CHROMIUM is None, reason="needs Chromium")
 def test_browser_opens_the_page_without_console_errors(tmp_path: Path) -> None:
     file = tmp_path / "page.html"
     file.write_text(page(), "utf-8")

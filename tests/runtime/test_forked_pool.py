@@ -24,7 +24,7 @@ with Processes(2, copies=True) as pool:
 """
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere each process begins anew")
+@pytest.mark.skipif(sys.platform != "linux", reason="workers are forked only on Linux")
 @pytest.mark.parametrize("closed", ["", "<&-"], ids=["from a shell", "without standard input"])
 def test_forked_workers_inherit_modules_and_a_lost_one_is_replaced(closed: str) -> None:
     """Their output goes to stderr, and the parent's buffered output is printed once."""
@@ -51,7 +51,7 @@ print("closed")
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere each process begins anew")
+@pytest.mark.skipif(sys.platform != "linux", reason="workers are forked only on Linux")
 def test_pool_closes_cleanly_while_workers_are_busy() -> None:
     """The thread that waits for a result also sees the worker exit, and both try to reap it."""
     found = subprocess.run([sys.executable, "-c", CLOSED], capture_output=True, text=True, timeout=60, check=False)
@@ -70,7 +70,7 @@ with Processes(1, copies=True) as pool:
 """
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere each process begins anew")
+@pytest.mark.skipif(sys.platform != "linux", reason="workers are forked only on Linux")
 def test_forked_pool_works_if_sigchld_is_ignored() -> None:
     """Services and task runners may start a command that way. Tasks must still get their children's exit codes."""
     found = subprocess.run([sys.executable, "-c", IGNORED], capture_output=True, text=True, timeout=60, check=False)

@@ -207,7 +207,7 @@ def leave_by(terminal: Terminal, key: bytes) -> None:
 def test_terminal_is_restored_after_random_input(tmp_path: Path, opened: str, way: str) -> None:
     """No process or temporary file is left either."""
     if (opened, way) == ("edit", "q"):
-        pytest.skip("there q is a letter")
+        pytest.skip("q is typed as text on this screen")
     words = OPENED[opened]
     (tmp_path / "history.jsonl").write_text(HISTORY)
     if way == "an exception":

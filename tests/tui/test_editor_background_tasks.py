@@ -87,7 +87,7 @@ def test_text_that_kills_the_parser_is_not_retried(tmp_path: Path) -> None:
     assert read == ["a", "b"]
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="there no app gives its terminal away")
+@pytest.mark.skipif(sys.platform == "win32", reason="suspending the app needs a POSIX terminal")
 def test_sigint_is_ignored_while_an_external_editor_runs(tmp_path: Path) -> None:
     """Ctrl+C is an ordinary key in vim, and every process on the terminal gets the signal."""
     app, before = SimpleNamespace(suspend=nullcontext), signal.getsignal(signal.SIGINT)

@@ -21,7 +21,7 @@ def test_level_loading_stops_after_quitting(tmp_path: Path) -> None:
     assert [level.id for level in app.campaign.levels] == ["first-cut"]
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="there a terminal is another thing")
+@pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX pseudo-terminal")
 def test_eof_on_the_terminal_raises_sighup(monkeypatch: pytest.MonkeyPatch) -> None:
     from capgame.tui.compat import posix_driver
 
@@ -35,7 +35,7 @@ def test_eof_on_the_terminal_raises_sighup(monkeypatch: pytest.MonkeyPatch) -> N
     assert heard == [signal.SIGHUP]
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="there a terminal is another thing")
+@pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX pseudo-terminal")
 def test_input_thread_does_not_wait_for_keys_on_exit(monkeypatch: pytest.MonkeyPatch) -> None:
     """Textual's thread polls once more after the last key, which would delay restoring the terminal."""
     from capgame.tui.compat import posix_driver

@@ -26,7 +26,7 @@ SETTING = configure_run(find_level("two-rooms"), offer="pb-async")
 EARLY, LATE = (17 * S, parse_move("freeze n1")), (19 * S, parse_move("promote n2"))
 ASKED = (EARLY, LATE)
 
-pytestmark = pytest.mark.skipif(not CAN_FORK, reason="a process cannot copy itself here")
+pytestmark = pytest.mark.skipif(not CAN_FORK, reason="needs os.fork")
 
 
 async def state(session: Session) -> tuple[int, str, int]:

@@ -21,7 +21,7 @@ from capgame.web.server.game_process import GameRequest
 from capgame.web.server.games import ServedGames
 from capgame.web.server.processes import GameLauncher, memory_by_group_mb
 
-pytestmark = pytest.mark.skipif(not hasattr(os, "killpg"), reason="processes have no groups here")
+pytestmark = pytest.mark.skipif(not hasattr(os, "killpg"), reason="needs POSIX process groups")
 
 
 @pytest.mark.slow
