@@ -2,7 +2,8 @@
 
 Parsing all shipped levels takes a second, and every process needs some of them at start-up.
 
-1. There is one cache file per level file. It is valid only for the same source bytes and the same parser code.
+1. There is one cache file per level file and language, because a level holds its notes as text. It is valid only for
+   the same source bytes and the same parser code.
 2. A cache file is checked before it is used, and may contain only capgame's dataclasses and enums.
 3. Other levels are not written to the cache, because they may name strategies that only this process has loaded. A
    worker that receives a shipped level as text does get a cache hit.
@@ -23,8 +24,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from platformdirs import user_cache_path
-
+from capgame.i18n import current_language
 from capgame.levels.level import Level
 from capgame.runtime import cache as cache_files
 
@@ -34,7 +34,8 @@ PARSER_PACKAGES = ("checkers", "levels", "moves", "nemesis", "sim", "strategies"
 
 def read_cached_level(data: bytes, name: str) -> Level | None:
     """Return the level cached for these bytes and this file name, or None."""
-    pickled = cache_files.read(_cache_file(name), _code_fingerprint() + data)
+    file = _cache_file(name)
+    pickled = None if file is None else cache_files.read(file, _code_fingerprint() + data)
     with suppress(pickle.UnpicklingError):
         if pickled is not None:
             level: Level = _DataUnpickler(io.BytesIO(pickled)).load()
@@ -45,7 +46,8 @@ def read_cached_level(data: bytes, name: str) -> Level | None:
 def write_cached_level(data: bytes, name: str, level: Level) -> None:
     pickled = io.BytesIO()
     _DataPickler(pickled, pickle.HIGHEST_PROTOCOL).dump(level)
-    cache_files.write(_cache_file(name), _code_fingerprint() + data, pickled.getvalue())
+    if file := _cache_file(name):
+        cache_files.write(file, _code_fingerprint() + data, pickled.getvalue())
 
 
 class _DataPickler(pickle.Pickler):
@@ -65,9 +67,10 @@ class _DataUnpickler(pickle.Unpickler):
         return cls
 
 
-def _cache_file(name: str) -> Path:
+def _cache_file(name: str) -> Path | None:
     digest = hashlib.sha256(name.encode("utf-8", "surrogatepass")).hexdigest()[:32]
-    return user_cache_path("capgame", appauthor=False) / "levels" / f"{digest}.level"
+    folder = cache_files.user_folder("levels")
+    return None if folder is None else folder / f"{digest}-{current_language()}.level"
 
 
 @cache

@@ -14,8 +14,6 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from platformdirs import user_cache_path
-
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json, from_json
 from capgame.i18n import current_language
@@ -30,8 +28,8 @@ UNUSED_EXPIRY_S = 30 * 24 * 3600
 OUTCOME_PACKAGES = (*PARSER_PACKAGES, "game", "history", "lint")
 
 
-def default_cache_folder() -> Path:
-    return user_cache_path("capgame", appauthor=False) / "lint"
+def default_cache_folder() -> Path | None:
+    return cache_files.user_folder("lint")
 
 
 class OutcomeCache:

@@ -1,4 +1,4 @@
-"""Unsaved playground work. The last few drafts are stored next to the save and offered on the next visit.
+"""Unsaved playground work. Drafts are stored next to the save and offered on the next visit.
 
 1. A failed write never ends the game; it is retried on the next save.
 2. Drafts that this version cannot read are hidden but kept, since a newer version may have written them. So are drafts
@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -23,7 +23,7 @@ from capgame.playground.state import PlaygroundState
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.runtime import files
 
-DRAFTS_FILE, DRAFTS_MAX = "playground.json", 5
+DRAFTS_FILE = "playground.json"
 FILE_DIGESTS_KEY = "files"
 ARCHIVE_DRAFTS_KEY = "playgrounds"  # the key for drafts in an archive, next to the save's own keys
 
@@ -40,11 +40,12 @@ class DraftStore:
     @property
     def all(self) -> list[tuple[int, PlaygroundState]]:
         """The readable drafts with their numbers, most recent first."""
-        drafts = []
+        return list(self)
+
+    def __iter__(self) -> Iterator[tuple[int, PlaygroundState]]:
         for row in self._read_rows():
             with suppress(ValueError, TypeError, KeyError, BadInput):
-                drafts.append((row["number"], _state_from_row(row)))
-        return drafts
+                yield row["number"], _state_from_row(row)
 
     def _read_rows(self, *, replacing: bool = False) -> list[dict[str, Any]]:
         """Read the file's rows. With `replacing`, first move a damaged file aside, and raise OSError on failure."""
@@ -69,10 +70,10 @@ class DraftStore:
             return [row for row in rows if isinstance(row["number"], int)]
         return []
 
-    def save(self, state: PlaygroundState, *, leaving: bool = False) -> None:
-        """Write the draft if more than its clock has changed. When `leaving`, always write, to store the clock too."""
+    def save(self, state: PlaygroundState, *, leaving: bool = False) -> bool:
+        """Write the draft if more than its clock has changed, or when `leaving`. Return whether it is on disk."""
         if self._last_saved is not None and self._last_saved._replace(at=state.at) == state and not leaving:
-            return
+            return True
         with suppress(OSError):
             self._path.parent.mkdir(parents=True, exist_ok=True)
             with files.locked(self._path) as write:
@@ -81,9 +82,10 @@ class DraftStore:
                     self.number = 1 + max((row["number"] for row in rows), default=0)
                 others = [row for row in rows if row["number"] != self.number]
                 row = _state_to_row(self.number, state) | {FILE_DIGESTS_KEY: self._current_digests(rows)}
-                limit = max(DRAFTS_MAX, len(rows))  # an import may exceed the limit; do not drop those all at once
-                write(json.dumps({"drafts": [row, *others][:limit]}, indent=1))
+                write(json.dumps({"drafts": [row, *others]}, indent=1))
             self._last_saved = state
+            return True
+        return False
 
     @property
     def exportable_rows(self) -> list[dict[str, Any]]:

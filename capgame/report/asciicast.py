@@ -24,8 +24,9 @@ from capgame.views.shift.view import ShiftView
 
 DEFAULT_SIZE = (120, 40)
 MAX_SIZE = (400, 200)
-DEBRIEF_HOLD_S = 20.0  # how long the debrief stays on screen; `idle_time_limit` would shorten it
+DEBRIEF_HOLD_S = 20.0  # how long a page of the debrief stays on screen; `idle_time_limit` would shorten it
 CLEAR = "\x1b[2J\x1b[?25l"
+SHOW_CURSOR = "\x1b[?25h"
 RESET = "\x1b[0m"
 _SIZE_PATTERN = re.compile(r"([0-9]{1,4})x([0-9]{1,4})")
 
@@ -63,9 +64,11 @@ def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tup
             yield round(at, 3), "o", output if previous.height else CLEAR + output
         previous = canvas
     end = captured.result.virtual_s
-    report_lines = text_report(captured.run, captured.summary).split("\n")[: size[1] - 1]
-    yield end, "o", f"{RESET}{CLEAR}\x1b[H" + "\r\n".join(report_lines)
-    yield end + DEBRIEF_HOLD_S, "o", RESET
+    lines, rows = text_report(captured.run, captured.summary).rstrip().split("\n"), size[1] - 1
+    for first in range(0, len(lines), rows):  # the last page is filled up with lines of the one before
+        yield end, "o", f"{RESET}{CLEAR}\x1b[H" + "\r\n".join(lines[: first + rows][-rows:])
+        end += DEBRIEF_HOLD_S
+    yield end, "o", f"{RESET}{SHOW_CURSOR}\r\n"
 
 
 def _render_state(view: ShiftView) -> RenderState:

@@ -13,6 +13,17 @@ from pathlib import Path
 _CHECKSUM_BYTES = 64
 
 
+def user_folder(name: str) -> Path | None:
+    """Return a folder in the user's cache; None for a user without a home, as in some containers."""
+    from platformdirs import user_cache_path
+
+    try:
+        folder = user_cache_path("capgame", appauthor=False) / name
+    except (RuntimeError, KeyError):
+        return None
+    return None if folder.parts[0] == "~" else folder
+
+
 def read(file: Path, key: bytes) -> bytes | None:
     """Return what `write` stored with the same key, or None."""
     with suppress(OSError):

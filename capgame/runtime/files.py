@@ -194,4 +194,9 @@ def saves_folder(chosen: str | None = None) -> Path:
         return root / "saves"
     from platformdirs import user_data_path  # imported late: most commands don't need it
 
-    return user_data_path("capgame", appauthor=False)
+    try:
+        return user_data_path("capgame", appauthor=False)
+    except (RuntimeError, KeyError):  # the user has no home
+        raise BadInput(
+            Problem("--saves", "", tr("errors.a-folder"), tr("errors.folder-advice"), missing=True)
+        ) from None

@@ -134,7 +134,7 @@ class Tutorial:
             ),
             write_result(first_write, first_read.request.at, read),
             TutorialStep(
-                healthy, _read_sentence(first_read, healthy.end), (TutorialAction("c", tr("tutorial.do-cut")),)
+                healthy, _read_sentence(first_read, healthy.end), (TutorialAction("H", tr("tutorial.do-cut")),)
             ),
             TutorialStep(
                 _still_animation(frame_at(run, cut.at)), tr("tutorial.cut"), (write("tutorial.do-raise", second_write),)
@@ -143,7 +143,7 @@ class Tutorial:
             TutorialStep(waiting, tr("tutorial.choose"), choices),
             read_result(first, TutorialAction(CHOICE_KEYS[second], tr(f"tutorial.do-{second}-instead"))),
             read_result(second, conflict),
-            write_result(far_write, heal_us, TutorialAction("h", tr("tutorial.do-heal"))),
+            write_result(far_write, heal_us, TutorialAction("H", tr("tutorial.do-heal"))),
             TutorialStep(
                 healed,
                 _heal_sentence(run.states[heal_us - 1].prices, healed.end, far_write),

@@ -5,6 +5,7 @@ import pickle
 
 import pytest
 
+from capgame.i18n import using_language
 from capgame.levels import disk_cache, loader
 from capgame.levels.catalogue import find_level
 from capgame.runtime import cache as sealed
@@ -12,7 +13,7 @@ from capgame.runtime import cache as sealed
 
 @pytest.fixture
 def folder(tmp_path, monkeypatch):
-    monkeypatch.setattr(disk_cache, "user_cache_path", lambda *_, **__: tmp_path)
+    monkeypatch.setattr("platformdirs.user_cache_path", lambda *_, **__: tmp_path)
     monkeypatch.setattr(loader, "_memory_cache", type(loader._memory_cache)())
     return tmp_path / "levels"
 
@@ -69,3 +70,18 @@ def test_malicious_pickle_in_the_cache_is_not_executed(folder, tmp_path):
     sealed.write(file, disk_cache._code_fingerprint() + level.source.encode(), pickle.dumps(Trap()))
     assert again() == level
     assert not (tmp_path / "obeyed").exists()
+
+
+def test_notes_cached_in_one_language_are_not_shown_in_another(folder):
+    with using_language("zh_CN"):
+        assert not str(find_level("stampede").warnings).isascii()
+    loader._memory_cache.clear()
+    assert str(find_level("stampede").warnings).isascii()
+
+
+def test_level_loads_for_a_user_without_a_home(folder, monkeypatch):
+    def fail(*_, **__):
+        raise RuntimeError("Could not determine home directory.")
+
+    monkeypatch.setattr("platformdirs.user_cache_path", fail)
+    assert again().id == "first-cut"

@@ -8,4 +8,4 @@ import pytest
 @pytest.fixture(autouse=True)
 def _isolated_outcome_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     folder = tmp_path_factory.getbasetemp() / "cache"
-    monkeypatch.setattr("capgame.lint.outcome_cache.user_cache_path", lambda *_, **__: folder)
+    monkeypatch.setattr("platformdirs.user_cache_path", lambda *_, **__: folder)

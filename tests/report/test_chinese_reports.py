@@ -39,7 +39,7 @@ def shot() -> CapturedRun:
 
 def test_asciicast_positions_are_in_cells_not_characters() -> None:
     _, *events = map(json.loads, asciicast(shot(), (80, 24)).splitlines())
-    sent = "".join(text for _, _, text in events[:-2])
+    sent = "".join(text for _, _, text in events if "\r\n" not in text)
     parts = PLACED.split(sent)[1:]
     ends = [int(x) - 1 + cell_len(STYLE.sub("", text)) for x, text in zip(parts[1::3], parts[2::3], strict=True)]
     assert max(ends) == 80

@@ -136,7 +136,7 @@ def test_asciicast_deltas_add_up_to_the_last_frame() -> None:
     assert (head["version"], head["width"], head["height"]) == (2, *SIZE)
     assert [at for at, *_ in events] == sorted(at for at, *_ in events)
     cells = [[" "] * SIZE[0] for _ in range(SIZE[1])]
-    for _, _, sent in events[:-2]:
+    for sent in (text for _, _, text in events if "\r\n" not in text):
         x = y = place = 0
         for found in SENT.finditer(f"{sent}\x1b[0m"):
             for letter in sent[place : found.start()]:
@@ -182,3 +182,11 @@ def test_code_is_saved_as_an_equivalent_replay_file(tmp_path: Path) -> None:
     assert not path.exists()
     assert capgame("replay", shot().code, "--save", str(path)).returncode == 0
     assert parse_replay(path.read_text(), "theirs").digests == shot().result.digests
+
+
+def test_asciicast_shows_the_whole_report_and_restores_the_cursor() -> None:
+    _, *events = map(json.loads, asciicast(shot(), (80, 24)).splitlines())
+    pages = [text.partition("\x1b[H")[2].split("\r\n") for _, _, text in events if "\x1b[H" in text]
+    assert max(map(len, pages)) < 24
+    assert {line for page in pages for line in page} == {*text_report(shot().run, shot().summary).splitlines()}
+    assert "\x1b[?25h" in events[-1][2]

@@ -210,11 +210,9 @@ async def test_a_long_verdict_scrolls_and_starts_at_the_top_again(tmp_path):
 
 
 @pytest.mark.parametrize("key", ["space", "right", "down", "enter"])
-async def test_a_key_from_the_previous_screen_does_nothing_to_a_form_that_is_still_opening(tmp_path, key):
+async def test_a_key_typed_ahead_waits_for_the_form(tmp_path, key):
     async with playing(tmp_path, size=SMALL, won=True) as player:
-        state = FormState(FaultForm(STATE.text, STATE.config.topology, "1s", leader_role="leader"), {})
-        opening = player.app.push_screen(FormScreen(state, pytest.fail, player.app.pop_screen))
-        assert not await player.app._check_bindings(key)  # as Textual does with a key that has bubbled up to the app
-        await opening
-        await player.until(lambda: player.app.focused is not None)
-        assert state.answers["fault"] == "cut"
+        for name in ("b", "F", key):
+            player.app.post_message(events.Key(name, None))
+        await player.look()
+        assert isinstance(player.app.screen, FormScreen) is (key != "enter")

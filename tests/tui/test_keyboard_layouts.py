@@ -28,7 +28,7 @@ async def send(player, sequence):
     [
         ("r", "r", "r"), ("к", "r", "к"), ("С", "C", "С"), ("Ж", "colon", "Ж"), ("ρ", "r", "ρ"), ("ר", "r", "ר"),
         ("ق", "r", "ق"), ("ㄱ", "r", "ㄱ"), ("：", "colon", "："), ("？", "question_mark", "？"), ("ｒ", "r", "ｒ"),
-        ("。", "full_stop", "。"), ("【", "left_square_bracket", "【"), ("\u3000", "space", "\u3000"), ("٢", "2", "٢"),
+        ("。", "full_stop", "。"), ("【", "left_square_bracket", "【"), ("\u3000", "space", " "), ("٢", "2", "٢"),
         ("é", "é", "é"), ("人", "人", "人"),
         ("\x1b[1082;5u", "ctrl+r", None), ("\x1b[1082;;1082u", "r", "к"), ("\x1b[99;2u", "C", "C"),
         ("\x1b[57413u", "plus", "+"), ("\x1b[57413;129;43u", "plus", "+"), ("\x1b[57412u", "minus", "-"),
@@ -78,3 +78,9 @@ async def test_rebinding_to_a_capital_waits_for_the_letter(tmp_path):
         assert isinstance(player.app.screen, SettingsScreen)
         await send(player, LEFT_SHIFT + "\x1b[106;2;74u")
         assert list(player.app.options.keymap.rebound.values()) == ["J"]
+
+
+@pytest.mark.parametrize("phrase", ["网络中断了", "分区" * 100], ids=len)
+def test_an_input_methods_phrase_arrives_whole(phrase):
+    sequence = f"\x1b[32;;{':'.join(str(ord(character)) for character in phrase)}u"
+    assert "".join(event.character for event in parse(sequence)) == phrase

@@ -1,7 +1,8 @@
 """A level file that is open in the editor: saving, drafts, and changes made by other programs.
 
 1. Until the author saves, only a draft is written, in capgame's own folder. The draft survives a crash or a closed
-   terminal, and is deleted once the file has the same content.
+   terminal, and is deleted once the file has the same content. Each sitting has its own draft, and leaves earlier
+   ones alone until the author loads or discards them.
 2. Changes made by another program are never lost: saving first copies them to a file next to the level.
 3. Another editor may write in two steps, or delete and recreate the file. An external change therefore counts only once
    the file is the same on two consecutive polls.
@@ -12,6 +13,7 @@ from __future__ import annotations
 import hashlib
 import os
 import stat
+import time
 from contextlib import suppress
 from pathlib import Path
 
@@ -40,7 +42,8 @@ class OpenFile:
         self.known = _read_whole_file(path) if self._stamp is not None else None  # None: no file yet
         self.manuscript = EncodedText.of(begins.encode() if self.known is None else self.known)
         name = hashlib.sha256(str(resolve_link(path)).encode("utf-8", "surrogateescape")).hexdigest()[:12]
-        self._draft_path = drafts / f"{path.stem[:60]}.{name}.yaml"
+        self._draft_pattern = f"*.{name}*.yaml"
+        self._draft_path = drafts / f"{path.stem[:50]}.{name}.{time.time_ns():x}.yaml"
 
     def changed(self, text: str) -> bool:
         """Return whether `text` differs from the text last read or saved, or from the initial text."""
@@ -81,6 +84,7 @@ class OpenFile:
             raise self._write_error(describe_os_error(error)) from None
         self.take(data)
         self.drop_draft()
+        self.discard_draft(text)
         return backup
 
     def _write_error(self, reason: str) -> BadInput:
@@ -105,12 +109,25 @@ class OpenFile:
         return self.manuscript.text
 
     def draft(self) -> str | None:
-        """Return the unsaved draft, or None if there is none or it equals the file."""
-        try:
-            data = self._draft_path.read_bytes()
-        except OSError:
-            return None
-        return None if data == self.known else EncodedText.of(data).text
+        """Return the newest draft of an earlier sitting that differs from the file, if any."""
+        return next(
+            (text for text in self._earlier_drafts().values() if self.known is None or self.changed(text)), None
+        )
+
+    def discard_draft(self, text: str) -> None:
+        """Delete the drafts of earlier sittings that hold this text."""
+        for path, draft in self._earlier_drafts().items():
+            if draft == text:
+                with suppress(OSError):
+                    path.unlink()
+
+    def _earlier_drafts(self) -> dict[Path, str]:
+        drafts = {}
+        with suppress(OSError):
+            for path in sorted(self._draft_path.parent.glob(self._draft_pattern), key=os.path.getmtime, reverse=True):
+                if path != self._draft_path:
+                    drafts[path] = EncodedText.of(path.read_bytes()).text
+        return drafts
 
     def keep_draft(self, text: str) -> None:
         """Write `text` as the draft, or delete the draft if there are no unsaved changes. Raises OSError."""

@@ -32,6 +32,7 @@ _LARGE_HEADER_HEIGHT = 4
 _SMALL_HEADER_HEIGHT = 1
 _LARGE_LEVEL_HEIGHT = 4
 _SMALL_LEVEL_HEIGHT = 3
+_ROWS_BELOW_MAP = 17  # the selected level, the other modes and the footer
 _TAB_WIDTH_MAX = 24
 _MIN_DESCRIPTION_WIDTH = 20
 _MIN_WIDTH_FOR_WORDS = 20  # narrower acts show the move count without the word "moves"
@@ -39,7 +40,7 @@ _MIN_WIDTH_FOR_WORDS = 20  # narrower acts show the move count without the word 
 
 def campaign_columns(home: HomeView) -> list[list[StationView]]:
     stations = home.stations
-    if home.campaign == MAIN_CAMPAIGN:  # each act fills one page of columns
+    if home.campaign == MAIN_CAMPAIGN:  # each act fills one row of columns
         acts = [list(act) for _, act in groupby(stations, key=lambda station: station.act)]
         return [column for act in acts for column in _in_columns(act, -(-len(act) // LIST_COLUMNS))]
     if not has_acts(home.campaign):
@@ -65,36 +66,44 @@ def _draw_level_list(canvas: Canvas, x: int, y: int, width: int, home: HomeView,
     header_rows = 2
     level_rows = 3 if large else 2
     columns = campaign_columns(home)
-    column_width = width // LIST_COLUMNS
     selected_index = next(
         index for index, column in enumerate(columns) if any(station.is_selected for station in column)
     )
     heading = Rect(x, y + 1 - large, width - 2, 1)
     shown = _window_around(columns, selected_index, LIST_COLUMNS)
     if home.campaign == MAIN_CAMPAIGN:
-        act = columns[selected_index][0].act
-        shown = [column for column in columns if column[0].act == act]
-        _draw_main_act_heading(canvas, heading, home, act)
+        acts = {act: list(group) for act, group in groupby(columns, key=lambda column: column[0].act)}
+        heights = [header_rows + 2 * len(act[0]) for act in acts.values()]
+        if large and y + sum(heights) + _ROWS_BELOW_MAP <= canvas.height:
+            for (number, shown), height in zip(acts.items(), heights, strict=True):
+                _draw_main_act_heading(canvas, Rect(x, y + 1, width - 2, 1), (), number)
+                _draw_columns(canvas, Rect(x, y + header_rows, width, 2), shown)
+                y += height
+            return sum(heights) - 1
+        number = columns[selected_index][0].act
+        shown = acts[number]
+        _draw_main_act_heading(canvas, heading, home.stations, number)
     else:
         _draw_list_heading(canvas, heading, home, shown)
-    for index, column in enumerate(shown):
-        for row, station in enumerate(column):
-            numbered = replace(station, title=f"{station.level_number}. {station.title}")
-            _draw_level(
-                canvas,
-                Rect(x + index * column_width, y + header_rows + row * level_rows, column_width, level_rows),
-                numbered,
-            )
+    _draw_columns(canvas, Rect(x, y + header_rows, width, level_rows), shown)
     return header_rows + LIST_ROWS * level_rows
 
 
-def _draw_main_act_heading(canvas: Canvas, rect: Rect, home: HomeView, number: int) -> None:
-    """Draw the act's name and theme, and a link to the other act."""
+def _draw_columns(canvas: Canvas, first_row: Rect, columns: Sequence[Sequence[StationView]]) -> None:
+    x, y, width, height = first_row._replace(width=first_row.width // LIST_COLUMNS)
+    for index, column in enumerate(columns):
+        for row, station in enumerate(column):
+            numbered = replace(station, title=f"{station.level_number}. {station.title}")
+            _draw_level(canvas, Rect(x + index * width, y + row * height, width, height), numbered)
+
+
+def _draw_main_act_heading(canvas: Canvas, rect: Rect, linked: Sequence[StationView], number: int) -> None:
+    """Draw the act's name and theme, and a link to the first of `linked` that is in another act."""
     palette, act = canvas.palette, main_act(number)
     right = rect.right
-    if other := next((station for station in home.stations if station.act != number), None):
+    if other := next((station for station in linked if station.act != number), None):
         name = f"{main_act(other.act).numeral} {main_act(other.act).name}"
-        link = Span(f"{name} →" if other.act > number else f"← {name}", palette.you, meta=("level", other.id))
+        link = Span(f"{name} →" if other.act > number else f"← {name}", palette.you, meta=("act", other.id))
         right = canvas.put_right(right, rect.y, link) - 2
     after = canvas.put(rect.x, rect.y, f"{act.numeral} {act.name.upper()}", palette.text, bold=True) + 2
     canvas.put(after, rect.y, first_that_fits(right - after, act.trouble), palette.muted)

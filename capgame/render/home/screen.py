@@ -128,7 +128,7 @@ OTHER_MODES = (
     ("b", tr_lazy("home.playground-name"), tr_lazy("home.playground-about")),
     ("t", tr_lazy("home.week-name"), tr_lazy("home.week-about")),
     ("o", tr_lazy("home.chair-name"), tr_lazy("home.chair-about")),
-    ("r", tr_lazy("home.manual-name"), tr_lazy("home.manual-about")),
+    ("r", tr_lazy("home.read-manual"), tr_lazy("home.manual-about")),
     ("u", tr_lazy("tutorial.name"), tr_lazy("tutorial.about")),
 )
 

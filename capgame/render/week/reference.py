@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from capgame import week as weeks
 from capgame.i18n import catalogue, punctuate, tr
+from capgame.records import daily
 from capgame.render.canvas import Canvas
 from capgame.render.state import RenderState
 from capgame.render.week.page import SPACIOUS_HEIGHT, PageWriter, calendar_text, draw_week_status
@@ -17,6 +18,10 @@ def draw_week_briefing(size: tuple[int, int], week: Week, record: WeekRecord, st
     writer.blank_line(always=True)
     writer.paragraph(tr("week.brief.story"))
     writer.blank_line(always=True)
+    today = daily.today().weekday()
+    if today and weeks.strip_edition(record.name) == weeks.this_week() and not record.practice:
+        writer.paragraph(tr("week.brief.catch-up", day=weeks.day_name(today), nights=today + 1), writer.palette.you)
+        writer.blank_line(always=True)
     budgets = tr(
         "week.brief.budgets",
         uptime=int(tally.uptime.size),
@@ -24,11 +29,8 @@ def draw_week_briefing(size: tuple[int, int], week: Week, record: WeekRecord, st
     )
     for label, text in (
         (tr("week.label.budgets"), budgets),
-        (tr("week.label.choice"), tr("week.brief.choice")),
         (tr("week.label.never"), tr("week.brief.never")),
         (tr("week.label.nights"), tr("week.brief.nights")),
-        (tr("week.label.mornings"), tr("week.brief.mornings")),
-        (tr("week.label.debts"), tr("week.brief.debts")),
         (tr("week.label.calendar"), calendar_text(week)),
     ):
         writer.paragraph(text, writer.palette.data, label=label)
@@ -74,8 +76,11 @@ RUNBOOKS = {
 }
 
 
-def draw_runbook_page(week: Week, first: str, width: int, state: RenderState) -> Canvas:
-    """Draw the possible causes and plays for each alert, starting with the alert `first`."""
+def draw_runbook_page(week: Week, first: str, width: int, state: RenderState, *, brief: bool = False) -> Canvas:
+    """Draw the possible causes and plays for each alert, starting with the alert `first`.
+
+    With `brief`, draw that alert alone or, if there is none, only the alerts' names.
+    """
     writer = PageWriter((width, 0), state)
     runbook = RUNBOOKS[week.edition.number]
     palette = writer.palette
@@ -88,7 +93,12 @@ def draw_runbook_page(week: Week, first: str, width: int, state: RenderState) ->
             writer.paragraph(
                 punctuate("{}: {}", weeks.improvement_name(name), weeks.describe_improvement(week, name)), palette.ok
             )
-    for page in sorted(runbook, key=lambda page: page != first):
+    if brief and first not in runbook:
+        writer.paragraph(tr("week.runbook-index"))
+        for page in runbook:
+            writer.paragraph(f"· {tr(f'week.page.{page}')}", palette.data)
+        return writer.finish()
+    for page in [first] if brief else sorted(runbook, key=lambda page: page != first):
         writer.heading(tr(f"week.page.{page}"))
         for cause in runbook[page]:
             writer.paragraph(tr(f"week.runbook.{cause}"), palette.text)

@@ -202,10 +202,7 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         self._show_page(*pages[(pages.index(current) + delta) % len(pages)])
 
     def action_details(self) -> None:
-        if self._state.page != CHOOSER_PAGE:
-            self._show_page(CHOOSER_PAGE)
-        else:
-            self._show_page(PLAN_PAGE if self.plan.briefing.knobs else STORY_PAGE)
+        self._show_page(STORY_PAGE if self._state.page == CHOOSER_PAGE else CHOOSER_PAGE)
 
     def action_demo(self) -> None:
         from capgame.tui.briefing.demo_screen import DemoScreen

@@ -20,7 +20,7 @@ CHANGED_ON_DISK_TEXT = tr_lazy("editor.theirs")
 
 
 class FileSync:
-    """Saves drafts and watches the file. `say` shows a status message.
+    """Saves drafts and watches the file. `report` shows a status message.
 
     An old draft or a conflicting version on disk is offered to the author, and `take_other_version` loads it.
     """
@@ -74,10 +74,9 @@ class FileSync:
                 self._reported_contents = on_disk
                 self._text.reload_text(self._file.take(on_disk))
 
-    def flush_draft(self) -> None:
-        """Write any pending draft; called on exit."""
-        if not self._draft_is_current:
-            self._write_draft(self._text.text)
+    def flush_draft(self) -> str:
+        """Write any pending draft. Return an error message, or an empty string on success."""
+        return "" if self._draft_is_current else self._write_draft(self._text.text)
 
     def _write_draft(self, text: str) -> str:
         """Write a draft. Return an error message, or an empty string on success."""
@@ -93,8 +92,16 @@ class FileSync:
 
     def take_other_version(self) -> None:
         if self._other_version is not None:
-            other_version, self._other_version = self._other_version, None
-            self._text.replace_all(other_version)
+            self._text.replace_all(self._other_version)
+            if not self._write_draft(self._other_version):  # it is this sitting's draft now
+                self.discard_other_version()
+
+    def discard_other_version(self) -> None:
+        """Drop the version on offer, and offer the next draft, if any."""
+        if self._other_version is not None:
+            self._file.discard_draft(self._other_version)
+            self._other_version = self._file.draft()
+            self._report("" if self._other_version is None else tr("editor.old-draft"))
 
     def save(self) -> bool:
         """Write the file and return whether that worked. After an unreported external change, only warn."""
@@ -109,7 +116,11 @@ class FileSync:
         except BadInput as error:
             self._report(sanitize(str(error)))
             return False
-        self._draft_is_current, self._other_version, self._reported_contents = True, None, self._file.known
+        self._draft_is_current, self._other_version, self._reported_contents = (
+            True,
+            self._file.draft(),
+            self._file.known,
+        )
         notes = " " + tr("editor.theirs-kept", name=backup.name) if backup else ""
         if self._file.manuscript.encoding != old_encoding:
             notes += " " + tr("editor.encoding", encoding=self._file.manuscript.encoding.upper(), before=old_encoding)

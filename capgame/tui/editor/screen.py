@@ -39,6 +39,7 @@ from capgame.tui.editor.validation import BackgroundLinter, BackgroundParser
 from capgame.tui.messages import OpenEditor
 from capgame.tui.preferences.keys import KeyHints
 from capgame.tui.widgets.canvas_widget import CanvasWidget
+from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import SECOND_US, format_clock
 
@@ -93,6 +94,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         Binding("f3", "show('file')", tr_lazy("keys.follow-the-file"), id="author.follow"),
         Binding("ctrl+g", "external_editor", tr_lazy("keys.open-editor"), id="author.elsewhere"),
         Binding("ctrl+t", "file('take')", tr_lazy("keys.take-the-other-version"), id="author.take"),
+        Binding("ctrl+r", "file('discard')", tr_lazy("editor.discard-key"), id="author.discard"),
         Binding("ctrl+q,ctrl+c", "leave", tr_lazy("keys.leave"), id="author.leave"),
         Binding("escape", "back", tr_lazy("keys.back"), id="author.back"),
     ]
@@ -259,8 +261,15 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             if self._file_sync.save():
                 level = self._parser.last_valid.level
                 register_own_level(self.game.progress, self._file.path, level.title if level else self._file.path.stem)
+        elif option == "discard":
+            self._confirm_discard()
         else:
             self._file_sync.take_other_version()
+
+    def _confirm_discard(self) -> None:
+        if self._file_sync.has_other_version:
+            texts = tr("editor.discard-question"), tr("editor.discard-text"), tr("editor.discard-key")
+            self.app.push_screen(ConfirmScreen(*texts, self._file_sync.discard_other_version))
 
     def action_show(self, option: str) -> None:
         """Toggle follow mode ("file"), or switch between text and preview on a narrow screen."""
@@ -317,7 +326,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
     def action_leave(self) -> None:
         if self._file.changed(self._text.text) and not self._warned_unsaved:
             self._warned_unsaved = True
-            self._set_status(UNSAVED_WARNING)
+            self._set_status(self._file_sync.flush_draft() or UNSAVED_WARNING)
         elif self._returns_to_list:
             self.post_message(OpenEditor(None))
         else:

@@ -9,13 +9,14 @@ from capgame.levels.campaign import has_acts, is_main_level
 from capgame.levels.level import ON_CALL_CAMPAIGN
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.home.campaign_map import campaign_columns
+from capgame.render.home.focus import Button, button_in_next_row, draw_focus, find_buttons
 from capgame.render.home.screen import draw_home, draw_splash
 from capgame.render.screen import WIDE_COLUMNS
 from capgame.tui.messages import OpenBriefing, OpenEnding
-from capgame.tui.preferences.keys import HELP_KEY, QUIT_KEY, SETTINGS_KEY, KeyHints
+from capgame.tui.preferences.keys import FIXED_KEYS, HELP_KEY, QUIT_KEY, SETTINGS_KEY, KeyHints, key_for_label
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
-from capgame.views.home import HomeView
+from capgame.views.home import HomeView, StationView
 
 KEYS = (
     ("↵", tr_lazy("keys.play")),
@@ -26,7 +27,7 @@ KEYS = (
     HELP_KEY,
     QUIT_KEY,
 )
-WIDE_KEYS = (KEYS[0], ("↑↓←→", tr_lazy("keys.level")), *KEYS[1:])
+WIDE_KEYS = (KEYS[0], ("↑↓←→", tr_lazy("keys.choose")), *KEYS[1:])
 # columns needed to show all keys
 ALL_KEYS, ALL_KEYS_WIDTH = (*WIDE_KEYS, ("ctrl+v", tr_lazy("keys.paste-a-code"))), 115
 
@@ -51,14 +52,14 @@ class SplashScreen(PageScreen, inherit_bindings=False):
 
 
 class HomeScreen(PageScreen, inherit_bindings=False):
-    """The campaign map. Posts `OpenBriefing` for the level to play."""
+    """The campaign map. The arrows reach whatever can be clicked. Posts `OpenBriefing` for the level to play."""
 
     BINDINGS = [
         Binding("enter,p", "play", tr_lazy("keys.play"), id="home.play"),
-        Binding("left,h", "select_act(-1)", tr_lazy("keys.previous-act"), id="home.previous"),
-        Binding("right,l", "select_act(1)", tr_lazy("keys.next-act"), id="home.next"),
-        Binding("up,k", "select_level(-1)", tr_lazy("keys.previous-level"), id="home.up"),
-        Binding("down,j", "select_level(1)", tr_lazy("keys.next-level"), id="home.down"),
+        Binding("left,h", "move_sideways(-1)", tr_lazy("keys.previous-act"), id="home.previous"),
+        Binding("right,l", "move_sideways(1)", tr_lazy("keys.next-act"), id="home.next"),
+        Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-level"), id="home.up"),
+        Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-level"), id="home.down"),
         Binding("c,tab", "other_campaign", tr_lazy("home.other-campaign"), id="home.campaign"),
         Binding("r", "manual", tr_lazy("home.manual-name"), id="home.manual"),
         Binding("u", "tutorial", tr_lazy("tutorial.name"), id="home.tutorial"),
@@ -77,26 +78,42 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         super().__init__()
         self._campaign = campaign
         self._home: HomeView = campaign.home()
+        self._buttons: dict[ClickTarget, Button] = {}  # as last painted
+        self._focus: ClickTarget | None = None  # None while it is on the selected level
 
     def paint(self, size: ScreenSize) -> Canvas:
         play, *others = footer_keys(size[0], self._home.campaign)
         ending = (("e", tr("ending.key")),) if self._has_ending else ()
-        return draw_home(size, self._home, self.render_state((play, *ending, *others)))
+        enter = play if self._focus is None else (play[0], tr("home.open-key"))
+        canvas = draw_home(size, self._home, self.render_state((enter, *ending, *others)))
+        self._buttons = {
+            (kind, name): button
+            for (kind, name), button in find_buttons(canvas).items()
+            if kind != "key" or key_for_label(name) not in FIXED_KEYS
+        }
+        if self._focus in self._buttons:
+            draw_focus(canvas, self._buttons[self._focus])
+        else:
+            self._focus = None
+        return canvas
 
     def retranslate(self) -> None:
         self._select_level(self._campaign.key)
 
     def _select_level(self, level: str) -> None:
         self._campaign.select_level(level)
-        self._home = self._campaign.home()
+        self._home, self._focus = self._campaign.home(), None
         self.repaint()
 
     def action_play(self) -> None:
-        """Open the selected level, or say what unlocks it."""
-        if self._home.unlocked_by:
+        """Open what has the focus. For a locked level, say what unlocks it."""
+        if self._focus is not None and self._focus[0] == "key":
+            self.app.simulate_key(key_for_label(self._focus[1]))
+        elif self._focus is not None:
+            self.handle_click(self._focus, 1)
+        elif self._home.unlocked_by:
             self.notify(tr("game.locked", locked=self._home.unlocked_by), markup=False)
         else:
-            # Name the level, because typed-ahead keys may select another.
             self.post_message(OpenBriefing(self._campaign.key))
 
     def action_other_campaign(self) -> None:
@@ -159,30 +176,45 @@ class HomeScreen(PageScreen, inherit_bindings=False):
 
         self.app.push_screen(AchievementsScreen())
 
-    def action_select_level(self, delta: int) -> None:
-        """Select the next or previous level across acts."""
-        stations = self._home.stations
-        current = next(index for index, station in enumerate(stations) if station.is_selected)
-        self._select_level(stations[(current + delta) % len(stations)].id)
+    def action_move_vertically(self, delta: int) -> None:
+        columns, column, row = self._position()
+        if self._focus is None and 0 <= row + delta < len(columns[column]):  # it may be scrolled out of sight
+            self._select_level(columns[column][row + delta].id)
+        elif start := self._buttons.get(self._focus or ("level", self._campaign.key)):
+            self._move_focus(button_in_next_row([*self._buttons.values()], start, delta).target)
 
-    def action_select_act(self, delta: int) -> None:
-        """Select the level in the same row of the next or previous act."""
+    def action_move_sideways(self, delta: int) -> None:
+        if self._focus is None:
+            columns, column, row = self._position()
+            next_column = columns[(column + delta) % len(columns)]
+            self._select_level(next_column[min(row, len(next_column) - 1)].id)
+        else:
+            targets = [target for target in self._buttons if target[0] != "level"]
+            self._move_focus(targets[(targets.index(self._focus) + delta) % len(targets)])
+
+    def _position(self) -> tuple[list[list[StationView]], int, int]:
+        """Return the map's columns, and the selected level's column and row."""
         columns = campaign_columns(self._home)
-        column, row = next(
-            (index, row)
+        return next(
+            (columns, index, row)
             for index, column in enumerate(columns)
-            for row, entry in enumerate(column)
-            if entry.is_selected
+            for row, station in enumerate(column)
+            if station.is_selected
         )
-        next_column = columns[(column + delta) % len(columns)]
-        self._select_level(next_column[min(row, len(next_column) - 1)].id)
+
+    def _move_focus(self, target: ClickTarget) -> None:
+        if target[0] == "level":
+            self._select_level(target[1])
+        else:
+            self._focus = target
+            self.repaint()
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         """Select a campaign or a level. Open a level on a double click or if it was already selected."""
         kind, name = target
         if kind == "pack":
             self._select_campaign(name)
-        if kind != "level":
+        if kind not in ("level", "act"):
             return
         was_selected = name == self._campaign.key
         self._select_level(name)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from textual.binding import Binding
 
-from capgame.i18n import tr_lazy
+from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
 from capgame.tui.messages import TutorialOver
@@ -19,8 +19,7 @@ class TutorialScreen(AnimatedScreen, inherit_bindings=False):
     BINDINGS = [
         Binding("w", "take('w')", tr_lazy("tutorial.key-write"), id="tutorial.write"),
         Binding("r", "take('r')", tr_lazy("tutorial.key-read"), id="tutorial.read"),
-        Binding("c", "take('c')", tr_lazy("tutorial.key-cut"), id="tutorial.cut"),
-        Binding("h", "take('h')", tr_lazy("tutorial.key-heal"), id="tutorial.heal"),
+        Binding("H,h,c", "take('H')", tr_lazy("playground.key-partition"), id="tutorial.cut"),
         Binding("1", "take('1')", tr_lazy("tutorial.key-refuse"), id="tutorial.refuse"),
         Binding("2", "take('2')", tr_lazy("tutorial.key-answer"), id="tutorial.answer"),
         Binding("enter,space,right", "next", tr_lazy("tutorial.key-next"), id="tutorial.next"),
@@ -51,6 +50,7 @@ class TutorialScreen(AnimatedScreen, inherit_bindings=False):
             if action.key == key:
                 self._take(action)
                 return
+        self.show_key_notice(tr("tutorial.not-this-key"))
 
     def action_next(self) -> None:
         """End the animation, or take the step's only action. The choice between two is left to the player."""

@@ -51,7 +51,7 @@ from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
-from capgame.views.shift.decisions import no_decision_left, timing_matters
+from capgame.views.shift.decisions import may_skip, no_decision_left, timing_matters
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 PART_NAMES = ("top", "map", "side", "headline", "timeline", "action_bar", "moves", "command", "keys", "small")
@@ -187,7 +187,7 @@ class ShiftPicture:
             actions=state.actions,
             scored=state.scored,
             no_decision_left=state.offers_help and no_decision_left(live.session),
-            offers_skip=state.offers_help and view.is_simple and bool(view.moves) and not timing_matters(live.session),
+            offers_skip=state.offers_help and view.is_simple and bool(view.moves) and may_skip(live.session, view),
             targets=input_state.targets,
             selected=input_state.selected,
             route_preview=input_state.preview_link,

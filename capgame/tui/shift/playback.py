@@ -20,7 +20,7 @@ from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
+from capgame.views.shift.decisions import may_skip, next_decision_time, no_decision_left
 from capgame.views.shift.findings import has_active_probe
 from capgame.views.shift.quiet import DECISION_WINDOW_US, has_just_changed, is_quiet
 
@@ -93,7 +93,7 @@ class PlaybackControls:
         """Run to the result if no decision is left, and otherwise to the next event that may call for a move."""
         live = self._attempt.live
         await live.wait_idle()
-        if timing_matters(live.session):
+        if not may_skip(live.session, self._live_view.view):
             return tr("display.no-skipping")
         self._attempt.set_running(True)
         live.skip(None if no_decision_left(live.session) else next_decision_time(live.session))

@@ -27,8 +27,10 @@ async def run_python(
     Turn off `capture_output` if the process leaves children behind, which would keep the pipes open.
     """
     output = subprocess.PIPE if capture_output else subprocess.DEVNULL
-    # -P keeps the current directory off sys.path.
-    process = subprocess.Popen([sys.executable, "-P", *args], stdin=subprocess.PIPE, stdout=output, stderr=output)
+    # -P keeps the current directory off sys.path. In its own session, xclip outlives the terminal.
+    process = subprocess.Popen(
+        [sys.executable, "-P", *args], stdin=subprocess.PIPE, stdout=output, stderr=output, start_new_session=True
+    )
     try:
         return await asyncio.to_thread(_communicate, process, stdin_data.encode("utf-8", "replace"), timeout_s)
     finally:

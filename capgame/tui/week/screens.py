@@ -429,7 +429,15 @@ def _rules_screen() -> ScrollingPageScreen:
 
 
 def _runbook_screen(week: Week, first: str = "") -> ScrollingPageScreen:
-    return ScrollingPageScreen("runbook", tr("week.runbook"), partial(draw_runbook_page, week, first))
+    """Return the runbook's page for the alert `first`, or else its list of alerts. A key opens all of it."""
+
+    def open_all() -> None:
+        screen.app.push_screen(ScrollingPageScreen("runbook", title, partial(draw_runbook_page, week, first)))
+
+    title = tr("week.runbook")
+    screen = ScrollingPageScreen("runbook", title, partial(draw_runbook_page, week, first, brief=True))
+    screen.set_extra_action(tr("week.key.whole-runbook"), open_all)
+    return screen
 
 
 class NightScreen(ShiftScreen):
@@ -440,6 +448,7 @@ class NightScreen(ShiftScreen):
         Binding("k", "kit", tr_lazy("week.key.kit"), id="night.kit"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="night.help"),
     ]
+
     is_saved = True
 
     def __init__(self, attempt: WeekAttempt) -> None:
@@ -490,6 +499,9 @@ class NightScreen(ShiftScreen):
     def on_unmount(self) -> None:
         if self.week_attempt.week.is_night and self.week_attempt.week.tonight is self._tonight:
             self.week_attempt.save()
+
+    def try_to_save(self) -> bool:
+        return True
 
     async def action_clock(self, key: str) -> None:
         if self._prompt is not None and self._state.banner is self._prompt:  # do not resume with the prompt unanswered

@@ -32,13 +32,7 @@ DESKTOP_TIMEOUT_S = 8.0  # under WSL, pyperclip starts PowerShell
 MAX_PASTE_CHARS = 1_000_000
 NOTIFICATION_S = 15
 
-# pyperclip ignores the exit code of xclip and wl-copy, so it also "succeeds" without a display.
-_COPY_SCRIPT = """
-import sys, pyperclip
-text = sys.stdin.buffer.read().decode()
-pyperclip.copy(text)
-sys.exit(pyperclip.paste().splitlines() != text.splitlines())
-"""
+_COPY_SCRIPT = "import sys, pyperclip; pyperclip.copy(sys.stdin.buffer.read().decode())"
 _PASTE_SCRIPT = "import sys, pyperclip; sys.stdout.buffer.write(pyperclip.paste().encode())"
 
 
@@ -65,7 +59,7 @@ class CopyResult(Enum):
 async def copy(app: App[Any], text: str) -> CopyResult:
     """Copy the text to every available clipboard."""
     sent = _copy_via_terminal(app, text)
-    if _has_desktop(app) and await _run_pyperclip(_COPY_SCRIPT, text) is not None:
+    if _has_desktop(app) and await _copy_via_desktop(text):
         # Over SSH this may be the remote desktop's clipboard, not the player's.
         return CopyResult.UNCONFIRMED if "SSH_CONNECTION" in os.environ else CopyResult.COPIED
     return CopyResult.UNCONFIRMED if sent else CopyResult.FAILED
@@ -109,6 +103,17 @@ def _copy_via_terminal(app: App[Any], text: str, environment: Mapping[str, str] 
     if environment.get("TMUX") and (driver := active_driver(app)) is not None:
         driver.write(wrap_for_tmux(sequence))
     return True
+
+
+async def _copy_via_desktop(text: str) -> bool:
+    """Return whether a second process reads the text back.
+
+    pyperclip ignores the exit code of xclip, and what it copies through Qt is gone when its process ends.
+    """
+    if await _run_pyperclip(_COPY_SCRIPT, text) is None:
+        return False
+    pasted = await _run_pyperclip(_PASTE_SCRIPT, capture_output=True)
+    return pasted is not None and pasted.splitlines() == text.splitlines()
 
 
 async def _run_pyperclip(program: str, stdin_data: str = "", *, capture_output: bool = False) -> str | None:

@@ -25,7 +25,7 @@ class ConfirmScreen(GameScreen, ModalScreen[None], inherit_bindings=False):
     """
     BINDINGS = [
         Binding("enter,y", "confirm", tr_lazy("keys.confirm"), id="quit.yes"),
-        Binding("escape,space,n", "dismiss", tr_lazy("keys.keep-playing"), id="quit.no"),
+        Binding("escape,space,n", "dismiss", tr_lazy("keys.back"), id="quit.no"),
     ]
 
     def __init__(
@@ -43,4 +43,4 @@ class ConfirmScreen(GameScreen, ModalScreen[None], inherit_bindings=False):
             yield Paragraph(self._warning, colour="text", id="warning")
             with Horizontal(classes="buttons"):
                 yield KeyButton(self.game.appearance.key_labels.get(ENTER, ENTER), self._label)
-                yield KeyButton("esc", tr("keys.keep-playing"))
+                yield KeyButton("esc", tr("keys.back"))

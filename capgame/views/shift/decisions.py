@@ -10,6 +10,7 @@ from capgame.game.session import Session
 from capgame.levels.paging import PAGE_DELAY_US
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import Verb
+from capgame.views.shift.view import ShiftView
 
 
 def no_decision_left(session: Session) -> bool:
@@ -26,6 +27,12 @@ def timing_matters(session: Session) -> bool:
         return False
     attention = session.operator.attention.at(session.now).have
     return any(0 < verb.cost <= attention and _can_still_use(session, verb) for verb in session.legal_moves.verbs)
+
+
+def may_skip(session: Session, view: ShiftView) -> bool:
+    """Return False while a skip would pass over the one decision of a level about timing that can still be won."""
+    has_moved = any(record.done or record.pending for record in session.operator.records)
+    return has_moved or not (view.stars or view.savable) or not timing_matters(session)
 
 
 def next_decision_time(session: Session) -> int:
