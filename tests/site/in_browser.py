@@ -141,3 +141,12 @@ def test_a_level_file_is_opened_and_stored_offline(site: Path, tmp_path: Path) -
         player.page.set_input_files("#drawer input", tmp_path / "my-night.yaml")
         player.until("My night")
         player.page.wait_for_function("() => localStorage.getItem('capgame/my-night.yaml')")
+
+
+def test_a_reload_returns_to_the_linked_level_and_seed(site: Path) -> None:
+    with profile() as context, served(site) as address:
+        player = Visitor(context, f"{address}#level=two-rooms&seed=FERN7")
+        player.until("FERN7")
+        player.page.wait_for_function("() => !location.hash")
+        player.page.reload()
+        player.until("FERN7")

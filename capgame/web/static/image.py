@@ -31,9 +31,9 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
 from capgame.runtime import gc as runtime_gc
 from capgame.tutorial import recording
+from capgame.web.static.paths import GAME_ROOT, LEVEL_FOLDERS
 
-GAME_ROOT, OUTPUT_FOLDER = Path("/game"), Path("/out")
-LEVEL_FOLDERS = (GAME_ROOT / "levels",)  # the site's own levels
+OUTPUT_FOLDER = Path("/out")
 # Modules and packages that the site never uses.
 EXCLUDED_MODULES = (
     "capgame.__main__", "capgame.cli", "capgame.maelstrom", "capgame.pytest_plugin", "capgame.render.maelstrom",

@@ -31,7 +31,7 @@ from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.terminal.crashes import format_crash_report
 from capgame.web.static.adapters import MirroredFolder, PostMessage, WebWorkers
-from capgame.web.static.image import LEVEL_FOLDERS
+from capgame.web.static.paths import LEVEL_FOLDERS
 
 WARM_AFTER_S = 5.0
 WORKER_TIMEOUT_S = 90  # a phone is about ten times slower than a desktop

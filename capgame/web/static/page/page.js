@@ -5,6 +5,8 @@
 
 import { load, opened } from "./archives.js";
 
+let linkOnReload = history.state?.linkOnReload ?? "";
+
 const STORED = "capgame/"; // prefix of each file's key in localStorage
 const MAX_FILE_BYTES = 4_000_000; // for opened files; no save is larger
 const STORE_RETRY_MS = 3_000; // after the browser has refused to store a file
@@ -109,16 +111,19 @@ async function begin() {
   tell("resized", terminal.cols, terminal.rows);
   restore();
   const still = matchMedia("(prefers-reduced-motion)").matches;
-  tell("begin", location.origin + location.pathname, location.hash, still, navigator.languages.join(":"));
+  const link = location.hash || linkOnReload;
+  tell("begin", location.origin + location.pathname, link, still, navigator.languages.join(":"));
   addEventListener("hashchange", () => {
     if (location.hash) tell("follow", location.hash);
     forgetLink();
   });
 }
 
-// Remove a followed link from the address; otherwise a reload would follow it again, and a second click would not.
+// Remove a followed link from the address, so that a second click follows it again. A reload returns to a linked level,
+// puzzle or week, which may be locked otherwise; it doesn't play a linked run again.
 function forgetLink() {
-  history.replaceState(null, "", location.pathname + location.search);
+  if (/[#&](level|puzzle|week)=/.test(location.hash)) linkOnReload = location.hash;
+  history.replaceState({ linkOnReload }, "", location.pathname + location.search);
 }
 
 async function begun() {
