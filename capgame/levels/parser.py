@@ -32,17 +32,18 @@ def parse_level_with_tree(data: bytes, name: str) -> tuple[Level, YamlMapping]:
     """Parse a level, and also return its YAML tree in canonical spelling, which has the file positions."""
     try:
         return _parse_document(read_yaml(data, name), data, name)
-    except BadInput:
-        reject_no_break_spaces(data, name)  # they are invisible, and likely the real cause
+    except BadInput as error:
+        reject_no_break_spaces(data, name, error)
         raise
 
 
 def _parse_document(document: YamlDocument, data: bytes, name: str) -> tuple[Level, YamlMapping]:
     tree = normalize_level(document)
     try:
-        return _build_level(tree, data, name), tree
+        level = _build_level(tree, data, name)
     except BadInput as error:
         raise describe_as_written(error, document) from None
+    return replace(level, warnings=(*document.notices, *level.warnings)), tree
 
 
 def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:

@@ -28,6 +28,7 @@ from capgame.levels.sections.plays import Play
 from capgame.levels.spellings import normalize_plays, read_level_tree
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.validator import duplicate_play_problems, locate_plays, validate_tree
+from capgame.levels.yaml.reader import reject_no_break_spaces
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence, format_position
 from capgame.values.wire import wire
 
@@ -56,9 +57,14 @@ def load_playtest(path: Path) -> Playtest:
 def resolve_playtest(path: Path, passes: Callable[[Playtest], bool] = lambda _: True) -> EditionChoice[Playtest]:
     """Load a playtest and choose its level's edition. `passes` runs the plays on other editions, for pinning advice."""
     name = str(path)
-    tree = read_level_tree(read_file_bytes(path, "playtest"), name)
-    level = _find_target_level(tree, path)
-    return resolve_edition(str(tree["level"]), level, _run_arguments(tree), partial(_read_playtest, tree, name), passes)
+    data = read_file_bytes(path, "playtest")
+    try:
+        tree = read_level_tree(data, name)
+        level, read = _find_target_level(tree, path), partial(_read_playtest, tree, name)
+        return resolve_edition(str(tree["level"]), level, _run_arguments(tree), read, passes)
+    except BadInput as error:
+        reject_no_break_spaces(data, name, error)
+        raise
 
 
 def _read_playtest(tree: YamlMapping, name: str, level: Level) -> Playtest:

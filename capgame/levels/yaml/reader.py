@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from typing import NoReturn
 
 from ruamel.yaml import YAML
-from ruamel.yaml.error import MarkedYAMLError
+from ruamel.yaml.error import MarkedYAMLError, StreamMark
 from ruamel.yaml.events import (
     AliasEvent,
     CollectionEndEvent,
@@ -30,8 +30,9 @@ from ruamel.yaml.events import (
     StreamEndEvent,
 )
 
-from capgame.errors import BadInput, Problem, close_matches, shorten
+from capgame.errors import BadInput, Notice, Problem, close_matches, shorten
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.yaml.lookalikes import LOOKALIKE_BESIDE_KEY, describe_lookalike, find_lookalikes
 from capgame.levels.yaml.quoting import quoting_advice
 from capgame.levels.yaml.tree import (
     FILE_BYTES_MAX,
@@ -49,10 +50,9 @@ from capgame.levels.yaml.tree import (
 from capgame.runtime.files import decode_text
 
 NO_BREAK_SPACE = "[\u00a0\u202f]"  # these look like spaces, but YAML treats them as text
-_KEY = "[a-z][a-z_-]*:"
-MISPLACED_NO_BREAK_SPACE = re.compile(
-    f"^[ -]*(?:({_KEY}){NO_BREAK_SPACE}|{NO_BREAK_SPACE}(?=(?:{NO_BREAK_SPACE}| )*{_KEY}))", re.MULTILINE
-)
+MISPLACED_NO_BREAK_SPACE = LOOKALIKE_BESIDE_KEY  # its released name
+PROSE_KEYS = ("title", "story", "teaches", "hints", "debrief", "say", "name", "claim", "foresight")
+_ACCIDENTAL_COMMENT = re.compile(r":? (#(?:[^\s#]| \d).*)")  # `Rack #2` and `ask in #ops`, but not `text # a remark`
 LINE_MAX = 2_000
 DEPTH_MAX = 16
 NODES_MAX = 20_000
@@ -92,7 +92,9 @@ class YamlTreeBuilder:
         self._node_count = 0
         self._character_count = 0
         self._anchors: dict[str, _Anchor | None] = {}  # None while the anchored value is being read
-        self._top_level_key = ""
+        self._top_level_key = self._latest_key = ""
+        self._previous_end = StreamMark(name, 0, 0, 0)  # of a scalar; an empty value has no position of its own
+        self._notices: list[Notice] = []
         self._keys_with_anchors: dict[str, None] = {}
         self._keys_with_aliases: dict[str, None] = {}
 
@@ -111,6 +113,7 @@ class YamlTreeBuilder:
         document.mark, document.key_marks = root.mark, root.key_marks
         document.keys_with_anchors = tuple(self._keys_with_anchors)
         document.keys_with_aliases = tuple(self._keys_with_aliases)
+        document.notices = tuple(self._notices)
         return document
 
     def _expect_end(self) -> None:
@@ -173,11 +176,20 @@ class YamlTreeBuilder:
     def _build_scalar(self, event: ScalarEvent) -> YamlScalar:
         self._character_count += len(event.value)
         begin, end = event.start_mark, event.end_mark
+        if not event.style and (self._top_level_key in PROSE_KEYS or self._latest_key in PROSE_KEYS):
+            self._notice_comment_after(end if event.value else self._previous_end)
+        self._previous_end = end
         quotes = 1 if event.style in ("'", '"') else 0
         as_written = begin.line == end.line and end.column - begin.column == len(event.value) + 2 * quotes
         return make_scalar(
             event.value, FilePosition(begin.line + 1, begin.column + 1 + quotes * as_written), as_written
         )
+
+    def _notice_comment_after(self, end: StreamMark) -> None:
+        if match := _ACCIDENTAL_COMMENT.match(self._lines[end.line], end.column):
+            complaint = tr("loader.cut-by-comment", lost=repr(shorten(match[1])))
+            where = format_position(self._name, FilePosition(end.line + 1, match.start(1) + 1))
+            self._notices.append(Notice(self._latest_key, "", complaint, where=where, missing=True))
 
     def _build_sequence(self, mark: FilePosition, depth: int) -> YamlSequence:
         sequence = YamlSequence()
@@ -192,6 +204,7 @@ class YamlTreeBuilder:
         merges = False
         while not isinstance(event := self._next_event(), CollectionEndEvent):
             key = self._build_key(event, mapping, depth)
+            self._latest_key = str(key)
             if depth == 1:
                 self._top_level_key = str(key)
             merges = merges or (key == MERGE_KEY and isinstance(event, ScalarEvent) and not event.style)
@@ -219,7 +232,7 @@ class YamlTreeBuilder:
         if not isinstance(key, YamlScalar):
             self._fail(key.mark, "key", "", tr("loader.key-word"), self._quoting_advice(key.mark))
         if match := re.search(NO_BREAK_SPACE, key):
-            self._fail(key.mark, *_describe_no_break_space(key[: match.start()]))
+            raise BadInput(describe_lookalike(match[0], key[: match.start()], format_position(self._name, key.mark)))
         if key in mapping:
             first = mapping.key_marks[key].line
             advice = tr("spelling.merge-both") if key == MERGE_KEY else tr("loader.keep-one-of-two")
@@ -320,18 +333,11 @@ def _decode(data: bytes, name: str) -> str:
     return text
 
 
-def reject_no_break_spaces(data: bytes, name: str) -> None:
-    """Raise BadInput for the first no-break space before a key or after its colon, which YAML reads as text."""
-    text = _decode(data, name)
-    if match := MISPLACED_NO_BREAK_SPACE.search(text):
-        where = format_position(name, _position_after(text[: match.end() - 1]))
-        raise BadInput(Problem(*_describe_no_break_space(match[1] or ""), where))
-
-
-def _describe_no_break_space(before: str) -> tuple[str, str, str, str]:
-    """Return the first four `Problem` fields for a no-break space that follows the text `before`."""
-    expected = tr("loader.plain-space") if before else tr("loader.indent")
-    return tr("loader.no-break-space"), before, expected, tr("loader.retype")
+def reject_no_break_spaces(data: bytes, name: str, error: BadInput | None = None) -> None:
+    """Raise BadInput for the no-break spaces and full-width characters that are the likely cause of `error`."""
+    places = (re.match(rf"{re.escape(name)}:(\d+)", problem.where) for problem in (error.problems if error else ()))
+    if problems := list(find_lookalikes(_decode(data, name), name, [int(place[1]) for place in places if place])):
+        raise BadInput(*problems) from None
 
 
 def _forbidden_character_problem(text: str, offset: int, name: str) -> Problem:

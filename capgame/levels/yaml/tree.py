@@ -9,6 +9,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from capgame.errors import Notice
+
 
 def double_quote(value: str) -> str:
     """Return the value as a double-quoted YAML string."""
@@ -66,6 +68,7 @@ class YamlDocument(YamlMapping):
 
     keys_with_anchors: tuple[str, ...]
     keys_with_aliases: tuple[str, ...]
+    notices: tuple[Notice, ...] = ()  # about text that YAML reads otherwise than it was probably meant
 
 
 YamlNode: TypeAlias = YamlScalar | YamlSequence | YamlMapping

@@ -1,0 +1,39 @@
+"""Finds characters that look like YAML's spaces and punctuation but are text to it.
+
+Input methods and word processors type them. They are fine in prose, so they are looked for only in an invalid file.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Collection, Iterator
+
+from capgame.errors import Problem
+from capgame.i18n import tr
+
+_SPACES = "\u00a0\u2000-\u200a\u202f\u3000"
+_KEY = "[a-z][a-z0-9_~-]*"
+LOOKALIKE_BESIDE_KEY = re.compile(
+    f"(?:^[ -]*|[{{,] *)({_KEY}:?)[：{_SPACES}](?:(?<=：)|(?<=:.)|(?=:))"  # at its colon
+    f"|^[ -]*[－{_SPACES}](?=[-{{ {_SPACES}]*{_KEY}[:：]| *- )"  # in the indentation
+)
+_ANYWHERE = re.compile(f"[\uff01-\uff5e、{_SPACES}]")
+
+
+def find_lookalikes(text: str, name: str, faulty_lines: Collection[int]) -> Iterator[Problem]:
+    """Yield the first one of each line: beside a key, or in a line with another problem before any Chinese prose."""
+    for number, line in enumerate(text.split("\n"), 1):
+        if match := LOOKALIKE_BESIDE_KEY.search(line.partition("#")[0]):
+            yield describe_lookalike(match[0][-1], match[1] or "", f"{name}:{number}:{match.end()}")
+        elif number in faulty_lines and (match := _ANYWHERE.search(line)) and line[: match.start()].isascii():
+            yield describe_lookalike(match[0], line[: match.start()].strip(), f"{name}:{number}:{match.end()}")
+
+
+def describe_lookalike(character: str, before: str, where: str) -> Problem:
+    if character in "\u00a0\u202f":
+        expected = tr("loader.plain-space") if before else tr("loader.indent")
+        return Problem(tr("loader.no-break-space"), before, expected, tr("loader.retype"), where)
+    plain = unicodedata.normalize("NFKC", character).replace("、", ",").replace(":", ": ")
+    complaint = tr("loader.lookalike", code=f"U+{ord(character):04X}", name=unicodedata.name(character).lower())
+    return Problem("character", "", complaint, tr("loader.type-instead", plain=repr(plain)), where, missing=True)
