@@ -77,6 +77,8 @@ FORMATS = {
 HAS_KEY_FIELD = re.compile(r":key\s")
 HAS_KV_OPERATION = re.compile(r":f\s+:(?:get|put|append)\b")
 HAS_CALL_FIELD = re.compile(r'"Call"\s*:')
+# Go's field tags may use any case. An event of JSON lines may have such fields too, but it also has a type.
+HAS_TAGGED_CALL_FIELD = re.compile(r'(?is)(?=.*"call"\s*:\s*\d)(?=.*"input"\s*:)(?!.*"type"\s*:\s*":?(invoke|ok)")')
 JSON_START = re.compile(r"\s*\[?\s*\{\s*\"[^\"\\]*\"\s*:|\s*\[\s*\"")
 
 
@@ -160,7 +162,8 @@ def detect_format(source: HistorySource) -> str:
     if begin not in ("{", "[", "(", "#", "") and jepsen_log.OPERATION_START.search(head):
         return "jepsen-log"
     if JSON_START.match(head):
-        return "porcupine-json" if HAS_CALL_FIELD.search(head) else "json-lines"
+        is_porcupine = HAS_CALL_FIELD.search(head) or HAS_TAGGED_CALL_FIELD.match(head)
+        return "porcupine-json" if is_porcupine else "json-lines"
     if begin in ("{", "[", "(", "#", ""):
         return "porcupine-kv" if HAS_KEY_FIELD.search(head) and HAS_KV_OPERATION.search(head) else "jepsen-edn"
     advice = tr("formats.format-advice", formats=", ".join(FORMATS))
