@@ -25,7 +25,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterator
+import sys
+from collections.abc import Callable, Generator, Iterator
 from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum, auto
@@ -53,7 +54,7 @@ LOAD_OPTION, LOAD_SETTING = "--capgame-load", "capgame_load"  # files of the use
 MANIFEST = "pack.toml"  # marks a folder of levels
 STALE = "capgame-stale"  # report property: a claim to rewrite
 NOTICE = "capgame-notice"  # report property: a line for the summary. A warning would fail under `-W error`
-REPORT_KINDS = ("passed", "failed", "skipped", "xfailed", "xpassed", "error", "")  # "" is a set-up or teardown
+REPORTER = "capgame-plays"  # the plugin name of the `PlayReporter`
 BEGINNING = 10_000  # bytes read to recognize a file
 BYTE_ORDER_MARK = re.compile(rb"\A(\xef\xbb\xbf|\xff\xfe|\xfe\xff)")
 # Patterns instead of a parser: a file of ours with broken YAML has to be reported, and other projects import nothing.
@@ -104,6 +105,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(PlayReporter(), REPORTER)
     _requested_seeds(config)  # reports a bad option before collection
     folder = config.getoption(REPLAYS_OPTION, None)
     if folder and (config.invocation_params.dir / folder).is_file():
@@ -126,9 +128,18 @@ def pytest_sessionstart(session: pytest.Session) -> None:
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    if "capgame_seed" in metafunc.fixturenames and (seeds := _requested_seeds(metafunc.config)):
+    if (
+        "capgame_seed" in metafunc.fixturenames
+        and not _has_own_seeds(metafunc)
+        and (seeds := _requested_seeds(metafunc.config))
+    ):
         ids = [seed or "default" for seed in seeds]
         metafunc.parametrize("capgame_seed", seeds, ids=ids, indirect=True, scope="session")
+
+
+def _has_own_seeds(metafunc: pytest.Metafunc) -> bool:
+    marks = metafunc.definition.iter_markers("parametrize")
+    return any(re.search(r"\bcapgame_seed\b", str(mark.args[:1] or mark.kwargs.get("argnames"))) for mark in marks)
 
 
 def _requested_seeds(config: pytest.Config) -> list[str]:
@@ -276,31 +287,59 @@ def _read_start(path: Path) -> str:
     return BYTE_ORDER_MARK.sub(b"", data).replace(b"\0", b"").decode("utf-8", "replace")
 
 
+@pytest.hookimpl(hookwrapper=True, trylast=True)
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+    """Show a BadInput with only the user's own lines, because its message says all."""
+    report = (yield).get_result()
+    errors, raised = sys.modules.get("capgame.errors"), call.excinfo
+    if (
+        report.failed
+        and errors
+        and raised
+        and raised.errisinstance(errors.BadInput)
+        and not item.config.getoption("fulltrace", False)
+    ):
+        libraries = ("capgame.", "_pytest.", "pluggy.")
+        own = raised.traceback.filter(lambda entry: not entry.frame.f_globals.get("__name__", "").startswith(libraries))
+        raised.traceback = own or raised.traceback[-1:]
+        report.longrepr = raised.getrepr(style="short", chain=False)
+
+
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
-    """Print the notices about plays, and rewrite the outdated numbers in claims."""
-    if notices := _properties(terminalreporter, NOTICE):
-        terminalreporter.section("capgame")
-        for notice in dict.fromkeys(notices):
-            terminalreporter.write_line(notice)
-    if config.getoption(UPDATE) and (stale := _properties(terminalreporter, STALE)):
-        _write_stale(terminalreporter, stale)
+    reporter: Any = config.pluginmanager.get_plugin(REPORTER)
+    for title, lines in reporter.sections.items():
+        if lines:
+            terminalreporter.section(title)
+            terminalreporter.write_line("\n".join(dict.fromkeys(lines)))
 
 
-def _properties(terminalreporter: Any, wanted: str) -> list[Any]:
-    """Return the values that plays attached to their reports. Reports of other plugins may have any shape."""
-    reports = [report for kind in REPORT_KINDS for report in terminalreporter.stats.get(kind, ())]
-    pairs = [pair for report in reports for pair in getattr(report, "user_properties", ())]
-    return [pair[1] for pair in pairs if isinstance(pair, tuple | list) and list(pair[:1]) == [wanted]]
+class PlayReporter:
+    """Collects what plays attach to their reports, and rewrites outdated claims at the session's end."""
 
+    def __init__(self) -> None:
+        self._properties: list[Any] = []
+        self.sections: dict[str, list[str]] = {}  # of the summary
 
-def _write_stale(terminalreporter: Any, stale: list[Any]) -> None:
-    from capgame.levels.editing.claim_updates import ClaimUpdate, update_claims_in_file
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        self._properties += getattr(report, "user_properties", ())
 
-    terminalreporter.section("figures of capgame plays")
-    for path in dict.fromkeys(path for path, *_ in stale):
-        figures = [ClaimUpdate(*rest) for other, *rest in dict.fromkeys(map(tuple, stale)) if other == path]
-        for line in update_claims_in_file(Path(path), figures):
-            terminalreporter.write_line(line)
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        if hasattr(session.config, "workerinput"):  # xdist's controller gets the same reports
+            return
+        self.sections = {"capgame": self._values(NOTICE), "figures of capgame plays": [*self._update_claims()]}
+
+    def _values(self, name: str) -> list[Any]:
+        """Return the values of a property. Those of other plugins may have any shape."""
+        return [pair[1] for pair in self._properties if isinstance(pair, tuple | list) and list(pair[:1]) == [name]]
+
+    def _update_claims(self) -> Iterator[str]:
+        stale = dict.fromkeys(map(tuple, self._values(STALE)))
+        for path in dict.fromkeys(path for path, *_ in stale):
+            from capgame.levels.editing.claim_updates import ClaimUpdate, update_claims_in_file
+
+            yield from update_claims_in_file(
+                Path(path), [ClaimUpdate(*rest) for other, *rest in stale if other == path]
+            )
 
 
 class PlayFile(pytest.File):
@@ -452,9 +491,18 @@ class PlayItem(pytest.Item):
                 f"{self.play.where}: {self.level.id}, {self.play.name}: {ended}",
                 *(f"  {failed}, {_describe_instant(failed, outcome)}" for failed in outcome.failed),
                 f"again: {self._rerun_command(outcome)}",
-                *filter(None, [self._file.pin_advice()]),
+                *filter(None, [self._file.pin_advice(), self._save_replay(outcome)]),
             ]
         )
+
+    def _save_replay(self, outcome: PlayOutcome) -> str:
+        from capgame.api.pytest_support import save_failed_game
+        from capgame.api.result import Result
+
+        if not (folder := self.config.getoption(REPLAYS_OPTION)):
+            return ""
+        result = Result.of(outcome.run.result, outcome.run.session)
+        return save_failed_game(result, self.nodeid, lambda: self.config.invocation_params.dir / folder)
 
     def _rerun_command(self, outcome: PlayOutcome) -> str:
         """Return the command that repeats the play. A playtest's play has no name there, so it is spelled out."""

@@ -30,6 +30,7 @@ class RunFixture(Protocol):
         policy: PolicySource | None = None,
         until: TimeSpan | None = None,
         backend: str | None = None,
+        play: str | None = None,
     ) -> Result: ...
 
 
@@ -45,4 +46,5 @@ class StartFixture(Protocol):
         seed: str | None = "",
         moves: Sequence[str] | None = (),
         faults: Sequence[FaultSource] | None = (),
+        play: str | None = None,
     ) -> Game: ...

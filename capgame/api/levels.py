@@ -10,12 +10,13 @@ from pathlib import Path
 from typing import Any, TypeAlias
 
 from capgame.api.argument_types import require_type
-from capgame.errors import BadInput, Problem
+from capgame.errors import BadInput, Problem, suggest_name
 from capgame.i18n import tr
-from capgame.levels.catalogue import find_level
+from capgame.levels.catalogue import find_level, pinned_name
 from capgame.levels.discovery import is_shipped
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
+from capgame.levels.sections.plays import Play
 
 LevelSource: TypeAlias = str | PathLike[str] | Mapping[str, Any] | Level
 
@@ -32,6 +33,17 @@ def load_level(level: LevelSource) -> Level:
     if "\n" in level or level.startswith("{"):
         return load_text(level)
     return find_level(level)
+
+
+def find_play(level: Level, name: str, conflicting: Mapping[str, object], argument: str = "--play") -> Play:
+    """Return the named play. `conflicting` has the values of the options that it excludes. Raises BadInput."""
+    for option, value in conflicting.items():
+        if value:
+            raise BadInput(Problem(option, "", tr("cli.with", other=argument), tr("cli.play-advice")))
+    plays = {play.name: play for play in level.plays}
+    if name not in plays:
+        raise BadInput(Problem(argument, name, tr("cli.a-play", id=pinned_name(level)), suggest_name(name, plays)))
+    return plays[name]
 
 
 def with_user_strategies(level: Level, user_strategies: Sequence[str]) -> Level:

@@ -60,19 +60,21 @@ class GameRecorder:
             # Hypothesis runs the smallest failing example last.
             is_property_test = getattr(getattr(item, "obj", None), "is_hypothesis_test", False)
             games = [self._games[-1]] if is_property_test else list(self._games)
-            _add_section(report, "\n".join(self._describe(game, item.nodeid) for game in games))
+            _add_section(report, "\n".join(save_failed_game(game, item.nodeid, self._replay_folder) for game in games))
         if report.failed or report.when == "teardown":
             self._games.clear()
 
-    def _describe(self, played: Game | Result, test_id: str) -> str:
-        try:
-            result = played.result() if isinstance(played, Game) else played
-            path = result.save_replay(_reserve_path(self._replay_folder(), test_id))
-        except (CapgameError, OSError) as error:  # such as a strategy that raises again
-            why = describe_os_error(error) if isinstance(error, OSError) else str(error)
-            return tr("api.no-replay", seed=played.seed, why=why)
-        command = shell.join(["capgame", "replay", "--look", *load_arguments_for(result._level), str(path)])
-        return tr("api.failed-game", level=result.level.id, offer=result.offer, seed=result.seed) + f"\n  {command}"
+
+def save_failed_game(played: Game | Result, test_id: str, folder: Callable[[], Path]) -> str:
+    """Save the replay, and return the lines for the test's report."""
+    try:
+        result = played.result() if isinstance(played, Game) else played
+        path = result.save_replay(_reserve_path(folder(), test_id))
+    except (CapgameError, OSError) as error:  # such as a strategy that raises again
+        why = describe_os_error(error) if isinstance(error, OSError) else str(error)
+        return tr("api.no-replay", seed=played.seed, why=why)
+    command = shell.join(["capgame", "replay", "--look", *load_arguments_for(result._level), str(path)])
+    return tr("api.failed-game", level=result.level.id, offer=result.offer, seed=result.seed) + f"\n  {command}"
 
 
 def _reserve_path(folder: Path, test_id: str) -> Path:

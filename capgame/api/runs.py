@@ -12,8 +12,8 @@ from capgame.api.argument_types import require_type
 from capgame.api.durations import TimeSpan, to_microseconds
 from capgame.api.faults import FaultSource, add_faults
 from capgame.api.game import Game
-from capgame.api.headless import play
-from capgame.api.levels import LevelSource, load_level, with_user_strategies
+from capgame.api.headless import play as play_level
+from capgame.api.levels import LevelSource, find_play, load_level, with_user_strategies
 from capgame.api.policy import PolicySource
 from capgame.api.result import Result
 from capgame.api.simulation import Simulation
@@ -22,6 +22,7 @@ from capgame.game.config import capped_knobs
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.levels.edition_fallback import RunArguments, resolve_edition
 from capgame.levels.level import Level
+from capgame.levels.nights import resolve_play
 from capgame.real import SIMULATOR, choose_offer
 from capgame.runtime.gc import gc_paused
 from capgame.runtime.named_files import read_text
@@ -52,12 +53,14 @@ def run(
     policy: PolicySource | None = None,
     until: TimeSpan | None = None,
     backend: str | None = SIMULATOR,
+    play: str | None = None,
 ) -> Result:
     """Play a level and return its result, as `capgame run` does. Raises BadInput or SimulationError.
 
     `level` is an id, a path, YAML text or a dict. `strategy` is one of the level's offers, your own class, or the name
     of one that is registered. `moves` and `faults` start with their time: `16s route eu n1`, `2s cut: n1 | n2 n3, for:
     6s`. A run that stops at `until` has the outcome `pending`. None means the default, for every optional argument.
+    `play` names one of the level's plays, in place of `strategy`, `knobs` and `moves`.
 
     With `backend` "etcd" or "redis", the level is played in real time on real servers, without `policy` or `until`.
     That raises Undecided if a server fails, or if the machine is too busy for a fair score.
@@ -66,9 +69,9 @@ def run(
         from capgame.api.real_runs import play_real, real_result, reject_simulator_options
 
         reject_simulator_options(backend, {"policy": policy, "until": until})
-        return real_result(play_real(*_prepare(level, strategy, knobs, seed, moves, faults, backend), backend))
+        return real_result(play_real(*_prepare(level, strategy, knobs, seed, moves, faults, play, backend), backend))
     until_us = None if until is None else to_microseconds(until, "until")
-    return _simulate(*_prepare(level, strategy, knobs, seed, moves, faults), policy, until_us)
+    return _simulate(*_prepare(level, strategy, knobs, seed, moves, faults, play), policy, until_us)
 
 
 def start(
@@ -79,9 +82,10 @@ def start(
     seed: str | None = "",
     moves: Sequence[str] | None = (),
     faults: Sequence[FaultSource] | None = (),
+    play: str | None = None,
 ) -> Game:
     """Return a game at time 0, to be stepped. The arguments are those of `run`. Raises BadInput."""
-    return Game(Simulation(*_prepare(level, strategy, knobs, seed, moves, faults)))
+    return Game(Simulation(*_prepare(level, strategy, knobs, seed, moves, faults, play)))
 
 
 def verify(replay: str | PathLike[str]) -> Result:
@@ -106,7 +110,7 @@ def verify(replay: str | PathLike[str]) -> Result:
 
 @gc_paused()  # until the session is garbage, so that one collection visits it instead of three
 def _simulate(level: Level, choices: RunChoices, policy: PolicySource | None, until_us: int | None) -> Result:
-    played = play(level, choices, policy=policy, until_us=until_us)
+    played = play_level(level, choices, policy=policy, until_us=until_us)
     return Result.of(played.result, played.session)
 
 
@@ -117,11 +121,13 @@ def _prepare(
     seed: str | None,
     moves: Sequence[str] | None,
     faults: Sequence[FaultSource] | None,
+    play: str | None,
     backend: str = SIMULATOR,
 ) -> tuple[Level, RunChoices]:
     """Validate the arguments, and return the edition that accepts them with the added faults and strategy."""
     strategy, seed = ("" if strategy is None else strategy), ("" if seed is None else seed)
     require_type(seed, str | int, "seed", '"KIWI"')
+    require_type(play, str | None, "play", '"reference"')
     require_type(knobs, Mapping | None, "knobs", '{"r": 2}')
     moves, faults = _as_tuple(moves, "moves"), _as_tuple(faults, "faults")
     for move in moves:
@@ -135,11 +141,15 @@ def _prepare(
 
     def accept(edition: Level) -> tuple[Level, RunChoices]:
         level = add_faults(with_user_strategies(edition, user_strategies), faults)
-        chosen = replace(choices, offer=offer or choose_offer(level, backend, choices.seed))
+        if play is None:
+            chosen = replace(choices, offer=offer or choose_offer(level, backend, choices.seed))
+        else:
+            found = find_play(edition, play, {"strategy": offer, "knobs": knobs, "moves": moves}, "play")
+            chosen = RunChoices.of_play(resolve_play(edition, found, choices.seed))
         build_move_script(chosen.config(level), chosen.moves)
         return level, chosen
 
-    script = RunArguments(offer="" if user_strategies else offer, seed=choices.seed, moves=choices.moves)
+    script = RunArguments(play=play, offer="" if user_strategies else offer, seed=choices.seed, moves=choices.moves)
     resolved = resolve_edition(source if isinstance(source, str) else "", current, [script], accept)
     level, chosen = resolved.value
     for problem in filter(None, (resolved.notice, *(() if current.shipped else current.warnings))):

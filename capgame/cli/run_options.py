@@ -8,23 +8,23 @@ from __future__ import annotations
 
 import argparse
 import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from capgame.api.faults import add_faults
-from capgame.api.levels import with_user_strategies
+from capgame.api.levels import find_play, with_user_strategies
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, level_folders
 from capgame.cli.output import print_error
-from capgame.errors import BadInput, Problem, suggest_name
+from capgame.errors import BadInput, Problem
 from capgame.game.config import capped_knobs
 from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.rerun import arguments_with_faults
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.catalogue import STDIN, find_level, pinned_name
+from capgame.levels.catalogue import STDIN, find_level
 from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve_edition
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, resolve_play
@@ -148,17 +148,6 @@ def parse_knobs(pairs: Sequence[str]) -> dict[str, str]:
             raise BadInput(Problem("--knob", pair, tr("cli.given-once"), tr("cli.knob-twice", name=name)))
         knobs[name] = value
     return knobs
-
-
-def find_play(level: Level, name: str, conflicting: Mapping[str, object]) -> Play:
-    """Return the play for `--play`. `conflicting` has the values of the options that it excludes. Raises BadInput."""
-    for option, value in conflicting.items():
-        if value:
-            raise BadInput(Problem(option, "", tr("cli.with", other="--play"), tr("cli.play-advice")))
-    plays = {play.name: play for play in level.plays}
-    if name not in plays:
-        raise BadInput(Problem("--play", name, tr("cli.a-play", id=pinned_name(level)), suggest_name(name, plays)))
-    return plays[name]
 
 
 def _play_to_run(options: argparse.Namespace, level: Level) -> Play:

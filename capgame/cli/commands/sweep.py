@@ -10,7 +10,7 @@ from itertools import islice
 
 from capgame.api.faults import add_faults
 from capgame.api.headless import play
-from capgame.api.levels import with_user_strategies
+from capgame.api.levels import find_play, with_user_strategies
 from capgame.api.policy import PolicyFile, load_policy
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand, level_folders
@@ -21,7 +21,6 @@ from capgame.cli.run_options import (
     FAULT,
     POLICY,
     allow_partial_results,
-    find_play,
     make_pool,
     parse_knobs,
     warn_about_capped_knobs,
