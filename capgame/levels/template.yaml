@@ -19,6 +19,14 @@ cluster:
 strategies:
   raft: {leader: n1}
   pb-async: {is: primary-backup, primary: n1, replication: async, reads: nearest}
+  quorum: {w: 2, r: 3}
+
+# <settings>
+plan: {knobs: [r]}
+show:
+  values: [price]
+  settings:
+    r: {say: "<setting>", values: [1, 2, 3]}
 
 workload: {kind: register, keys: 6, reads: 70%}
 deadline: 300ms  # <deadline>
@@ -46,9 +54,16 @@ plays:
   - {name: idle, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: tempting, strategy: pb-async, expect: [outcome is lost, counts.stale-read >= 5]}
   - {name: reference, strategy: raft, moves: [page 1 + 3s route south n1], expect: [stars is 3]}
-lesson: {without: [route]}  # <lesson>
+  - {name: best pb-async, strategy: pb-async, moves: [page 1 + 0s route south n1], expect: [outcome is won]}
+  - {name: best quorum, strategy: quorum, knobs: {r: 2}, moves: [page 1 + 3s route south n1], expect: [stars is 3]}
+lesson: {without: [route], choice: on}  # <lesson>
 
 hints:
   - <hint>
 debrief:
   aha: <aha>
+  frontier: on
+  nouns:  # <nouns>
+    places: {north: <north>, south: <south>}
+    people: {write: <writer>, read: <reader>}
+    things: {write: <thing>}

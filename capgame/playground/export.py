@@ -4,19 +4,26 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from itertools import chain, count
 from typing import Any
 
+from capgame.errors import BadInput
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
+from capgame.levels.loader import load_text
 from capgame.levels.paging import PAGE_DELAY_US, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.schema.value_types import SLUG_MAX
+from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.reader import read_yaml
 from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.trials import trial_of_play
 from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_timed_move
+from capgame.playground.settings import StrategySetting, make_setting, with_setting
 from capgame.playground.state import PlaygroundState
+from capgame.strategies import STRATEGIES
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US, TENTH_US
 
@@ -56,6 +63,23 @@ def export_level_text(state: PlaygroundState, name: str, title: str, story: str,
     elif not level.moves.allow:  # players need at least one move
         keys["moves"] = InlineMapping(DEFAULT_MOVE_RULES)
     return replace_keys(state.text, keys)
+
+
+def add_offers(text: str, settings: Sequence[StrategySetting]) -> str:
+    """Return the level's text with these settings as further offers, except those that don't fit its cluster."""
+    level = load_text(text)
+    offered = [make_setting(level, offer.strategy, dict(offer.presets)) for offer in level.offers]
+    written = read_level_tree(text.encode(), "level")["strategies"]
+    offers: dict[str, Any] = dict(written) if isinstance(written, Mapping) else {str(name): {} for name in written}
+    for setting in dict.fromkeys(settings):
+        if setting in offered or setting.strategy not in STRATEGIES:
+            continue
+        names = chain([setting.strategy], (f"{setting.strategy}-{number}" for number in count(2)))
+        with suppress(BadInput):  # the comparison shows why
+            presets = dict(load_text(with_setting(text, setting)).offers[0].presets)
+            name = next(name for name in names if name not in offers)
+            offers[name] = InlineMapping(presets if name == setting.strategy else {"is": setting.strategy, **presets})
+    return replace_keys(text, {"strategies": offers})
 
 
 def format_play_move(level: Level, at: int, move: Move) -> str:

@@ -18,6 +18,6 @@ def test_new_level_passes_the_lint(tmp_path: Path, capsys: pytest.CaptureFixture
     assert run(["lint", path, "--jobs", "2", "--no-cache"]) == 0
     output = capsys.readouterr()
     assert output.out.startswith(
-        f"my-level ({path}): {tr('pages.lint-runs', verdict=tr('pages.lint-clean'), count=13)}\n"
+        f"my-level ({path}): {tr('pages.lint-runs', verdict=tr('pages.lint-clean'), count=20)}\n"
     )
     assert output.err == ""

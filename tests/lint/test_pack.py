@@ -72,7 +72,7 @@ def test_clashing_or_repetitive_levels_get_warnings() -> None:
 def test_linting_a_folder_adds_pack_warnings(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """They don't fail the lint, and a single level gets none."""
     for name in ("one", "two"):
-        (tmp_path / f"{name}.yaml").write_text(new_level_text(name), encoding="utf-8")
+        (tmp_path / f"{name}.yaml").write_text(new_level_text(name).replace(", choice: on", ""), encoding="utf-8")
     assert run(["lint", "--fast", str(tmp_path)]) == 0
     output = QuotableText(capsys.readouterr().out)
     assert (

@@ -64,7 +64,7 @@ def test_playtests_are_collected_from_any_folder(project: pytest.Pytester) -> No
 def test_level_in_the_root_folder_is_collected(project: pytest.Pytester) -> None:
     """`capgame new mine.yaml`, then `pytest`."""
     found = project.runpytest_inprocess(*PLUGIN, "--collect-only", "-q")
-    found.stdout.fnmatch_lines(["mine.yaml::reference", "5 tests collected*"])
+    found.stdout.fnmatch_lines(["mine.yaml::reference", "7 tests collected*"])
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_top_level_levels_folder_is_collected_by_default(project: pytest.Pyteste
     levels = project.mkdir("levels")
     (levels / "mine.yaml").write_text(short_level(), encoding="utf-8")
     found = project.runpytest_inprocess(*PLUGIN, "--collect-only", "-q", "levels")
-    found.stdout.fnmatch_lines(["levels/mine.yaml::reference", "3 tests collected*"])
+    found.stdout.fnmatch_lines(["levels/mine.yaml::reference", "5 tests collected*"])
 
 
 def got(expected: str, found: str) -> str:

@@ -26,9 +26,11 @@ from capgame.playground.cluster_form import (
     preserves_updates,
     supported_workloads,
 )
+from capgame.playground.comparison import list_candidates
 from capgame.playground.drafts import DraftStore
-from capgame.playground.export import export_level_text, format_play_move, level_id_from_title
+from capgame.playground.export import add_offers, export_level_text, format_play_move, level_id_from_title
 from capgame.playground.fault_list import add_fault, raw_faults, remove_fault, replace_fault
+from capgame.playground.settings import StrategySetting, make_setting
 from capgame.playground.state import PlaygroundState, only_adds_future_events, resume_time_after_edit
 from capgame.sim.stepped import run_stepped
 from capgame.strategies import STRATEGIES
@@ -332,3 +334,12 @@ def test_the_form_leaves_out_a_knob_that_needs_a_capacity():
     names = [row.name for row in new_cluster_form().rows({"strategy": "causal"})]
     assert "get-transactions" in names
     assert "transaction-cost" not in names
+
+
+@pytest.mark.slow
+def test_a_saved_level_can_offer_the_compared_strategies() -> None:
+    text = add_fault(level_text_from_form({}), CUT)
+    compared = [candidate.setting for candidate in list_candidates(PlaygroundState(text))]
+    compared.append(StrategySetting("quorum", (("r", "1"),)))
+    level = load_text(add_offers(text, compared))
+    assert [make_setting(level, offer.strategy, dict(offer.presets)) for offer in level.offers] == compared

@@ -21,8 +21,9 @@ from capgame.levels.loader import load_text
 from capgame.levels.schema.value_types import read_slug
 from capgame.playground.calibration import calibrate_slos
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
+from capgame.playground.comparison import list_candidates
 from capgame.playground.drafts import DraftStore
-from capgame.playground.export import export_level_text, level_id_from_title
+from capgame.playground.export import add_offers, export_level_text, level_id_from_title
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.runtime import files
@@ -79,7 +80,12 @@ class LevelSaver:
         """Write the level and return its new text, or the old text if that fails."""
         path, self._last_answers, self.file = Path(answers["file"]), answers, None
         try:
-            text = export_level_text(state, path.stem, answers["title"], answers["story"], answers["teaches"])
+            text = own_text = export_level_text(
+                state, path.stem, answers["title"], answers["story"], answers["teaches"]
+            )
+            compared = [candidate.setting for candidate in list_candidates(state) if candidate.setting]
+            if others := {"pinned": list(state.pins), "compared": compared}.get(answers.get("offers", "")):
+                text = add_offers(text, others)
             load_text(text, str(path))  # a title may be too long
             files.write_atomically(path, text)
         except BadInput as error:
@@ -94,7 +100,7 @@ class LevelSaver:
         task = asyncio.create_task(self._add_promises(self.file, text))
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
-        return text
+        return own_text  # the playground keeps its own offers
 
     async def _add_promises(self, file: Path, text: str) -> None:
         """Compute the level's promises in a worker and write them to the file."""
@@ -114,6 +120,7 @@ class LevelSaver:
 
 
 TITLE_ROW = "title"
+OFFER_CHOICES = ("current", "pinned", "compared")
 
 
 class SaveForm:
@@ -147,6 +154,7 @@ class SaveForm:
             FormRow("file", tr("sandbox.file-help", here=self._folder_hint), file),
             FormRow("story", tr("sandbox.story-help"), "", placeholder=tr("forms.optional")),
             FormRow("teaches", tr("sandbox.teaches-help"), "", placeholder=tr("forms.optional")),
+            FormRow("offers", tr("sandbox.offers-help"), OFFER_CHOICES[0], OFFER_CHOICES, choices_only=True),
         )
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
