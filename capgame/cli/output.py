@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Iterable, Sequence
+from itertools import chain, repeat
 
 from capgame import errors
 from capgame.i18n import tr
@@ -37,11 +38,13 @@ def column_headings(*columns: str) -> list[str]:
     return [tr(f"cli.head-{column}") for column in columns]
 
 
-def print_table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
-    """Print a table, wrapping its last column to fit `TABLE_WIDTH` where possible."""
+def print_table(head: Sequence[str], rows: Iterable[Sequence[str]], details: Sequence[str] = ()) -> None:
+    """Print a table, wrapping its last column to fit `TABLE_WIDTH` where possible. `details` go below the rows."""
     table = [[to_printable(cell) for cell in row] for row in (head, *rows)]
     widths = [max(text_width(row[index]) for row in table) for index in range(len(head) - 1)]
     width = max(TABLE_WIDTH, sum(widths) + 2 * len(widths) + 20)
-    for row in table:
+    for row, detail in zip(table, chain([""], details, repeat("")), strict=False):
         leading = "".join(f"{pad(cell, column_width)}  " for cell, column_width in zip(row[:-1], widths, strict=True))
         print("\n".join(hanging_indent(leading, row[-1], width)))
+        if detail:
+            print("\n".join(hanging_indent(" " * (widths[0] + 4), to_printable(detail), width)))

@@ -60,11 +60,15 @@ def names_a_file(word: str) -> bool:
 
 
 def drop_repeats(recordings: Sequence[Recording], on_skip: SkipHandler) -> list[Recording]:
-    """Keep one copy of a run per sender. Without a sender, files that differ only in their suffix are one person's."""
+    """Keep one copy of a run per person. Files that differ only in their suffix are one person's.
+
+    A guessed sender identifies nobody outside its file, because two students may both write `My run:`.
+    """
     kept: dict[object, Recording] = {}
     for recording in recordings:
-        owner = recording.sender or re.sub(r"\.\w+\Z", "", os.path.realpath(recording.name))
-        first = kept.setdefault((owner, run_identity(recording)), recording)
+        file = re.sub(r":\d+\Z", "", recording.name) if recording.sender else recording.name
+        source = recording.address or re.sub(r"\.\w+\Z", "", os.path.realpath(file))
+        first = kept.setdefault((source, recording.sender, run_identity(recording)), recording)
         if first is not recording:
             on_skip(tr("records.repeated", name=recording.name, other=first.name))
     return list(kept.values())

@@ -15,18 +15,17 @@ from capgame.values.units import format_clock
 
 
 def describe_decisions(level: Level, result: RunResult) -> list[str]:
-    """Return the offer, each setting of the plan, and each move that took effect.
+    """Return the offer, each setting of the plan, and each move that took effect."""
+    moves = (describe_timed_move(move.text, move.at_us) for move in result.moves_done)
+    return [result.offer, *describe_plan(level, result), *moves]
 
-    A value that the choice page doesn't offer is marked.
-    """
+
+def describe_plan(level: Level, result: RunResult) -> list[str]:
+    """Return each setting of the plan. A value that the choice page doesn't offer is marked."""
     knobs = plan_knob_values(result, level)
     unoffered = unoffered_knobs(level, result.offer, knobs)
     settings = {name: describe_knob(level, name, value) for name, value in knobs.items() if value}
-    return [
-        result.offer,
-        *(tr("whatif.not-offered", setting=text) if name in unoffered else text for name, text in settings.items()),
-        *(describe_timed_move(move.text, move.at_us) for move in result.moves_done),
-    ]
+    return [tr("whatif.not-offered", setting=text) if name in unoffered else text for name, text in settings.items()]
 
 
 def unoffered_knobs(level: Level, offer: str, knobs: Mapping[str, str]) -> list[str]:

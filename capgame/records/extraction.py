@@ -14,7 +14,7 @@ from capgame.compat.members import aliased
 from capgame.errors import BadInput, CapgameError, Problem
 from capgame.i18n import tr
 from capgame.records.links import strip_trailing_url
-from capgame.records.replay_file import Replay, find_replays, is_replay, parse_replay
+from capgame.records.replay_file import REPLAY_SUFFIX, Replay, find_replays, is_replay, parse_replay
 from capgame.records.senders import NAME_LENGTH_MAX, guess_sender, last_author
 from capgame.records.share_code import code_format, decode_frame, decode_run, find_codes
 from capgame.records.share_text import add_header_claims
@@ -38,6 +38,7 @@ class Recording:
     sender: str = ""  # the sender's name, guessed from the text before it
     code: str = ""  # the code and the text after it, from which a week's code is read
     before: str = ""  # the text between the previous code and this one
+    address: str = ""  # the sender's, if it came by mail
 
     @property
     def who(self) -> str:
@@ -68,7 +69,8 @@ def find_recordings(text: str, name: str) -> list[Recording]:
     for number, mail in enumerate(mails, 1):
         label = name if len(mails) == 1 else f"{name}:{number}"
         sender = mail.sender[:NAME_LENGTH_MAX]
-        recordings += (replace(found, name=label, sender=sender) for found in _find_in_mail(mail.texts, label, sender))
+        found = _find_in_mail(mail.texts, label, sender)
+        recordings += (replace(recording, sender=sender, address=mail.address) for recording in found)
     return recordings
 
 
@@ -119,7 +121,9 @@ def _find_in_text(text: str, name: str, *, numbered: bool = True) -> list[Record
     if not replays and is_replay(text):  # a damaged one
         return [_try_read_recording(name, lambda: parse_replay(text, name))]
     spans = sorted([*replays, *((start, start, code) for start, code in codes)])
-    is_report = len(spans) == 1 and any(marker in text for marker in _REPORT_MARKERS)
+    is_named_by_file = len(spans) == 1 and (
+        name.endswith(REPLAY_SUFFIX) or any(mark in text for mark in _REPORT_MARKERS)
+    )
     recordings = []
     previous_start, previous_end, line, author = 0, 0, 1, ""
     for start, end, content in spans:
@@ -133,7 +137,7 @@ def _find_in_text(text: str, name: str, *, numbered: bool = True) -> list[Record
             if code
             else partial(parse_replay, "\n" * (line - 1) + content, name)
         )
-        sender = "" if is_report else guess_sender(re.sub(r"```\w*\s*\Z", "", before), author)
+        sender = "" if is_named_by_file else guess_sender(re.sub(r"```\w*\s*\Z", "", before), author)
         recordings.append(replace(_try_read_recording(label, read), sender=sender, code=code, before=before))
         previous_start, previous_end = start, end
     return recordings

@@ -22,6 +22,7 @@ _TAG = re.compile(r'<(?:a\s[^<>]*?href="([^"<>]*)")?[^<>]*>')
 @dataclass(frozen=True, slots=True)
 class Mail:
     sender: str
+    address: str
     texts: tuple[str, ...]  # each form of the body, the attachments that are text, and the subject
 
 
@@ -52,7 +53,7 @@ def _read_message(message: Message) -> Iterator[Mail]:
         else:
             texts.append(_read_part(part))
     name, address = parseaddr(str(message.get("from", "")))
-    yield Mail(_decode_header(name) or address, (*texts, _decode_header(message.get("subject", ""))))
+    yield Mail(_decode_header(name) or address, address.lower(), (*texts, _decode_header(message.get("subject", ""))))
 
 
 def _decode_header(value: object) -> str:

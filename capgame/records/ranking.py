@@ -17,6 +17,8 @@ from pathlib import PurePath
 
 from capgame.attack import defence as attack_defence
 from capgame.errors import CapgameError, Undecided
+from capgame.game.decisions import describe_decisions, unoffered_knobs
+from capgame.game.headless import plan_knob_values
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
@@ -59,6 +61,9 @@ class JudgedRecording:
     why: str = ""
     exit_code: int = 0
     attacked: AttackSummary | None = None  # set only for a run of an attack level on its own seed
+    decisions: str = ""  # the settings and moves, in the level's words
+    knobs: tuple[tuple[str, str], ...] = ()  # of the plan
+    unoffered: tuple[str, ...] = ()  # the knobs whose values the choice page doesn't offer
 
     @property
     def attack(self) -> AttackSummary | None:
@@ -91,8 +96,16 @@ def judge_recording(recording: Recording) -> JudgedRecording:
         return JudgedRecording(
             recording, None, why=str(_too_long_error(recording.replay)), exit_code=Undecided.exit_code
         )
+    level, result = verified.level, verified.result
+    knobs = plan_knob_values(result, level)
     return JudgedRecording(
-        recording, verified.result, _level_label(verified.level), attacked=_summarize_attack(verified)
+        recording,
+        result,
+        _level_label(level),
+        attacked=_summarize_attack(verified),
+        decisions=" · ".join(describe_decisions(level, result)[1:]),
+        knobs=tuple(knobs.items()),
+        unoffered=tuple(unoffered_knobs(level, result.offer, knobs)),
     )
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import PurePath
 
 from capgame.game.config import RunConfig
-from capgame.game.headless import plan_knob_values
+from capgame.game.decisions import describe_plan
 from capgame.game.rerun import load_arguments_for
 from capgame.game.results.schema import RunResult
 from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_term
@@ -125,8 +125,8 @@ def _offer(part: RunConfig) -> str:
 
 
 def _actions(captured: CapturedRun) -> Iterator[str]:
-    if knobs := plan_knob_values(captured.result, captured.level):
-        yield tr("overview.knobs", knobs=join_names([f"{name} = {value}" for name, value in knobs.items()], ""))
+    if plan := describe_plan(captured.level, captured.result):
+        yield tr("overview.knobs", knobs=join_names(plan, ""))
     moves = [move for move in captured.result.moves if move.done or move.refused]
     for move in moves[:MAX_MOVES]:
         effect = move.move.row.help if move.done else tr("overview.refused", why=move.why)

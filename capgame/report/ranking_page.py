@@ -20,7 +20,7 @@ MAX_POINTS = 1000
 CHART_WIDTH = 560
 CHART_HEIGHT = 280
 MAX_BLOCK_HEIGHT = 16  # maximum height of one run in the histogram
-TABLE_COLUMNS = ("", "who", "score", "", "uptime", "truth", "level", "night", "strategy", "moves", "")
+TABLE_COLUMNS = ("", "who", "score", "", "uptime", "truth", "level", "night", "strategy", "moves", "decisions", "")
 
 
 def ranking_page(entries: Sequence[RankingEntry]) -> str:
@@ -114,6 +114,7 @@ def _ranking_table(verified: Sequence[tuple[RankingEntry, RunResult]]) -> Iterat
             night_label(entry, result),
             result.offer,
             moves,
+            shorten(entry.judged.decisions, 200),
         )
         row = "".join(f"<td>{escape_html(str(cell))}</td>" for cell in cells)
         yield f'<tr>{row}<td class="late">{escape_html(entry.note)}</td></tr>'

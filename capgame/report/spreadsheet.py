@@ -36,7 +36,7 @@ def _format_cell(value: str | float) -> str:
 
 RANKING_COLUMNS = (
     "rank", "who", "score", "stars", "outcome", "uptime", "truth", "level", "night", "strategy", "moves", "note",
-    "source", "night of", "price",
+    "source", "night of", "price", "knobs", "not offered", "decisions",
 )  # fmt: skip
 
 
@@ -45,7 +45,7 @@ def ranking_row(entry: RankingEntry) -> tuple[str | int, ...]:
     recording = entry.judged.recording
     result = entry.judged.result
     if result is None:
-        return ("", recording.who, *[""] * 9, join_lines(entry.note), recording.name, "", "")
+        return ("", recording.who, *[""] * 9, join_lines(entry.note), recording.name, *[""] * 5)
     attack = entry.judged.attack
     outcome: str
     if attack is None:
@@ -65,6 +65,9 @@ def ranking_row(entry: RankingEntry) -> tuple[str | int, ...]:
         recording.name,
         entry.night_of,
         attack.price if attack else "",
+        " ".join(f"{name}={value}" for name, value in entry.judged.knobs),
+        " ".join(entry.judged.unoffered),
+        entry.judged.decisions,
     )
 
 

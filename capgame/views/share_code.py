@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from enum import Enum
 
 from capgame.errors import BadInput, CapgameError, Undecided
+from capgame.game.decisions import describe_plan
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
@@ -74,7 +75,7 @@ def own_code_view(
         sentences = (str(error),)
     if _is_attack(level, result):
         return CodeView(tr("chair.share-title"), CodeState.SHARED, sentences, _attack_facts(level, result), line)
-    return CodeView(tr("shared.title"), CodeState.SHARED, sentences, result_facts(result, went_back), line)
+    return CodeView(tr("shared.title"), CodeState.SHARED, sentences, result_facts(result, level, went_back), line)
 
 
 def pending_code_view(replay: Replay) -> CodeView:
@@ -112,11 +113,11 @@ def verify_pasted_code(text: str) -> CodeView:
 
 def replayed_code_view(replay: Replay, result: RunResult, *, verified: bool = True, message: str = "") -> CodeView:
     """Return the view of a replayed recording. Only one from older rules may differ from `result`."""
-    from capgame.records.verification import older_rules_notice
+    from capgame.records.verification import load_replay_level, older_rules_notice
 
     notice = older_rules_notice(replay, result)
     view = code_verdict_view(0 if verified else Undecided.exit_code, result, f"{notice}\n{message}")
-    return replace(view, facts=result_facts(result, replay.went_back), notice=notice)
+    return replace(view, facts=result_facts(result, load_replay_level(replay), replay.went_back), notice=notice)
 
 
 def code_verdict_view(exit_code: int, result: RunResult | None, message: str) -> CodeView:
@@ -125,7 +126,7 @@ def code_verdict_view(exit_code: int, result: RunResult | None, message: str) ->
     sentences = tuple(filter(None, map(str.strip, message.splitlines())))
     if state is CodeState.VERIFIED:
         sentences = (tr("shared.verified"), *sentences)
-    return CodeView(tr("shared.pasted"), state, sentences, result_facts(result) if result else (), result=result)
+    return CodeView(tr("shared.pasted"), state, sentences, result=result)
 
 
 def _is_attack(level: Level, result: RunResult) -> bool:
@@ -149,7 +150,7 @@ def _attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...
     )
 
 
-def result_facts(result: RunResult, went_back: bool | None = None) -> tuple[tuple[str, str], ...]:
+def result_facts(result: RunResult, level: Level, went_back: bool | None) -> tuple[tuple[str, str], ...]:
     how = tr("verdict.went-back") if went_back else tr("verdict.in-one-go")
     done = [move.display_text for move in result.moves_done]
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
@@ -165,5 +166,6 @@ def result_facts(result: RunResult, went_back: bool | None = None) -> tuple[tupl
         *([] if went_back is None else [(tr("verdict.fact-how"), how)]),
         (tr("shared.points"), tr("shared.halves", points=result.uptime.points, points2=result.truth.points)),
         (tr("shared.with"), tr("shared.offer-night", offer=result.offer, seed=result.seed)),
+        *([(tr("shared.settings"), " · ".join(plan))] if (plan := describe_plan(level, result)) else []),
         (tr("screens.moves-row"), " · ".join([*done[:MAX_MOVES_SHOWN], *more]) or tr("report.none")),
     )

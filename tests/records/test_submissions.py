@@ -1,5 +1,6 @@
 """`capgame rank` on runs as a class sends them."""
 
+import csv
 import json
 import re
 from email.message import EmailMessage
@@ -10,9 +11,11 @@ import pytest
 from command import capgame
 
 from capgame.game.headless import run_level
+from capgame.i18n import tr
 from capgame.levels.loader import load_text
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
+from capgame.views.share_code import verify_pasted_code
 
 LEVEL = load_text(
     """
@@ -85,6 +88,13 @@ def test_a_chat_may_mix_replays_and_codes():
     assert rank("chat.txt") == ([("Ada", "KIWI"), ("Bo", "PEAR"), ("Cy", "FERN")], [])
 
 
+def test_two_students_with_the_same_words_and_run_both_rank():
+    for name in ("ada.txt", "bo.txt"):
+        Path(name).write_text(f"My run: {code()}")
+    runs, skipped = rank(".")
+    assert (len(runs), skipped) == (2, [])
+
+
 def test_every_file_of_a_folder_is_ranked_or_listed():
     for name, text in {"ada": code(), "bo.txt": "I forgot.", "cy.zip": "PK\0", "di.capreplay": replay()}.items():
         Path(name).write_text(text, "utf-8")
@@ -103,3 +113,16 @@ def test_an_older_replay_of_a_custom_level_advises_opening_the_replay():
     Path("old.capreplay").write_text(older, "utf-8")
     done = capgame("replay", "old.capreplay", "--json")
     assert (done.returncode, json.loads(done.stdout)["command"]) == (3, "capgame replay --look old.capreplay")
+
+
+@pytest.mark.parametrize(("value", "unoffered"), [("1", ""), ("2", "r")])
+def test_a_run_is_shown_with_its_settings_in_the_levels_words(value, unoffered):
+    plan = 'plan: {knobs: [r]}\nshow: {settings: {r: {say: "Ask {}", values: [1, 3]}}}\n'
+    level = load_text(LEVEL.source.replace("[crdt]", "{quorum: {r: 1}}").replace("n1 n2", "n1 n2 n3") + plan)
+    shared = encode_run(run_level(level, knobs={"r": value}).result, level)
+    words = tr("whatif.not-offered", setting="Ask 2") if unoffered else "Ask 1"
+    assert words in capgame("rank", shared, "--csv=a.csv", "--html=a.html").stdout
+    assert [*csv.reader(Path("a.csv").read_text("utf-8").splitlines())][1][-3:] == [f"r={value}", unoffered, words]
+    assert (tr("shared.settings"), words) in verify_pasted_code(shared).facts
+    capgame("report", shared, "--out=a.md", "--out=a.svg")
+    assert all(f"Ask {value}" in Path(f"a.{suffix}").read_text("utf-8") for suffix in ("html", "md", "svg"))

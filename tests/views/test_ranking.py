@@ -151,7 +151,7 @@ def test_seed_derived_from_a_name_is_attributed_to_that_player() -> None:
         [judged("Ann", "chat.txt", bens), judged("", "runs/ben.capreplay", bens.lower()), judged("…", "x", "KIWI")]
     )
     assert [place.night_of for place in places] == ["ben", "ben", ""]
-    assert [ranking_row(place)[-2] for place in places] == ["ben", "ben", ""]
+    assert [ranking_row(place)[13] for place in places] == ["ben", "ben", ""]
     forms = ["2026-12-20 21:03,Ada Lovelace,4b", "[21:04] Ben", "20.12.26, 21:05 - Jean-Luc"]
     nights = [seed_from_name(name) for name in ("ada lovelace", "ben", "jean-luc")]
     places = rank_recordings([judged(sender, "form.csv", night) for sender, night in zip(forms, nights, strict=True)])

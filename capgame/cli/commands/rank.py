@@ -85,6 +85,7 @@ def _rank_runs(recordings: Sequence[Recording], skipped: Sequence[str], options:
         print_table(
             ("", *column_headings(*TABLE_COLUMNS)),
             (_ranking_table_row(entry, entry.judged.result) for entry in entries if entry.judged.result),
+            [entry.judged.decisions for entry in entries if entry.judged.result],
         )
         for entry in entries:
             if not entry.judged.result:

@@ -16,7 +16,6 @@ from functools import partial
 from importlib import import_module
 from typing import Any
 from urllib.parse import urlsplit
-from uuid import uuid4
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
@@ -40,7 +39,6 @@ class DaskPool(Pool):
     def __init__(self, address: str, scripts: Sequence[bytes] = ()) -> None:
         scripts = [*scripts, *(file.source for file in LOADED_FILES.values())]
         self._modules = collect_user_modules(scripts) if scripts else []
-        self._run = partial(_run_on_dask_worker, owner=uuid4().hex if scripts else "")
         try:
             dask: Any = import_module("distributed")  # optional, and so are its type stubs
         except ImportError:
@@ -64,6 +62,7 @@ class DaskPool(Pool):
                 expected = tr("pool.a-lasting-scheduler")
                 raise BadInput(Problem("--dask", address, expected, tr("pool.look-at-output"))) from None
             raise
+        self._run = partial(_run_on_dask_worker, owner=self._client.id if scripts else "")
         self._jobs = 1
         self._scheduler_lost = False
 
