@@ -43,7 +43,7 @@ with mock.patch("datetime.datetime", FixedDatetime):  # modules imported here ke
     from command import capgame
 
     from capgame.i18n import tr
-    from tests.screens import test_random_input
+    from tests.random_input.scenes import SCENES, open_scene
 
 SEEDS = ("", "KIWI7", "MANGO")  # the level's own seed, and two shared by all levels
 SIZES = ((120, 40), (80, 24))
@@ -87,9 +87,9 @@ def screen_cells(name: str, size: tuple[int, int]) -> bytes:
         folder = Path(tempfile.mkdtemp())
         try:
             async with players.playing(folder, size=size, won=True) as player:
-                expected, *steps = test_random_input.SCENES[name]
-                keys = steps[1:] if name == "other chair" else []
-                await test_random_input.Hands(player, name).begin(expected, *steps[: len(steps) - len(keys)])
+                expected, *steps = SCENES[name]
+                keys = steps[1:] if name == "puzzle" else []
+                await open_scene(player, expected, *steps[: len(steps) - len(keys)])
                 if keys:
                     await place_faults(player, keys)
                 await player.frames(SETTLE_FRAMES, 250_000)
@@ -118,7 +118,7 @@ def list_parts(quick: bool) -> Iterator[tuple[str, partial[bytes]]]:
             (f"words of {name}", partial(command_output, name)) for name in ("strategies", "faults", "moves", "levels")
         )
     # The editor draws its preview in a subprocess; the golden screens cover it.
-    scenes = [name for name in test_random_input.SCENES if name != "author"]
+    scenes = list(SCENES)
     for name in ("home", "shift") if quick else scenes:
         for size in SIZES[:1] if quick else SIZES:
             yield f"screen {name} {size[0]}x{size[1]}", partial(screen_cells, name, size)

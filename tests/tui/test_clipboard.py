@@ -30,7 +30,8 @@ def test_terminal_copy_is_limited_to_100000_encoded_characters(size: int, sent: 
     assert len(app.copied) == sent
 
 
-KEEPS = "def copy(text): global kept; kept = text\ndef paste(): return kept"
+KEEPS = "import pathlib\nkept = pathlib.Path(__file__ + '.txt')\ncopy, paste = kept.write_text, kept.read_text"
+FORGETS = "kept = ''\ndef copy(text): global kept; kept = text\ndef paste(): return kept"  # as Qt does at exit
 DROPS = "def copy(text): pass\ndef paste(): return 'older text'"  # as xclip does without a display
 MISSING = "def copy(text): raise RuntimeError"
 
@@ -40,11 +41,12 @@ MISSING = "def copy(text): raise RuntimeError"
     [
         (KEEPS, False, 9, CopyResult.COPIED),
         (KEEPS, True, 9, CopyResult.UNCONFIRMED),
+        (FORGETS, False, 9, CopyResult.UNCONFIRMED),
         (DROPS, False, 9, CopyResult.UNCONFIRMED),
         (MISSING, False, 9, CopyResult.UNCONFIRMED),
         (DROPS, False, 80_000, CopyResult.FAILED),
     ],
-    ids=["desktop", "ssh", "stale display", "no desktop", "too long"],
+    ids=["desktop", "ssh", "qt", "stale display", "no desktop", "too long"],
 )
 async def test_copy_is_confirmed_only_if_it_was_read_back(tmp_path, monkeypatch, pyperclip, over_ssh, size, result):
     (tmp_path / "pyperclip.py").write_text(pyperclip)

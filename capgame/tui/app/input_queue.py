@@ -10,6 +10,7 @@ from __future__ import annotations
 import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable
+from itertools import takewhile
 from typing import Any
 
 from textual import events
@@ -64,6 +65,13 @@ class InputQueue:
         latest = list(self._waiting)[-MAX_REPEATS:]
         return [event.key for event, _ in latest if isinstance(event, events.Key)] == [key] * MAX_REPEATS
 
+    def _keeps_screen(self, event: events.Event) -> bool:
+        """Return whether the event only types text or moves the pointer. A run of those needs no waiting in between."""
+        if isinstance(event, events.Key):
+            focused = self._app.focused
+            return event.is_printable and focused is not None and focused.check_consume_key(event.key, event.character)
+        return isinstance(event, events.MouseMove | events.MouseScrollUp | events.MouseScrollDown)
+
     def _start(self) -> None:
         if not self.is_busy:
             self._task = asyncio.create_task(self._deliver_waiting(), name="input")
@@ -71,7 +79,9 @@ class InputQueue:
     async def _deliver_waiting(self) -> None:
         await self._wait_settled()
         while self._waiting and self._app.return_code is None:
-            self._app.call_later(self._deliver_unless_late, *self._waiting.popleft())
+            batch = list(takewhile(lambda entry: self._keeps_screen(entry[0]), self._waiting))
+            for _ in range(max(1, len(batch))):
+                self._app.call_later(self._deliver_unless_late, *self._waiting.popleft())
             await wait_for_messages(self._app)
             await self._wait_settled()
 

@@ -249,6 +249,11 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.playback.cancel_fast_forward()
         input_state, key = self.move_input.state, self.resolve_key(event.key)
         self._hide_recalled_page(key)
+        if input_state.mode is InputMode.TYPING and self.focused is None:  # a click beside the line took its focus
+            self.set_focus(self.move_input.line)
+            self.move_input.line.post_message(event.copy())
+            event.stop().prevent_default()
+            return
         if input_state.mode is InputMode.LEAVING:
             await self.action_back()
             if key == _CONFIRM_LEAVE_KEY and not self.view.now:
@@ -260,8 +265,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 event.stop()
                 event.prevent_default()
                 return
-        mode, typed = input_state.mode, event.character if event.is_printable else None
-        if mode is InputMode.PICKING and key not in _NON_TARGET_KEYS:
+        if input_state.mode is InputMode.PICKING and key not in _NON_TARGET_KEYS:
             handled = await self.move_input.press(event.key, to_us_key(event.character or ""))
             if not handled and self.view.display is not None and super().resolve_key(event.key) == HINT_KEY:
                 self.move_input.back()
@@ -269,15 +273,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 self.move_input.update_hold()
             elif not handled:
                 self.explain_unbound(event)
-            consumed = handled or typed is not None
-        else:
-            consumed = mode is InputMode.TYPING and typed is not None
-            if consumed:
-                self.move_input.line.insert_text_at_cursor(typed or "")
-        if consumed:
-            event.stop()
-            event.prevent_default()
-            return
+            if handled or event.is_printable:
+                event.stop()
+                event.prevent_default()
+                return
         await super().on_key(event)
 
     def resolve_key(self, key: str) -> str:

@@ -1,0 +1,83 @@
+"""The screens on which random input starts, and the way to each."""
+
+from typing import Any
+
+from players import FIRST_CUT, idle_result
+
+from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
+from capgame.levels.loader import load_text
+from capgame.levels.template import new_level_text
+from capgame.records.share_code import decode_run, encode_run
+from capgame.tui.editor.screen import EditorScreen
+from capgame.tui.lookback.screen import LOADING_TEXT
+from capgame.tui.messages import CodePasted, OpenBriefing, OpenEnding, OpenLevel, StartShift
+from capgame.tui.viewers.recorded import replay_screen
+from tests.attack.clusters import LEASE
+
+PUZZLE = load_text(f"{LEASE}  par: 5\n")
+CODE = "the code of a run"
+# The screen, and what leads there from home: a key, a message, or so many frames.
+SCENES: dict[str, tuple[Any, ...]] = {
+    "home": ("HomeScreen",),
+    "deeds": ("AchievementsScreen", "d"),
+    "tonight": ("TonightScreen", "t", "o"),
+    "weeks": ("WeekListScreen", "t"),
+    "day": ("DayScreen", "t", "enter"),
+    "night": ("NightScreen", "t", "enter", "enter", "space", 8),
+    "settings": ("SettingsScreen", "ctrl+o"),
+    "help": ("ScrollingPageScreen", "question_mark"),
+    "palette": ("SafeCommandPalette", StartShift(), "space", 8, "ctrl+p"),
+    "briefing": ("BriefingScreen", OpenBriefing("two-rooms")),
+    "demo": ("DemoScreen", OpenBriefing("two-rooms"), "p"),
+    "products": ("BriefingScreen", OpenBriefing("opening-night")),
+    "knobs": ("BriefingScreen", OpenBriefing("man-overboard"), "2"),
+    "ending": ("EndingScreen", OpenBriefing("opening-bell"), OpenEnding()),
+    "shift": ("ShiftScreen", OpenBriefing("two-rooms"), "2", "enter", "space", 8),
+    "quit?": ("ConfirmScreen", StartShift(), "space", 8, "ctrl+c"),
+    "look back": ("LookBackScreen", StartShift(), "space", 8, "left"),
+    "space-time": ("SpaceTimeScreen", StartShift(), "space", 8, "left", "tab"),
+    "watching": ("ShiftScreen", StartShift(watch=True), 8),
+    "playground": ("PlaygroundScreen", "b", 8),
+    "node menu": ("MenuScreen", "b", 8, "4"),
+    "comparison": ("ComparisonScreen", "b", 8, "V"),
+    "debrief": ("DebriefScreen", idle_result),
+    "details": ("DebriefScreen", idle_result, "d"),
+    "case": ("CaseScreen", idle_result, "o"),
+    "show me": ("SequenceScreen", idle_result, "v"),
+    "code": ("ShareScreen", idle_result, "y"),
+    "pasted code": ("ScrollingPageScreen", CODE),
+    "tutorial": ("TutorialScreen", "u"),
+    "manual": ("ManualScreen", "r"),
+    "tuning": ("PlaygroundScreen", "b", 8, "t"),
+    "form": ("FormScreen", "b", 8, "F"),
+    "moves": ("ShiftScreen", OpenBriefing("shoot-the-other-node"), "1", "enter", "j", 12),
+    "balance": ("ShiftScreen", OpenBriefing("payday"), "3", "enter", "j", 4),
+    "puzzles": ("PuzzleListScreen", "o"),
+    "puzzle": ("PuzzleScreen", OpenLevel(PUZZLE), "2", "3"),
+}
+# Commands that open their own screen in place of home.
+COMMANDS = {
+    "editor": lambda folder: EditorScreen(
+        OpenFile(folder / "night.yaml", folder / DRAFTS_FOLDER, new_level_text("night"))
+    ),
+    "replay": lambda _: replay_screen(decode_run(share_code()), idle_result()),
+}
+
+
+def share_code():
+    return encode_run(idle_result(), FIRST_CUT)
+
+
+async def open_scene(player, screen, *steps):
+    for step in steps:
+        if step is idle_result:
+            await player.end_with(idle_result())
+        elif isinstance(step, int):
+            await player.frames(step, 250_000)
+        elif isinstance(step, str) and step is not CODE:
+            await player.press(step)
+        else:
+            player.app.post_message(CodePasted(share_code()) if step is CODE else step)
+            await player.pilot.pause()
+        await player.look()
+    await player.until(lambda: type(player.app.screen).__name__ == screen and LOADING_TEXT not in player.text)

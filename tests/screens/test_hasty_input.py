@@ -1,0 +1,160 @@
+"""Keys and clicks that come too fast, too late or in the wrong case, and what they may not discard."""
+
+import gc
+
+import pytest
+from players import CONSOLE_OPEN, idle_result, playing
+from textual import events
+
+from capgame.game.session import Session
+from capgame.i18n import tr
+from capgame.render.briefing.screen import STORY_PAGE
+from capgame.tui.messages import OpenBriefing, StartShift
+from capgame.tui.preferences.keys import Keymap
+from capgame.tui.widgets.game_screen import GameScreen
+from tests.random_input.events import click_events, key_event
+from tests.random_input.scenes import open_scene
+from tests.screens.test_editor_screen import editor, writing
+
+pytestmark = pytest.mark.slow
+
+
+def stack(player):
+    return [type(screen).__name__.removesuffix("Screen") for screen in player.app.screen_stack[1:]]
+
+
+async def write(player, *inputs):
+    """Send keys and events as one write to the terminal would."""
+    for event in inputs:
+        player.app.post_message(key_event(event) if isinstance(event, str) else event)
+    await player.look()
+
+
+@pytest.mark.parametrize(
+    ("keys", "screens"),
+    [
+        ("u escape escape", "Home"),
+        ("b H H ctrl+o", "Playground Settings"),
+        ("b H H 3", "Playground Menu"),
+        ("b n", "Playground Form"),
+        ("B a", "Playground Menu"),
+        ("enter P", "Briefing Demo"),
+        ("d q u q enter q b t q A Q q t enter q q", "Home"),
+        ("b N q", "Playground Form"),
+    ],
+)
+async def test_keys_in_one_write_act_in_order_and_in_either_case(tmp_path, keys, screens):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await write(player, *keys.split())
+        assert (stack(player), player.app.return_code) == (screens.split(), None)
+
+
+async def test_a_rebound_letter_works_in_either_case_and_an_unbound_one_says_so(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        player.app.options.keymap = Keymap({"d": "x", "q": "z"})
+        await write(player, "X", "q")
+        assert stack(player) == ["Home", "Achievements"]
+        assert [notice.message for notice in player.app._notifications] == [tr("terminal.unbound-key", key="q")]
+        await write(player, "z")
+        assert stack(player) == ["Home"]
+
+
+async def test_a_double_click_on_the_timeline_looks_back_once(tmp_path):
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("space")
+        await player.frames(3, 1_000_000)
+        cells = ((x, y) for y in range(24) for x in range(80))
+        cell = next(cell for cell in cells if player.shift.get_style_at(*cell).meta.get("hit") == ("second", "1"))
+        await write(player, *click_events(*cell), *click_events(*cell))
+        assert stack(player) == ["Shift", "LookBack"]
+
+
+async def test_keys_are_ignored_for_a_moment_as_the_debrief_opens(tmp_path):
+    async with playing(tmp_path) as player:
+        player.clock.reaction_time_s = 1_000
+        await player.end_with(idle_result())
+        await write(player, *"sapj1", "enter")
+        assert stack(player) == ["Debrief"]
+        later = key_event("escape")
+        later.time += 1_000
+        await write(player, later)
+        assert stack(player) == ["Home"]
+
+
+@pytest.mark.parametrize("key", ["ctrl+r", "ctrl+q", "ctrl+c"])
+async def test_a_running_shift_is_not_discarded_unasked(tmp_path, key):
+    async with playing(tmp_path) as player:
+        shift = player.shift
+        await player.press("space")
+        await player.frames(3)
+        await write(player, key)
+        assert stack(player) == ["Shift", "Confirm"]
+        await write(player, "escape")
+        assert (player.shift, player.app.return_code) == (shift, None)
+
+
+@pytest.mark.parametrize("keys", ["space backspace", "x", "x ctrl+s", "ctrl+r escape"])
+async def test_an_editor_draft_stays_until_it_is_loaded_or_discarded(tmp_path, keys):
+    async def sitting(*keys):
+        async with writing(tmp_path) as player:
+            await write(player, *keys)
+            return editor(player).text
+
+    draft = await sitting("ctrl+s", *"# mine")
+    await sitting(*keys.split())
+    newer = ("ctrl+r", "y") if keys == "x" else ()
+    assert await sitting(*newer, "ctrl+t") == draft
+    await sitting("ctrl+r", "y")
+    assert not list((tmp_path / "drafts").iterdir())
+
+
+async def test_the_command_line_takes_a_pastes_first_line_with_text_and_a_full_width_space(tmp_path):
+    async with playing(tmp_path, level=CONSOLE_OPEN) as player:
+        await write(player, ":", events.Paste("\r\n \nroute\nmore"), *"\u3000eu n1")
+        assert player.shift.move_input.line.value == "route eu n1"
+
+
+async def test_details_open_on_the_story_in_a_level_with_settings(tmp_path):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await open_scene(player, "BriefingScreen", OpenBriefing("payday"), "3", "d")
+        assert player.app.screen._state.page == STORY_PAGE
+
+
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+async def test_the_arrows_reach_every_level_and_button_at_home(tmp_path, size):
+    async with playing(tmp_path, size=size, won=True) as player:
+        home = player.app.screen
+        home._select_level("sold-out")
+        assert ("Overbooked" in player.text) is (size == (120, 40))
+        wanted = {("level", station.id) for station in home._home.stations} | {("key", key) for key in "cbtorumd?q"}
+        reached, waiting = set(), [("sold-out", None)]
+        while waiting:
+            level, focus = waiting.pop()
+            for move in (home.action_move_vertically, home.action_move_sideways):
+                home._select_level(level)
+                home._focus = focus
+                move(1)
+                if (target := home._focus or ("level", player.app.campaign.key)) not in reached:
+                    reached.add(target)
+                    waiting.append((player.app.campaign.key, home._focus))
+        assert wanted <= reached
+        home._move_focus(("key", "c"))
+        await write(player, "right", "enter")
+        assert stack(player) == ["Playground"]
+
+
+async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
+    async def play_and_count(rounds):
+        for _ in range(rounds):
+            await open_scene(player, "PlaygroundScreen", "b", 2, "H", 2, "H", 2, "F", "escape", "3", "escape")
+            await open_scene(
+                player, "HomeScreen", OpenBriefing("first-cut"), StartShift(), "space", 2, idle_result, "escape"
+            )
+        gc.collect()
+        return [sum(issubclass(type(item), kind) for item in gc.get_objects()) for kind in (GameScreen, Session)]
+
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        screens, sessions = await play_and_count(1)
+        later_screens, later_sessions = await play_and_count(2)
+        assert later_screens <= screens
+        assert later_sessions <= sessions

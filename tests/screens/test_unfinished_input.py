@@ -1,0 +1,121 @@
+"""Every prefix of valid and invalid values, typed on the real screen while its previews and trials run."""
+
+import pytest
+from every_verb import PROTOCOL_MOVES, TUNED
+from players import playing
+
+from capgame.moves import VERBS
+from capgame.moves.validation import enumerate_moves
+from capgame.nemesis.kinds import FAULTS
+from capgame.playground.cluster_form import level_text_from_form
+from capgame.playground.state import PlaygroundState
+from capgame.tui.playground.form_screen import FormScreen
+from capgame.tui.playground.start import open_playground
+from tests.random_input.events import key_event
+from tests.random_input.game import KEEPER
+
+pytestmark = pytest.mark.slow
+ODD_VALUES = ("21x", "-1", "0.5s", "1e9")
+WORKLOADS = {"escrow": "tickets", "crdt": "cart"}
+
+
+def soak_except(cases, *quick):
+    return [pytest.param(case, marks=() if case in quick else pytest.mark.soak) for case in cases]
+
+
+async def open_paused(player, strategy="raft"):
+    """Open a playground that is short and quiet, so that its trials are quick."""
+    form = {"machines": "3+2", "length": "10s", "customers": "2/s", "workload": WORKLOADS.get(strategy, "register")}
+    player.app.keeper.adopt(KEEPER)
+    state = PlaygroundState(level_text_from_form(form | {"strategy": strategy}))
+    await player.app.switch_screen(open_playground(player.app, state))
+    await player.look()
+    await player.frames(4, 1_000_000)
+    await player.press("space")
+    return player.shift.move_input
+
+
+async def send(player, keys):
+    for key in keys:
+        player.app.post_message(key_event(key))
+    await player.look()
+
+
+async def type_with_trials(player, text):
+    """After each character, run frames until every trial that it asks for has arrived. Return their number."""
+    trials, count = player.shift.move_input._trials, 0
+    for character in text:
+        await send(player, character)
+        await player.clock.tick()
+        while trials._task is not None:
+            await trials._task
+            await player.clock.tick()
+            count += 1
+    return count
+
+
+async def test_enter_refuses_an_unfinished_value_and_typing_goes_on(tmp_path):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await open_paused(player)
+        records = player.shift.live.session.operator.records
+        assert await type_with_trials(player, "te2") == 0
+        await player.press("enter")
+        assert ("try 2s" in player.text, records) == (True, [])
+        assert await type_with_trials(player, "s") == 2  # with the move and without
+        await player.frames(1, 1_000_000)
+        await player.press("enter")
+        assert [record.move.text for record in records] == ["tune election-timeout 2s"]
+
+
+@pytest.mark.parametrize("way", soak_except(("keys", "command line"), "keys"))
+@pytest.mark.parametrize("strategy", soak_except(TUNED, "raft", "quorum"))
+async def test_every_prefix_of_a_knobs_value(tmp_path, strategy, way):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        move_input = await open_paused(player, strategy)
+        legal, trials = move_input.state.legal_moves, 0
+        for knob, choices in legal.knobs.items():
+            for value in (*(choices or legal.examples.get(knob, ()))[-1:], *ODD_VALUES[: 1 if choices else None]):
+                await send(player, "t" if way == "keys" else f":tune {knob} ")
+                if way == "keys":
+                    await send(player, move_input.state.draft.shortcuts[knob])
+                trials += await type_with_trials(player, value)
+                await send(player, ["escape"])
+        assert trials
+        assert not player.shift.live.session.operator.records
+
+
+@pytest.mark.parametrize("strategy", soak_except(TUNED, "escrow"))
+async def test_every_prefix_of_a_move(tmp_path, strategy):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        move_input = await open_paused(player, strategy)
+        examples = {move.verb: move.text for move in enumerate_moves(move_input.state.legal_moves)} | PROTOCOL_MOVES
+        for verb in VERBS:
+            text = examples.get(verb, f"{verb} n1") + "0 -"
+            await send(player, ":")
+            await type_with_trials(player, text)
+            assert move_input.line.value == text
+            await send(player, ["enter"])
+            assert move_input.state.refused, text
+            await send(player, ["escape"])
+
+
+@pytest.mark.parametrize(
+    "key", soak_except(("W", "N", "R", "ctrl+s", *(spec.key for spec in FAULTS.values())), "S", "R")
+)
+async def test_every_prefix_in_a_forms_fields(tmp_path, monkeypatch, key):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(FormScreen, "_validate_soon", FormScreen._validate)
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await open_paused(player)
+        await player.press(key)
+        form, refusals = player.app.screen, 0
+        for row in [row for row in form.form_state.rows if not row.choices_only]:
+            before = form.form_state.text(row)
+            for value in (*ODD_VALUES, "[中: |", *row.choices[-1:]):
+                form._focus_row(row.name)
+                for character in value:
+                    await send(player, character)
+                    refusals += bool(form._error)
+                assert form._fields[row.name].text == value
+            await form._answer(row.name, before)
+        assert refusals
