@@ -23,6 +23,7 @@ from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
+from capgame.levels.reference_plays import winning_offers
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.pools.base import Pool
@@ -34,7 +35,6 @@ from capgame.tui.home.screen import HomeScreen, SplashScreen
 from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
-from capgame.views.analysis.move_review import has_no_known_win
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting
@@ -250,7 +250,7 @@ async def playing(
     if chosen and not app.campaign.selected_offer:
         offers = app.campaign.unlocked
         app.campaign.set_plan(
-            next((name for name in offers if not has_no_known_win(app.campaign.level, name)), offers[0]), {}
+            next((name for name in offers if name in winning_offers(app.campaign.level)), offers[0]), {}
         )
     app.analysis.adopt(SHARED_POOL)
     if not projected:

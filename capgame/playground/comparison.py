@@ -12,9 +12,10 @@ from enum import Enum
 from typing import NamedTuple
 
 from capgame.errors import BadInput, SimulationError
-from capgame.game.headless import HeadlessRun, run_level
+from capgame.game.headless import HeadlessRun, RunChoices, run_level
 from capgame.history.operation import OK
 from capgame.i18n import tr
+from capgame.levels.level import Level, Offer
 from capgame.nemesis.faults import Fault
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.cluster_form import supported_workloads
@@ -25,6 +26,8 @@ from capgame.strategies.cap import CapLabel
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.cap_labels import run_label
+from capgame.views.debrief.plays import canonical_choices
+from capgame.views.debrief.what_if import WhatIf
 
 
 class CandidateSource(Enum):
@@ -109,6 +112,22 @@ def list_candidates(state: PlaygroundState) -> list[Candidate]:
     ]
 
 
+def what_if_of(state: PlaygroundState, candidates: Sequence[Candidate], selected: Candidate) -> WhatIf:
+    """Return a what-if that starts from one candidate, offers the others, and opens every knob and move."""
+    level = state.level
+    if not level.products:
+        settings = dict.fromkeys(candidate.setting for candidate in candidates if candidate.setting)
+        offers = tuple(_as_offer(level, setting) for setting in settings)
+        declared = (knob for offer in offers for knob in STRATEGIES[offer.strategy].knobs.values())
+        knobs = tuple(dict.fromkeys(knob.name for knob in declared if not knob.needs))
+        level = replace(level, offers=offers, plan_knobs=knobs)
+    level = with_unlimited_moves(replace(level, plays=()))
+    choices = canonical_choices(level, RunChoices(selected.name, state.config.seed, (), selected.moves))
+    return WhatIf(
+        level, choices, [offer.name for offer in level.offers], level.products[0].name if level.products else ""
+    )
+
+
 def tuned_setting(state: PlaygroundState) -> StrategySetting:
     """Return the playground's strategy with its knobs as the player's `tune` moves have left them."""
     offer = state.level.offers[0]
@@ -150,6 +169,14 @@ def fault_costs(faults: Sequence[Fault], nights: Sequence[Measurement]) -> list[
         costs.append(FaultCost(fault, night.failed - failed, night.wrong - wrong, night))
         failed, wrong = night.failed, night.wrong
     return costs
+
+
+def _as_offer(level: Level, setting: StrategySetting) -> Offer:
+    """Return the offer that `measure` runs for a setting."""
+    own = level.offers[0]
+    if setting == make_setting(level, own.strategy, dict(own.presets)):
+        return replace(own, name=setting.name)
+    return replace(PlaygroundState(with_setting(level.source, setting)).level.offers[0], name=setting.name)
 
 
 def _measurement(run: HeadlessRun) -> Measurement:

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 
-from capgame.errors import BadInput, sanitize
-from capgame.game.frontier import Frontier, compute_frontier
+from capgame.errors import BadInput, SimulationError, sanitize
 from capgame.game.headless import HeadlessRun, SessionHook
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run
+from capgame.views.debrief.plays import known_plays, measure_play, play_point
 from capgame.views.debrief.summary import summarize_run
-from capgame.views.debrief.view import DebriefSummary
+from capgame.views.debrief.trade_off import TradeOffView
+from capgame.views.debrief.view import DebriefSummary, offer_views
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 
@@ -40,12 +42,19 @@ class CapturedRun:
     @cached_property
     def summary(self) -> DebriefSummary:
         """The debrief summary. Computing it takes additional runs."""
-        return summarize_run(self.level, self.run)
+        return summarize_run(self.level, self.run, self.trade_off.advice)
 
     @cached_property
-    def frontier(self) -> Frontier:
-        """Every offer on the same night, without moves. Computing it takes a run for each."""
-        return compute_frontier(self.level, self.result.seed)
+    def trade_off(self) -> TradeOffView:
+        """The level's known plays on the same night. Computing it takes a run for each."""
+        level, config = self.level, self.run.service.config
+        yours, others = play_point(level, self.result, config.product), []
+        offers = [offer.offer for offer in offer_views(level, self.result)]
+        for choices in known_plays(level, self.result.seed, config.product, offers):
+            if choices != yours.choices or self.result.stopped_us is not None:
+                with suppress(SimulationError):  # another strategy's crash must not cost this run its report
+                    others.append(measure_play(level, choices, config.product))
+        return TradeOffView(level, config, yours, tuple(others))
 
     @cached_property
     def code(self) -> str:

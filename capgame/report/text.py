@@ -27,6 +27,8 @@ from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.values.units import format_amount
+from capgame.views.debrief.causes import total_price
+from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import DebriefSummary
@@ -76,7 +78,7 @@ def _build_page(
     parts = (
         _outcome_lines(result, level),
         _summary_lines(lines) if lines is not None else [],
-        [*_budget_table(result), *_count_lines(result)],
+        [*_budget_table(result), *_harm_lines(result, level), *_count_lines(result)],
         _refusal_lines(result, causes),
         _anomaly_lines(result, fewest, wrongs),
         [*_move_lines(result), *lesson],
@@ -131,6 +133,11 @@ def _budget_row(name: str, budget: SloResult) -> str:
     return f"{shares}{format_amount(budget.spent):>10}{format_amount(budget.budget):>11}{budget.points:>8}"
 
 
+def _harm_lines(result: RunResult, level: Level) -> list[str]:
+    text = tr("causes.cost", usage=correctness_usage(level, result).text)
+    return wrap_document(text, PAGE_WIDTH, 3) if result.truth.spent else []
+
+
 def _count_lines(result: RunResult) -> list[str]:
     fields = ("offered", "in_time", "late", "refused", "unanswered")
     counts = tr("pages.counts", **{field: getattr(result.uptime, field) for field in fields})
@@ -165,7 +172,7 @@ def _anomaly_lines(result: RunResult, fewest: str, max_count: int) -> list[str]:
     if not anomalies:
         return []
     lines = [tr("pages.wrong", count=len(anomalies))]
-    for anomaly, *_ in list(result.by_kind.values())[:max_count]:
+    for anomaly, *_ in sorted(result.by_kind.values(), key=total_price, reverse=True)[:max_count]:
         lines += _list_item(f"{result.counts[anomaly.kind]:>6,}  ", punctuate("{}: {}", anomaly.kind, anomaly.sentence))
     lines += _overflow_line(len(result.counts) - max_count, "pages.more-kinds")
     return [*lines, *_list_item(f"{'':8}", fewest)] if fewest else lines

@@ -1,32 +1,32 @@
-"""The chart of correctness points against uptime points, for web pages and as text."""
+"""A report's chart of correctness against uptime, which is the debrief's, and the frame of a ranking's."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
-from math import dist
 
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
-from capgame.records.share_text import format_outcome
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.charts.frontier import MAX_POINTS, PROMISE_POINTS, draw_frontier
+from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart
 from capgame.render.glyphs import RenderMode
+from capgame.render.indicators import format_percent
 from capgame.render.palette import DARK_PALETTE
 from capgame.report.capture import CapturedRun
 from capgame.report.html import escape_html
-from capgame.values.units import format_share
-from capgame.views.debrief.view import FrontierPoint, FrontierPointKind
+from capgame.report.svg import canvas_to_svg
+from capgame.views.debrief.plays import unbeaten_plays
+from capgame.views.debrief.trade_off import describe_hidden_loss
 
 OUTCOME_CLASSES = {RunOutcome.WON: "ok", RunOutcome.LOST: "wrong", RunOutcome.PENDING: "link"}
 AXIS_HEIGHT = 34
-TEXT_WIDTH, TEXT_HEIGHT = 68, 14
-SHARED_LABEL_DISTANCE = 26  # closer points would have overlapping labels
+MAX_POINTS, PROMISE_POINTS = 1000, 500  # for a budget that is untouched, and one that is exactly spent
+CHART_WIDTH, CHART_HEIGHT = 56, 15  # cells
 
 
 @dataclass(frozen=True, slots=True)
 class ScatterPlot:
-    """The frame of an SVG chart. Runs in its shaded region kept both promises."""
+    """The frame of an SVG chart in points, on which the runs of different levels can be compared."""
 
     width: int
     height: int
@@ -53,50 +53,35 @@ class ScatterPlot:
 
 
 def comparison_lines(captured: CapturedRun) -> list[str]:
-    """Return how each offer ends without moves, in the order of the chart's numbers."""
+    """Return each known play with its figures, in the order of the chart's numbers."""
+    view = captured.trade_off
     return [
-        tr("overview.unattended", offer=run.offer, ending=format_outcome(run.outcome, run.stars, run.score))
-        for run in captured.frontier.offers
+        tr(
+            "overview.known-play",
+            play=view.describe(point),
+            uptime=format_percent(point.uptime_ppm),
+            harm=f"{point.harm.brief} {describe_hidden_loss(point)}".strip(),
+        )
+        for point in view.listed
     ]
 
 
 def comparison_svg(captured: CapturedRun) -> str:
-    """Draw the run as a ring, and each offer without moves as a numbered dot."""
-    plot, result = ScatterPlot(360, 230), captured.result
-    own = plot.position(result.uptime.points, result.truth.points)
-    shapes, labels = [f'<circle cx="{own[0]}" cy="{own[1]}" r="9" class="own"/>'], []
-    row = own[1] + (26 if own[1] < plot.height / 2 else -16)  # its own, clear of the labels of equal scores
-    anchor = "end" if own[0] > plot.width / 2 else "start"
-    shapes.append(f'<text x="{own[0]}" y="{row}" text-anchor="{anchor}">{tr("overview.this-run")}</text>')
-    for number, run in enumerate(captured.frontier.offers, 1):
-        x, y = plot.position(run.uptime.points, run.truth.points)
-        shapes.append(f'<circle cx="{x}" cy="{y}" r="5" class="{OUTCOME_CLASSES[run.outcome]}"/>')
-        labels.append(((x, y), str(number)))
-    body = "".join([*plot.axes(), *shapes, *_labels(plot, labels)])
-    return f'<svg viewBox="{plot.view_box}" role="img" aria-label="{escape_html(tr("overview.chart"))}">{body}</svg>'
+    svg = canvas_to_svg(_draw_chart(captured, RenderMode.FULL), DARK_PALETTE.text, DARK_PALETTE.background)
+    attributes = f'role="img" aria-label="{escape_html(tr("overview.chart"))}"'
+    return svg.replace('xmlns="http://www.w3.org/2000/svg"', attributes, 1)
 
 
 def comparison_text(captured: CapturedRun) -> list[str]:
-    """Return the lines of the chart as the game draws it."""
-    result, rules = captured.result, captured.level.score
+    return [line.rstrip() for line in _draw_chart(captured, RenderMode.LINE).text().splitlines()]
+
+
+def _draw_chart(captured: CapturedRun, mode: RenderMode) -> Canvas:
+    view, canvas = captured.trade_off, Canvas(CHART_WIDTH, CHART_HEIGHT, DARK_PALETTE, mode)
     points = [
-        FrontierPoint(run.offer, run.uptime.points, run.truth.points, FrontierPointKind.ALONE)
-        for run in captured.frontier.offers
+        ChartPoint(PLAYER_MARKER, tr("overview.this-run"), *view.yours.position, highlighted=True),
+        *(ChartPoint(marker, point.name, *point.position) for marker, point in zip(NUMBERS, view.listed, strict=False)),
     ]
-    own = FrontierPoint(tr("overview.this-run"), result.uptime.points, result.truth.points, FrontierPointKind.YOU)
-    canvas = Canvas(TEXT_WIDTH, TEXT_HEIGHT, DARK_PALETTE, RenderMode.LINE)
-    promised = format_share(rules.uptime_ppm), format_share(rules.truth_ppm)
-    draw_frontier(canvas, Rect(0, 0, TEXT_WIDTH, TEXT_HEIGHT), [*points, own], captured.level.stars_at, promised)
-    return [line.rstrip() for line in canvas.text().splitlines()]
-
-
-def _labels(plot: ScatterPlot, labels: Iterable[tuple[tuple[float, float], str]]) -> Iterator[str]:
-    """Yield one label for each cluster of points, on the side that faces the middle of the chart."""
-    clusters: dict[tuple[float, float], list[str]] = {}
-    for point, text in labels:
-        near = next((other for other in clusters if dist(point, other) < SHARED_LABEL_DISTANCE), point)
-        clusters.setdefault(near, []).append(text)
-    for (x, y), texts in clusters.items():
-        anchor, offset = ("end", -14) if x > plot.width / 2 else ("start", 14)
-        baseline = min(y + 5, plot.height - 6)
-        yield f'<text x="{x + offset}" y="{baseline}" text-anchor="{anchor}">{escape_html(", ".join(texts))}</text>'
+    frontier = [point.position for point in unbeaten_plays(view.points)]
+    draw_promise_chart(canvas, Rect(0, 0, CHART_WIDTH - 1, CHART_HEIGHT), points, view.axes, frontier)
+    return canvas

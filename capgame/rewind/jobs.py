@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from functools import partial
 
+from capgame.game.headless import finish_run
 from capgame.game.results.projection import RunProjection
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.rewind.snapshots import KeeperJob, TimedMoves, advance_with_moves
 from capgame.sim.network import MessageInFlight
+from capgame.views.debrief.plays import PlayPoint, play_point
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -25,6 +27,16 @@ def shift_view_job(shown: int, known: tuple[RunProjection, ...] = ()) -> KeeperJ
 async def _build_view(session: Session, shown: int, known: tuple[RunProjection, ...]) -> ShiftView:
     session.shown = shown
     return build_shift_view(session, lambda at: max((p for p in known if p.at <= at), key=lambda p: p.at, default=None))
+
+
+def play_point_job(moves: TimedMoves, product: str) -> KeeperJob[PlayPoint]:
+    """Return a job that plays the rest of the night and measures it. `moves` include those already made."""
+    return partial(_play_point, moves=moves, product=product)
+
+
+async def _play_point(session: Session, moves: TimedMoves, product: str) -> PlayPoint:
+    advance_with_moves(session, moves, session.duration)
+    return play_point(session.config.level, await finish_run(session), product)
 
 
 def wrong_answer_times_job(shown: int) -> KeeperJob[tuple[int, ...]]:

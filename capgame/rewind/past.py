@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from enum import Enum
 from typing import NamedTuple
 
@@ -37,6 +38,14 @@ class RewindableRun(NamedTuple):
         config = choices.config(level)
         until = level.duration_us if stopped_us is None else stopped_us
         return cls(config, tuple(build_move_script(config, choices.moves)), until)
+
+    @property
+    def choices(self) -> RunChoices:
+        config, values = self.config, self.config.knob_texts
+        knobs = tuple((name, values[name]) for name in config.level.plan_knobs if name in values)
+        return RunChoices(
+            config.offer.name, config.seed, knobs, tuple(replace(move, at=at).line for at, move in self.moves)
+        )
 
     @property
     def last(self) -> Moment:

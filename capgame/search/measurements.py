@@ -17,6 +17,7 @@ from capgame.lint.trials import LintTrial, OutcomeDict, resolve_and_sort_moves
 from capgame.moves.parser import parse_timed_move
 from capgame.runtime.pools.base import Pool
 from capgame.search.space import Candidate
+from capgame.values.pareto import pareto_frontier
 
 TRIALS_PER_TASK = 4  # a round has few trials, and they must spread over the workers
 
@@ -52,12 +53,8 @@ class Runner:
 
 def unbeaten(measured: Mapping[Candidate, Measurement], among: Iterable[Candidate]) -> list[Candidate]:
     """Return the Pareto frontier, from the most correct to the most available. Of equal plays, the simplest stays."""
-    ordered = sorted(among, key=lambda play: (-measured[play].correctness, -measured[play].uptime, play.complexity))
-    frontier: list[Candidate] = []
-    for candidate in ordered:
-        if not frontier or measured[candidate].uptime > measured[frontier[-1]].uptime:
-            frontier.append(candidate)
-    return frontier
+    simplest_first = sorted(among, key=lambda play: play.complexity)
+    return pareto_frontier(simplest_first, lambda play: (measured[play].uptime, measured[play].correctness))
 
 
 def trial_on_night(level: Level, choices: LintTrial) -> LintTrial:

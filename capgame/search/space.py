@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices, build_move_script
-from capgame.game.operator.rules import offered_moves
+from capgame.game.operator.rules import offered_moves, supports_verb
 from capgame.game.settings import amounts_of, knob_settings, plan_settings
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
@@ -52,27 +53,33 @@ class PlaySpace:
     def __init__(self, level: Level, seed: str) -> None:
         self.level = level
         self._seed = seed
-        self._pages = page_times(draw_night(level, seed))
-        self._instants = _whole_seconds_after(self._pages or (0,), level.duration_us)
+        self.pages = [at for at in page_times(draw_night(level, seed)) if at < level.duration_us]
+        self.instants = _whole_seconds_after(self.pages or (0,), level.duration_us)
         self._configs = {offer.name: configure_run(level, offer=offer.name, seed=seed) for offer in level.offers}
         self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
-        self._first_moves = {name: self._list_first_moves(name) for name in self._configs}
+        self._first_moves = cache(self._list_first_moves)
 
     def script(self, candidate: Candidate) -> tuple[str, ...]:
         """Return the moves as a play writes them, counted from the latest page so that they fit other nights."""
-        return tuple(f"{format_page_instant(move.at or 0, self._pages)} {move.text}" for move in candidate.moves)
+        return tuple(f"{format_page_instant(move.at or 0, self.pages)} {move.text}" for move in candidate.moves)
 
     def choices(self, candidate: Candidate, seed: str) -> RunChoices:
         return RunChoices(candidate.offer, seed, candidate.knobs, self.script(candidate))
 
     def is_playable(self, candidate: Candidate) -> bool:
-        """Return whether the level accepts the knobs and the moves, and the attention pays for them."""
+        return self.is_affordable(candidate) and self.is_legal(candidate)
+
+    def is_affordable(self, candidate: Candidate) -> bool:
         rules = self.level.moves
         attention = Attention.full(rules.budget, rules.refill_us)
         for move in candidate.moves:
             if not attention.affords(move.cost, move.at or 0):
                 return False
             attention = attention.spend(move.cost, move.at or 0)
+        return True
+
+    def is_legal(self, candidate: Candidate) -> bool:
+        """Return whether the level accepts the knobs and the moves."""
         choices = self.choices(candidate, self._seed)
         try:
             build_move_script(choices.config(self.level), choices.moves)
@@ -80,33 +87,65 @@ class PlaySpace:
             return False
         return True
 
+    def planned_values(self, candidate: Candidate) -> dict[str, str]:
+        """Return the value of each knob that the plan opens."""
+        values = self._configs[candidate.offer].knob_texts | dict(candidate.knobs)
+        return {name: values.get(name, "") for name in self._plans[candidate.offer]}
+
+    def knob_dial(self, candidate: Candidate, name: str) -> dict[str, Candidate]:
+        """Return the candidate at each setting of a knob, in order. Its own value is among them."""
+        values, own = self._plans[candidate.offer][name], self.planned_values(candidate)[name]
+        if own not in values:
+            values = (
+                *knob_settings(self.choices(replace(candidate, moves=()), self._seed).config(self.level), name),
+                own,
+            )
+        defaults = self._configs[candidate.offer].knob_texts
+        return {value: _with_knob(candidate, name, value, defaults) for value in values}
+
+    def with_offer(self, candidate: Candidate, offer: str) -> Candidate:
+        """Return another offer at its presets, with those of the candidate's moves that it supports."""
+        moves = (move for move in candidate.moves if supports_verb(self._configs[offer], move.verb))
+        return Candidate(offer, (), tuple(move for move in moves if self.is_legal(Candidate(offer, (), (move,)))))
+
+    def alternatives(self, offer: str, move: Move) -> Iterator[Move]:
+        """Yield the moves that could replace one. Those that take the same amounts keep its amount."""
+        amounts = self.amounts(offer, move)
+        for other in self._first_moves(offer):
+            keeps_amount = amounts and other.verb == move.verb and self.amounts(offer, other) == amounts
+            yield replace(other, args=(*other.args[:-1], move.args[-1])) if keeps_amount else other
+
     def dials(self, candidate: Candidate) -> Iterator[list[Candidate]]:
         """Yield, for each knob, amount and time, the candidate at each setting in order. Each list contains it."""
-        defaults = self._configs[candidate.offer].knob_texts
-        for name, values in self._plans[candidate.offer].items():
-            yield [_with_knob(candidate, name, value, defaults) for value in values]
+        for name in self._plans[candidate.offer]:
+            yield list(self.knob_dial(candidate, name).values())
         for index, move in enumerate(candidate.moves):
-            yield [candidate.with_move_replaced(index, replace(move, at=at)) for at in self._instants]
-            if amounts := self._amounts(candidate.offer, move):
+            yield [candidate.with_move_replaced(index, replace(move, at=at)) for at in self.instants]
+            if amounts := self.amounts(candidate.offer, move):
                 variants = (replace(move, args=(*move.args[:-1], amount)) for amount in amounts)
                 yield [candidate.with_move_replaced(index, variant) for variant in variants]
 
     def with_a_move_undone(self, candidate: Candidate) -> Iterator[Candidate]:
-        """Yield the candidate with each of its moves undone, at the later pages and halfway to the end."""
-        for move in candidate.moves if len(candidate.moves) < MOVES_MAX else ():
+        for undo in self.undoing_moves(candidate) if len(candidate.moves) < MOVES_MAX else ():
+            yield candidate.with_moves([*candidate.moves, undo])
+
+    def undoing_moves(self, candidate: Candidate) -> Iterator[Move]:
+        """Yield what undoes each of the candidate's moves, at the later pages and halfway to the end."""
+        for move in candidate.moves:
             undo = self._undo(candidate, move)
             if undo and all(other.text != undo.text for other in candidate.moves):
-                later = [at for at in self._instants if at > (move.at or 0)]
-                for at in [*later[len(later) // 2 :][:1], *(page for page in self._pages if page in later)]:
-                    yield candidate.with_moves([*candidate.moves, replace(undo, at=at)])
+                later = [at for at in self.instants if at > (move.at or 0)]
+                for at in [*later[len(later) // 2 :][:1], *(page for page in self.pages if page in later)]:
+                    yield replace(undo, at=at)
 
     def further_moves(self, candidate: Candidate) -> list[Move]:
+        return self.new_moves(candidate) if len(candidate.moves) < MOVES_MAX else []
+
+    def new_moves(self, candidate: Candidate) -> list[Move]:
         """Return each move that the candidate doesn't make yet, at each page."""
-        if len(candidate.moves) >= MOVES_MAX:
-            return []
         made = [move.text for move in candidate.moves]
-        others = [move for move in self._first_moves[candidate.offer] if move.text not in made]
-        return [replace(move, at=at) for at in self._pages or (0,) for move in others]
+        others = [move for move in self._first_moves(candidate.offer) if move.text not in made]
+        return [replace(move, at=at) for at in self.pages or (0,) for move in others]
 
     def with_one_move_less(self, candidate: Candidate) -> Iterator[Candidate]:
         for index in range(len(candidate.moves)):
@@ -119,13 +158,13 @@ class PlaySpace:
         tunes = [Move(MoveKind.TUNE, (knob, "")) for knob in legal.examples if MoveKind.TUNE in legal.allow]
         moves = []
         for move in [*useful_first_moves(self.level, offer), *tunes]:
-            if amounts := self._amounts(offer, move):
+            if amounts := self.amounts(offer, move):
                 others = [amount for amount in amounts if amount != config.knob_texts.get(move.args[0])] or amounts
                 move = replace(move, args=(*move.args[:-1], others[(len(others) - 1) // 2]))
             moves.append(move)
         return list(dict.fromkeys(moves))
 
-    def _amounts(self, offer: str, move: Move) -> Sequence[str]:
+    def amounts(self, offer: str, move: Move) -> Sequence[str]:
         """Return the values of the move's last argument if it is a quantity, lowest first."""
         config = self._configs[offer]
         if move.knob_change:
@@ -136,6 +175,8 @@ class PlaySpace:
     def _undo(self, candidate: Candidate, move: Move) -> Move | None:
         if opposite := move.row.undone_by:
             return Move(opposite.name, move.args)
+        if not move.args:
+            return None
         last = move.row.arguments[-1]
         if last is MoveArgument.MANNER:
             restored = next(mode for mode in READ_MODES if mode != move.args[-1])

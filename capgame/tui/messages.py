@@ -76,6 +76,7 @@ class ResumeRun(Message):
     takeover: Takeover
     borrowed: bool = False
     level: Level | None = None  # the editor's version of the level; None uses the campaign's
+    is_other_run: bool = False  # a what-if of the run that was just played, perhaps with another plan
 
 
 @dataclass

@@ -7,8 +7,8 @@ from capgame.game.config import configure_run
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.paging import page_times
+from capgame.levels.reference_plays import winning_offers
 from capgame.sim.stepped import run_headless
-from capgame.views.analysis.move_review import has_no_known_win
 
 SOON_US = 2_000_000  # a probe, and a second to think
 
@@ -25,7 +25,7 @@ def unfair(name, nights):
     level = find_level(name)
     if not level.moves.allow:
         return []  # the choice of strategy is the only decision, and there may be no page
-    offers = [offer.name for offer in level.offers if not has_no_known_win(level, offer.name)]
+    offers = winning_offers(level) or [offer.name for offer in level.offers]
     seeds = [f"N{night}" for night in range(nights)]
     return [(offer, seed) for offer in offers for seed in seeds if lost_too_soon(level, offer, seed)]
 
@@ -33,7 +33,7 @@ def unfair(name, nights):
 def test_offer_that_is_lost_by_the_first_page_has_a_warning():
     level = find_level("first-cut")
     assert lost_too_soon(level, "pb-async", level.seed)
-    assert has_no_known_win(level, "pb-async")
+    assert "pb-async" not in winning_offers(level)
 
 
 @pytest.mark.parametrize("name", sample_cases(level_names(), 11))

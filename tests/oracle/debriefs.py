@@ -1,4 +1,4 @@
-"""Checks a debrief: its counts against the history, and its causes, praise and advice by playing the night again."""
+"""Checks a debrief: its counts against the history, and its causes and advice by playing the night again."""
 
 from __future__ import annotations
 
@@ -13,75 +13,51 @@ from capgame.strategies.cap import CapLabel
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import (
-    BetterChoices,
     ChargedTotal,
-    Effect,
     FaultsSuffice,
     LostOnOtherNights,
     MechanismAtWork,
-    MoveEffect,
-    MoveReopensGap,
     RivalScore,
-    SpareMove,
     UnservedTotal,
-    WithoutMoves,
     WorstHitGroup,
     claims_of,
     join_statements,
 )
 from capgame.views.analysis.impacts import ranked_impacts
-from capgame.views.analysis.move_review import has_no_known_win
 from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.cost import describe_cost
-from capgame.views.debrief.ending import describe_ending, describe_losing_interval
+from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.summary import summarize_run
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import CASES, mechanism_at_work
 from tests.oracle.truth import SERVED, Truth
 from tests.quotes import QuotableText, quote
 
-# The messages that count, praise, blame or advise, by the claim that must come with them.
+# The messages that count, blame or advise, by the claim that must come with them.
 MESSAGES = {
-    UnservedTotal: "causes.missed causes.missed-weighed causes.all-theirs summary.groups-unserved",
-    WorstHitGroup: "causes.most-unserved causes.lost-there",
-    ChargedTotal: "causes.cost causes.none-wrong causes.most-at-the-end",
-    MoveEffect: (
-        "summary.move-led summary.moves-led summary.move-through summary.after-moves summary.saved "
-        "summary.saved-together summary.move-cost summary.without-move summary.without-moves summary.right-so-far "
-        "summary.then-won summary.left-to-solve summary.saved-by-two advice.own-knob"
-    ),
-    BetterChoices: (
-        "summary.too-late summary.corrected advice.knob advice.shed advice.far advice.majority advice.others-answered "
-        "advice.others-right advice.others-kept advice.another-wins advice.same-moves-win verdict.sooner "
-        "comparison.timing advice.outlived advice.overloaded advice.ran-out advice.own-copy advice.other-offer "
-        "advice.other-verb"
-    ),
-    FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed summary.search-cut-short",
+    UnservedTotal: "causes.missed causes.missed-weighed summary.groups-unserved",
+    WorstHitGroup: "causes.most-unserved",
+    ChargedTotal: "causes.cost causes.none-wrong causes.most-at-the-end summary.diverged",
+    FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed",
     MechanismAtWork: " ".join(f"mechanisms.{name}" for name in CASES),
-    MoveReopensGap: "comparison.right-call",
-    RivalScore: (
-        "verdict.ahead-of-the-best verdict.behind-the-best verdict.even-with-the-best comparison.best-gets "
-        "summary.star-beyond summary.star-beyond-ahead"
-    ),
-    SpareMove: "verdict.all-stars",
+    RivalScore: "whatif.better summary.without",
     LostOnOtherNights: "lesson.lucky",
 }
 
 
 def check_ending(level, run, report):
     """Check the lines that need no replay."""
-    lines = [describe_ending(run.result).sentence, describe_cost(run, ranked_impacts(run))]
-    if not run.result.won:
-        lines.append(describe_losing_interval(run.result))
+    lines = [describe_ending(level, run.result).sentence, describe_cost(run, ranked_impacts(run))]
     _check_lines(join_statements(*lines), Night(level, run), report)
 
 
 def check_debrief(level, run, report):
     summary = summarize_run(level, run)
-    lines = join_statements(summary.happened, summary.advice, summary.prevented, summary.luck)
+    lines = join_statements(summary.happened, summary.advice, summary.luck)
     _check_lines(lines, Night(level, run), report)
-    if not run.result.won and summary.advice and not has_no_known_win(level, run.result.offer):
-        report.add("advice without a replay", summary.advice, [] if claims_of(summary.advice) else ["it has no claim"])
+    if summary.advice:
+        is_better = any(claim.score > run.result.score for claim in claims_of(summary.advice))
+        report.add("advice without a replay", summary.advice, [] if is_better else ["it claims no better score"])
     return summary
 
 
@@ -90,7 +66,7 @@ def _check_lines(lines, night, report):
     for claim in dict.fromkeys(claims_of(lines)):
         check = CHECKS.get(type(claim))
         report.add_claim(claim, text, check(claim, night) if check else ["there is no check for it"])
-    claimed = {type(getattr(claim, "fact", claim)) for claim in claims_of(lines)}
+    claimed = {type(claim) for claim in claims_of(lines)}
     unsupported = (id_ for kind, ids in MESSAGES.items() if kind not in claimed for id_ in ids.split())
     report.add("debrief without a claim", text, [id_ for id_ in unsupported if quote(id_) in text])
 
@@ -106,22 +82,6 @@ class Night:
         if choices not in self._replays:
             self._replays[choices] = Night(self.level, choices.run(self.level, traced=False))
         return self._replays[choices]
-
-    def without(self, moves):
-        kept = list(self.result.moves)
-        for move in moves:
-            kept.remove(move)
-        return self.replay(replace(self.choices, moves=tuple(move.line for move in kept)))
-
-
-def goes_better(result, other):
-    if result.won != other.won:
-        return result.won
-    broken, other_broken = (list(run.contracts.values()).count("broken") for run in (result, other))
-    spent, other_spent = (
-        sum(slo.spent / (slo.budget or 1) for slo in (run.uptime, run.truth)) for run in (result, other)
-    )
-    return broken < other_broken or result.score > other.score or spent < other_spent
 
 
 def unserved_total(claim, night):
@@ -149,38 +109,6 @@ def charged_total(claim, night):
     yield from differs("the count", claim.count, len(prices))
     if claim.cost is not None and not isclose(claim.cost, sum(prices), abs_tol=0.05):
         yield f"they cost {sum(prices)}"
-
-
-def without_moves(claim, night):
-    yield from CHECKS[type(claim.fact)](claim.fact, night.without(claim.moves))
-
-
-def move_effect(claim, night):
-    without = night.without(claim.moves).result
-    holds = {
-        Effect.NEEDED: night.result.won and not without.won,
-        Effect.HELPED: goes_better(night.result, without),
-        Effect.HURT: goes_better(without, night.result),
-    }
-    if not holds[claim.effect]:
-        yield f"the night scores {night.result.score} with it and {without.score} without"
-    if claim.score is not None:
-        yield from differs("the score", claim.score, without.score)
-
-
-def move_reopens_gap(claim, night):
-    def harm(moves):
-        truth = Truth(night.replay(replace(night.choices, moves=moves)).run.judged)
-        anomalies = (charge.anomaly for charge in truth.service(claim.product).judge.charges)
-        events = [(anomaly.kind, anomaly.at) for anomaly in anomalies]
-        events += [(op.group, op.at) for op, outcome in truth.outcomes(claim.product) if outcome != SERVED]
-        return sum(kind in claim.kinds and at // SECOND_US in claim.seconds for kind, at in events)
-
-    added = [*(Counter(claim.with_move) - Counter(claim.without))]
-    if len(added) != 1 or added[0] not in night.choices.moves:
-        yield f"the scripts differ by {added}"
-    if harm(claim.with_move) <= harm(claim.without):
-        yield f"{harm(claim.with_move)} requests are harmed with it and {harm(claim.without)} without"
 
 
 def faults_suffice(claim, night):
@@ -230,13 +158,6 @@ def _strict_charges(level, run, service):
     return Truth(again.judged).service(service.name).judge.charges
 
 
-def better_choices(claim, night):
-    other = night.replay(claim.choices).result
-    yield from _other_night(claim, night)
-    if not goes_better(other, night.result) or (claim.wins and not other.won):
-        yield f"that is {other.outcome} with {other.score}, and the run has {night.result.score}"
-
-
 def rival_score(claim, night):
     other = night.replay(claim.choices).result
     yield from _other_night(claim, night)
@@ -245,10 +166,6 @@ def rival_score(claim, night):
 
 def _other_night(claim, night):
     yield from differs("the night", canonical_seed(claim.choices.seed), canonical_seed(night.result.seed))
-
-
-def spare_move(claim, night):
-    yield from differs("the stars", 3, night.without([claim.move]).result.stars)
 
 
 def lost_on_other_nights(claim, night):
@@ -264,13 +181,8 @@ CHECKS = {
     UnservedTotal: unserved_total,
     ChargedTotal: charged_total,
     WorstHitGroup: worst_hit_group,
-    WithoutMoves: without_moves,
-    MoveEffect: move_effect,
-    MoveReopensGap: move_reopens_gap,
     FaultsSuffice: faults_suffice,
     MechanismAtWork: mechanism_at_work,
-    BetterChoices: better_choices,
     RivalScore: rival_score,
-    SpareMove: spare_move,
     LostOnOtherNights: lost_on_other_nights,
 }

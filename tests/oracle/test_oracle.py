@@ -18,7 +18,7 @@ from capgame.strategies import STRATEGIES, mechanisms
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
 from capgame.views.analysis import fault_set, impacts
-from capgame.views.analysis.trials import Trials
+from capgame.views.analysis.rerun import RerunBudget
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
 from capgame.views.debrief import ending
 from capgame.views.preview import consequences, risks
@@ -187,15 +187,6 @@ def test_a_loss_without_a_warning_is_caught(monkeypatch):
     assert "unwarned loss" in false_kinds(check_promotion_during_a_cut())
 
 
-@pytest.mark.slow
-def test_praise_for_a_move_that_changed_nothing_is_caught(monkeypatch):
-    monkeypatch.setattr(Trials, "helped", lambda *_: True)
-    level = load_text((Path(__file__).parent / "levels" / "lost-reference.yaml").read_text(encoding="utf-8"))
-    report = Report()
-    debriefs.check_debrief(level, run_level(level, moves=["page 1 + 1s tune failover manual"]), report)
-    assert false_kinds(report) == {"MoveEffect"}
-
-
 def check_ending_of(level_id, **choices):
     level, report = find_level(level_id), Report()
     debriefs.check_ending(level, run_level(level, traced=False, **choices), report)
@@ -262,11 +253,13 @@ def test_blaming_quorum_sizes_for_stand_ins_is_caught(monkeypatch):
     assert check_case("sloppy") == {"MechanismAtWork"}
 
 
-def test_advice_that_no_replay_supports_is_caught(monkeypatch):
-    monkeypatch.setattr(Trials, "confirm", lambda _, advice, __: iter([advice]))
-    assert "advice without a replay" in check_case("sloppy")
-
-
 def test_a_cp_label_on_a_stale_read_is_caught(monkeypatch):
     monkeypatch.setattr(debriefs, "run_label", lambda *_: CapLabel.CP)
     assert check_case("sloppy", debriefs.check_labels) == {"label cp"}
+
+
+@pytest.mark.slow
+def test_advice_with_a_score_that_its_play_does_not_get_is_caught(monkeypatch):
+    rerun = RerunBudget.rerun
+    monkeypatch.setattr(RerunBudget, "rerun", lambda *given: replace(rerun(*given), score=999, stars=3))
+    assert "RivalScore" in check_case("sloppy")

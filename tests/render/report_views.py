@@ -10,7 +10,6 @@ from typing import Any
 
 from results import SMALL_CUT, make_result
 
-from capgame.game.frontier import Frontier, summarize_unattended
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import compute_points, compute_score
 from capgame.levels.campaign import CampaignRecord
@@ -148,13 +147,8 @@ def lost_by_truth() -> RunResult:
     return result(offer="pb-async", anomalies=(*stale, gone), refusals=(refused,))
 
 
-def frontier() -> Frontier:
-    """Return the unattended results of both offers on the same seed."""
-    return Frontier(LEVEL.id, "KIWI", tuple(map(summarize_unattended, (lost_by_uptime(), lost_by_truth()))))
-
-
 def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | None = None) -> DebriefView:
-    return debrief_view(of, LEVEL, frontier(), None if best is None else WinScore(of.stars, best), unlocked)
+    return debrief_view(of, LEVEL, None if best is None else WinScore(of.stars, best), unlocked)
 
 
 TITLES = (

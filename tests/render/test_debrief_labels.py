@@ -12,6 +12,7 @@ from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.overview import draw_shift_overview
 from capgame.render.charts.space_time import draw_space_time
 from capgame.render.debrief.details import draw_debrief_details
+from capgame.render.debrief.summary import draw_summary
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import RenderState
@@ -37,7 +38,7 @@ def test_takeaway_is_never_truncated() -> None:
     """Stampede has the longest: six rows on a small terminal."""
     aha = find_level("stampede").debrief.aha
     report = view_of(won())
-    shown = words(draw_debrief_details((80, 24), replace(report, lesson=report.lesson._replace(aha=aha)), LOOK))
+    shown = words(draw_summary((80, 24), replace(report, lesson=report.lesson._replace(aha=aha)), LOOK))
     assert " ".join(aha.split()) in " ".join(shown.replace("▌", " ").split())
 
 

@@ -14,7 +14,7 @@ from capgame.i18n import tr
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.view import summary_without_reruns
 from capgame.views.wording.anomalies import anomaly_name
-from tests.render.report_views import lost_by_uptime, won
+from tests.render.report_views import LEVEL, lost_by_uptime, won
 
 
 def test_weighted_requests_are_reported_with_their_weighted_total() -> None:
@@ -22,15 +22,15 @@ def test_weighted_requests_are_reported_with_their_weighted_total() -> None:
     lost = lost_by_uptime()
     missing = lost.uptime.offered - lost.uptime.in_time
     heavy = replace(lost, uptime=replace(lost.uptime, spent=2 * missing + 0.5))
-    assert quote("causes.missed-weighed") not in QuotableText(describe_ending(lost).sentence)
+    assert quote("causes.missed-weighed") not in QuotableText(describe_ending(LEVEL, lost).sentence)
     assert quote("causes.missed-weighed", spent=f"{2 * missing + 0.5:,}") in QuotableText(
-        describe_ending(heavy).sentence
+        describe_ending(LEVEL, heavy).sentence
     )
 
 
 def test_request_budget_is_shown_as_a_whole_number() -> None:
     lost = lost_by_uptime()
-    sentence = describe_ending(replace(lost, uptime=replace(lost.uptime, budget=125.9))).sentence
+    sentence = describe_ending(LEVEL, replace(lost, uptime=replace(lost.uptime, budget=125.9))).sentence
     assert quote("causes.missed", budget=125) in QuotableText(sentence)
     assert "125.9" not in sentence
 
@@ -40,19 +40,19 @@ def test_no_sentence_boundary_is_between_two_numbers() -> None:
     truth = replace(lost.truth, spent=63, budget=20.7)
     both = replace(lost, truth=truth, uptime=replace(lost.uptime, spent=1_000))
     wrong = replace(lost, truth=truth, uptime=won().uptime, counts={"stale-read": 63, "lost-write": 1})
-    assert not any(re.search(r"\d\. \d", describe_ending(result).sentence) for result in (both, wrong))
+    assert not any(re.search(r"\d\. \d", describe_ending(LEVEL, result).sentence) for result in (both, wrong))
 
 
 def test_three_star_win_does_not_mention_its_weaker_budget() -> None:
-    assert describe_ending(replace(won(), stars=2)).sentence
-    assert not describe_ending(replace(won(), stars=3)).sentence
-    assert summary_without_reruns(replace(won(), stars=3)).happened
+    assert describe_ending(LEVEL, replace(won(), stars=2)).sentence
+    assert not describe_ending(LEVEL, replace(won(), stars=3)).sentence
+    assert summary_without_reruns(LEVEL, replace(won(), stars=3)).happened
 
 
 def test_two_star_win_names_the_interval_with_most_unserved_requests() -> None:
     cuts = "at: 2s, for: 1s, cut: us | eu", "at: 10s, for: 4s, cut: us | eu"
     result = run_level(level("majority", faults=cuts, duration="20s")).result
-    sentence = describe_ending(replace(result, outcome=won().outcome, stars=2)).sentence
+    sentence = describe_ending(LEVEL, replace(result, outcome=won().outcome, stars=2)).sentence
     when = tr("causes.from-to", since="0:10", until="0:14")
     assert QuotableText(sentence).startswith(quote("causes.most-unserved", when=when, group="EU"))
     assert result.refusals[0].sentence[1:] in sentence
@@ -61,6 +61,6 @@ def test_two_star_win_names_the_interval_with_most_unserved_requests() -> None:
 def test_two_star_win_names_the_interval_with_the_costliest_anomalies() -> None:
     cheap = [{"at_us": second * 1_000_000} for second in (3, 4, 5)]
     dear = [{"at_us": 20_500_000, "kind": "lost-write", "price": 10}]
-    sentence = describe_ending(make_result(truth={"points": 700}, anomalies=cheap + dear)).sentence
+    sentence = describe_ending(LEVEL, make_result(truth={"points": 700}, anomalies=cheap + dear)).sentence
     when = tr("causes.at-second", at="0:20")
     assert sentence == tr("causes.most-charged", when=when, count=1, kind=anomaly_name("lost-write", 1))

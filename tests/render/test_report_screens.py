@@ -13,9 +13,8 @@ from rich.cells import cell_len
 
 from capgame.game.results.schema import BoundShares, MoveResult
 from capgame.i18n import tr, tr_term
-from capgame.render.canvas import Canvas, Rect
+from capgame.render.canvas import Canvas
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
-from capgame.render.charts.frontier import draw_frontier
 from capgame.render.debrief.details import draw_debrief_details
 from capgame.render.debrief.header import _LARGE_DIGITS, draw_large_number
 from capgame.render.glyphs import RenderMode
@@ -28,8 +27,6 @@ from capgame.tui.widgets.help_screen import GAME_HELP
 from capgame.views.debrief.causes import BOUND_LABEL_IDS
 from capgame.views.debrief.view import (
     AvailabilitySegment,
-    FrontierPoint,
-    FrontierPointKind,
     OfferView,
     WinScore,
     debrief_view,
@@ -38,9 +35,7 @@ from tests.render.report_views import (
     LEVEL,
     REPORTS,
     SCREENS,
-    frontier,
     home,
-    lost_by_truth,
     lost_by_uptime,
     picture,
     refusal,
@@ -49,7 +44,6 @@ from tests.render.report_views import (
     won,
 )
 
-HALF = st.integers(0, 1000)  # points
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
 
@@ -133,8 +127,7 @@ def test_control_characters_in_level_and_result_text_are_not_drawn() -> None:
                     faults=(replace(LEVEL.faults[0], word="stale-plan", target=HOSTILE),))  # fmt: skip
     cause = refusal(f"refused: {HOSTILE}", 9, 1, 2, "yours", HOSTILE) | {"group": HOSTILE}
     bad = result(refusals=(cause,), moves=(HOSTILE,), seed=HOSTILE, offer=HOSTILE, contracts={HOSTILE: "kept"})
-    points = (FrontierPoint(HOSTILE, 700, 300, FrontierPointKind.ALONE),)
-    view = replace(debrief_view(bad, level, None, None), frontier=points)
+    view = debrief_view(bad, level)
     hosted = replace(home(), title=HOSTILE, story=HOSTILE, lesson=HOSTILE)
     for size in ((120, 40), (80, 24)):
         for page in (draw_debrief_details(size, view, RenderState()), draw_home(size, hosted, RenderState())):
@@ -188,13 +181,13 @@ def test_availability_bar_is_to_scale() -> None:
         legend
         == "█ "
         + tr("debrief.served")
-        + " 88    ╱ "
+        + " 88%    ╱ "
         + tr("debrief.majority-could")
-        + " 7    ▒ "
+        + " 7%    ▒ "
         + tr("debrief.one-side-could")
-        + " 3    ░ "
+        + " 3%    ░ "
         + tr("debrief.any-copy-could")
-        + " 2"
+        + " 2%"
     )
 
 
@@ -225,81 +218,11 @@ def test_large_digits_are_three_cells_wide() -> None:
     assert canvas.text().split("\n")[1] == "   ┃  ┃ ┃ ┃ ┃ ┃ ┃"
 
 
-def crowd(*places: tuple[int, int]) -> tuple[FrontierPoint, ...]:
-    alone = [FrontierPoint(f"strategy-{n}", u, t, FrontierPointKind.ALONE) for n, (u, t) in enumerate(places)]
-    return (*alone, FrontierPoint("you", 500, 500, FrontierPointKind.YOU))
-
-
-@settings(deadline=None, max_examples=50)
-def plotted(width: int, height: int, points: tuple[FrontierPoint, ...]) -> str:
-    canvas = Canvas(width, height, DARK_PALETTE, RenderMode.LINE)
-    draw_frontier(canvas, Rect(0, 0, width, height), points, (700, 850))
-    return QuotableText(canvas.text())
-
-
-@given(st.lists(st.tuples(HALF, HALF), max_size=5), st.integers(16, 80), st.integers(4, 24))
-def test_names_on_the_frontier_never_overlap(places: list[tuple[int, int]], width: int, height: int) -> None:
-    """A name is drawn in full or not at all."""
-    text = plotted(width, height, crowd(*places))
-    assert all(len(row) <= width for row in text.split("\n"))
-    assert text.count("◉") == 1
-    for number in range(len(places)):
-        assert text.count(f"strategy-{number}") <= 1
-
-
-def test_large_frontier_names_every_run() -> None:
-    text = plotted(60, 20, crowd((100, 1000), (900, 20), (300, 400), (800, 900)))
-    for word in (
-        "strategy-0",
-        "strategy-1",
-        "strategy-2",
-        "strategy-3",
-        "you",
-        quote("screens.won-corner"),
-        "★★★",
-        tr("screens.uptime") + " →",
-        "100%",
-    ):
-        assert word in text
-
-
-def test_runs_in_one_cell_share_a_mark_and_show_both_names() -> None:
-    same = (
-        FrontierPoint("raft", 188, 1000, FrontierPointKind.ALONE),
-        FrontierPoint("you", 188, 1000, FrontierPointKind.YOU),
-    )
-    text = plotted(60, 20, same)
-    assert "◉ you, raft" in text
-    assert "●" not in text
-
-
-def test_frontier_plots_its_four_corners_inside_the_area() -> None:
-    canvas = Canvas(50, 16, DARK_PALETTE, RenderMode.ASCII)
-    draw_frontier(canvas, Rect(0, 0, 50, 16), crowd((0, 0), (1000, 1000), (0, 1000), (1000, 0)), (700, 850))
-    rows = canvas.text().split("\n")
-    assert rows[0][2] == "o"
-    assert rows[0][49] == "o"
-    assert rows[14][2] == "o"
-    assert rows[14][49] == "o"
-
-
-def test_pending_frontier_shows_only_the_player() -> None:
-    view = debrief_view(lost_by_truth(), LEVEL, None, None)
-    text = QuotableText(draw_debrief_details((120, 40), view, RenderState()).text())
-    assert quote("debrief.only-you") in text
-    assert "◉ " + tr("debrief.you") in text
-
-
-def test_frontier_from_another_seed_is_labelled() -> None:
-    view = debrief_view(won(), LEVEL, replace(frontier(), seed="MOSS7"), None)
-    assert view.frontier_note == tr("debrief.alone-on", night="MOSS7")
-
-
 def test_refused_move_is_not_counted() -> None:
     """The home screen and the debrief both count only moves that were done."""
     refused = MoveResult(20_000_000, "route eu n3", "refused", "eu is there already")
     run = replace(won(), moves=(*won().moves, refused))
-    text = draw_debrief_details((120, 40), debrief_view(run, LEVEL, None, None), RenderState()).text()
+    text = draw_debrief_details((120, 40), debrief_view(run, LEVEL, None), RenderState()).text()
     assert " · " + quote("screens.moves", count=1) + " · " in QuotableText(text.splitlines()[0])
     assert "route eu n1" in text  # the course of the shift has the same moves as the title
     assert "route eu n3" not in text
@@ -307,11 +230,11 @@ def test_refused_move_is_not_counted() -> None:
 
 def test_watched_run_is_not_shown_as_a_best_score() -> None:
     for run in (won(), lost_by_uptime()):
-        seen = debrief_view(run, LEVEL, frontier(), None, watched=True)
+        seen = debrief_view(run, LEVEL, None, watched=True)
         text = draw_debrief_details((120, 40), seen, RenderState()).text()
         assert "best" not in text
         assert "you, raft" not in text
-        again = debrief_view(run, LEVEL, frontier(), WinScore(run.stars, 700), watched=True)
+        again = debrief_view(run, LEVEL, WinScore(run.stars, 700), watched=True)
         assert quote("screens.best-score", best=700) in QuotableText(
             draw_debrief_details((120, 40), again, RenderState()).text()
         )

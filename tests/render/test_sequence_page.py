@@ -47,7 +47,7 @@ VIEW = SequenceView(
 
 
 def report() -> DebriefView:
-    return debrief_view(lost_by_truth(), LEVEL, None, None)
+    return debrief_view(lost_by_truth(), LEVEL, None)
 
 
 def test_sequence_page_matches_its_golden() -> None:

@@ -159,7 +159,7 @@ def test_report_explains_the_run_before_saying_how_to_play_it(report, monkeypatc
     captured = CapturedRun(shot().run, shot().views)
     debrief = replace(captured.level.debrief, aha="Old leaders lie.", sources=("First 2001", f"Second {EVIL}"))
     monkeypatch.setattr(CapturedRun, "level", replace(captured.level, debrief=debrief))
-    vars(captured).update(summary=shot().summary, frontier=shot().frontier)
+    vars(captured).update(summary=shot().summary, trade_off=shot().trade_off)
     text = report(captured, "my run.txt")
     assert EVIL not in text
     in_order = [

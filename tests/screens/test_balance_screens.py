@@ -1,6 +1,5 @@
 """Knobs on the choice page, running to a chosen second, the debrief's frontier and the ending."""
 
-from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -21,7 +20,6 @@ from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.values.units import SECOND_US
-from capgame.views.debrief.known_plays import night_frontier, recorded_choices, run_known_play
 from capgame.views.ending import EndingView, LevelChoice
 
 pytestmark = pytest.mark.slow
@@ -32,16 +30,6 @@ OVERBOOKED = find_level("overbooked")
 @cache
 def frozen_at(second):
     return run_level(OVERBOOKED, strategy="crdt", moves=[f"{second}s freeze n3"] if second else []).result
-
-
-@cache
-def known_plays():
-    offers = [offer.name for offer in OVERBOOKED.offers]
-    return tuple(run_known_play(OVERBOOKED, each) for each in recorded_choices(OVERBOOKED, OVERBOOKED.seed, offers))
-
-
-def frontier_of(result):
-    return replace(night_frontier(OVERBOOKED, result, ()), plays=known_plays(), pending=False)
 
 
 async def open_briefing(player, name):
@@ -92,42 +80,14 @@ async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_com
         assert await player.until_it_stops() == 7 * SECOND_US
 
 
-def test_the_verdict_counts_what_a_run_gave_away_on_its_side_of_the_best_play():
-    best = max(known_plays(), key=lambda play: play.score)
-    early, late = frozen_at(5), frozen_at(30)
-    missed = early.uptime.offered - early.uptime.in_time - best.missed
-    oversold = late.counts["oversold"] - best.wrong_costs.get("oversold", (0, 0))[0]
-    losses = tr("balance.more-missed", count=missed)
-    assert tr("balance.too-careful", losses=losses, offer="crdt") in frontier_of(early).verdict
-    losses = tr("balance.more-wrong", count=oversold, kind=tr("harm.oversold.name", count=oversold))
-    assert tr("balance.too-bold", losses=losses, offer="crdt") in frontier_of(late).verdict
-    assert frontier_of(best.choices.run(OVERBOOKED).result).verdict == tr("balance.none-better")
-
-
-def test_the_line_has_only_unbeaten_runs_and_includes_the_players():
-    frontier = frontier_of(frozen_at(22))
-    uptimes, correctnesses = zip(*frontier.line, strict=True)
-    assert list(uptimes) == sorted(set(uptimes))
-    assert list(correctnesses) == sorted(set(correctnesses), reverse=True)
-    assert frontier.yours.position in frontier.line
-
-
-def test_a_plays_target_and_time_are_shown_only_after_a_win():
-    reference = known_plays()[0]
-    assert "freeze n3 at 0:19" in frontier_of(frozen_at(5)).describe(reference)
-    hidden = frontier_of(frozen_at(0)).describe(reference)
-    assert "freeze" in hidden
-    assert not any(character.isdigit() for character in hidden)
-
-
 @pytest.mark.parametrize(("second", "can_watch"), [(5, True), (0, False)])
 async def test_the_debrief_shows_earlier_attempts_and_lets_only_a_winner_watch(tmp_path, second, can_watch):
     Progress(tmp_path).record(frozen_at(30))
     async with playing(tmp_path, size=(120, 40), home=True) as player:
         await open_briefing(player, "overbooked")
         await player.end_with(frozen_at(second))
-        assert tr("balance.legend-earlier") in player.text
-        await player.until(lambda: "Look again" in player.text)
+        assert tr("whatif.earlier") in player.text
+        await player.until(lambda: tr("balance.working") not in player.text)
         await player.press("down", "v")
         assert isinstance(player.app.screen, LookBackScreen) == can_watch
 
@@ -158,18 +118,6 @@ def test_the_ending_wraps_a_response_that_does_not_fit_beside_its_offer():
     response = "stand-in-limit 300, tune stand-in-limit 700"
     choice = LevelChoice(14, "A Rather Long Title", "primary-backup", CapLabel.NEITHER, response, 3, 900)
     assert response in draw_ending(80, EndingView("", (choice,), "", "", "", ""), RenderState()).text()
-
-
-async def test_a_play_with_one_more_star_counts_as_better_and_is_listed_in_full(tmp_path):
-    level = find_level("mind-the-gap")
-    result = run_level(level, strategy="primary-backup", moves=["26s promote n3"]).result
-    assert result.stars == 2
-    async with playing(tmp_path, size=(80, 24), home=True) as player:
-        await open_briefing(player, level.id)
-        await player.end_with(result)
-        await player.until(lambda: "Look again" in player.text)
-        assert tr("balance.none-better") not in player.text
-        assert "primary-backup  promote" in player.text
 
 
 async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp_path):

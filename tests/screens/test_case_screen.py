@@ -51,7 +51,18 @@ async def test_winner_switches_between_the_other_choice_and_their_own_cost(tmp_p
 async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))
-        assert player.text.splitlines()[-2].split() == ["↵", "next", "level", "o", "see", "one", "case"]
+        assert player.text.splitlines()[-2].split() == [
+            "↵",
+            "next",
+            "level",
+            "i",
+            "what",
+            "if",
+            "o",
+            "see",
+            "one",
+            "case",
+        ]
         await player.press("s")
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
         assert player.shift is player.app.screen

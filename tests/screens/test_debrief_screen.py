@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from dataclasses import replace
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 from players import idle_result, playing
@@ -20,7 +19,6 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
-from capgame.views.analysis.best_run import precompute_best_run
 from capgame.views.debrief.comparison import CauseOutcome
 
 
@@ -69,7 +67,7 @@ async def test_a_win_that_lacks_a_star_has_hints_too(tmp_path: Path, lost: RunRe
 
 
 @pytest.mark.slow
-async def test_s_retries_the_same_seed_and_enter_a_new_one(tmp_path: Path, lost: RunResult) -> None:
+async def test_a_loss_can_be_retried_on_the_same_seed_or_a_new_one(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path) as player:
         await player.end_with(lost)
         assert "pb-async" not in player.text  # only a win unlocks it
@@ -77,7 +75,7 @@ async def test_s_retries_the_same_seed_and_enter_a_new_one(tmp_path: Path, lost:
         assert player.shift.config.seed == lost.seed
         await player.end_with(lost)
         assert "pb-async" not in player.text  # only a win unlocks it
-        await player.press("enter")
+        await player.press("a")
         assert player.shift.config.seed != lost.seed
 
 
@@ -116,53 +114,27 @@ async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path
 
 
 @pytest.mark.slow
-async def test_outcome_and_cost_are_shown_while_the_analysis_is_running(
+async def test_the_outcome_is_shown_while_the_analysis_is_running(
     tmp_path: Path, lost: RunResult, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
-        sought, summary = asyncio.Event(), player.app.analysis.summary
+        sought, summary = asyncio.Event(), player.app.analysis.run_on_level
 
         async def slowly(*given):
             await sought.wait()
             return await summary(*given)
 
-        monkeypatch.setattr(player.app.analysis, "summary", slowly)
+        monkeypatch.setattr(player.app.analysis, "run_on_level", slowly)
         await player.end_with(lost)
         await player.press("w")
         await player.until(lambda: quote("report.cost") in player.text)
-        assert quote("summary.theirs", group="EU") in player.text
+        assert quote("causes.lost-uptime") in player.text
         assert quote("report.waiting") in player.text
         sought.set()
         await player.until(
             lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
         )
         assert quote("report.waiting") not in player.text
-
-
-@pytest.mark.slow
-async def test_initial_advice_is_shown_before_the_worker_answers(tmp_path: Path, lost: RunResult, monkeypatch) -> None:
-    async with playing(tmp_path, size=(80, 24)) as player:
-        monkeypatch.setattr(player.app.analysis, "run_on_level", lambda *_: asyncio.Event().wait())
-        await player.end_with(lost)
-        await player.press("w")
-        text = " ".join(player.text.split())
-        assert f"{tr('advice.start-there')} {tr('report.waiting')}" in text
-
-
-@pytest.mark.slow
-async def test_the_best_known_run_is_played_during_the_shift_once_the_worker_is_warm(tmp_path: Path) -> None:
-    async with playing(tmp_path) as player:
-        tasks = []
-        player.app.analysis.adopt(SimpleNamespace(submit=tasks.append, close=lambda: None))
-        await player.press("ctrl+r")
-        assert not tasks
-        nights = [player.shift.config.seed]
-        player.app.analysis.warm()
-        await player.press("ctrl+r")
-        nights.append(player.shift.config.seed)
-        assert [(task.args[0], task.args[-1]) for task in tasks[1:]] == [
-            (precompute_best_run, night) for night in nights
-        ]
 
 
 @pytest.mark.slow
@@ -175,7 +147,7 @@ async def test_stars_won_with_rewind_are_hollow_on_the_causes_page(
     async with playing(tmp_path, size=(80, 24)) as player:
         findings = DebriefAnalysis(player.app.analysis, find_level("first-cut"), lost, best=None, unlocked=())
         findings.report = replace(findings.report, other_causes=1, rewound=True)
-        monkeypatch.setattr(findings, "load_summary", lambda _: asyncio.sleep(0))
+        monkeypatch.setattr(findings, "load_summary", lambda: asyncio.sleep(0))
         monkeypatch.setattr(findings, "with_each_cause", with_each_cause)
         await player.app.push_screen(DebriefScreen(findings))
         await player.press("c")

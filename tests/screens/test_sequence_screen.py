@@ -20,7 +20,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
         await player.end_with(idle_result(strategy="pb-async"))
         await player.press("w")
         await player.until(lambda: player.app.screen.report.summary and quote("report.cost") in player.text)
-        await player.press("v")
+        await player.press("o", "m")
         screen = player.app.screen
         assert isinstance(screen, SequenceScreen)
         await player.until(lambda: screen.ready)
@@ -42,7 +42,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
         await player.pilot.pause()
         assert quote("harm.stale-read.name", count=178) not in QuotableText(player.text.splitlines()[0])
         assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
-        await player.press("escape", "d")
+        await player.press("escape", "escape", "d")
         assert isinstance(player.app.screen, DebriefScreen)
         marked = next(line for line in player.text.splitlines() if "▸" in line)
         assert "≠" not in marked
@@ -52,5 +52,5 @@ async def test_sequence_screen_does_not_open_without_a_cause(tmp_path: Path) -> 
     async with playing(tmp_path) as player:
         result = idle_result()
         await player.end_with(replace(result, refusals=(), anomalies=()))
-        await player.press("v")
-        assert isinstance(player.app.screen, DebriefScreen)
+        await player.press("o", "m")
+        assert not isinstance(player.app.screen, SequenceScreen)

@@ -46,7 +46,7 @@ class Case:
     document: dict[str, Any]
 
     def screen(self, width: int, height: int) -> str:
-        view = debrief_view(self.result, self.level, None, None)
+        view = debrief_view(self.result, self.level, None)
         return draw_debrief_details((width, height), view, RenderState()).text()
 
 
@@ -112,12 +112,16 @@ def test_each_budget_shows_its_percentage_promise_remainder_and_points(case: Cas
     of = case.document[half]
     promised = quote("screens.promised", share=Quote(r"([\d.]+)%", "N%")).pattern
     budget = f"(?:{figures('screens.budget-spent', 'percent')}|{figures('screens.budget-left', 'percent')})"
+    measure = rf"([\d.]+)% +{promised}" if half == "uptime" else r"([\d,.]+) of ([\d,.]+)"
     shown = found(
-        rf"{tr(f'common.{half}')} +([\d.]+)% +{promised} .*? {budget} +(\d+) {tr('screens.points')}$",
+        rf"{tr(f'common.{half}')} +{measure} .*? {budget} +(\d+) {tr('screens.points')}$",
         case.screen(120, 40),
     )
-    assert 0 <= round(of["value"] * 100, 4) - float(shown[1]) < 0.1
-    assert float(shown[2]) == round(of["slo"] * 100, 4)
+    if half == "uptime":
+        assert 0 <= round(of["value"] * 100, 4) - float(shown[1]) < 0.1
+        assert float(shown[2]) == round(of["slo"] * 100, 4)
+    else:
+        assert_harm(case, shown[1], shown[2])
     left = (Fraction(str(of["budget"])) - Fraction(str(of["spent"]))) / Fraction(str(of["budget"])) * 100
     if shown[3]:
         assert of["spent"] > of["budget"]
@@ -129,11 +133,19 @@ def test_each_budget_shows_its_percentage_promise_remainder_and_points(case: Cas
 
 def test_small_screen_shows_the_same_percentages_and_points(case: Case) -> None:
     row = case.screen(80, 24).splitlines()[1]
-    for half, shown in zip(("uptime", "truth"), (row[:40], row[40:]), strict=True):
-        of = case.document[half]
-        share, points = found(rf"{tr(f'common.{half}')} ([\d.]+)% .* (\d+) *$", shown).groups()
-        assert 0 <= round(of["value"] * 100, 4) - float(share) < 0.1
-        assert int(points) == of["points"]
+    share, uptime_points = found(r"([\d.]+)% .* (\d+) *$", row[:40]).groups()
+    used, allowed, truth_points = found(r"([\d,.]+)/([\d,.]+) .* (\d+) *$", row[40:]).groups()
+    assert 0 <= round(case.document["uptime"]["value"] * 100, 4) - float(share) < 0.1
+    assert_harm(case, used, allowed)
+    assert [int(uptime_points), int(truth_points)] == [case.document[half]["points"] for half in ("uptime", "truth")]
+
+
+def assert_harm(case: Case, *shown: str) -> None:
+    """Harm is shown in penalty points, or as a count of wrong answers that have one price."""
+    truth, anomalies = case.document["truth"], case.document["anomalies"]
+    used, allowed = (float(text.replace(",", "")) for text in shown)
+    assert used in (truth["spent"], len(anomalies))
+    assert not used or allowed == truth["budget"] // (truth["spent"] / used)
 
 
 def test_summary_sentence_has_the_numbers_of_the_overspent_budget(case: Case) -> None:
@@ -142,8 +154,7 @@ def test_summary_sentence_has_the_numbers_of_the_overspent_budget(case: Case) ->
     uptime, truth = document["uptime"], document["truth"]
     missing, offered = uptime["offered"] - uptime["in_time"], uptime["offered"]
     served = quote("causes.missed", missing=missing, offered=offered, budget=int(uptime["budget"])) in text
-    spent, budget = amount(truth["spent"]), amount(truth["budget"])
-    wrong = quote("causes.cost", count=len(document["anomalies"]), spent=spent, budget=budget) in text
+    wrong = quote("causes.cost") in text
     lost = {"uptime": uptime["spent"] > uptime["budget"], "truth": truth["spent"] > truth["budget"]}
     assert (document["outcome"] == "lost") == any(lost.values()) or "broken" in document["contracts"].values()
     assert served == lost["uptime"]
@@ -227,7 +238,7 @@ def test_every_listed_cause_matches_the_json(case: Case) -> None:
     """Its count, time span, ceiling and share of the lost points."""
     lines = re.findall(
         r"^ [▸ ] +([\d,]+) ([–~?≠]) (.+?) +([\d:]+)(?:–([\d:]+))? +([−\d]+)(?: +\S.*)?$",
-        "\n".join(line[:69].rstrip() for line in case.screen(120, 40).splitlines()), re.MULTILINE,
+        "\n".join(line.rstrip() for line in case.screen(120, 40).splitlines()), re.MULTILINE,
     )  # fmt: skip
     document, uptime = case.document, case.document["uptime"]
     missed = uptime["offered"] - uptime["in_time"]
@@ -257,7 +268,7 @@ def test_every_listed_cause_matches_the_json(case: Case) -> None:
 
 
 def test_request_counts_match_the_json(case: Case) -> None:
-    text, uptime, truth = case.screen(120, 90), case.document["uptime"], case.document["truth"]
+    text, uptime = case.screen(120, 90), case.document["uptime"]
     counted = found(
         " +".join(rf"{tr_term(fate)} ([\d,]+)" for fate in ("in time", "late", "refused", "unanswered")), text
     )
@@ -265,11 +276,9 @@ def test_request_counts_match_the_json(case: Case) -> None:
     assert counts == [uptime[key] for key in ("in_time", "late", "refused", "unanswered")]
     asked = found(f"{tr('report.counted')} ─+ {figures('report.asked', 'offered')}", text)
     assert sum(counts) == uptime["offered"] == number(asked[1])
-    for name, half, spent_on in ("uptime", uptime, "report.unserved"), ("truth", truth, "report.spent-on-wrong"):
-        expected = tr(f"common.{name}").lower(), amount(half["spent"])
-        budget = int(half["budget"]) if half is uptime else half["budget"]  # requests are missed whole
-        spare = tr("report.spare", what=tr(spent_on), budget=amount(budget))
-        assert verbatim(" ".join((*expected, spare))) in QuotableText(text)
+    spare = tr("report.spare", what=tr("report.unserved"), budget=amount(int(uptime["budget"])))
+    assert verbatim(f"{tr('common.uptime').lower()} {amount(uptime['spent'])} {spare}") in QuotableText(text)
+    assert_harm(case, *found(rf"{tr('common.truth').lower()} .*?([\d,.]+) of ([\d,.]+)", text).groups())
 
 
 # ── the same in the game

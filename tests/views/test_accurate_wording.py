@@ -164,7 +164,7 @@ def test_first_page_is_the_same_for_every_cause():
 def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
     shift = level("raft", faults=(f"at: 1s, {fault}",), duration="6s", rates=("2/s", "2/s"))
     run = run_level(shift, moves=moves)
-    (span,) = debrief_view(run.result, shift, None, None).faults
+    (span,) = debrief_view(run.result, shift, None).faults
     assert span.ends == (fault_spans(run.judged)[0].ends if is_over else None)
     assert (span.ends is not None and span.ends < 6 * S) is is_over
 
@@ -201,7 +201,7 @@ def test_money_lost_with_a_disk_is_reported_once_the_crash_is_seen(how: str, exp
     bank = load_text((BANK % 0).replace("at: 1s, cut: n1 | n2", f"at: 0s, for: 3s, crash: n1, {how}"))
     gone = tr("things.stranded-money", amount=50, nodes="n1", count=1)
     assert build_shift_view(run_until(bank, 2 * S)).at_risk == (gone if expected else "")
-    assert (gone in summarize_run(bank, run_level(bank), events=1).cost) is ("wipe" in how)
+    assert (gone in summarize_run(bank, run_level(bank)).cost) is ("wipe" in how)
 
 
 @pytest.mark.parametrize("fog", ["off", "on"])
@@ -215,7 +215,7 @@ def test_stranded_money_is_reported_as_an_upper_bound(fog: str) -> None:
     gone = tr("things.stranded-money", amount=heard_of, nodes="n2", count=1)
     assert gone.startswith(f"Up to ${heard_of}")  # the words are the point
     assert build_shift_view(run_until(bank, 4 * S)).at_risk == ("" if fog == "on" else gone)
-    assert gone in summarize_run(bank, run_level(bank), events=1).cost
+    assert gone in summarize_run(bank, run_level(bank)).cost
 
 
 def test_r_and_w_range_up_to_the_number_of_replicas():

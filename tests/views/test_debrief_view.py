@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from results import make_result
+from results import SMALL_CUT, make_result
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_term
@@ -105,28 +105,25 @@ def test_causes_that_differ_only_in_node_names_are_merged() -> None:
             tr("causes.lost-uptime"),
             (
                 tr("causes.missed", missing=258, offered=1793, budget=98) + " "
-                + tr("causes.all-theirs", group="EU") + " " + tr("causes.none-wrong")
+                + tr("causes.none-wrong")
             ),
         ),
         (
             result("lost", half(241, 258, 125.5), half(900, 2, 18), refusals=[refused(200), refused(58, "us")]),
             tr("causes.lost-uptime"),
-            tr("causes.missed", missing=258, offered=1793, budget=125) + " "
-            + tr("causes.some-theirs", count=200, group="EU"),
+            tr("causes.missed", missing=258, offered=1793, budget=125),
         ),
         (
             result("lost", half(900, 1, 9), half(0, 46, 17.9), anomalies=[stale(1)] * 23, counts={"stale-read": 23}),
             tr("causes.lost-truth"),
-            tr("causes.one-kind", cost=tr("causes.cost", count=23, spent=46, budget="17.9"),
-                kind=tr("harm.stale-read.name", count=23), count=23),
+            tr("causes.cost", usage="23 stale reads × 2 = 46 of 17"),
         ),
         (
-            result("lost", half(1, 258, 100), half(0, 20, 18), anomalies=[stale(1)], counts={"stale-read": 1}),
+            result("lost", half(1, 258, 100), half(0, 20, 18), anomalies=[stale(1, 20)], counts={"stale-read": 1}),
             tr("causes.lost-both"),
             (
                 tr("causes.missed", missing=258, offered=1793, budget=100) + " "
-                + tr("causes.one-kind", cost=tr("causes.cost", count=1, spent=20, budget=18),
-                     kind=tr("harm.stale-read.name", count=1), count=1)
+                + tr("causes.cost", usage="1 stale read × 20 = 20 of 18")
             ),
         ),
         (
@@ -152,10 +149,8 @@ def test_causes_that_differ_only_in_node_names_are_merged() -> None:
     ],
     ids=["uptime", "uptime, and some truth", "truth", "both", "no", "promised", "whole", "pending"],
 )  # fmt: skip
-def test_ending_sentence_names_the_promise_the_amount_and_the_group(
-    document: RunResult, lead: str, sentence: str
-) -> None:
-    assert describe_ending(document) == (lead, sentence)
+def test_ending_sentence_names_the_promise_and_the_amount(document: RunResult, lead: str, sentence: str) -> None:
+    assert describe_ending(SMALL_CUT, document) == (lead, sentence)
 
 
 def test_anomaly_kinds_have_display_names() -> None:

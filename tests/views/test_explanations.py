@@ -15,7 +15,10 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
-from capgame.views.analysis.claims import BetterChoices, FaultsSuffice, MechanismAtWork, claims_of
+from capgame.views.analysis.claims import FaultsSuffice, MechanismAtWork
+from capgame.views.analysis.fault_set import find_fault_set
+from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.analysis.rerun import RerunBudget
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.builder import build_shift_view
@@ -33,8 +36,8 @@ def load(name, *faults, changes=()):
     return load_text(text + (f"faults: [{', '.join(f'{{{fault}}}' for fault in faults)}]\n" if faults else ""))
 
 
-def summarize(level, events=150_000, **choices):
-    return summarize_run(level, run_level(level, traced=False, **choices), events)
+def summarize(level, **choices):
+    return summarize_run(level, run_level(level, traced=False, **choices))
 
 
 def mechanisms(summary):
@@ -60,7 +63,6 @@ def test_quorums_that_do_not_overlap_are_named_with_their_sizes():
 def test_sloppy_quorum_is_named_where_r_plus_w_exceeds_n():
     summary = summarize(load("sloppy"))
     assert mechanisms(summary) == [("stand-ins", "n2")]
-    assert summary.advice == tr("advice.other-offer", offer="strict")
 
 
 def test_a_write_in_progress_read_without_write_back_is_named():
@@ -145,10 +147,12 @@ def test_duplicate_that_later_timeouts_hide_from_the_final_sum_is_still_charged(
 
 
 @pytest.mark.slow
-def test_a_search_that_runs_out_of_reruns_says_so():
-    summary = summarize(load("wrong-culprit"), events=1)
-    assert not blamed(summary)[1]
-    assert tr("summary.faults-unsorted", count=4) in summary.happened
+def test_a_search_without_reruns_does_not_claim_that_every_fault_mattered():
+    level = load("wrong-culprit")
+    run = run_level(level, traced=False)
+    budget = RerunBudget(level, run.result)
+    budget.runs_left = 0
+    assert not find_fault_set(level, run, ranked_impacts(run)[0], budget).claim.is_minimal
 
 
 def test_mechanism_without_evidence_is_not_named():
@@ -175,16 +179,6 @@ def test_a_report_has_one_typical_latency():
     report = QuotableText(text_report(run_level(load("two-typicals"))))
     assert quote("summary.late", took=9601) in report
     assert quote("refusals.late", took=6545) in report
-
-
-@pytest.mark.slow
-def test_advice_is_a_move_that_the_level_allows_and_that_helps():
-    level = find_level("just-looking")
-    summary = summarize(level, strategy="raft", seed="NEBO4")
-    (claim,) = claims_of(summary.advice)
-    assert isinstance(claim, BetterChoices)
-    assert claim.choices.moves[0].endswith("reads n3 stale")
-    assert claim.choices.run(level, traced=False).result.won
 
 
 def test_a_freeze_is_not_blamed_for_requests_that_fail_without_it():

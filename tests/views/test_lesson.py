@@ -88,7 +88,7 @@ def test_lucky_win_ending_says_how_other_seeds_go():
     (claim,) = (claim for claim in summary.claims if isinstance(claim, LostOnOtherNights))
     assert run.result.won
     assert claim.lost == sum(not night.run(level, traced=False).result.won for night in claim.nights)
-    aha = debrief_view(run.result, level, None, None, lines=summary).lesson.aha
+    aha = debrief_view(run.result, level, None, lines=summary).lesson.aha
     assert aha == f"{summary.luck} {level.debrief.endings[0].say.strip()}"
     assert not summarize_run(level, run_level(level, strategy="causal", seed="DERI6")).luck
 

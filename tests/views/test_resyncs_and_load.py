@@ -10,7 +10,6 @@ from every_verb import level, run_until
 from previews import instant_preview
 from quotes import QuotableText, quote
 
-from capgame.game.headless import run_level
 from capgame.game.probes import describe_probe
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition
@@ -23,8 +22,6 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.analysis.impacts import ranked_impacts
-from capgame.views.debrief.advice import advice_for_impact
 from capgame.views.shift.builder import build_shift_view
 
 S = 1_000_000
@@ -181,12 +178,6 @@ def test_an_overload_is_named_while_a_fault_is_unseen():
     seen = build_shift_view(run_until(load_text(SNAPSHOTS % ("on", 2)), 5_200_000))  # a probe would find the fault
     assert seen.unseen
     assert "overloaded" in seen.groups[0].why
-
-
-def test_overload_advice_uses_the_request_cost_at_that_time():
-    text = (SNAPSHOTS % ("off", 2)).replace("allow: [probe]", "allow: [tune], knobs: [get-transactions]")
-    run = run_level(load_text(text), moves=["1s tune get-transactions on", "8s tune get-transactions off"])
-    assert tr("advice.each-cost", most=40, count=2) in advice_for_impact(run, ranked_impacts(run)[0])
 
 
 def test_resync_that_just_started_has_no_rate_yet():

@@ -33,7 +33,7 @@ def test_the_debrief_labels_faults_as_the_shift_did(name):
     level = find_level(name)
     run = run_level(level)
     during = {span.label for span in fault_spans(run.judged) if span.kind == "cut"}
-    after = {span.label for span in debrief_view(run.result, level, None, None).faults}
+    after = {span.label for span in debrief_view(run.result, level, None).faults}
     assert during
     assert during <= after
 

@@ -95,4 +95,4 @@ def _legend_entry(canvas: Canvas, part: AvailabilitySegment, name: str) -> list[
 def _format_share(part: AvailabilitySegment) -> str:
     """Format a segment as a percentage. Its boundaries are rounded, not its size, so that the figures sum to 100."""
     tenths = part.end_ppm // 1_000 - (part.end_ppm - part.share_ppm) // 1_000
-    return "<0.1" if part.share_ppm and not tenths else format_amount(tenths / 10)
+    return "<0.1%" if part.share_ppm and not tenths else f"{format_amount(tenths / 10)}%"

@@ -1,4 +1,4 @@
-"""The chart of correctness against uptime that the debrief and the playground's comparison share.
+"""The chart of correctness against uptime that the debrief, the playground and the reports share.
 
 The promises are at the same place in every level, so each axis has two scales: one from the worst run up to the
 promise, and one from there to 100%. On a single scale a promise of 99% would leave no region to see.
@@ -6,16 +6,20 @@ promise, and one from there to 100%. On a single scale a promise of 99% would le
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
+from string import ascii_letters
 
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.render.canvas import Canvas, ClickTarget, Rect, Span
 from capgame.render.palette import blend
 from capgame.render.text import first_that_fits, text_width
-from capgame.values.units import WHOLE_PPM, format_share
+from capgame.values.units import WHOLE_PPM, format_amount, format_share
+from capgame.views.debrief.trade_off import ChartAxes
 
 PLAYER_MARKER = "◉"
+NUMBERS = "123456789" + ascii_letters  # markers of one cell each
 TICK_WIDTH = 6
 STEP_PPM = 100_000  # an axis starts at a multiple of this
 # How much of an axis lies below the promise. A frontier is mostly above it, where its shape must be visible.
@@ -30,7 +34,11 @@ class ChartPoint:
     correctness_ppm: int
     highlighted: bool = False
     click_target: ClickTarget | None = None
-    faint: bool = False  # context, such as an earlier attempt
+    faint: bool = False  # context, which other points may cover
+
+    @property
+    def position(self) -> tuple[int, int]:
+        return self.uptime_ppm, self.correctness_ppm
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,11 +62,11 @@ class PromiseAxis:
 
     @property
     def boundary(self) -> int:
-        return max(1, self.cells * self.below_percent // 100)
+        return max(1, (self.cells + 1) * self.below_percent // 100)
 
     def cell(self, ppm: int) -> int:
         if ppm < self.promised_ppm:
-            return (ppm - self.low_ppm) * self.boundary // (self.promised_ppm - self.low_ppm)
+            return max(0, ppm - self.low_ppm) * self.boundary // max(1, self.promised_ppm - self.low_ppm)
         if ppm >= WHOLE_PPM:
             return self.cells - 1
         above = (ppm - self.promised_ppm) * (self.cells - 1 - self.boundary)
@@ -69,52 +77,41 @@ def draw_promise_chart(
     canvas: Canvas,
     rect: Rect,
     points: Sequence[ChartPoint],
-    promised_ppm: tuple[int, int],
-    *,
-    stale_allowed: bool,
+    axes: ChartAxes,
     frontier: Sequence[tuple[int, int]] | None = None,
 ) -> None:
-    """Draw the chart. `promised_ppm` is (uptime, correctness). Earlier points get the better places.
+    """Draw the chart. Earlier points get the better places for their labels.
 
     `frontier` has the positions of the unbeaten runs, by rising uptime.
     """
     palette = canvas.palette
     plot = Rect(rect.x + TICK_WIDTH + 1, rect.y + 1, rect.width - TICK_WIDTH - 1, rect.height - 3)
     below = BELOW_PERCENT if frontier is None else FRONTIER_BELOW_PERCENT
-    uptimes, correctnesses = [point.uptime_ppm for point in points], [point.correctness_ppm for point in points]
-    x_axis = PromiseAxis.covering([WHOLE_PPM, *uptimes], promised_ppm[0], plot.width, below)
-    y_axis = PromiseAxis.covering([WHOLE_PPM, *correctnesses], promised_ppm[1], plot.height, below)
+    uptimes, correctnesses = zip(
+        (WHOLE_PPM, WHOLE_PPM), *(point.position for point in points), *frontier or (), strict=True
+    )
+    x_axis = PromiseAxis.covering(uptimes, axes.uptime_ppm, plot.width, below)
+    y_axis = PromiseAxis.covering(correctnesses, axes.correctness_ppm, plot.height, below)
     region = Rect(plot.x + x_axis.boundary, plot.y, plot.width - x_axis.boundary, plot.height - y_axis.boundary)
     if canvas.mode.coloured:
         canvas.fill(*plot, palette.area)
         canvas.fill(*region, blend(palette.background, palette.ok, 0.25))
     else:
         canvas.fill(*region, palette.background, "·")
-    _draw_axes(canvas, plot, x_axis, y_axis)
+    _draw_axes(canvas, plot, x_axis, y_axis, axes)
     corners = [(plot.x + x_axis.cell(x), plot.bottom - 1 - y_axis.cell(y)) for x, y in frontier or ()]
     line = _draw_staircase(canvas, plot, corners)
-    if stale_allowed:
-        x = plot.x + text_width(tr("tradeoff.correctness")) + 2
-        max_width = min(rect.right + 8, canvas.width) - x
-        canvas.put(x, rect.y, first_that_fits(max_width, tr("tradeoff.stale-allowed")), palette.muted)
-    taken: set[tuple[int, int]] = set()  # never iterated, so the order does not matter
-    placed = []
-    for point in points:
-        x, y = plot.x + x_axis.cell(point.uptime_ppm), plot.bottom - 1 - y_axis.cell(point.correctness_ppm)
-        # Overlapping runs move sideways, one cell apart if possible, without crossing the promise.
-        side = range(region.x, region.right) if x >= region.x else range(plot.x, region.x)
-        free = [column for column in side if (column, y) not in taken]
-        isolated = [column for column in free if taken.isdisjoint({(column - 1, y), (column + 1, y)})]
-        x = min(isolated or free, key=lambda column: abs(column - x), default=x)
-        taken.add((x, y))
+    cells = zip(place_points(points, x_axis, y_axis), points, strict=True)
+    placed = [(plot.x + column, plot.bottom - 1 - row, point) for (column, row), point in cells]
+    for x, y, point in sorted(placed, key=lambda entry: entry[2].faint)[::-1]:
         marker = marker_span(canvas, point.marker, highlighted=point.highlighted)
         marker = Span(point.marker, palette.muted) if point.faint else marker
         canvas.put_spans(x, y, marker._replace(meta=point.click_target))
-        placed.append((x, y, point))
+    taken = {(x, y) for x, y, _ in placed}  # never iterated, so the order does not matter
     for x, y, point in (entry for entry in placed if entry[2].label):
         width = text_width(point.label)
         positions = _label_positions(
-            x, y, width, [(column, row) for column, row, other in placed if other is not point]
+            x, y, width, [(column, row) for column, row, other in placed if other is not point and not other.faint]
         )
         label = Span(point.label, palette.you if point.highlighted else palette.text, meta=point.click_target)
         _draw_label_if_free(canvas, plot, taken, positions, label)
@@ -123,6 +120,30 @@ def draw_promise_chart(
     left = region.x + (region.width - text_width(word)) // 2
     rows = sorted(range(region.y, region.bottom), key=lambda row: abs(2 * row + 1 - region.y - region.bottom))
     _draw_label_if_free(canvas, region, taken, [(left, row) for row in rows], Span(word, palette.ok))
+
+
+def place_points(points: Sequence[ChartPoint], x_axis: PromiseAxis, y_axis: PromiseAxis) -> list[tuple[int, int]]:
+    """Return each point's column and row.
+
+    Markers that would overlap move sideways, but never across the promise or past a point with another uptime.
+    """
+    columns = [x_axis.cell(point.uptime_ppm) for point in points]
+    rows = [y_axis.cell(point.correctness_ppm) for point in points]
+    for side in (range(x_axis.boundary), range(x_axis.boundary, x_axis.cells)):
+        order = sorted((i for i, column in enumerate(columns) if column in side), key=lambda i: points[i].uptime_ppm)
+        crowd = max(Counter(rows[i] for i in order if not points[i].faint).values(), default=0)
+        spacing = 2 if 4 * crowd <= len(side) else 1
+        # Push to the left, and then back from the left edge.
+        for direction, edge, indices in ((-1, side[-1], order[::-1]), (1, side[0], order)):
+            for rank, i in enumerate(indices):
+                limits = [columns[i], edge]
+                for j in indices[:rank]:
+                    if rows[i] == rows[j] and not (points[i].faint or points[j].faint):
+                        limits.append(columns[j] + direction * spacing)
+                    elif points[i].uptime_ppm != points[j].uptime_ppm:
+                        limits.append(columns[j])
+                columns[i] = min(limits) if direction < 0 else min(max(limits), side[-1])
+    return list(zip(columns, rows, strict=True))
 
 
 def marker_span(canvas: Canvas, marker: str, *, highlighted: bool = False) -> Span:
@@ -162,21 +183,36 @@ def _draw_staircase(canvas: Canvas, plot: Rect, corners: Sequence[tuple[int, int
     return list(glyphs)
 
 
-def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseAxis) -> None:
+def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseAxis, axes: ChartAxes) -> None:
     palette = canvas.palette
-    canvas.put(plot.x - 1, plot.y - 1, f"↑ {tr('tradeoff.correctness')}", palette.wrong, bold=True)
+    title = tr("tradeoff.correctness")
+    if axes.harm:
+        fewer = tr("tradeoff.fewer", harm=axes.harm.name)
+        title = first_that_fits(plot.width - 1, punctuate("{}: {}", title, fewer), fewer, axes.harm.name) or title
+    x = canvas.put(plot.x - 1, plot.y - 1, f"↑ {title}", palette.wrong, bold=True) + 1
+    if axes.stale_allowed:
+        canvas.put(x, plot.y - 1, first_that_fits(plot.right - x, tr("tradeoff.stale-allowed")), palette.muted)
     for y in range(plot.y, plot.bottom):
         canvas.put(plot.x - 1, y, "│", palette.dim)
     canvas.put(plot.x - 1, plot.bottom, "└" + "─" * plot.width, palette.dim)
     for ppm, cell in ((y_axis.low_ppm, 0), (WHOLE_PPM, y_axis.cells - 1), (y_axis.promised_ppm, y_axis.boundary)):
         colour = palette.ok if cell == y_axis.boundary else palette.muted
-        canvas.put_right(plot.x - 1, plot.bottom - 1 - cell, Span(format_share(ppm), colour), Span("┤", palette.dim))
+        canvas.put_right(
+            plot.x - 1, plot.bottom - 1 - cell, Span(_correctness_tick(axes, ppm), colour), Span("┤", palette.dim)
+        )
     y = plot.bottom + 1
     canvas.put(plot.x + x_axis.boundary, plot.bottom, "┬", palette.dim)
-    canvas.put(plot.x, y, format_share(x_axis.low_ppm), palette.muted)
+    canvas.put(plot.x - 1, y, format_share(x_axis.low_ppm), palette.muted)
     canvas.put(plot.x + x_axis.boundary - 1, y, format_share(x_axis.promised_ppm), palette.ok)
     canvas.put_right(plot.right - 1, y, Span(format_share(WHOLE_PPM), palette.muted))
     canvas.put_right(plot.right - 1, plot.bottom, Span(f" {tr('tradeoff.uptime')} →", palette.unanswered, True))
+
+
+def _correctness_tick(axes: ChartAxes, ppm: int) -> str:
+    """A count has no tick at the low end, because the runs that exceed even 0% are all drawn there."""
+    if axes.harm is None:
+        return format_share(ppm)
+    return {axes.correctness_ppm: format_amount(axes.harm.allowed), WHOLE_PPM: "0"}.get(ppm, "")
 
 
 def _draw_label_if_free(

@@ -1,7 +1,7 @@
 """The header of the debrief pages: title row, score, stars, both budgets and a one-sentence result.
 
 ╺━┓ ╺┓  ╺━┓  ★ ★ ☆        UPTIME 97.6%  promised 95%      ████████████▒▒▒▒▒▒▒▒▒▒       52% left    717 points
-  ┃  ┃  ┏━┛  a new best   TRUTH  99.1%  promised 98.2%    ███████████▒▒▒▒▒▒▒▒▒▒▒       50% left    707 points
+  ┃  ┃  ┏━┛  a new best   TRUTH  9 of 18 stale reads      ███████████▒▒▒▒▒▒▒▒▒▒▒       50% left    707 points
   ╹ ╺┻╸ ┗━╸  ★★★ at 850   Both promises kept. The score is their harmonic mean: truth pulled hardest.
 """
 
@@ -13,6 +13,7 @@ from capgame.render.indicators import draw_budget_bar, format_percent, star_span
 from capgame.render.text import clip, pad, text_width, wrap_whole_sentences
 from capgame.values.units import format_share
 from capgame.views.debrief.view import DebriefView, FinalBudgetView
+from capgame.views.wording.correctness import format_cost
 
 
 def outranked_best_score(report: DebriefView) -> int:
@@ -62,8 +63,11 @@ def draw_large_result(canvas: Canvas, y: int, report: DebriefView) -> None:
     draw_stars(canvas, x, y, report)
     x = max(29, x + _STARS_COLUMN_WIDTH)
     name_width = 1 + max(text_width(report.uptime.name), text_width(report.truth.name))
+    promised = tr("screens.promised", share=format_share(report.uptime.slo_ppm))
+    figures = f"{format_percent(report.uptime.value_ppm)}  {promised}", report.harm.brief
     for row, budget in enumerate((report.uptime, report.truth)):
-        _draw_budget_row(canvas, x, y + row, budget, name_width, colour=palette.wrong if row else palette.unanswered)
+        label = pad(budget.name, name_width) + pad(figures[row], max(map(text_width, figures)))
+        _draw_budget_row(canvas, x, y + row, budget, label, colour=palette.wrong if row else palette.unanswered)
     _draw_result_sentence(canvas, x, y + 2, report, rows=2)
 
 
@@ -75,9 +79,12 @@ def draw_small_result(canvas: Canvas, y: int, report: DebriefView) -> None:
         colour = palette.wrong if index else palette.unanswered
         left = index * half_width
         name = Span(f"{budget.name} ", palette.text, bold=True)
-        x = canvas.put_spans(1 + left, y, name, Span(f"{format_percent(budget.value_ppm)} ", palette.text))  # fmt: skip
+        harm = f"{format_cost(report.harm.used)}/{format_cost(report.harm.allowed)}"
+        x = canvas.put_spans(
+            1 + left, y, name, Span(f"{harm if index else format_percent(budget.value_ppm)} ", palette.text)
+        )
         points = Span(f" {budget.points:>4}", palette.text if budget.kept else colour, bold=True)
-        overspent = f" {_remaining_text(budget)}" if not budget.kept else ""
+        overspent = f" {_remaining_text(budget)}" if not (budget.kept or index) else ""
         end = left + half_width - 2
         draw_budget_bar(
             canvas, x, y, end - text_width(points.text) - x - text_width(overspent), budget.left_ppm, colour
@@ -130,21 +137,14 @@ def _next_star_text(report: DebriefView) -> str:
     return tr("screens.stars-at", stars="★" * (report.stars + 1), score=report.stars_at[report.stars - 1])
 
 
-def _draw_budget_row(canvas: Canvas, x: int, y: int, budget: FinalBudgetView, name_width: int, colour: str) -> None:
+def _draw_budget_row(canvas: Canvas, x: int, y: int, budget: FinalBudgetView, label: str, colour: str) -> None:
     palette = canvas.palette
-    end = canvas.put_spans(
-        x,
-        y,
-        Span(pad(budget.name, name_width), palette.text, bold=True),
-        Span(format_percent(budget.value_ppm), palette.text, bold=True),
-        Span("  " + tr("screens.promised", share=format_share(budget.slo_ppm)), palette.muted),
-    )  # fmt: skip
+    bar = canvas.put(x, y, label, palette.text, bold=True) + 2
     points = [
         Span(_remaining_text(budget), palette.muted if budget.kept else colour, bold=not budget.kept),
         Span(f"{budget.points:>7}", palette.text, bold=True),
         Span(" " + tr("screens.points"), palette.muted),
     ]
-    bar = max(x + 24 + name_width, end + 1)
     draw_budget_bar(canvas, bar, y, canvas.width - 2 - max(27, spans_width(points)) - bar, budget.left_ppm, colour)
     canvas.put_right(canvas.width - 2, y, *points)
 

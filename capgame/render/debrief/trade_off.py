@@ -1,40 +1,32 @@
-"""THE TRADE-OFF: correctness against uptime for every run of the night, one customer, and the theorem."""
+"""The debrief's first page: the result, the chart with its table of plays, a few sentences and the lesson."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.i18n import join_names, tr
 from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
 from capgame.render.debrief.choices import ChoiceKeys, draw_choices
-from capgame.render.debrief.header import draw_debrief_title, outcome_colour
-from capgame.render.debrief.known_plays import (
-    draw_frontier_chart,
-    draw_frontier_table,
-    frontier_notes,
-    frontier_table_width,
-)
+from capgame.render.debrief.figures import cost_colours, result_spans
+from capgame.render.debrief.header import draw_debrief_title
 from capgame.render.debrief.takeaway import draw_takeaway, insight_height
-from capgame.render.indicators import format_percent
+from capgame.render.indicators import format_percent, star_spans
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
-from capgame.render.text import clip, first_that_fits, pad, text_width, wrap, wrap_whole_sentences
-from capgame.strategies.knob import FailureMode
-from capgame.views.debrief.known_plays import NightFrontier
-from capgame.views.debrief.trade_off import PlaySource, RivalOffer, TradeOffPoint, TradeOffView
+from capgame.render.text import clip, first_that_fits, pad, wrap
+from capgame.values.units import format_amount
+from capgame.views.debrief.plays import PlayPoint, unbeaten_plays
+from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss, harm_scale
 from capgame.views.debrief.view import DebriefView
 
-CHART_WIDTH_MIN = 27
-CHART_ROWS_MIN = 8
-CHART_ROWS_MAX = 19
-FRONTIER_EXTRA_ROWS = 3  # its points lie close together, so the lesson gives way sooner
+CHART_ROWS_MIN, CHART_ROWS_MAX = 8, 21
+FRONTIER_ROWS = 12  # its points lie close together, so the lesson gives way sooner
 TEXT_WIDTH_MAX = 116
-
-_SpanRow = tuple[Span, ...]
+ADVICE_ROWS = 2  # always kept free, so that the chart stays in place when the advice arrives or a play is selected
+FIGURE_WIDTH, SCORE_WIDTH = 7, 9
+OPPONENT_MARKER, EARLIER_MARKER, OTHER_MARKER = "◆", "○", "●"
 
 
 def draw_trade_off(
@@ -44,13 +36,9 @@ def draw_trade_off(
     state: RenderState,
     *,
     choices: ChoiceKeys = (),
-    frontier: NightFrontier | None = None,
-    selected: int | None = None,
+    selected: PlayPoint | None = None,
 ) -> Canvas:
-    """Draw the page. `choices` are the keys for what to do next.
-
-    A `frontier` replaces the rivals and the notes on the theorem. `selected` is the index of one of its shown plays.
-    """
+    """Draw the page. `choices` are the keys for what to do next, and `selected` is one of the listed plays."""
     canvas = state.canvas(*size)
     if is_too_small(*size):
         draw_too_small_notice(canvas)
@@ -59,229 +47,145 @@ def draw_trade_off(
     gap = int(canvas.width >= WIDE_COLUMNS and canvas.height >= TALL_ROWS)
     x, width = 1 + gap, canvas.width - 2 - 2 * gap
     bottom = draw_choices(canvas, report, state, choices, named=True) - gap
-    y = _draw_verdict(canvas, Rect(x, 1 + gap, width, 2), report, view)
-    y = _draw_product_outcomes(canvas, Rect(x, y, width, 2), view) + gap
-    notes_width = min(width, TEXT_WIDTH_MAX)
-    if frontier is None:
-        notes = _note_lines(canvas, view, notes_width, gap)
-    else:
-        notes = frontier_notes(canvas, frontier, selected, notes_width)
-    spare = bottom - y - len(notes) - gap
-    report = _fit_lesson(report, view, width, spare - gap - (FRONTIER_EXTRA_ROWS if frontier else 0))
-    lesson = insight_height(report, width) + gap if report.lesson.aha else 0
-    spacing = gap or int(spare - lesson >= CHART_ROWS_MIN + 4)
-    rows = min(CHART_ROWS_MAX, spare - lesson - 2 * (spacing - gap))
-    chart_width = width * (10 + gap) // 20 - 2
-    if frontier is not None:
-        chart_width = max(CHART_WIDTH_MIN, min(chart_width, width - 2 - gap - frontier_table_width(frontier)))
-    chart = Rect(x, y, chart_width, rows)
-    table = Rect(chart.right + 2 + gap, y, width - chart_width - 2 - gap, rows)
-    if frontier is None:
-        _draw_chart(canvas, chart, view)
-        _draw_table(canvas, table, view)
-    else:
-        draw_frontier_chart(canvas, chart, view, frontier, selected)
-        draw_frontier_table(canvas, table, frontier, selected)
-    for row, spans in enumerate(notes, y + rows + spacing):
-        canvas.put_spans(x, row, *spans)
-    if lesson:
-        draw_takeaway(canvas, Rect(x, y + rows + 2 * spacing + len(notes), width, lesson - gap), report)
+    y = _draw_result(canvas, Rect(x, 1 + gap, width, 3), report, view) + gap
+    notes = _note_lines(canvas, view, selected, min(width, TEXT_WIDTH_MAX))
+    table_rows = FRONTIER_ROWS if view.level.debrief.frontier else 3 + 2 * len(report.offers)
+    report = _fit_lesson(report, width, bottom - y - len(notes) - 2 * gap, table_rows)
+    lesson_rows = insight_height(report, width) if report.lesson.aha else 0
+    chart = Rect(x, y, width * 2 // 5, min(CHART_ROWS_MAX, bottom - y - len(notes) - 2 * gap - lesson_rows))
+    runs = _marked_runs(report, view)
+    _draw_chart(canvas, chart, view, runs, selected)
+    _draw_table(canvas, Rect(chart.right + 2, y, width - chart.width - 2, chart.height), view, runs, selected)
+    for row, line in enumerate(notes, chart.bottom + gap):
+        canvas.put_spans(x, row, line)
+    if lesson_rows:
+        draw_takeaway(canvas, Rect(x, chart.bottom + 2 * gap + len(notes), width, lesson_rows), report)
     return canvas
 
 
-def _fit_lesson(report: DebriefView, view: TradeOffView, width: int, rows: int) -> DebriefView:
-    """Keep as much of the lesson as leaves room for the chart: the rule and the example, or one of them."""
+def _fit_lesson(report: DebriefView, width: int, rows: int, table_rows: int) -> DebriefView:
+    """Keep as much of the lesson as fits: the rule and the example, or one of them."""
     lesson = report.lesson
-    text = ""
-    table_rows = 3 + 2 * len(view.rivals)
     options = (
-        (lesson.with_rule, max(CHART_ROWS_MIN, table_rows)),
-        (lesson.aha, CHART_ROWS_MIN),
-        (lesson.teaches, CHART_ROWS_MIN),
+        (lesson.with_rule, table_rows - 1),
+        (lesson.aha, min(table_rows, CHART_ROWS_MIN + 1)),
+        (lesson.teaches, 0),
     )
-    for candidate, chart_rows in options if report.is_finished else ():
-        trial = replace(report, lesson=lesson._replace(aha=candidate))
-        if candidate and insight_height(trial, width) + chart_rows <= rows:
-            text = candidate
-            break
-    return replace(report, lesson=lesson._replace(aha=text))
+    for text, chart_rows in options if report.is_finished else ():
+        trial = replace(report, lesson=lesson._replace(aha=text))
+        if text and insight_height(trial, width) + max(CHART_ROWS_MIN, chart_rows) <= rows:
+            return trial
+    return replace(report, lesson=lesson._replace(aha=""))
 
 
-def _draw_product_outcomes(canvas: Canvas, rect: Rect, view: TradeOffView) -> int:
-    """Draw the outcome of each product and return the row below."""
-    statuses = [
-        tr(
-            "tradeoff.product-status",
-            product=product.name,
-            offer=product.offer,
-            outcome=tr(f"tradeoff.outcome.{product.outcome.value}"),
-        )
-        for product in view.products
-    ]
-    lines = wrap(" · ".join(statuses), rect.width, rect.height) if statuses else []
-    for row, line in enumerate(lines, rect.y):
-        canvas.put(rect.x, row, line, canvas.palette.data)
-    return rect.y + len(lines)
-
-
-def _draw_verdict(canvas: Canvas, rect: Rect, report: DebriefView, view: TradeOffView) -> int:
-    """Draw the outcome and which promises were kept. Return the row below."""
-    palette = canvas.palette
-    outcome = tr({"won": "report.won", "lost": "report.lost"}.get(report.outcome, "report.left-early"))
-    x = canvas.put(rect.x, rect.y, outcome, outcome_colour(canvas, report), bold=True) + 2
-    achievements = (
-        tr("tradeoff.deeds", deeds=join_names([name for name, _ in report.achievements], ""))
-        if report.achievements
-        else ""
+def _draw_result(canvas: Canvas, rect: Rect, report: DebriefView, view: TradeOffView) -> int:
+    """Draw the outcome, the two costs and what else the run came to. Return the row below."""
+    canvas.put_spans(rect.x, rect.y, *result_spans(canvas, view.yours, view.axes, rect.width))
+    achievements = join_names([name for name, _ in report.achievements], "")
+    remarks = (
+        view.race_result,
+        tr("tradeoff.weakest", product=view.config.product) if view.config.product else "",
+        describe_hidden_loss(view.yours),
+        "" if report.is_finished else tr("tradeoff.so-far"),
+        tr("tradeoff.hollow") if report.rewound and report.stars else "",
+        tr("screens.new-best") if report.new_best else "",
+        tr("tradeoff.deeds", deeds=achievements) if achievements else "",
     )
-    product = tr("tradeoff.weakest", product=view.product) if view.product else ""
-    best = tr("tradeoff.new-best") if report.new_best else ""
-    text = join_sentences(product, _response_text(view), _promises_text(report, view), best, achievements)
-    lines = wrap_whole_sentences(text, rect.right - x, rect.height)
-    for row, line in enumerate(lines, rect.y):
-        canvas.put(x, row, line, palette.text)
-    return rect.y + max(1, len(lines))
+    lines = wrap(" · ".join(filter(None, remarks)), rect.width, rect.height - 1) or [""]
+    for y, line in enumerate(lines, rect.y + 1):
+        canvas.put(rect.x, y, line, canvas.palette.text)
+    return rect.y + 1 + len(lines)
 
 
-def _response_text(view: TradeOffView) -> str:
-    if not view.lost_by_response:
-        return ""
-    return tr("tradeoff.response-wrong" if view.yours.moves else "tradeoff.response-missing", offer=view.yours.name)
-
-
-def _promises_text(report: DebriefView, view: TradeOffView) -> str:
-    if not report.is_finished:
-        return tr("tradeoff.so-far")
-    correct = report.truth.kept and not view.yours.broken
-    if report.uptime.kept:
-        return tr("tradeoff.kept-both" if correct else "tradeoff.broke-correctness")
-    return tr("tradeoff.broke-uptime" if correct else "tradeoff.broke-both")
-
-
-def _note_lines(canvas: Canvas, view: TradeOffView, width: int, gap: int) -> list[_SpanRow]:
-    """Return the lines on one customer's experience and the theorem. A large canvas adds the checker's evidence."""
+def _note_lines(canvas: Canvas, view: TradeOffView, selected: PlayPoint | None, width: int) -> list[Span]:
     palette = canvas.palette
-    if view.explanation is None:
-        waiting = wrap(tr("tradeoff.working" if view.explaining else "tradeoff.unexplained"), width)
-        return [*((Span(line, palette.muted),) for line in waiting), *[()] * (4 + gap - len(waiting))]
-    customer = view.explanation.customer
-    indent = 4
-    mark, colour = {
-        FailureMode.NONE: ("✓", palette.ok),
-        FailureMode.UNANSWERED: ("–", palette.unanswered),
-        FailureMode.WRONG: ("≠", palette.wrong),
-    }[customer.harm]
-    theorem = wrap(view.explanation.theorem, width - indent)
-    story = wrap(customer.sentence, width - indent)
-    evidence = wrap(customer.evidence, width - indent) if gap and customer.evidence else []
+    if view.pending and selected is None:
+        lines = [Span(tr("balance.working"), palette.muted)]
+    else:
+        text = view.describe(selected) if selected else view.advice
+        lines = [Span(line, palette.text, True) for line in wrap(text, width, 2 * ADVICE_ROWS)]
+    theorem = [Span(line, palette.data) for line in wrap(view.theorem, width)]
+    return [*[Span("")] * (ADVICE_ROWS - bool(theorem) - len(lines)), *theorem, *lines]
 
-    def block(head: str, head_colour: str, lines: Sequence[str], *, bold: bool) -> Iterator[_SpanRow]:
-        for row, line in enumerate(lines):
-            yield Span(pad("" if row else head, indent), head_colour, bold=True), Span(line, palette.text, bold)
 
+def _marked_runs(report: DebriefView, view: TradeOffView) -> list[tuple[str, PlayPoint]]:
+    """Return the runs of the table. An offer's best play is marked with the key that retries the night with it."""
+    keys, best = {offer.name: offer.key for offer in report.offers}, view.best_of_each_offer
     return [
-        *block(f" {mark}", colour, story, bold=False),
-        *((Span(" " * indent + line, palette.muted),) for line in evidence),
-        *[()] * gap,
-        *block("CAP", palette.you, theorem, bold=True),
+        (PLAYER_MARKER, view.yours),
+        *([(OPPONENT_MARKER, view.opponent)] if view.opponent else []),
+        *((keys.get(point.name, OTHER_MARKER) if point in best else OTHER_MARKER, point) for point in view.listed),
     ]
 
 
-def _draw_chart(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
-    runs = [(PLAYER_MARKER, view.yours), *((rival.offer.key, rival.point) for rival in view.rivals if rival.point)]
-    points = [_chart_point(view, marker, point) for marker, point in runs]
-    promised = view.promised_uptime_ppm, view.promised_correctness_ppm
-    draw_promise_chart(canvas, rect, points, promised, stale_allowed=view.stale_allowed)
+def _owner(marker: str) -> str:
+    return {PLAYER_MARKER: tr("tradeoff.you"), OPPONENT_MARKER: tr("whatif.rival")}.get(marker, "")
 
 
-def _chart_point(view: TradeOffView, marker: str, point: TradeOffPoint) -> ChartPoint:
-    is_yours = point.played is PlaySource.BY_YOU
-    name = tr("tradeoff.you") if is_yours else point.name
-    # Elsewhere the point's position already says that the run lost.
-    in_region = point.uptime_ppm >= view.promised_uptime_ppm and point.correctness_ppm >= view.promised_correctness_ppm
-    label = f"{name} ✕" if point.broken and in_region else name
-    return ChartPoint(marker, label, point.uptime_ppm, point.correctness_ppm, highlighted=is_yours)
+def _draw_chart(
+    canvas: Canvas, rect: Rect, view: TradeOffView, runs: list[tuple[str, PlayPoint]], selected: PlayPoint | None
+) -> None:
+    marks = []
+    for marker, point in runs:
+        is_faint = marker == OTHER_MARKER and point is not selected
+        label = "" if is_faint else (_owner(marker) or point.name) + " ✕" * bool(point.broken)
+        target = None if _owner(marker) else ("play", str(view.listed.index(point)))
+        marks.append(ChartPoint(marker, label, *point.position, point in (selected, view.yours), target, is_faint))
+    for index, position in enumerate(view.earlier):
+        marks.append(ChartPoint(EARLIER_MARKER, "" if index else tr("whatif.earlier"), *position, faint=True))
+    has_frontier = view.level.debrief.frontier or len(view.others) > len(view.best_of_each_offer)
+    frontier = [point.position for point in unbeaten_plays(view.points)] if has_frontier else None
+    draw_promise_chart(canvas, rect, marks, view.axes, frontier)
 
 
-def _draw_table(canvas: Canvas, rect: Rect, view: TradeOffView) -> None:
-    """Draw the table of runs: two rows each if they fit, else one row with the status instead of the percentages."""
-    palette = canvas.palette
-    heads = tr("tradeoff.uptime"), tr("tradeoff.correctness")
-    widths = [max(6, text_width(head) + 1) for head in heads]
-    entries = [(PLAYER_MARKER, view.yours.name, view.yours, ""), *map(_rival_entry, view.rivals)]
-    rows = min(3, (rect.height - 1) // len(entries))
-    if rows > 1:
-        canvas.put_right(
-            rect.right - 1,
-            rect.y,
-            *(Span(pad(head, size, str.rjust), palette.muted) for head, size in zip(heads, widths, strict=True)),
+def _draw_table(
+    canvas: Canvas, rect: Rect, view: TradeOffView, runs: list[tuple[str, PlayPoint]], selected: PlayPoint | None
+) -> None:
+    """Give each run a second row for its decisions, unless that would hide an offer. The selection scrolls the rest."""
+    palette, axes, scale = canvas.palette, view.axes, harm_scale(view.points)
+    step = 2 if 2 * sum(marker != OTHER_MARKER for marker, _ in runs) < rect.height else 1
+    count = (rect.height - 1) // step
+    first = max(0, next((index + 1 - count for index, run in enumerate(runs) if run[1] is selected), 0))
+    heads = f"{clip(scale.name, rect.width // 2)}{pad(tr('tradeoff.uptime'), FIGURE_WIDTH + 1, str.rjust)}"
+    more = " ↓" if first + count < len(runs) else ""
+    canvas.put_right(
+        rect.right - 1, rect.y, Span(heads + pad(f"  {tr('whatif.score')}{more}", SCORE_WIDTH), palette.muted)
+    )
+    for index, (marker, point) in enumerate(runs[first : first + count]):
+        y = rect.y + 1 + index * step
+        uptime_colour, harm_colour = cost_colours(canvas, point, axes)
+        figures = (
+            Span(format_amount(scale.amount(point)), harm_colour),
+            Span(pad(format_percent(point.uptime_ppm), FIGURE_WIDTH + 1, str.rjust), uptime_colour),
+            Span(f"{point.score:>5} ", palette.text, True),
+            *star_spans(canvas, point.stars),
         )
-    for index, (marker, name, point, status) in enumerate(entries[: rect.height - 1]):
-        y = rect.y + 1 + index * max(1, rows)
-        status = (
-            status if point is None else _status_text(view, point, rect.width - 2 if rows > 1 else rect.width * 2 // 3)
-        )
-        colour = palette.ok if point is not None and point.outcome is RunOutcome.WON else palette.muted
-        right: _SpanRow = (Span(status, colour),)
-        if rows > 1:
-            canvas.put(rect.x + 2, y + 1, status, colour)
-            right = () if point is None else _percent_spans(canvas, view, point, widths)
-        max_width = rect.width - spans_width(right) - 2
-        label = _label_spans(canvas, point) if point else ()
-        fits = label and text_width(name) + 3 + spans_width(label) <= max_width
-        label = (Span(" (", palette.muted), *label, Span(")", palette.muted)) if fits else ()
+        room = canvas.put_right(rect.right - 1, y, *figures) - rect.x - 3
+        is_selected = point is selected
+        mark = Span(marker, palette.muted) if marker == OTHER_MARKER else marker_span(canvas, marker)
         canvas.put_spans(
-            rect.x, y, marker_span(canvas, marker), Span(f" {clip(name, max_width)}", palette.text, True), *label
+            rect.x, y, mark, Span("▸" if is_selected else " ", palette.you), *_name_spans(canvas, point, room)
         )
-        canvas.put_right(rect.right - 1, y, *right)
+        if step > 1:
+            text = _fit_decisions(view, point, _owner(marker), rect.width - 2)
+            canvas.put(rect.x + 2, y + 1, text, palette.you if is_selected else palette.muted)
+        if not _owner(marker):
+            canvas.set_click_target(Rect(rect.x, y, rect.width, step), ("play", str(view.listed.index(point))))
 
 
-def _label_spans(canvas: Canvas, point: TradeOffPoint) -> _SpanRow:
-    spans = cap_label_spans(canvas, point.label)
-    if point.changed_label is None:
-        return spans
-    return (*spans, Span("→", canvas.palette.muted), *cap_label_spans(canvas, point.changed_label))
+def _name_spans(canvas: Canvas, point: PlayPoint, width: int) -> list[Span]:
+    spans = [Span(clip(point.name, width), canvas.palette.text, True)]
+    for separator, label in zip(" →", point.labels, strict=False):
+        spans += [Span(separator, canvas.palette.muted), *cap_label_spans(canvas, label)]
+    return spans if spans_width(spans) <= width else spans[:1]
 
 
-def _rival_entry(rival: RivalOffer) -> tuple[str, str, TradeOffPoint | None, str]:
-    status = tr("tradeoff.running" if rival.pending else "tradeoff.not-run")
-    return rival.offer.key, rival.offer.name, rival.point, status
-
-
-def _status_text(view: TradeOffView, point: TradeOffPoint, width: int) -> str:
-    """Say who played and how it ended. Where room is short, the moves give way to the reason for a loss."""
-    played = tr(f"tradeoff.played.{point.played.value}")
-    outcome = tr(f"tradeoff.outcome.{point.outcome.value}")
-    if reason := _loss_reason(view, point):
-        outcome = punctuate("{} ({})", outcome, reason)
-    count = tr("screens.moves", count=len(point.moves)) if point.moves else tr("screens.no-moves")
-    kinds = join_names(list(dict.fromkeys(point.moves)), "")
-    moves = tr("tradeoff.moves-of-kinds", moves=count, kinds=kinds) if kinds else count
-    candidates = [punctuate("{}, {}", played, moves), punctuate("{}, {}", played, count), played]
-    statuses = (
-        tr("tradeoff.status", played=candidate, outcome=outcome)
-        for candidate in ([played] if point.played is PlaySource.ALONE else candidates)
-    )
-    return first_that_fits(width, *statuses, outcome, tr(f"tradeoff.outcome.{point.outcome.value}"))
-
-
-def _loss_reason(view: TradeOffView, point: TradeOffPoint) -> str:
-    """Name the promise that a lost run broke. The mark is the one that the chart gives a broken contract."""
-    if point.outcome is not RunOutcome.LOST:
-        return ""
-    if point.broken:
-        return "✕ " + join_names([tr(f"briefing.never.{name}") for name in point.broken], "")
-    is_down = point.uptime_ppm < view.promised_uptime_ppm
-    if point.correctness_ppm < view.promised_correctness_ppm:
-        return tr("tradeoff.reason-both" if is_down else "tradeoff.reason-correctness")
-    return tr("tradeoff.reason-uptime") if is_down else ""
-
-
-def _percent_spans(canvas: Canvas, view: TradeOffView, point: TradeOffPoint, widths: Sequence[int]) -> _SpanRow:
-    palette = canvas.palette
-    uptime_colour = palette.text if point.uptime_ppm >= view.promised_uptime_ppm else palette.unanswered
-    correctness_colour = palette.text if point.correctness_ppm >= view.promised_correctness_ppm else palette.wrong
-    return (
-        Span(pad(format_percent(point.uptime_ppm), widths[0], str.rjust), uptime_colour, True),
-        Span(pad(format_percent(point.correctness_ppm), widths[1], str.rjust), correctness_colour, True),
-    )
+def _fit_decisions(view: TradeOffView, point: PlayPoint, owner: str, width: int) -> str:
+    """Where room is short, keep the decisions that the fewest other runs share."""
+    lead = list(filter(None, [owner or describe_hidden_loss(point)]))
+    brief = view.decisions(point, brief=True)
+    others = [text for other in (view.yours, *view.listed) for text in view.decisions(other, brief=True)]
+    rarest = sorted(brief, key=others.count)
+    shortened = ([*rarest[:count], f"+{len(brief) - count}"] for count in range(len(brief) - 1, 0, -1))
+    options = [" · ".join([*lead, *parts]) for parts in (view.decisions(point), brief, *shortened)]
+    return first_that_fits(width, *options, *lead) or clip(options[-1], width)

@@ -20,6 +20,7 @@ from capgame.render.text import clip, first_that_fits, pad, text_width, wrap
 from capgame.strategies import STRATEGIES
 from capgame.values.units import MILLISECOND_US, format_clock
 from capgame.views.debrief.cap_labels import STRICT_MODELS
+from capgame.views.debrief.trade_off import ChartAxes
 
 MARKERS = PLAYER_MARKER + "123456789" + ascii_lowercase
 NAME_X = 4
@@ -94,7 +95,7 @@ def draw_comparison_chart(
         if isinstance(row.result, Measurement)
     ]
     area = Rect(0, 0, canvas.width, canvas.height)
-    draw_promise_chart(canvas, area, points, promised_ppm, stale_allowed=model not in STRICT_MODELS)
+    draw_promise_chart(canvas, area, points, ChartAxes(*promised_ppm, stale_allowed=model not in STRICT_MODELS))
 
 
 def draw_table_heading(canvas: Canvas, rows: Sequence[ComparisonRow]) -> None:

@@ -33,6 +33,7 @@ SCREEN_MODULES = (
     "debrief.screen",
     "debrief.detail_screens",
     "debrief.case_screen",
+    "debrief.what_if_screen",
     "playground.my_levels_screen",
     "week.tonight_screen",
     "home.tutorial_screen",

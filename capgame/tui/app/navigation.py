@@ -170,7 +170,6 @@ class Navigator:
         campaign = self.campaign
         self._watching, self._borrowed = watch, False
         seed = campaign.next_night(night, watch=watch)
-        self._analysis.precompute_best_run(campaign.level, seed)
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
@@ -316,14 +315,17 @@ class Navigator:
             return
         past, moment = message.played.past, message.takeover.moment
         rewind = message.played.rewind
-        tentative = bool(message.takeover.key) and not message.borrowed
-        start = ResumePoint(past, moment, rewind, tentative, is_new_run=message.borrowed)
+        is_new_run = message.borrowed or message.is_other_run
+        tentative = bool(message.takeover.key) and not is_new_run
+        start = ResumePoint(past, moment, rewind, tentative, is_new_run=is_new_run)
         race = message.played.race.branch(past, moment.at)
         self._watching, self._borrowed = False, self._borrowed or message.borrowed
         if message.level is not None:
             self.campaign = self._single_level_campaign(message.level)
         elif message.borrowed:
             self.campaign = self._campaign_for_recorded(past.config.level)
+        elif message.is_other_run:
+            self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
         shift = ShiftScreen(self.campaign.level, past.config.offer.name, race=race, start=start)
         previous_screen, points = self._app.screen, rewind.points
 
@@ -437,11 +439,12 @@ class Navigator:
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             self._show_save_warning()
-        next_level = campaign.next_level()
+        next_level, opponent = campaign.next_level(), campaign.opponent
         analysis = DebriefAnalysis(
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier,
+            opponent=opponent.result if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         next_level_key = level_key(next_level) if next_level else ""
         backend = ""

@@ -7,12 +7,16 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
+from capgame.levels.reference_plays import winning_plays
 from capgame.tui.engine.workers import AnalysisWorker
-from capgame.views.debrief.advice import advice_from_result
-from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, rerun_with_each_cause
-from capgame.views.debrief.known_plays import NightFrontier, night_frontier, recorded_choices, run_known_play
-from capgame.views.debrief.trade_off import RivalOffer, TradeOffView, trade_off_view
+from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compare_with_rerun, rerun_with_each_cause
+from capgame.views.debrief.ending import weakest_product
+from capgame.views.debrief.plays import PlayPoint, known_plays, measure_play, play_point, plays_on_night
+from capgame.views.debrief.summary import summarize_result
+from capgame.views.debrief.theorem import explain_by_theorem
+from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import (
     DebriefSummary,
     DebriefView,
@@ -20,10 +24,10 @@ from capgame.views.debrief.view import (
     debrief_view,
     summary_without_reruns,
 )
+from capgame.views.debrief.what_if import WhatIf
 from capgame.views.sequence.view import CauseDiagrams
 
 if TYPE_CHECKING:
-    from capgame.game.frontier import Frontier
     from capgame.game.results.schema import RunResult
     from capgame.records.achievements import Achievement
     from capgame.records.save_entries import RecentRun
@@ -32,10 +36,11 @@ if TYPE_CHECKING:
 
 
 class DebriefAnalysis:
-    """Collects the results for one debrief. `report` holds what can be shown so far.
+    """Collects the results for one debrief. `report` and `trade_off` hold what can be shown so far.
 
     `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
-    what the run would have come to. `earlier` are the player's previous attempts.
+    what the run would have come to. `earlier` are the player's previous attempts, and `opponent` is a shared run of
+    this night that they tried to beat.
     """
 
     def __init__(
@@ -51,81 +56,88 @@ class DebriefAnalysis:
         deeds: Sequence[Achievement] = (),
         went_back: bool = False,
         earlier: Sequence[RecentRun] = (),
+        opponent: RunResult | None = None,
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
         self._went_back = went_back
-        self._frontier: Frontier | None = None
-        self.night_frontier = night_frontier(level, result, earlier)
+        self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None
-        self.partial_summary = self._initial_summary()  # shown until the full summary arrives
         self.report: DebriefView = self._build_report()
+        yours = play_point(level, result, self._product)
+        self._view = TradeOffView(
+            level,
+            next(part for part in yours.choices.config(level).parts if part.product == self._product),
+            yours,
+            pending=True,
+            reveals_plays=result.won,
+            opponent=None if opponent is None else play_point(level, opponent, self._product),
+            earlier=tuple(run.position for run in earlier if run.position and level.debrief.frontier),
+        )
+        # Every whole run of this night so far. The what-if adds its points.
+        self.measured: dict[RunChoices, PlayPoint | None] = {yours.choices: yours} if result.stopped_us is None else {}
+
+    @property
+    def trade_off(self) -> TradeOffView:
+        others = (point for point in self.measured.values() if point and point is not self._view.yours)
+        return replace(self._view, others=tuple(others))
 
     @cached_property
-    def trade_off(self) -> TradeOffView:
-        return trade_off_view(self.level, self.result, self.report.offers)
+    def is_plan_sound(self) -> bool:
+        """Whether only the moves are left to change: the level has no other plan, or knows a win with this one."""
+        own = self._view.yours.choices
+        if len(self.report.offers) < 2 and not self.level.plan_knobs:
+            return True
+        winners = plays_on_night(self.level, winning_plays(self.level), own.seed)
+        return any((play.offer, play.knobs) == (own.offer, own.knobs) and play != own for play in winners)
+
+    def open_what_if(self) -> WhatIf:
+        """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
+        self._view = replace(self._view, reveals_plays=True)
+        return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product)
 
     async def load_trade_off(self, on_update: Callable[[], None]) -> None:
-        """Fill in the trade-off page, one run at a time. A night's frontier takes the place of the rivals."""
-        if self.night_frontier is not None:
-            await self._load_known_plays(replace(self.night_frontier, plays=(), pending=True), on_update)
-            return
-        explanation = await self._worker.explanation(self.level, self.result)
-        self.trade_off = replace(self.trade_off, explanation=explanation, explaining=False)
-        on_update()
-        rivals = list(self.trade_off.rivals)
-        for index, rival in enumerate(rivals):
-            point = await self._worker.rival(self.level, self.trade_off.product, rival.offer.offer, self.result.seed)
-            rivals[index] = RivalOffer(rival.offer, point, pending=False)
-            self.trade_off = replace(self.trade_off, rivals=tuple(rivals))
+        """Fill in the first page, one run at a time. A night's frontier takes the place of the theorem."""
+        if not self.level.debrief.frontier:
+            theorem = await self._worker.run_on_level(explain_by_theorem, self.level, self.result)
+            self._view = replace(self._view, theorem=theorem or "")
+        offers = [offer.offer for offer in self.report.offers]
+        for choices in known_plays(self.level, self.result.seed, self._product, offers):
             on_update()
-
-    async def _load_known_plays(self, frontier: NightFrontier, on_update: Callable[[], None]) -> None:
-        for choices in recorded_choices(self.level, self.result.seed, [offer.offer for offer in self.report.offers]):
-            if play := await self._worker.run_on_level(run_known_play, self.level, choices):
-                self.night_frontier = frontier = replace(frontier, plays=(*frontier.plays, play))
-                on_update()
-        self.night_frontier = replace(frontier, pending=False)
+            if choices not in self.measured:
+                self.measured[choices] = await self._worker.run_on_level(
+                    measure_play, self.level, choices, self._product
+                )
+        self._view = replace(self._view, pending=False)
         on_update()
+
+    async def load_summary(self) -> None:
+        summary = await self._worker.run_on_level(summarize_result, self.level, self.result)
+        self._summary = summary or summary_without_reruns(self.level, self.result)
+        self.report = self._build_report()
+
+    def retranslate(self) -> None:
+        self._summary = None
+        self.report = self._build_report()
 
     def _build_report(self) -> DebriefView:
         return debrief_view(
-            self.result, self.level, self._frontier, self._best, self._unlocked, watched=self.watched,
+            self.result, self.level, self._best, self._unlocked, watched=self.watched,
             left=self._left, lines=self._summary, deeds=self._achievements, went_back=self._went_back,
         )  # fmt: skip
-
-    def _initial_summary(self) -> DebriefSummary:
-        return DebriefSummary("", "", advice_from_result(self.level, self.result))
-
-    def retranslate(self) -> None:
-        self._summary, self.partial_summary = None, self._initial_summary()
-        self.report = self._build_report()
-
-    async def load_summary(self, on_update: Callable[[], None]) -> None:
-        """Compute the summary in stages, calling `on_update` after each partial result."""
-        first = (self._worker.comparison_summary,) if self.result.won and self.result.stars >= 3 else ()
-        for fetch in (*first, self._worker.partial_summary):
-            self.partial_summary = await fetch(self.level, self.result) or self.partial_summary
-            on_update()
-        self._summary = await self._worker.summary(self.level, self.result) or summary_without_reruns(self.result)
-        self.report = self._build_report()
 
     @property
     def cause_start_us(self) -> int:
         """When the cause blamed by the summary began; 0 until that is known."""
         return 0 if self._summary is None else self._summary.cause_start_us
 
-    async def load_frontier(self) -> None:
-        """Run each strategy unattended, for comparison."""
-        self._frontier = await self._worker.frontier(self.level, self.result.seed)
-        self.report = self._build_report()
-
     async def with_each_cause(self) -> tuple[CauseOutcome, ...] | None:
         return await self._worker.run_on_level(rerun_with_each_cause, self.level, self.result)
 
     async def compare_runs(self, old: RewindableRun, name: str) -> ComparisonView | None:
-        return await self._worker.compare_runs(self.level, self.result, old, name)
+        """Play `old` to its end and compare it with the result."""
+        return await self._worker.run_on_level(compare_with_rerun, self.level, self.result, old.choices, name)
 
     async def case_options(self) -> tuple[CaseOption, ...] | None:
         from capgame.views.case.story import list_cases  # imported late, so that the debrief opens at once
@@ -139,6 +151,8 @@ class DebriefAnalysis:
 
     async def sequences(self) -> CauseDiagrams | None:
         """Replay the run for its sequence diagrams, ordered like the report's causes."""
-        sequences = await self._worker.sequences(self.level, self.result, self.cause_start_us)
+        from capgame.views.sequence.story import build_cause_diagrams
+
+        sequences = await self._worker.run_on_level(build_cause_diagrams, self.level, self.result, self.cause_start_us)
         shown = [cause.refusal_index for cause in self.report.unanswered]
         return sequences and replace(sequences, unserved=tuple(sequences.unserved[index] for index in shown))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
@@ -19,13 +21,14 @@ class CaseScreen(AnimatedScreen, inherit_bindings=False):
         Binding("enter,space,right", "next", tr_lazy("tutorial.key-next"), id="case.next"),
         Binding("left,backspace", "back", tr_lazy("tutorial.key-back"), id="case.back"),
         Binding("o,tab", "other", tr_lazy("case.key-other"), id="case.other"),
+        Binding("m", "messages", tr_lazy("case.key-messages"), id="case.messages"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="case.help"),
-        Binding("escape,q", "dismiss", tr_lazy("keys.back"), id="case.close"),
+        Binding("escape", "dismiss", tr_lazy("keys.back"), id="case.close"),
     ]
 
-    def __init__(self, analysis: DebriefAnalysis) -> None:
+    def __init__(self, analysis: DebriefAnalysis, show_messages: Callable[[], None]) -> None:
         super().__init__()
-        self._analysis = analysis
+        self._analysis, self._show_messages = analysis, show_messages
         self._options: tuple[CaseOption, ...] = ()
         self._option_index = 0
         self.steps: tuple[CaseStep, ...] = ()
@@ -52,14 +55,15 @@ class CaseScreen(AnimatedScreen, inherit_bindings=False):
         self.run_worker(fetch(), exclusive=True, exit_on_error=False)
 
     def paint(self, size: ScreenSize) -> Canvas:
+        messages = (("m", tr("case.key-messages")),) if self._analysis.report.causes else ()
         if not self.steps:
-            return draw_case_notice(size, tr(self._notice), self.render_state((BACK_KEY,)))
+            return draw_case_notice(size, tr(self._notice), self.render_state((BACK_KEY, *messages)))
         step = self.steps[self.index]
         actions = () if self.is_playing else self._actions()
         page = CasePage(step, self.frame_of(step.animation), self.index + 1, len(self.steps), actions)
         back = (("←", tr("tutorial.key-back")),) if self.index else ()
         other = (("o", tr("case.key-other")),) if len(self._options) > 1 else ()
-        return draw_case(size, page, self.render_state((BACK_KEY, *back, *other, HELP_KEY)))
+        return draw_case(size, page, self.render_state((BACK_KEY, *back, *other, *messages, HELP_KEY)))
 
     def _actions(self) -> KeyHints:
         if self.index + 1 < len(self.steps):
@@ -79,6 +83,10 @@ class CaseScreen(AnimatedScreen, inherit_bindings=False):
     def action_back(self) -> None:
         self.index = max(0, self.index - 1)
         self.show_end()
+
+    def action_messages(self) -> None:
+        if self._analysis.report.causes:
+            self._show_messages()
 
     def action_other(self) -> None:
         if len(self._options) > 1:

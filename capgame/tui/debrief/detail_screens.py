@@ -22,7 +22,7 @@ class ComparisonScreen(PageScreen, inherit_bindings=False):
 
     BINDINGS = [
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="both.help"),
-        Binding("escape,enter,b,q", "dismiss", tr_lazy("keys.back"), id="both.close"),
+        Binding("escape,enter,b", "dismiss", tr_lazy("keys.back"), id="both.close"),
     ]
 
     def __init__(self, fetch: Callable[[], Awaitable[ComparisonView | None]]) -> None:
@@ -53,7 +53,7 @@ class SequenceScreen(PageScreen, inherit_bindings=False):
         Binding("left_curly_bracket,up,k,left", "select(-1)", tr_lazy("keys.previous-cause"), id="sequence.before"),
         Binding("right_curly_bracket,down,j,right", "select(1)", tr_lazy("keys.next-cause"), id="sequence.next"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="sequence.help"),
-        Binding("escape,enter,v,q", "close", tr_lazy("keys.back"), id="sequence.close"),
+        Binding("escape,enter,m", "close", tr_lazy("keys.back"), id="sequence.close"),
     ]
 
     def __init__(self, report: DebriefView, index: int, fetch: Callable[[], Awaitable[CauseDiagrams | None]]) -> None:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from enum import Enum
 from functools import partial
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 
-from capgame.game.headless import RunChoices
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.debrief.comparison import draw_cause_outcomes_page
@@ -22,23 +22,25 @@ from capgame.rewind.race import Race
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.detail_screens import ComparisonScreen, SequenceScreen
+from capgame.tui.debrief.what_if_screen import WhatIfScreen, watch_run
 from capgame.tui.lookback.played_run import PlayedRun
+from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, SHOW_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.scroll_pane import ScrollPane
 from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
-from capgame.views.analysis.move_review import has_no_known_win
+from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.view import DebriefView
 
-PROGRESS_TICK_S = 0.4  # interval of the progress animation
-
+EXAMPLE_KEY = ("o", tr_lazy("case.key"))
 COMMON_KEYS = (("d", tr_lazy("keys.details")), ("h", tr_lazy("keys.hint")), SHARE_KEY)
 TRADE_OFF_KEYS = (("w", tr_lazy("tradeoff.what-happened")), *COMMON_KEYS, HOME_KEY, HELP_KEY)
-SUMMARY_KEYS = (SHOW_KEY, *COMMON_KEYS, HELP_KEY, BACK_KEY)
-PLAYGROUND_KEYS = (SHOW_KEY, ("d", tr_lazy("keys.details")), HELP_KEY, ("esc", tr_lazy("keys.build-on")))
-LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_runs", "share", "case"})
+SUMMARY_KEYS = (*COMMON_KEYS, HELP_KEY, BACK_KEY)
+PLAYGROUND_KEYS = (EXAMPLE_KEY, ("d", tr_lazy("keys.details")), HELP_KEY, ("esc", tr_lazy("keys.build-on")))
+LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_runs", "share", "what_if"})
 COMPARE_KEY = ("b", tr_lazy("keys.both-runs"))
-DETAILS_KEYS = (("↑↓", tr_lazy("keys.cause")), SHOW_KEY, ("d", tr_lazy("keys.back")), SHARE_KEY, HELP_KEY)
+DETAILS_KEYS = (("↑↓", tr_lazy("keys.cause")), EXAMPLE_KEY, ("d", tr_lazy("keys.back")), SHARE_KEY, HELP_KEY)
 
 
 class DebriefPage(Enum):
@@ -73,7 +75,8 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         ),
         Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
         Binding("b", "compare_runs", tr_lazy("keys.compare-with-the-old-run"), id="debrief.both"),
-        Binding("v", "show", tr_lazy("keys.show-me"), id="debrief.show"),
+        Binding("i", "what_if", tr_lazy("whatif.key"), id="debrief.what_if"),
+        Binding("v", "watch", tr_lazy("keys.watch"), id="debrief.watch"),
         Binding("o", "case", tr_lazy("case.key"), id="debrief.case"),
         Binding("c", "causes", tr_lazy("keys.other-causes"), id="debrief.causes"),
         Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="debrief.servers"),
@@ -99,10 +102,9 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         self._findings, self._result = analysis, analysis.result
         self._next_level, self._planned, self._in_playground = next_level, planned, in_playground
         self._selected: int | None = None
-        self._selected_play: RunChoices | None = None  # on the night's frontier, whose order changes as it fills in
-        self._hints_shown = 0  # number of hints on_close
-        self._progress_ticks = 0  # progress animation ticks
-        self._frontier_requested = False  # the frontier has been requested
+        self._selected_play: PlayPoint | None = None
+        self._hints_shown = 0
+        self._pane = ScrollPane()
         # The playground has no promises and no offers to compare.
         self._pages = [page for page in DebriefPage if not (in_playground and page is DebriefPage.TRADE_OFF)]
         self.page = self._before_details = self._pages[0]
@@ -111,20 +113,15 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
     def report(self) -> DebriefView:
         return self._findings.report
 
+    def compose(self) -> ComposeResult:
+        yield from super().compose()
+        yield self._pane
+
     def on_mount(self) -> None:
-        """Load the trade-off and the summary, animating a progress indicator meanwhile."""
-
-        def wait() -> None:
-            self._progress_ticks += 1
-            if self.page is DebriefPage.SUMMARY:
-                self.repaint()
-
         async def load() -> None:
-            timer = self.set_interval(PROGRESS_TICK_S, wait)
             if DebriefPage.TRADE_OFF in self._pages:
                 await self._findings.load_trade_off(self.repaint)
-            await self._findings.load_summary(self.repaint)
-            timer.stop()
+            await self._findings.load_summary()
             self.repaint()
 
         self.run_worker(load(), exit_on_error=False)
@@ -135,9 +132,14 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         self.on_mount()
 
     def paint(self, size: ScreenSize) -> Canvas:
+        canvas = self._draw_page(size)
+        self._pane.show(canvas.scroll_region)
+        return canvas
+
+    def _draw_page(self, size: ScreenSize) -> Canvas:
         if self.page is DebriefPage.DETAILS:
-            render_state = self.render_state((*self._next_step_keys()[:2], *DETAILS_KEYS))
-            return draw_debrief_details(size, self.report, render_state, self._selected, self._findings.partial_summary)
+            render_state = self.render_state((*self._next_step_keys()[:1], *DETAILS_KEYS))
+            return draw_debrief_details(size, self.report, render_state, self._selected)
         page_keys: KeyHints
         if self.page is DebriefPage.TRADE_OFF:
             page_keys = (*self._frontier_keys(), *TRADE_OFF_KEYS)
@@ -155,8 +157,7 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
                 self._findings.trade_off,
                 self.render_state(keys),
                 choices=self._next_step_keys(),
-                frontier=self._findings.night_frontier,
-                selected=self._selected_play_index,
+                selected=self._selected_play,
             )
         if self.report.other_causes:
             keys = (("c", tr("verdict.causes-key")), *keys)
@@ -166,60 +167,35 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self.render_state(keys),
             choices=self._next_step_keys(),
             hints=self._hints_shown,
-            waited=self._progress_ticks,
-            partial_summary=self._findings.partial_summary,
+            advice=self._findings.trade_off.advice,
         )
 
-    @property
-    def _known_plays(self) -> list[RunChoices]:
-        """The plays that can be selected on the current page."""
-        frontier = self._findings.night_frontier
-        is_shown = frontier is not None and self.page is DebriefPage.TRADE_OFF
-        return [play.choices for play in frontier.shown] if frontier and is_shown else []
-
-    @property
-    def _selected_play_index(self) -> int | None:
-        plays = self._known_plays
-        return plays.index(self._selected_play) if self._selected_play in plays else None
-
     def _frontier_keys(self) -> KeyHints:
-        if not self._known_plays:
-            return ()
-        can_watch = self._result.won and self._selected_play_index is not None
-        return (("↑↓", tr("balance.select-key")), *((("v", tr("keys.watch")),) if can_watch else ()))
-
-    def _watch_play(self, choices: RunChoices) -> None:
-        """Play a known play on the look-back screen. Taking it over is allowed, but not recorded."""
-        played = PlayedRun.of_script(RewindableRun.of(self._findings.level, choices), self.game.options)
-        screen = played.look_back_screen(self.game, 0)
-
-        def go_on(_: None) -> None:
-            if screen.takeover is not None:
-                self.post_message(ResumeRun(played, screen.takeover, borrowed=True))
-
-        self.app.push_screen(screen, go_on)
-        screen.action_play()
+        if self._selected_play is not None and self._findings.trade_off.reveals_plays:
+            return (("v", tr("keys.watch")),)
+        return (("↑↓", tr("balance.select-key")),) if self._findings.trade_off.others else ()
 
     def _next_step_keys(self) -> KeyHints:
         """Return the keys for what to do next, the most likely first. The help lists the other ways to play again."""
         if self._in_playground:
             return (("↵", tr_lazy("keys.build-on")),)
-        level = self._findings.level
-        keys = [("↵", self._continue_label), ("o", tr("case.key"))]
-        if self._played is not None and level.moves.allow and self._result.stars < 3:
-            keys.append(("←", tr("keys.go-back-into-it")))
-        if self._planned and level.plan_knobs and not self._needs_another_strategy:
-            keys.append(("p", tr("tradeoff.choose-again")))
-        elif len(self.report.offers) < 2:  # there is no row of offers to replay the night with
+        keys = [("↵", self._continue_label), ("i", tr("whatif.key")), EXAMPLE_KEY]
+        if self._returns_to_move:
             keys.append(("s", tr("tradeoff.retry-this-night")))
+        elif self._played is not None and self._findings.level.moves.allow and self._result.stars < 3:
+            keys.append(("←", tr("keys.go-back-into-it")))
+        if self._planned and self._findings.level.plan_knobs and not self._returns_to_choice:
+            keys.append(("p", tr("tradeoff.choose-again")))
         if self._next_level and not self._result.won:
             keys.append(("n", tr("keys.next-level")))
         return tuple(keys)
 
     @property
     def _continue_label(self) -> str:
-        if self._needs_another_strategy:
+        if self._returns_to_choice:
             return tr("tradeoff.choose-again")
+        if self._returns_to_move:
+            return tr("tradeoff.back-to-page")
         if not self._result.won:
             return tr("keys.play-it" if self._findings.watched else "keys.again")
         if self._ends_act:
@@ -227,10 +203,13 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         return tr("keys.next-level" if self._next_level else "game.what-is-left")
 
     @property
-    def _needs_another_strategy(self) -> bool:
-        """Whether the run was lost with an offer that has no known win, which makes a retry pointless."""
-        lost = self.report.outcome == "lost" and len(self.report.offers) > 1
-        return lost and has_no_known_win(self._findings.level, self._result.offer)
+    def _returns_to_choice(self) -> bool:
+        return self.report.outcome == "lost" and not self._findings.is_plan_sound
+
+    @property
+    def _returns_to_move(self) -> bool:
+        can_move = self._played is not None and bool(self._findings.level.moves.allow) and not self._findings.watched
+        return can_move and self.report.outcome == "lost" and self._findings.is_plan_sound
 
     @property
     def _hints_left(self) -> bool:
@@ -243,11 +222,14 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         return not (self._in_playground and action in LEVEL_ONLY_ACTIONS) and super().check_action(action, parameters)
 
     def action_continue(self) -> None:
-        """Take the default next step: retry after a loss, and move on after a win."""
+        """Take the default next step: return to the choice or the move after a loss, and go on after a win."""
         if self._in_playground:
             self.dismiss()
-        elif self._needs_another_strategy:
+        elif self._returns_to_choice:
             self.action_brief(following=False)
+        elif self._played is not None and self._returns_to_move:
+            first_moves = [Moment(at, 0) for at, _ in self._played.past.moves[:1]]
+            self._play_on(self._played, Takeover(min([self._played.first_page_since(0), *first_moves])))
         elif not self._result.won:
             self.action_again()
         elif self._ends_act:
@@ -291,7 +273,28 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self.app.push_screen(ScrollingPageScreen("causes", title, partial(draw_cause_outcomes_page, None), fill))
 
     def action_case(self) -> None:
-        self.app.push_screen(CaseScreen(self._findings))
+        """Open the example. On the details page it starts with the messages of the selected cause."""
+        if self.page is DebriefPage.DETAILS and self.report.causes:
+            self._show_messages()
+        else:
+            self.app.push_screen(CaseScreen(self._findings, self._show_messages))
+
+    def action_what_if(self) -> None:
+        what_if = self._findings.open_what_if()
+        if self._selected_play is not None:
+            what_if.start_from(self._selected_play.choices)
+        self._selected_play = None  # new points may push it off the list
+        self.app.push_screen(WhatIfScreen(what_if, self._findings.measured, self._play_on), lambda _: self.repaint())
+
+    def action_watch(self) -> None:
+        if self._selected_play is not None and self._findings.trade_off.reveals_plays:
+            watch_run(self, RewindableRun.of(self._findings.level, self._selected_play.choices), 0, self._play_on)
+        else:
+            self.notify(tr("whatif.watch-needs"), markup=False)
+
+    def _play_on(self, played: PlayedRun, takeover: Takeover) -> None:
+        """Resume a run. Only the player's own can be resumed tentatively, to come back here without a move."""
+        self.post_message(ResumeRun(played, takeover, is_other_run=played is not self._played))
 
     def action_hint(self) -> None:
         if self._hints_left:
@@ -299,17 +302,11 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self._show_page(DebriefPage.SUMMARY)
 
     def _show_page(self, page: DebriefPage) -> None:
-        async def compare() -> None:
-            await self._findings.load_frontier()
-            self.repaint()
-
+        self._pane.scroll_home(animate=False)
         self.page = page
         self.repaint()
         if page is not DebriefPage.DETAILS:
             self._before_details = page
-        elif not self._frontier_requested:
-            self._frontier_requested = True
-            self.run_worker(compare(), exit_on_error=False)
 
     def action_summary(self) -> None:
         self._show_page(self._pages[0] if self.page is DebriefPage.SUMMARY else DebriefPage.SUMMARY)
@@ -326,30 +323,26 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         return self.report.worst_cause_index if self._selected is None else self._selected
 
     def action_select(self, delta: int) -> None:
-        """Select another known play or cause. From a page with neither, open the details on the current cause."""
-        if self.page is DebriefPage.TRADE_OFF and self._findings.night_frontier is not None:
-            if plays := self._known_plays:
-                index = self._selected_play_index
-                self._selected_play = plays[(min(0, delta) if index is None else index + delta) % len(plays)]
-                self.repaint()
-            return
-        if self.report.causes and self.page is DebriefPage.DETAILS:
+        """Select another play or cause, or scroll the summary."""
+        if self.page is DebriefPage.SUMMARY:
+            self._pane.scroll_relative(y=3 * delta, animate=False)
+        elif self.page is DebriefPage.DETAILS:
             self._selected = max(0, min(len(self.report.causes) - 1, self._selected_cause + delta))
-        self._show_page(DebriefPage.DETAILS)
+        else:
+            plays = [None, *self._findings.trade_off.listed]
+            index = plays.index(self._selected_play) if self._selected_play in plays else 0
+            self._selected_play = plays[(index + delta) % len(plays)]
+        self.repaint()
 
-    def action_show(self) -> None:
-        """Watch the selected known play, which only a winner may, or else show the selected cause as a diagram."""
-        if self._result.won and (index := self._selected_play_index) is not None:
-            self._watch_play(self._known_plays[index])
-        elif self.report.causes:
-            screen = SequenceScreen(self.report, self._selected_cause, self._findings.sequences)
+    def _show_messages(self) -> None:
+        screen = SequenceScreen(self.report, self._selected_cause, self._findings.sequences)
 
-            def on_close(_: None) -> None:
-                """Select the cause that was viewed last."""
-                self._selected = screen.cause_index
-                self.repaint()
+        def on_close(_: None) -> None:
+            """Select the cause that was viewed last."""
+            self._selected = screen.cause_index
+            self.repaint()
 
-            self.app.push_screen(screen, on_close)
+        self.app.push_screen(screen, on_close)
 
     def action_look_back(self, begin: Moment | None = None) -> None:
         """Open the look-back screen, by default at the first page of the blamed cause."""
@@ -391,8 +384,8 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         kind, name = target
         if kind == "offer":
             self._retry(name, self._result.seed)
-        elif kind == "play" and int(name) < len(self._known_plays):
-            self._selected_play = self._known_plays[int(name)]
+        elif kind == "play" and int(name) < len(self._findings.trade_off.listed):
+            self._selected_play = self._findings.trade_off.listed[int(name)]
             self.repaint()
         elif kind == "cause":
             self._selected = int(name)

@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Hashable
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
@@ -24,13 +23,7 @@ from capgame.tui.engine.extras import Extra, contain_errors
 
 if TYPE_CHECKING:
     from capgame.game.crashes import RunCrash
-    from capgame.game.frontier import Frontier
     from capgame.rewind.keeper import KeeperRequest
-    from capgame.rewind.past import RewindableRun
-    from capgame.views.debrief.comparison import ComparisonView
-    from capgame.views.debrief.trade_off import TradeOffExplanation, TradeOffPoint
-    from capgame.views.debrief.view import DebriefSummary
-    from capgame.views.sequence.view import CauseDiagrams
 
 
 T = TypeVar("T")
@@ -92,71 +85,12 @@ class AnalysisWorker:
     def __init__(self, process: Pool | None = None, on_crash: CrashListener = ignore_crash) -> None:
         self._on_crash = on_crash
         self._results: dict[Hashable, Any] = {}
-        self._is_warm = self._is_stopped = False
-        self._deferred_precompute: tuple[Level, str] | None = None  # level and seed to precompute once warm
+        self._is_stopped = False
         self._process = process or ProcessPool(1)
 
     def adopt(self, process: Pool) -> None:
         """Use a process that was started elsewhere."""
         self._process = process
-
-    async def frontier(self, level: Level, seed: str) -> Frontier | None:
-        """Run every offer of the level unattended on this seed."""
-        from capgame.game.frontier import compute_frontier
-
-        frontier = await self.run_on_level(compute_frontier, level, seed)
-        for crash in frontier.crashes if frontier else ():
-            self._on_crash(crash)
-        return frontier
-
-    async def explanation(self, level: Level, result: RunResult) -> TradeOffExplanation | None:
-        """Return one customer's experience of the run, as an illustration of the CAP theorem."""
-        from capgame.views.debrief.trade_off import explain_trade_off
-
-        return await self.run_on_level(explain_trade_off, level, result)
-
-    async def rival(self, level: Level, product: str, offer: str, seed: str) -> TradeOffPoint | None:
-        """Run an offer on this seed with the level's best play for it."""
-        from capgame.views.debrief.trade_off import run_rival
-
-        return await self.run_on_level(run_rival, level, product, offer, seed)
-
-    async def comparison_summary(self, level: Level, result: RunResult) -> DebriefSummary | None:
-        """Return an early summary of a three-star run, after replaying only the best known play."""
-        from capgame.views.debrief.summary import summarize_against_best
-
-        return await self.run_on_level(summarize_against_best, level, result)
-
-    async def partial_summary(self, level: Level, result: RunResult) -> DebriefSummary | None:
-        """Return the part of the summary that takes one or two extra runs; all of it may take seven."""
-        from capgame.views.debrief.summary import preliminary_summary
-
-        return await self.run_on_level(preliminary_summary, level, result)
-
-    async def summary(self, level: Level, result: RunResult) -> DebriefSummary | None:
-        """Return the three summary lines of the run's debrief."""
-        from capgame.views.debrief.summary import summarize_result
-
-        return await self.run_on_level(summarize_result, level, result)
-
-    async def sequences(self, level: Level, result: RunResult, since: int) -> CauseDiagrams | None:
-        """Return a sequence diagram for each cause. `since` is when the cause blamed by the summary began."""
-        from capgame.views.sequence.story import build_cause_diagrams
-
-        return await self.run_on_level(build_cause_diagrams, level, result, since)
-
-    async def compare_runs(
-        self, level: Level, result: RunResult, old: RewindableRun, name: str
-    ) -> ComparisonView | None:
-        """Play `old` to its end and compare it with `result`."""
-        from capgame.game.headless import RunChoices
-        from capgame.views.debrief.comparison import compare_with_rerun
-
-        knob_values, moves = old.config.knob_texts, tuple(replace(move, at=at).line for at, move in old.moves)
-        knobs = tuple((knob, knob_values[knob]) for knob in level.plan_knobs if knob in knob_values)
-        return await self.run_on_level(
-            compare_with_rerun, level, result, RunChoices(old.config.offer.name, result.seed, knobs, moves), name
-        )
 
     def warm(self) -> None:
         """Start the process and let it import its modules, so that the first job is answered quickly."""
@@ -164,21 +98,6 @@ class AnalysisWorker:
 
         with suppress(RuntimeError, OSError):  # the game works without this process
             self._process.submit(warm_up)
-        self._is_warm = True
-        if self._deferred_precompute is not None:
-            self.precompute_best_run(*self._deferred_precompute)
-
-    def precompute_best_run(self, level: Level, seed: str) -> None:
-        """Play the level's best known run in the background while a shift on this night is played.
-
-        This is deferred until `warm` is called, which never happens on a server shared by many games.
-        """
-        self._deferred_precompute = None if self._is_warm else (level, seed)
-        if self._is_warm:
-            from capgame.views.analysis.best_run import precompute_best_run
-
-            with suppress(RuntimeError, OSError):
-                self._process.submit(partial(call_with_level, precompute_best_run, level.source, level.path, seed))
 
     async def run_on_level(self, job: Callable[..., T], level: Level, *args: Hashable | RunResult) -> T | None:
         """Run `job(level, *given)` with caching. The level is sent as source text."""

@@ -22,6 +22,7 @@ from capgame.playground.comparison import (
     list_candidates,
     measure,
     tuned_setting,
+    what_if_of,
 )
 from capgame.playground.settings import StrategySetting, make_setting, setting_fields
 from capgame.playground.state import PlaygroundState
@@ -38,7 +39,11 @@ from capgame.render.pages.comparison import (
 )
 from capgame.render.palette import Palette
 from capgame.render.shift.playground_top import MODEL_KEY
+from capgame.rewind.snapshots import TimedMoves
 from capgame.strategies import STRATEGIES
+from capgame.tui.debrief.what_if_screen import WhatIfScreen
+from capgame.tui.lookback.played_run import PlayedRun
+from capgame.tui.lookback.screen import Takeover
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
@@ -55,13 +60,14 @@ CHART_ROWS_MIN = 6
 
 @dataclass(frozen=True, slots=True)
 class ComparisonActions:
-    """What the page can ask of its playground. It closes before the last three."""
+    """What the page can ask of its playground. It closes before the last four."""
 
     set_pins: Callable[[tuple[StrategySetting, ...]], None]
     explain: Callable[[], None] | None  # opens the debrief; None until the night is over
     switch_to: Callable[[StrategySetting], object]
     change_model: Callable[[], object]
     add_partition: Callable[[], object]
+    play_on: Callable[[StrategySetting, TimedMoves, int], object]  # from a time, after these moves
 
 
 class _Chart(CanvasBlock):
@@ -83,6 +89,7 @@ class ComparisonScreen(ListScreen):
     """
     BINDINGS = [
         Binding("enter", "choose", tr_lazy("compare.key-switch"), id="build.compare_switch"),
+        Binding("i", "what_if", tr_lazy("whatif.key"), id="build.compare_what_if"),
         Binding("p", "pin", tr_lazy("compare.key-pin"), id="build.compare_pin"),
         Binding("delete", "unpin", tr_lazy("compare.key-unpin"), id="build.compare_unpin"),
         Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.compare_model"),
@@ -96,6 +103,7 @@ class ComparisonScreen(ListScreen):
     help_keys = (
         ("↑ ↓", tr_lazy("compare.help-select")),
         (ENTER, tr_lazy("compare.help-switch")),
+        ("i", tr_lazy("whatif.help")),
         ("p", tr_lazy("compare.help-pin")),
         ("del", tr_lazy("compare.key-unpin")),
         (MODEL_KEY, tr_lazy("playground.key-model")),
@@ -151,6 +159,7 @@ class ComparisonScreen(ListScreen):
         hints = (
             ("partition", (PARTITION_KEY, tr("playground.partition"))),
             ("switch", (ENTER, tr("compare.key-switch"))),
+            ("what_if", ("i", tr("whatif.key"))),
             ("pin", ("p", tr("compare.key-pin"))),
             ("unpin", ("del", tr("compare.key-unpin"))),
             ("explain", ("w", tr("tradeoff.what-happened"))),
@@ -164,6 +173,8 @@ class ComparisonScreen(ListScreen):
             case "switch":
                 is_measured = isinstance(self._results.get((candidate, None)), Measurement)
                 return is_measured and candidate.setting is not None and candidate.source is not CandidateSource.CURRENT
+            case "what_if":
+                return isinstance(self._results.get((candidate, None)), Measurement)
             case "pin":
                 return candidate.setting is not None and candidate.setting.strategy in STRATEGIES
             case "unpin":
@@ -210,6 +221,21 @@ class ComparisonScreen(ListScreen):
             self.notify(tr("compare.one-product"), markup=False)
         elif self.check_action("switch", ()):
             self._close_and(self._actions.switch_to, candidate.setting)
+
+    def action_what_if(self) -> None:
+        runnable = [row.candidate for row in self.table if isinstance(row.result, Measurement)]
+
+        def play_on(played: PlayedRun, takeover: Takeover) -> None:
+            config, moves, _ = played.past
+            if config.level.products:
+                self.notify(tr("compare.one-product"), markup=False)
+                return
+            screen.dismiss()
+            setting = make_setting(config.level, config.offer.strategy, config.knob_texts)
+            self._close_and(self._actions.play_on, setting, moves[: takeover.moment.move_count], takeover.moment.at)
+
+        screen = WhatIfScreen(what_if_of(self._stage, runnable, self._selected), {}, play_on)
+        self.app.push_screen(screen)
 
     def action_model(self) -> None:
         self._close_and(self._actions.change_model)

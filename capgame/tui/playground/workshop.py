@@ -31,6 +31,7 @@ from capgame.playground.state import (
     without_overruled_tuning,
 )
 from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
+from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop
@@ -216,6 +217,7 @@ class Workshop:
             lambda setting: screen.run_before_input(self._switch_to(setting)),
             partial(self.open_model_menu, then_compare=True),
             lambda: screen.run_before_input(add_partition()),
+            lambda setting, moves, at: screen.run_before_input(self._switch_to(setting, moves, at)),
         )
         if screen.app.screen is screen:
             screen.app.push_screen(ComparisonScreen(self._accepted_stage, actions, self.backdrop))
@@ -232,15 +234,16 @@ class Workshop:
     def _set_pins(self, pins: tuple[StrategySetting, ...]) -> None:
         self._pins = pins
 
-    async def _switch_to(self, setting: StrategySetting) -> None:
-        """Continue with a point of the comparison, and so without moves. The player's own knobs become a pin."""
+    async def _switch_to(self, setting: StrategySetting, moves: TimedMoves = (), at: int | None = None) -> None:
+        """Continue with a point of the comparison or of its what-if. The player's own knobs become a pin."""
         await self._pause()
         stage, text = self.stage, with_setting(self._text, setting)
         if (own := tuned_setting(self._accepted_stage)).knobs:
             self._pins = tuple(dict.fromkeys((*self._pins, own)))
-        at = resume_time_after_edit(stage._replace(moves=()), text)
+        if at is None:
+            at = resume_time_after_edit(stage._replace(moves=()), text)
         warning = banners.plays_removed_banner(describe_dropped(self._text, text))
-        await self._replay(PlaygroundState(text, (), at), (*self._undo_stack, stage), banner=warning)
+        await self._replay(PlaygroundState(text, moves, at), (*self._undo_stack, stage), banner=warning)
 
     async def _send_request(self, text: str) -> None:
         """Apply a text that adds a request. If the clock was paused, it runs only until the answer."""

@@ -83,7 +83,7 @@ class RealDebriefScreen(ScrollScreen):
         if result is None or session is None or stopped_us is None:
             return RunColumn(name, placeholder=placeholder)
         result = mark_if_unfinished(result, stopped_us, session.duration)
-        return RunColumn(name, debrief_view(result, session.simulated_config.level, None, None))
+        return RunColumn(name, debrief_view(result, session.simulated_config.level))
 
     async def _simulate(self, until_us: int) -> None:
         session = self._run.session

@@ -77,7 +77,7 @@ GAME_HELP = (
     ("p", tr_lazy("tradeoff.choose-again")),
     ("←", tr_lazy("keys.go-back-into-it")),
     ("o", tr_lazy("case.key")),
-    ("v", tr_lazy("keyhelp.cause")),
+    ("i", tr_lazy("whatif.help")),
     ("y", tr_lazy("keyhelp.share")),
     *_GLOBAL_HELP,
 )

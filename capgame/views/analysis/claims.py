@@ -1,26 +1,13 @@
-"""What a debrief's counts, praise, blame and advice assert, as data that a test can check by replaying the night.
-
-A replay has the run's level, seed, offer, knobs and moves, and stops where the run stopped, except for what the claim
-changes. One run *goes better* than another if it wins where the other does not, breaks fewer contracts, scores more,
-or spends less of its budgets. The last matters because the score of a lost run hardly changes.
-"""
+"""What a debrief's sentences assert, as data that a test can check by replaying the night."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from enum import StrEnum
 from typing import Self
 
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import MoveResult
 from capgame.i18n import join_sentences
 from capgame.views.claims import Claim, Failure
-
-
-class Effect(StrEnum):
-    NEEDED = "needed"  # the night is lost without the moves
-    HELPED = "helped"  # the run goes better than the replay without them
-    HURT = "hurt"  # the replay without them goes better
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,37 +45,6 @@ class ChargedTotal(Claim):
     count: int
     cost: float | None = None
     seconds: range | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class WithoutMoves(Claim):
-    """`fact` holds in the replay that leaves out `moves`."""
-
-    moves: tuple[MoveResult, ...]
-    fact: Claim
-
-
-@dataclass(frozen=True, slots=True)
-class MoveEffect(Claim):
-    """Leaving out all of `moves` shows this effect. If `score` is set, that replay scores exactly this."""
-
-    moves: tuple[MoveResult, ...]
-    effect: Effect
-    score: int | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class MoveReopensGap(Claim):
-    """The script `with_move` adds one of the player's moves to `without`, and does more harm in these `seconds`.
-
-    The move may replace others. Harm is a wrong answer of one of `kinds`, or an unserved request of a group among them.
-    """
-
-    product: str
-    without: tuple[str, ...]
-    with_move: tuple[str, ...]
-    kinds: tuple[str, ...]
-    seconds: range
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,14 +87,6 @@ class MechanismAtWork(Claim):
 
 
 @dataclass(frozen=True, slots=True)
-class BetterChoices(Claim):
-    """A replay with these choices goes better. With `wins`, it also wins."""
-
-    choices: RunChoices
-    wins: bool = False
-
-
-@dataclass(frozen=True, slots=True)
 class RivalScore(Claim):
     """A replay with these choices scores exactly `score`."""
 
@@ -152,13 +100,6 @@ class LostOnOtherNights(Claim):
 
     nights: tuple[RunChoices, ...]
     lost: int
-
-
-@dataclass(frozen=True, slots=True)
-class SpareMove(Claim):
-    """A replay without this move still earns three stars."""
-
-    move: MoveResult
 
 
 class Statement(str):

@@ -21,8 +21,6 @@ from capgame.views.analysis.claims import FaultsSuffice, Harm
 from capgame.views.analysis.impacts import Impact
 from capgame.views.analysis.rerun import RerunBudget, replay_with_faults
 
-MIN_REPLAYS = 2  # enough to confirm that the nearest fault suffices and is needed
-
 FaultIndices = tuple[int, ...]  # positions in the night's script
 
 
@@ -92,7 +90,7 @@ class _Search:
 
     def _suffices(self, faults: FaultIndices) -> bool:
         if faults not in self._results:
-            if not self._budget.has_events and len(self._results) >= MIN_REPLAYS:
+            if self._budget.runs_left <= 0:
                 raise _OutOfBudget
             session = replay_with_faults(self._level, self._run.result, faults, _end_us(self._run, self._harm))
             self._budget.spend_events(session.timeline.recorded[1])

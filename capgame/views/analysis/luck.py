@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
-from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
+from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, seeds_with_cause
 from capgame.levels.paging import page_times
-from capgame.levels.reference_plays import winning_plays
+from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.moves.parser import parse_timed_move
 from capgame.values.page_instants import format_page_instant, resolve_page_instant
 from capgame.views.analysis.claims import LostOnOtherNights, Statement
-from capgame.views.analysis.move_review import winning_plays_tonight
 from capgame.views.analysis.rerun import RerunBudget
 
 MIN_NIGHTS, MAX_NIGHTS = 3, 5
@@ -24,7 +23,7 @@ MIN_NIGHTS, MAX_NIGHTS = 3, 5
 
 def describe_luck(level: Level, result: RunResult, budget: RerunBudget) -> str:
     """Return how an unexpected win goes on other nights, if it loses most of them; otherwise ""."""
-    if not result.won or not _is_unexpected(level, result):
+    if not result.won or budget.runs_left < MIN_NIGHTS or not _is_unexpected(level, result):
         return ""
     night = draw_night(level, result.seed)
     pages = page_times(night)
@@ -32,13 +31,9 @@ def describe_luck(level: Level, result: RunResult, budget: RerunBudget) -> str:
     seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)
     won: dict[RunChoices, bool] = {}
     for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
-        if not budget.try_spend() and len(won) >= MIN_NIGHTS:
-            break
         choices = replace(RunChoices.of_result(result, level), seed=seed, moves=moves)
-        try:
-            won[choices] = choices.run(level, traced=False).result.won
-        except BadInput:  # a move would come after the end of that night
-            continue
+        if other := budget.rerun(choices):
+            won[choices] = other.won
     lost = len(won) - sum(won.values())
     if 2 * lost <= len(won):
         return ""
@@ -49,8 +44,18 @@ def _is_unexpected(level: Level, result: RunResult) -> bool:
     """Return whether the level has winning plays, and the run is like none of them."""
     made = {played.move.verb for played in result.moves_done}  # membership tests only
     night = draw_night(level, result.seed)
-    needed = [_lesson_verbs(night, play) for play in winning_plays_tonight(night, result.offer)]
+    needed = [_lesson_verbs(night, play) for play in _winning_plays_tonight(night, result.offer)]
     return bool(winning_plays(level)) and not any(not verbs or any(verb in made for verb in verbs) for verbs in needed)
+
+
+def _winning_plays_tonight(night: Level, offer: str) -> Iterator[Play]:
+    """Yield the plays that win with this offer under the night's cause."""
+    for play in winning_plays(night):
+        fits_any_cause = not night.causes or play.name == REFERENCE_PLAY
+        if offer_of_play(night, play) == offer and (
+            fits_any_cause or cause_for_seed(night, play.seed).name == night.cause
+        ):
+            yield play
 
 
 def _lesson_verbs(night: Level, play: Play) -> list[str]:

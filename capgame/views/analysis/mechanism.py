@@ -107,7 +107,9 @@ def name_mechanisms(run: HeadlessRun, impact: Impact) -> Statement:
 
 def _describe_mechanism(service: Service, impact: Impact, name: str, sightings: Sequence[Sighting]) -> Statement:
     node = Counter(sighting.node for sighting in sightings).most_common(1)[0][0]
-    details = dict(next(sighting for sighting in sightings if sighting.node == node).details)
+    # The commonest details, since a knob may have been tuned on the way.
+    candidates = [dict(sighting.details) for sighting in sightings if sighting.node == node]
+    details = max(candidates, key=candidates.count)
     if isinstance(at_us := details.pop("at_us", None), int):
         details["at"] = format_clock(at_us, tenths=False)
     by = _name_main_nodes([sighting.node for sighting in sightings])

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
+from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, ScriptRunner, SessionHook, build_move_script
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
@@ -17,18 +18,13 @@ from capgame.levels.nights import draw_night, freeze_night
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
 
+EVENT_BUDGET = 150_000  # simulator events; about one second of computing
+MIN_RERUNS, MAX_RERUNS = 4, 12
 
-def rerun_night(
-    level: Level, result: RunResult, *, moves: Sequence[str] | None = None,
-    hooks: Sequence[tuple[int, SessionHook]] = (), traced: bool = False, until_us: int | None = None,
-) -> HeadlessRun:  # fmt: skip
-    """Simulate the result's night again, with `moves` instead of the original ones if given.
 
-    The run has a digest only if `traced`, because tracing takes a third of the time.
-    """
-    choices = RunChoices.of_result(result, level)
-    choices = choices if moves is None else replace(choices, moves=tuple(moves))
-    return choices.run(level, until_us=until_us or result.stopped_us, hooks=hooks, traced=traced)
+def rerun_night(level: Level, result: RunResult, *, hooks: Sequence[tuple[int, SessionHook]] = ()) -> HeadlessRun:
+    """Simulate the result's run again. It has no digest, because tracing takes a third of the time."""
+    return RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, hooks=hooks, traced=False)
 
 
 @gc.gc_paused()
@@ -54,22 +50,27 @@ def replay_with_faults(level: Level, result: RunResult, faults: Collection[int],
 
 
 class RerunBudget:
-    """Simulator events to spend on reruns. There is always enough for one whole run."""
+    """The reruns that one summary may make.
 
-    def __init__(self, events: int, events_per_run: int) -> None:
-        self._events_per_run = max(1, events_per_run)
-        self.events_left = max(events, self._events_per_run)
+    A level with a frontier gets one, because its faults are a given and its chart shows what the moves did.
+    """
 
-    @property
-    def has_events(self) -> bool:
-        return self.events_left > 0
+    def __init__(self, level: Level, result: RunResult) -> None:
+        self._level = level
+        self._events_per_run = max(1, result.events)
+        affordable = min(MAX_RERUNS, max(MIN_RERUNS, EVENT_BUDGET / self._events_per_run))
+        self.runs_left: float = 1 if level.debrief.frontier else affordable
 
-    def try_spend(self) -> bool:
-        """Take one whole rerun from the budget, if there is enough left, and return whether there was."""
-        if self.events_left < self._events_per_run:
-            return False
-        self.spend_events(self._events_per_run)
-        return True
+    def rerun(self, choices: RunChoices) -> RunResult | None:
+        """Return the result, or None if no rerun is left, the level refuses the choices, or their strategy crashes."""
+        if self.runs_left < 1:
+            return None
+        self.runs_left -= 1
+        try:
+            return choices.run(self._level, traced=False).result
+        except (BadInput, SimulationError):
+            return None
 
     def spend_events(self, events: int) -> None:
-        self.events_left -= events
+        """Account for a rerun that stopped early."""
+        self.runs_left -= events / self._events_per_run

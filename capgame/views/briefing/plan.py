@@ -10,10 +10,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from capgame.game.config import RunConfig, build_geography
+from capgame.game.decisions import describe_setting
 from capgame.game.settings import knob_settings
-from capgame.i18n import join_names, punctuate, region_name, tr, tr_prose, tr_term
-from capgame.levels.level import Level
-from capgame.levels.sections.display import VALUE_PLACEHOLDER
+from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
 from capgame.sim.geography import Geography
 from capgame.strategies.knob import FailureMode, Knob, KnobValue, NodeName, Risk
 from capgame.strategies.latency import BaselineLatency
@@ -79,12 +78,6 @@ def _plan_knob(config: RunConfig, part: RunConfig, name: str, *, tried: bool) ->
         sentence=describe_setting(config.level, full_name, text)
         or punctuate("{}: {}", f"{full_name} {text}", knob.help),
     )
-
-
-def describe_setting(level: Level, knob: str, value: str) -> str:
-    """Return the level's own sentence for a knob at this value, or "" if it has none."""
-    setting = level.show.setting(knob) if level.show else None
-    return tr_prose(setting.say).replace(VALUE_PLACEHOLDER, value) if setting else ""
 
 
 def _describe_latency_cost(config: RunConfig, knob: Knob) -> str:

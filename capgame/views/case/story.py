@@ -21,7 +21,7 @@ from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.selection import LIMIT_KINDS, Case, CaseFinder
 from capgame.views.case.view import CaseOption, CaseSource, CaseStep
-from capgame.views.debrief.trade_off import play_rival
+from capgame.views.debrief.plays import best_known_play
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 
 
@@ -64,7 +64,7 @@ def _rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Itera
     for offer in (offer for offer in level.offers if offer.name in unlocked):
         changed = [product for product, name in offer_names_by_product(offer).items() if name != picks[product]]
         if len(changed) == 1:
-            run, _ = play_rival(level, changed[0], offer.name, result.seed)
+            run = best_known_play(level, result.seed, changed[0], offer.name).run(level, traced=False)
             yield CaseFinder(run, list(picks).index(changed[0]))
     if result.moves_done:
         idle = replace(RunChoices.of_result(result, level), moves=()).run(level, traced=False)

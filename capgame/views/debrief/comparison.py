@@ -31,7 +31,7 @@ class ComparisonView(NamedTuple):
 
 def comparison_view(old: RunResult, new: RunResult, level: Level, name: str) -> ComparisonView:
     runs = RunComparison(old, new)
-    before, after = (debrief_view(run, level, None, None) for run in (old, new))
+    before, after = (debrief_view(run, level) for run in (old, new))
     return ComparisonView(before, after, runs.parted_us, _describe_changes(runs, name), name)
 
 

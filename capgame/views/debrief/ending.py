@@ -6,23 +6,23 @@ subject is an answer, a request or a promise.
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from typing import NamedTuple
 
-from capgame.game.results.schema import RunResult, UptimeResult, budget_burn_series, worst_product_index
+from capgame.game.config import product_level
+from capgame.game.results.schema import RunResult, UptimeResult, worst_product_index
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import RefusalCause
-from capgame.i18n import capitalize, join_names, join_sentences, punctuate, region_name, tr
+from capgame.i18n import capitalize, join_sentences, punctuate, region_name, tr
+from capgame.levels.level import Level
 from capgame.values.units import SECOND_US, format_amount, format_seconds
 from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, WorstHitGroup, join_statements
 from capgame.views.analysis.intervals import costliest_interval, describe_interval
 from capgame.views.debrief.causes import total_price
 from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import CorrectnessUsage, result_correctness
 
 NEAR_PERFECT_POINTS = 990  # a budget with this many points lost next to nothing
-# Each without and with the group that was hit hardest.
-COSTLIEST_OUTAGE_IDS = "causes.most-unserved-when", "causes.most-unserved"
-LOSING_OUTAGE_IDS = "causes.lost-when", "causes.lost-there"
 
 
 class EndingText(NamedTuple):
@@ -32,21 +32,21 @@ class EndingText(NamedTuple):
     sentence: str
 
 
-def describe_ending(result: RunResult) -> EndingText:
+def describe_ending(level: Level, result: RunResult) -> EndingText:
     """Describe how the run ended. With several products, describe and name the one that did worst."""
-    (lead_id, product_lead_id), sentence = _lead_ids_and_sentence(result)
+    (lead_id, product_lead_id), sentence = _lead_ids_and_sentence(level, result)
     at = format_seconds(round(result.virtual_s * 1_000_000))
     if not result.products:
         return EndingText(tr(lead_id, at=at), sentence)
-    return EndingText(tr(product_lead_id, at=at, product=_product(result)), sentence)
+    return EndingText(tr(product_lead_id, at=at, product=weakest_product(result)), sentence)
 
 
-def _product(result: RunResult) -> str:
+def weakest_product(result: RunResult) -> str:
     """Return the name of the product that the result's budgets are about; "" in a level with one product."""
     return result.products[worst_product_index(result.products)].name if result.products else ""
 
 
-def _lead_ids_and_sentence(result: RunResult) -> tuple[tuple[str, str], str]:
+def _lead_ids_and_sentence(level: Level, result: RunResult) -> tuple[tuple[str, str], str]:
     """Return the lead's message ids (without and with a product name) and the sentence."""
     uptime = result.uptime.overspent
     truth = result.truth.overspent
@@ -55,16 +55,16 @@ def _lead_ids_and_sentence(result: RunResult) -> tuple[tuple[str, str], str]:
     if result.won:
         return ("causes.kept", "causes.product-kept"), _describe_win(result)
     if uptime and truth:
-        sentence = join_statements(_describe_uptime_spent(result), _describe_correctness_spent(result))
+        sentence = join_statements(_describe_uptime_spent(result), _describe_correctness_spent(level, result))
         return ("causes.lost-both", "causes.product-lost-both"), sentence
     if uptime:
         none_wrong = Statement(
-            "" if result.truth.charged else tr("causes.none-wrong"), ChargedTotal(_product(result), (), 0)
+            "" if result.truth.charged else tr("causes.none-wrong"), ChargedTotal(weakest_product(result), (), 0)
         )
-        sentence = join_statements(_describe_uptime_spent(result), _describe_worst_hit_group(result), none_wrong)
+        sentence = join_statements(_describe_uptime_spent(result), none_wrong)
         return ("causes.lost-uptime", "causes.product-lost-uptime"), sentence
     if truth:
-        return ("causes.lost-truth", "causes.product-lost-truth"), _describe_correctness_spent(result)
+        return ("causes.lost-truth", "causes.product-lost-truth"), _describe_correctness_spent(level, result)
     return ("causes.lost-contract", "causes.product-lost-contract"), _describe_broken_contract(result)
 
 
@@ -79,21 +79,12 @@ def describe_costliest_interval(result: RunResult) -> str:
     if result.stars >= 3:
         return ""
     if result.uptime.points <= result.truth.points:
-        return _describe_worst_outage(result, COSTLIEST_OUTAGE_IDS)
+        return _describe_worst_outage(result)
     return _describe_worst_anomalies(result)
 
 
-def describe_losing_interval(result: RunResult) -> str:
-    """Describe the costliest interval of a loss, ignoring outages that began after the uptime budget ran out."""
-    if result.truth.points < result.uptime.points or not result.uptime.overspent:
-        return _describe_worst_anomalies(result)
-    spent = zip(result.timeline, budget_burn_series(result)[0], strict=True)
-    exhausted_second = next((row.second for row, share in spent if share > 1), None)
-    return _describe_worst_outage(result, LOSING_OUTAGE_IDS, exhausted_second)
-
-
-def _describe_worst_outage(result: RunResult, message_ids: tuple[str, str], begun_by: int | None = None) -> str:
-    first, last = costliest_interval({row.second: row.offered - row.in_time for row in result.timeline}, begun_by)
+def _describe_worst_outage(result: RunResult) -> str:
+    first, last = costliest_interval({row.second: row.offered - row.in_time for row in result.timeline})
 
     def count_in_interval(cause: RefusalCause) -> float:
         """Estimate the cause's count in the interval, assuming an even spread between its first and last time."""
@@ -105,11 +96,10 @@ def _describe_worst_outage(result: RunResult, message_ids: tuple[str, str], begu
     if cause is None:
         return ""
     when, seconds = describe_interval(first, last), range(first, last + 1)
-    plain_id, group_id = message_ids
     if not _sent_most_unserved(result, cause.group, seconds):
-        return join_sentences(tr(plain_id, when=when), capitalize(cause.sentence))
-    claim = WorstHitGroup(_product(result), cause.group, seconds)
-    outage = Statement(tr(group_id, when=when, group=region_name(claim.group)), claim)
+        return join_sentences(tr("causes.most-unserved-when", when=when), capitalize(cause.sentence))
+    claim = WorstHitGroup(weakest_product(result), cause.group, seconds)
+    outage = Statement(tr("causes.most-unserved", when=when, group=region_name(claim.group)), claim)
     return join_statements(outage, capitalize(cause.sentence))
 
 
@@ -144,7 +134,7 @@ def _describe_worst_anomalies(result: RunResult) -> str:
     if kind is None:
         return ""
     count = len(in_interval[kind])
-    claim = ChargedTotal(_product(result), (kind,), count, seconds=range(first, last + 1))
+    claim = ChargedTotal(weakest_product(result), (kind,), count, seconds=range(first, last + 1))
     end = max((row.second for row in result.timeline), default=last)
     if first > end:  # found by the final read of the replicas, which does not show when the loss happened
         return Statement(tr("causes.most-at-the-end", count=count, kind=anomaly_name(kind, count)), claim)
@@ -154,7 +144,7 @@ def _describe_worst_anomalies(result: RunResult) -> str:
 
 def _describe_uptime_spent(result: RunResult) -> str:
     uptime = result.uptime
-    claim = UnservedTotal(_product(result), "", uptime.offered - uptime.in_time, total=uptime.offered)
+    claim = UnservedTotal(weakest_product(result), "", uptime.offered - uptime.in_time, total=uptime.offered)
     text = tr(
         "causes.missed" if uptime.spent == claim.count else "causes.missed-weighed",
         missing=claim.count,
@@ -170,41 +160,15 @@ def displayed_uptime_budget(uptime: UptimeResult) -> float:
     return uptime.budget if uptime.spent % 1 else int(uptime.budget)
 
 
-def _describe_worst_hit_group(result: RunResult) -> str:
-    """Name the group with the most unserved requests, or return "" if all were served."""
-    groups = Counter[str]()
-    for cause in result.refusals:
-        groups[cause.group] += cause.count
-    if not groups:
-        return ""
-    ((group, count),) = groups.most_common(1)
-    message_id = "causes.all-theirs" if count == groups.total() else "causes.some-theirs"
-    text = tr(message_id, count=count, group=region_name(group))
-    return Statement(text, UnservedTotal(_product(result), group, count))
+def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
+    """Measure the correctness budget of the product that the result is about."""
+    parts = (product_level(level, product) for product in level.products if product.name == weakest_product(result))
+    return result_correctness(next(parts, level), result)
 
 
-def _describe_correctness_spent(result: RunResult) -> str:
-    """State what the wrong answers cost, and then each kind's part, so that a reader can add them up."""
-    product = _product(result)
-    total = ChargedTotal(product, (), len(result.anomalies), result.truth.spent)
-    cost = tr(
-        "causes.cost",
-        count=total.count,
-        spent=format_amount(result.truth.spent),
-        budget=format_amount(result.truth.budget),
-    )
-    prices = {kind: total_price(answers) for kind, answers in result.by_kind.items()}
-    parts, terms = [], []
-    for kind in sorted(prices, key=lambda kind: -prices[kind]):
-        count = len(result.by_kind[kind])
-        parts.append(ChargedTotal(product, (kind,), count, prices[kind]))
-        terms.append(tr("causes.part", cost=format_amount(prices[kind]), number=count, kind=anomaly_name(kind, count)))
-    if len(parts) == 1:
-        (kind,) = prices
-        text = tr("causes.one-kind", cost=cost, count=total.count, kind=anomaly_name(kind, total.count))
-    else:
-        text = join_sentences(punctuate("{}.", cost), tr("causes.parts", parts=join_names(terms)) if terms else "")
-    return Statement(text, total, *parts)
+def _describe_correctness_spent(level: Level, result: RunResult) -> str:
+    claim = ChargedTotal(weakest_product(result), (), len(result.anomalies), result.truth.spent)
+    return Statement(tr("causes.cost", usage=correctness_usage(level, result).text), claim)
 
 
 def _describe_broken_contract(result: RunResult) -> str:

@@ -12,14 +12,16 @@ from capgame.views.analysis.fault_set import FaultSet
 from capgame.views.shift.cluster_map import cut_sides
 from capgame.views.wording.regions import with_region_names
 
-MAX_UNCHECKED_FAULTS = 3  # a longer list that may include harmless faults is only counted
+MAX_UNCHECKED_FAULTS = 3  # a longer list that may include harmless faults says nothing
 
 
 def describe_fault_set(run: HeadlessRun, fault_set: FaultSet) -> Statement:
-    """Name every fault of the set, and say so if the search was cut short."""
+    """Name every fault of the set, and that all were needed if the search showed that."""
     faults, claim = fault_set.faults, fault_set.claim
     if not claim.is_minimal and len(faults) > MAX_UNCHECKED_FAULTS:
-        return Statement(tr("summary.faults-unsorted", count=len(faults)), claim)
+        return Statement("")
+    if not faults:
+        return Statement(tr("summary.faults-not-needed" if run.judged.nemesis.begun else "summary.no-fault"), claim)
     sentences = []
     previous = ""
     for active in faults:
@@ -27,9 +29,7 @@ def describe_fault_set(run: HeadlessRun, fault_set: FaultSet) -> Statement:
         if clause := _describe_fault(run, active):
             sentences.append(tr("summary.and-fault" if at == previous else "summary.fault", at=at, fault=clause))
             previous = at
-    if not claim.is_minimal:
-        sentences.append(tr("summary.search-cut-short"))
-    elif len(faults) > 1:
+    if claim.is_minimal and len(faults) > 1:
         together = "summary.faults-together" if len(faults) == 2 else "summary.all-faults-together"
         sentences.append(tr(together, count=len(faults)))
     return Statement(join_sentences(*sentences), claim)

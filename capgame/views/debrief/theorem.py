@@ -1,6 +1,6 @@
-"""One sentence that relates a run to the CAP theorem, and one customer whom the run failed.
+"""One sentence that relates a run to the CAP theorem.
 
-Both are read from the run's history and from the links that were down. A partition is a time in which a link between
+It is read from the run's history and from the links that were down. A partition is a time in which a link between
 two running nodes was down. As in the theorem, only requests that reach a healthy node count against availability.
 """
 
@@ -10,43 +10,21 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import permutations
 
-from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.contracts import CONTRACTS
-from capgame.checkers.messages.phrases import session_name
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import RunResult, WrongAnswer
+from capgame.game.results.schema import RunResult
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
-from capgame.i18n import ReasonCode, join_clauses, reason_code, region_name, tr, tr_reason
+from capgame.i18n import ReasonCode, join_clauses, reason_code, tr
+from capgame.levels.level import Level
 from capgame.moves import MoveKind
 from capgame.nemesis.runner import ReachabilityChange
 from capgame.sim.cluster import client_endpoint
 from capgame.strategies.cap import CapLabel
-from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import format_clock, format_ms
+from capgame.views.analysis.rerun import rerun_night
 from capgame.views.debrief.cap_labels import STRICT_MODELS, run_label
 from capgame.views.shift.workload_state import spare_share
-from capgame.views.wording.anomalies import anomaly_name
-
-CUSTOMER_MESSAGE_IDS = {
-    AnomalyKind.STALE_READ: "tradeoff.customer-stale",
-    AnomalyKind.NEW_OLD_INVERSION: "tradeoff.customer-inversion",
-    AnomalyKind.OVERSOLD: "tradeoff.customer-oversold",
-    AnomalyKind.LOST_WRITE: "tradeoff.customer-lost",
-    AnomalyKind.LOST_ADD: "tradeoff.customer-lost",
-    AnomalyKind.LOST_SEAT: "tradeoff.customer-lost",
-    AnomalyKind.RESURRECTED_ITEM: "tradeoff.customer-resurrected",
-    AnomalyKind.LEAK: "tradeoff.customer-leak",
-}
-
-
-@dataclass(frozen=True, slots=True)
-class CustomerExample:
-    sentence: str
-    harm: FailureMode
-    evidence: str = ""  # for a wrong answer, in the checker's words
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,11 +44,15 @@ class _StablePeriod:
         return any(pair in self.change.down for pair in permutations(running, 2))
 
 
+def explain_by_theorem(level: Level, result: RunResult) -> str:
+    return theorem_sentence(rerun_night(level, result))
+
+
 def theorem_sentence(run: HeadlessRun) -> str:
     """Relate the run to the CAP theorem. With several products it is about the weakest one.
 
-    Late answers come first if they were the largest cost. A sentence follows if most failures came outside the
-    partition. The theorem is no excuse for either.
+    Late answers come first if they were the largest cost. Otherwise a sentence follows if most failures came outside
+    the partition. The theorem is no excuse for either.
     """
     periods = _stable_periods(run)
     partitions = [period for period in periods if period.separates(run.service.cluster.members)]
@@ -79,44 +61,12 @@ def theorem_sentence(run: HeadlessRun) -> str:
     sentence = _describe_partitioned_run(run, periods, partitions)
     failed = [op for op in run.service.judge.offered if op.completion is not OK]
     outside = sum(not _overlaps_any(partitions, op) for op in failed)
-    if outside > len(failed) - outside:
-        sentence = tr("tradeoff.and-outside", sentence=sentence, count=outside)
     uptime = run.result.uptime
     if uptime.late > len(failed) and uptime.points <= run.result.truth.points:
         return tr("summary.mostly-late", count=uptime.late, sentence=sentence)
+    if outside > len(failed) - outside:
+        return tr("tradeoff.and-outside", sentence=sentence, count=outside)
     return sentence
-
-
-def failed_customer(run: HeadlessRun) -> CustomerExample:
-    """Return an example of what cost the run most, from a partition if there is one."""
-    result = run.result
-    service = run.service
-    partitions = [period for period in _stable_periods(run) if period.separates(service.cluster.members)]
-    operations = service.judge.history.operations
-    if answers := _worst_wrong_answers(result):
-        during = (answer for answer in answers if _overlaps_any(partitions, operations[answer.operations[0] - 1]))
-        answer = next(during, answers[0])
-        operation = operations[answer.operations[0] - 1]
-        sentence = tr(
-            CUSTOMER_MESSAGE_IDS.get(answer.kind, "tradeoff.customer-wrong"), kind=anomaly_name(answer.kind, 1),
-            node=operation.node or operation.asked, **_customer_params(service, operation),
-        )  # fmt: skip
-        if service.level.show is not None:  # such a level never shows sessions and keys; its case is the evidence
-            return CustomerExample(sentence, FailureMode.WRONG)
-        evidence = tr("tradeoff.evidence", client=session_name(operation), evidence=answer.sentence)
-        return CustomerExample(sentence, FailureMode.WRONG, evidence)
-    if not result.refusals:
-        strict = service.judge.model in STRICT_MODELS
-        return CustomerExample(
-            tr("tradeoff.customer-none" if strict else "tradeoff.customer-none-weak"), FailureMode.NONE
-        )
-    cause = result.refusals[0]
-    operation = next(
-        op
-        for op in service.judge.offered
-        if (op.at, op.group, response_status(op)) == (cause.first_us, cause.group, cause.fate)
-    )
-    return CustomerExample(_describe_unserved_customer(service, operation), FailureMode.UNANSWERED)
 
 
 def _stable_periods(run: HeadlessRun) -> list[_StablePeriod]:
@@ -249,32 +199,3 @@ def _is_late_by_distance(service: Service) -> bool:
         )
     except NotImplementedError:
         return False
-
-
-def _worst_wrong_answers(result: RunResult) -> list[WrongAnswer]:
-    """Return the wrong answers of the kind that broke a contract or cost most; none if unserved requests cost more."""
-    by_kind = result.by_kind
-    broken = [kind for name, state in result.contracts.items() if state == "broken" for kind in CONTRACTS[name]]
-    for kind in broken:
-        if kind in by_kind:
-            return by_kind[kind]
-    if result.refusals and result.uptime.points <= result.truth.points:
-        return []
-    return max(by_kind.values(), key=lambda answers: sum(answer.price for answer in answers), default=[])
-
-
-def _customer_params(service: Service, operation: Operation) -> dict[str, str]:
-    at = format_clock(operation.at, tenths=False)
-    return {"at": at, "group": region_name(operation.group), "request": service.workload.noun(operation.f)}
-
-
-def _describe_unserved_customer(service: Service, operation: Operation) -> str:
-    params = _customer_params(service, operation)
-    took = format_ms((operation.ended or operation.at) - operation.at)
-    match response_status(operation):
-        case ResponseStatus.REFUSED:
-            return tr("tradeoff.customer-refused", why=tr_reason(operation.why), **params)
-        case ResponseStatus.LATE:
-            return tr("tradeoff.customer-late", took=took, deadline=format_ms(operation.deadline_us), **params)
-        case _:
-            return tr("tradeoff.customer-unanswered", took=took, **params)

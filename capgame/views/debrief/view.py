@@ -8,12 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from enum import Enum
 from typing import NamedTuple
 
 from capgame.game.config import build_topology
-from capgame.game.frontier import Frontier
-from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult, worst_product_index
+from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import punctuate, tr, tr_prose, tr_term
@@ -29,9 +27,16 @@ from capgame.views.analysis.claims import claims_of
 from capgame.views.briefing.cards import display_order, find_matching_offer
 from capgame.views.claims import Claim
 from capgame.views.debrief.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
-from capgame.views.debrief.ending import describe_ending, displayed_uptime_budget, format_score
+from capgame.views.debrief.ending import (
+    correctness_usage,
+    describe_ending,
+    displayed_uptime_budget,
+    format_score,
+    weakest_product,
+)
 from capgame.views.debrief.lesson import LessonView, lesson_view
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
+from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
@@ -44,11 +49,6 @@ class OfferView:
     chosen: bool
     newly_unlocked: bool = False
     offer: str = ""  # the level's offer; with several products, the other products keep their offers
-
-
-def weakest_product(result: RunResult) -> str:
-    """Return the product that a result is about; empty if the level has only one."""
-    return result.products[worst_product_index(result.products)].name if result.products else ""
 
 
 def offer_views(
@@ -96,22 +96,6 @@ class AvailabilitySegment:
     end_ppm: int  # cumulative share at the segment's right end
 
 
-class FrontierPointKind(Enum):
-    """Whose run a point on the frontier chart represents."""
-
-    ALONE = "alone"  # an offer run with no moves
-    EARLIER = "earlier"
-    YOU = "you"
-
-
-@dataclass(frozen=True, slots=True)
-class FrontierPoint:
-    name: str
-    uptime: int
-    truth: int  # correctness
-    kind: FrontierPointKind
-
-
 class WinScore(NamedTuple):
     """Orders wins by stars, then score. Stars come first because the third star's threshold varies by cause."""
 
@@ -136,6 +120,7 @@ class DebriefView:
     sentence: str  # why it ended that way
     uptime: FinalBudgetView
     truth: FinalBudgetView  # correctness
+    harm: CorrectnessUsage
     offered: int
     counts: tuple[tuple[ResponseStatus, int], ...]  # these add up to `offered`
     contracts: tuple[tuple[str, bool], ...]  # ("no lost writes", kept)
@@ -143,8 +128,6 @@ class DebriefView:
     ceilings: tuple[tuple[str, int], ...]  # the share that each bound could serve: ("a majority", 982_000)
     wrong: tuple[CauseView, ...]
     unanswered: tuple[CauseView, ...]
-    frontier: tuple[FrontierPoint, ...]
-    frontier_note: str
     lesson: LessonView
     duration: int
     seconds: tuple[SecondView, ...]
@@ -191,14 +174,14 @@ class DebriefView:
 
 
 def debrief_view(
-    result: RunResult, level: Level, frontier: Frontier | None, best: WinScore | None,
+    result: RunResult, level: Level, best: WinScore | None = None,
     unlocked: Collection[str] | None = None, *, watched: bool = False, left: bool = False,
     lines: DebriefSummary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
 ) -> DebriefView:  # fmt: skip
     """Build the view of a result. `best` is the best earlier win; `unlocked` names the offers to list (None: all)."""
     if varies_by_night(level):
         level = draw_night(level, result.seed)
-    end = describe_ending(result)
+    end = describe_ending(level, result)
     first_win = result.won and best is None and not watched
     offers = offer_views(level, result, unlocked, fresh=first_win)
     return DebriefView(
@@ -217,6 +200,7 @@ def debrief_view(
         sentence=end.sentence,
         uptime=_final_budget_view(tr("common.uptime"), result.uptime),
         truth=_final_budget_view(tr("common.truth"), result.truth),
+        harm=correctness_usage(level, result),
         offered=result.uptime.offered,
         counts=tuple((status, getattr(result.uptime, status.name.lower())) for status in ResponseStatus),
         contracts=tuple((tr_term(name.replace("-", " ")), state == "kept") for name, state in result.contracts.items()),
@@ -224,13 +208,6 @@ def debrief_view(
         ceilings=_availability_bounds(result.uptime),
         wrong=wrong_answer_causes(result),
         unanswered=unserved_causes(result),
-        frontier=_frontier_points(
-            result,
-            frontier,
-            [offer.offer for offer in offers],
-            tr("debrief.watched") if watched else tr("debrief.you"),
-        ),
-        frontier_note=_frontier_note(result, frontier),
         lesson=lesson_view(level, result, lines.luck if lines else ""),
         duration=level.duration_us,
         seconds=tuple(_second_view(row) for row in result.timeline),
@@ -292,27 +269,6 @@ def _availability_bounds(uptime: UptimeResult) -> tuple[tuple[str, int], ...]:
     )
 
 
-def _frontier_points(
-    result: RunResult, frontier: Frontier | None, shown: Collection[str], label: str
-) -> tuple[FrontierPoint, ...]:
-    alone = [
-        FrontierPoint(
-            offer_result.offer, offer_result.uptime.points, offer_result.truth.points, FrontierPointKind.ALONE
-        )
-        for offer_result in (frontier.offers if frontier else ())
-        if offer_result.offer in shown
-    ]
-    you = FrontierPoint(label, result.uptime.points, result.truth.points, FrontierPointKind.YOU)
-    return (*alone, you)
-
-
-def _frontier_note(result: RunResult, frontier: Frontier | None) -> str:
-    if frontier is None:
-        return tr("debrief.only-you")
-    same = frontier.seed == result.seed
-    return tr("debrief.alone-tonight") if same else tr("debrief.alone-on", night=frontier.seed)
-
-
 def _second_view(row: TimelineRow) -> SecondView:
     """Split a timeline row into disjoint counts. In the result, wrong answers are included in `in_time`."""
     wrong = row.wrong
@@ -368,15 +324,13 @@ class DebriefSummary:
     advice: str
     is_wrong_answer: bool = False  # with `kind`, identifies the impact that the lines are about
     kind: str = ""
-    cause_start_us: int = 0  # when the blamed move or fault began
-    prevented: str = ""  # after a win: how the night goes without the move that saved it
-    distance_to_best: str = ""  # after a win: the part of `advice` that says how far ahead the best run is
+    cause_start_us: int = 0  # when the blamed fault began
     luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
 
     @property
     def claims(self) -> tuple[Claim, ...]:
-        """What the counts, praise, blame and advice in these lines assert."""
-        lines = self.happened, self.cost, self.advice, self.prevented, self.luck
+        """What these lines assert."""
+        lines = self.happened, self.cost, self.advice, self.luck
         return tuple(claim for line in lines for claim in claims_of(line))
 
     @property
@@ -386,7 +340,7 @@ class DebriefSummary:
         return [(tr(heading_id), line) for heading_id, line in lines.items() if line]
 
 
-def summary_without_reruns(result: RunResult) -> DebriefSummary:
+def summary_without_reruns(level: Level, result: RunResult) -> DebriefSummary:
     """Summarize from the result alone, for when the run cannot be simulated again."""
-    end = describe_ending(result)
+    end = describe_ending(level, result)
     return DebriefSummary(end.sentence or end.lead, punctuate("{}.", format_score(result)), "")

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from capgame.game.decisions import describe_setting
 from capgame.game.service import Service
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_term
 from capgame.moves.verbs import READ_MODES
 from capgame.nemesis.kinds import FaultKind
 from capgame.values.units import MILLISECOND_US, format_seconds
-from capgame.views.briefing.plan import describe_setting
 from capgame.views.preview.claims import QuorumOverlap
 from capgame.views.preview.common import format_groups, format_holdings, lag_tag
 from capgame.views.preview.known import KnownState, MoveArgs

@@ -1,0 +1,192 @@
+"""The what-if screen. Both worker processes measure its points while it is on top; keys never wait for them."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+
+from textual import events
+from textual.binding import Binding
+
+from capgame.game.headless import RunChoices
+from capgame.i18n import tr, tr_lazy
+from capgame.render.canvas import Canvas, ClickTarget
+from capgame.render.debrief.what_if import draw_what_if
+from capgame.rewind.jobs import play_point_job
+from capgame.rewind.keeper import KeeperRequest
+from capgame.rewind.past import Moment, RewindableRun
+from capgame.tui.engine.workers import KeeperUnavailable
+from capgame.tui.lookback.played_run import PlayedRun
+from capgame.tui.lookback.screen import Takeover
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY
+from capgame.tui.widgets.canvas_widget import click_target
+from capgame.tui.widgets.game_screen import GameScreen
+from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.values.units import SECOND_US
+from capgame.views.debrief.plays import PlayPoint, measure_play
+from capgame.views.debrief.what_if import DecisionKind, WhatIf
+
+LEAD_IN_US = 2 * SECOND_US  # how long before a decision its run starts to play
+
+PlayOn = Callable[[PlayedRun, Takeover], object]
+
+
+class WhatIfScreen(PageScreen, inherit_bindings=False):
+    """Adds its points to `measured`. `play_on` is called if the player takes over one of the runs."""
+
+    BINDINGS = [
+        Binding("up,k", "select(-1)", tr_lazy("whatif.key-decision"), id="whatif.up"),
+        Binding("down,j,tab", "select(1)", tr_lazy("whatif.key-decision"), id="whatif.down"),
+        Binding("left", "turn(-1)", tr_lazy("whatif.key-turn"), id="whatif.left"),
+        Binding("right", "turn(1)", tr_lazy("whatif.key-turn"), id="whatif.right"),
+        Binding("home", "turn(-100000)", tr_lazy("keys.to-the-beginning"), id="whatif.first"),
+        Binding("end", "turn(100000)", tr_lazy("keys.to-the-end"), id="whatif.last"),
+        Binding("comma", "nudge(-1)", tr_lazy("keys.a-second-back"), id="whatif.sooner"),
+        Binding("full_stop", "nudge(1)", tr_lazy("keys.a-second-forward"), id="whatif.later"),
+        Binding("r", "reset", tr_lazy("whatif.help-reset"), id="whatif.reset"),
+        Binding("enter", "watch", tr_lazy("keys.watch"), id="whatif.watch"),
+        Binding("p", "play_on", tr_lazy("keys.play-on-from-here"), id="whatif.play_on"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="whatif.help"),
+        Binding("escape", "dismiss", tr_lazy("keys.back"), id="whatif.close"),
+    ]
+    help_keys = (
+        ("↑ ↓", tr_lazy("whatif.help-decision")),
+        ("← →", tr_lazy("whatif.help-turn")),
+        (", .", tr_lazy("whatif.help-nudge")),
+        ("r", tr_lazy("whatif.help-reset")),
+        ("↵", tr_lazy("whatif.help-watch")),
+        ("p", tr_lazy("whatif.help-play")),
+        BACK_KEY,
+    )
+
+    def __init__(self, what_if: WhatIf, measured: dict[RunChoices, PlayPoint | None], play_on: PlayOn) -> None:
+        super().__init__()
+        self.what_if, self.measured, self._play_on = what_if, measured, play_on
+        self._in_progress: set[RunChoices] = set()
+        self._has_work = asyncio.Event()
+        self._followed_us = -1  # how far the keeper has snapshots of what the dial's plays share
+
+    def on_mount(self) -> None:
+        self.run_worker(self._measure_with(self._run_from_snapshot), exit_on_error=False)
+        self.run_worker(self._measure_with(self._run_from_start), exit_on_error=False)
+
+    def on_screen_resume(self) -> None:
+        self._followed_us = -1
+        self._has_work.set()
+
+    def retranslate(self) -> None:
+        self.action_select(0)
+
+    def paint(self, size: ScreenSize) -> Canvas:
+        what_if = self.what_if
+        keys = (
+            ("↑↓", tr("whatif.key-decision")),
+            ("←→", tr("whatif.key-turn")),
+            *([(",.", "1 s")] if what_if.decision.kind is DecisionKind.TIME else []),
+            ("↵", tr("keys.watch")),
+            ("p", tr("whatif.key-play")),
+            *([("r", tr("whatif.key-reset"))] if what_if.choices(what_if.play) != what_if.own else []),
+            BACK_KEY,
+            HELP_KEY,
+        )
+        return draw_what_if(size, what_if, self.measured, self.render_state(keys))
+
+    def action_select(self, delta: int) -> None:
+        self.what_if.select(self.what_if.row + delta)
+        self._followed_us = -1
+        self._update()
+
+    def action_turn(self, delta: int) -> None:
+        self.what_if.turn_to(self.what_if.position + delta)
+        self._update()
+
+    def action_nudge(self, seconds: int) -> None:
+        if self.what_if.decision.kind is DecisionKind.TIME:
+            self.what_if.nudge(seconds)
+            self._update()
+        else:
+            self.action_turn(seconds)
+
+    def action_reset(self) -> None:
+        self.what_if.start_from(self.what_if.own)
+        self.action_select(0)
+
+    def action_watch(self) -> None:
+        watch_run(self, self._selected_run(), self.what_if.decided_us - LEAD_IN_US, self._play_on)
+
+    def action_play_on(self) -> None:
+        """Take over just after the selected decision."""
+        past, at = self._selected_run(), self.what_if.decided_us
+        moment = Moment(at, sum(made_us <= at for made_us, _ in past.moves))
+        self._play_on(PlayedRun.of_script(past, self.game.options), Takeover(moment))
+
+    def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
+        kind, index = target
+        if kind == "decision":
+            self.action_select(int(index) - self.what_if.row)
+        elif kind == "stop":
+            self.action_turn(int(index) - self.what_if.position)
+
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        if event.button and (target := click_target(event.style)):
+            self.handle_click(target, 1)
+
+    def on_mouse_scroll_up(self) -> None:
+        self.action_turn(-1)
+
+    def on_mouse_scroll_down(self) -> None:
+        self.action_turn(1)
+
+    def _update(self) -> None:
+        self._has_work.set()
+        self.repaint()
+
+    def _selected_run(self) -> RewindableRun:
+        return RewindableRun.of(self.what_if.level, self.what_if.choices(self.what_if.play))
+
+    async def _measure_with(self, run: Callable[[RunChoices], Awaitable[PlayPoint | None]]) -> None:
+        """Ask for one play at a time, so that the next is always the one nearest to the selection."""
+        while True:
+            wanted = self.what_if.wanted() if self.is_active else []
+            missing = [play for play in wanted if play not in self.measured and play not in self._in_progress]
+            if not missing:
+                self._has_work.clear()
+                await self._has_work.wait()
+                continue
+            self._in_progress.add(missing[0])
+            self.measured[missing[0]] = await run(missing[0])
+            self._in_progress.remove(missing[0])
+            self.repaint()
+
+    async def _run_from_start(self, choices: RunChoices) -> PlayPoint | None:
+        """Send the level itself, because a playground's has no text."""
+        level, product = self.what_if.level, self.what_if.product
+        key = level.hash, level.offers, choices, product
+        return await self.game.analysis.run_cached(key, measure_play, level, choices, product, level=level)
+
+    async def _run_from_snapshot(self, choices: RunChoices) -> PlayPoint | None:
+        """Have the keeper branch off at the play's first move that the dial's other plays don't share."""
+        level, shared = self.what_if.level, self.what_if.shared_moves()
+        config, moves, _ = past = RewindableRun.of(level, choices)
+        branch = past.moment(next((at for at, move in moves if move not in shared), 0))
+        job = play_point_job(moves, self.what_if.product)
+        request = KeeperRequest(moves[: branch.move_count], branch.at, job, is_past=branch.at <= self._followed_us)
+        self._followed_us = max(self._followed_us, branch.at)
+        point: PlayPoint | None = None
+        with suppress(KeeperUnavailable):
+            point = await self.game.keeper.ask(config, request)
+        return point or await self._run_from_start(choices)
+
+
+def watch_run(screen: GameScreen, past: RewindableRun, since_us: int, play_on: PlayOn) -> None:
+    """Play a run on the look-back screen, where the player may take it over."""
+    played = PlayedRun.of_script(past, screen.game.options)
+    viewer = played.look_back_screen(screen.game, past.moment(since_us))
+
+    def on_close(_: None) -> None:
+        if viewer.takeover is not None:
+            play_on(played, viewer.takeover)
+
+    screen.app.push_screen(viewer, on_close)
+    viewer.action_play()

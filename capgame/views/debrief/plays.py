@@ -1,0 +1,156 @@
+"""Plays of one night as measured points, and the plays that a level knows.
+
+With several products, a point has the figures of one `product`, and the score of the whole run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from capgame.errors import BadInput
+from capgame.game.config import configure_run, find_offer
+from capgame.game.decisions import describe_knob, describe_timed_move
+from capgame.game.headless import RunChoices, build_move_script
+from capgame.game.results.schema import ProductResult, RunResult
+from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import join_names, tr
+from capgame.levels.level import Level
+from capgame.levels.nights import resolve_play
+from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
+from capgame.levels.sections.plays import Play
+from capgame.moves import Move
+from capgame.moves.parser import parse_timed_move
+from capgame.strategies.cap import CapLabel
+from capgame.values.pareto import pareto_frontier
+from capgame.values.units import WHOLE_PPM
+from capgame.views.briefing.cards import offer_label, offer_names_by_product
+from capgame.views.debrief.cap_labels import run_label
+from capgame.views.wording.correctness import CorrectnessUsage, result_correctness
+
+CLOSE_POINTS = 15  # a smaller lead is within what a second's delay changes
+
+
+@dataclass(frozen=True, slots=True)
+class PlayPoint:
+    choices: RunChoices  # in canonical form
+    name: str  # of the product's offer
+    labels: tuple[CapLabel, ...]  # the offer's, and then the run's if its moves or its history contradict that
+    outcome: RunOutcome
+    score: int
+    stars: int
+    uptime_ppm: int
+    correctness_ppm: int
+    harm: CorrectnessUsage
+    penalty: float  # the price of all wrong answers
+    broken: tuple[str, ...]  # names of contracts
+    other_losers: tuple[str, ...]  # the other products that lost
+    refusals: tuple[tuple[str, str], ...]  # each move that was refused, with the reason
+
+    @property
+    def position(self) -> tuple[int, int]:
+        return self.uptime_ppm, self.correctness_ppm
+
+    def clearly_outscores(self, other: PlayPoint) -> bool:
+        """Return whether this play wins with more stars, or with clearly more points."""
+        return self.stars > other.stars or (self.stars > 0 and self.score >= other.score + CLOSE_POINTS)
+
+
+def canonical_choices(level: Level, choices: RunChoices) -> RunChoices:
+    """Return the one spelling of a play: without preset knobs, and with moves at clock times. Raises BadInput."""
+    config = choices.config(level)
+    presets, values = configure_run(level, offer=choices.offer).knob_texts, config.knob_texts
+    knobs = sorted((name, value) for name, value in values.items() if value != presets.get(name))
+    moves = (move.line for _, move in build_move_script(config, choices.moves))
+    return RunChoices(config.offer.name, choices.seed, tuple(knobs), tuple(moves))
+
+
+def measure_play(level: Level, choices: RunChoices, product: str) -> PlayPoint:
+    return play_point(level, choices.run(level, traced=False).result, product)
+
+
+def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
+    choices = canonical_choices(level, RunChoices.of_result(result, level))
+    judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
+    config = next(part for part in choices.config(level).parts if part.product == product)
+    losers = (entry.name for entry in result.products if entry.outcome is RunOutcome.LOST)
+    return PlayPoint(
+        choices=choices,
+        name=judged.offer,
+        labels=tuple(dict.fromkeys((offer_label(config), run_label(config, result)))),
+        outcome=result.outcome,
+        score=result.score,
+        stars=result.stars,
+        uptime_ppm=round(judged.uptime.value * WHOLE_PPM),
+        correctness_ppm=round(judged.truth.value * WHOLE_PPM),
+        harm=result_correctness(config.level, judged),
+        penalty=judged.truth.spent,
+        broken=tuple(name for name, state in judged.contracts.items() if state == "broken"),
+        other_losers=tuple(name for name in losers if name != product),
+        refusals=tuple((move.text, move.why) for move in result.moves if move.refused),
+    )
+
+
+def unbeaten_plays(points: Iterable[PlayPoint]) -> list[PlayPoint]:
+    """Return the frontier of the finished runs that keep their contracts."""
+    counted = (point for point in points if not point.broken and point.outcome is not RunOutcome.PENDING)
+    return pareto_frontier(counted, lambda point: point.position)
+
+
+def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) -> list[RunChoices]:
+    """Return each offer's best play and, if the level's debrief has a frontier, its other plays."""
+    best = [best_known_play(level, seed, product, offer) for offer in offers]
+    others = plays_on_night(level, level.plays if level.debrief.frontier else (), seed)
+    return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
+
+
+def best_known_play(level: Level, seed: str, product: str, offer: str) -> RunChoices:
+    """Return the reference, `best OFFER` or a winning play that uses the product's offer; else the offer alone."""
+
+    def pick(name: str) -> str:
+        return offer_names_by_product(find_offer(level, name))[product]
+
+    named = [play for play in level.plays if play.name in (REFERENCE_PLAY, f"best {offer_of_play(level, play)}")]
+    plays = [play for play in (*named, *winning_plays(level)) if pick(offer_of_play(level, play)) == pick(offer)]
+    plays.sort(key=lambda play: (play.name != REFERENCE_PLAY, play not in named, offer_of_play(level, play) != offer))
+    return next(plays_on_night(level, plays, seed), RunChoices(offer, seed))
+
+
+def plays_on_night(level: Level, plays: Iterable[Play], seed: str) -> Iterator[RunChoices]:
+    for play in plays:
+        with suppress(BadInput):  # the play responds to a page that this night does not have
+            yield canonical_choices(level, replace(RunChoices.of_play(resolve_play(level, play, seed)), seed=seed))
+
+
+def describe_play(level: Level, choices: RunChoices, *, brief: bool = False) -> list[str]:
+    """Return a play's changed settings and its moves. `brief` names knobs instead of using the level's sentences."""
+    settings = [f"{name} {value}" if brief else describe_knob(level, name, value) for name, value in choices.knobs]
+    moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(choices)]
+    return [*settings, *moves] or [tr("screens.no-moves")]
+
+
+def hint_at_difference(choices: RunChoices, own: RunChoices) -> list[str]:
+    """Say how a play differs from the player's own, without the targets, amounts and times that are theirs to find."""
+    if choices.offer != own.offer:
+        own = RunChoices()
+    moves, own_moves = timed_moves(choices), timed_moves(own)
+    verbs: dict[str, list[str]] = {}
+    for verb in dict.fromkeys(move.verb for move in (*moves, *own_moves)):
+        theirs, mine = ([move for move in script if move.verb == verb] for script in (moves, own_moves))
+        if theirs != mine:
+            verbs.setdefault(_difference_id(theirs, mine), []).append(tr("common.quoted", move=verb))
+    parts = [tr("whatif.other-settings")] if choices.knobs != own.knobs else []
+    parts += [tr(message_id, verbs=join_names(names)) for message_id, names in verbs.items()]
+    return parts or [tr("screens.no-moves")]
+
+
+def timed_moves(choices: RunChoices) -> tuple[Move, ...]:
+    return tuple(map(parse_timed_move, choices.moves))
+
+
+def _difference_id(theirs: Sequence[Move], mine: Sequence[Move]) -> str:
+    if not (theirs and mine):
+        return "whatif.with" if theirs else "whatif.without"
+    is_timing = [move.text for move in theirs] == [move.text for move in mine]
+    return "whatif.other-time" if is_timing else "whatif.other-use"

@@ -1,0 +1,233 @@
+"""The what-if: a play's decisions, and the same night across the range of one of them.
+
+Changes add up: the dial of the next decision starts from the play as it now stands. A move that is left out keeps its
+place in the list, without a time, so that it can be put back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
+from enum import Enum
+
+from capgame.game.config import RunConfig
+from capgame.game.decisions import describe_knob
+from capgame.game.headless import RunChoices
+from capgame.game.results.comparison import divergence_time
+from capgame.i18n import tr
+from capgame.levels.level import Level
+from capgame.moves import Move
+from capgame.search.space import Candidate, PlaySpace
+from capgame.values.units import SECOND_US, format_clock
+from capgame.views.briefing.cards import display_order
+from capgame.views.debrief.plays import PlayPoint, best_known_play, timed_moves
+
+TIME_STOPS = 11  # with "none", they fill 80 columns
+MEASURED_AROUND = 14  # stops on either side of the selected one; a dial of further moves can have hundreds
+
+Measurements = Mapping[RunChoices, PlayPoint | None]  # None for a play that could not be run
+
+
+class DecisionKind(Enum):
+    STRATEGY = "strategy"
+    SETTING = "setting"
+    MOVE = "move"
+    TIME = "time"
+    AMOUNT = "amount"
+    NEW_MOVE = "new-move"
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    kind: DecisionKind
+    text: str
+    knob: str = ""
+    slot: int = 0  # the index of its move
+
+
+@dataclass(frozen=True, slots=True)
+class Stop:
+    """One position of a dial. Its label has up to three lines."""
+
+    label: tuple[str, ...]
+    play: Candidate
+
+
+class WhatIf:
+    """The selected decision and its dial. `own` is the player's run, and `offers` are those that they may choose."""
+
+    def __init__(self, level: Level, own: RunChoices, offers: Collection[str], product: str = "") -> None:
+        self.level, self.own, self.product = level, own, product
+        self._offers = [offer.name for offer in display_order(level.offers) if offer.name in offers]
+        self._space = PlaySpace(level, own.seed)
+        self.stops: list[Stop] = []
+        self.start_from(own)
+
+    @property
+    def play(self) -> Candidate:
+        return self.stops[self.position].play
+
+    @property
+    def config(self) -> RunConfig:
+        """The configuration of the product whose figures are shown."""
+        return next(part for part in self.own.config(self.level).parts if part.product == self.product)
+
+    @property
+    def decisions(self) -> list[Decision]:
+        return list(self._decisions_of(self.play))
+
+    @property
+    def decided_us(self) -> int:
+        """When the selected decision is made. For a move that is left out, when the play parts from the player's."""
+        if self.decision.kind in (DecisionKind.STRATEGY, DecisionKind.SETTING):
+            return 0
+        for move in self.play.moves[self.decision.slot :][:1]:
+            if move.at is not None:
+                return move.at
+        scripts = (timed_moves(choices) for choices in (self.own, self.choices(self.play)))
+        own, other = (tuple((move.at or 0, move) for move in script) for script in scripts)
+        return self._space.instants[0] if own == other else divergence_time(own, other, self.level.duration_us)
+
+    def choices(self, play: Candidate) -> RunChoices:
+        return RunChoices(play.offer, self.own.seed, play.knobs, tuple(move.line for move in _as_played(play).moves))
+
+    def start_from(self, choices: RunChoices) -> None:
+        """Show a play, with the dial on its first setting, or else its first time, or else its strategy."""
+        play = _candidate(choices)
+        kinds = [decision.kind for decision in self._decisions_of(play)]
+        dials = (row for row, kind in enumerate(kinds) if kind in (DecisionKind.SETTING, DecisionKind.TIME))
+        self._open_dial(play, next(dials, 0 if len(self._offers) > 1 else len(kinds) - 1))
+
+    def select(self, row: int) -> None:
+        self._open_dial(self.play, row % len(self.decisions))
+
+    def turn_to(self, position: int) -> None:
+        self.position = max(0, min(len(self.stops) - 1, position))
+
+    def nudge(self, seconds: int) -> None:
+        """Shift the selected time, adding a stop to the dial if it has none there."""
+        slot = self.decision.slot
+        if self.decision.kind is not DecisionKind.TIME or (at := self.play.moves[slot].at) is None:
+            return
+        at += seconds * SECOND_US
+        if self._earliest_us <= at < self.level.duration_us:
+            *timed, never = self.stops
+            stop = _stop_at(self.play, slot, at)
+            self.stops = [*sorted(dict.fromkeys([*timed, stop]), key=lambda stop: stop.play.moves[slot].at or 0), never]
+            self.position = self.stops.index(stop)
+
+    def wanted(self) -> list[RunChoices]:
+        """Return the plays to measure, nearest first."""
+        by_distance = sorted(enumerate(self.stops), key=lambda entry: abs(entry[0] - self.position))
+        selected, *others = (self.choices(stop.play) for _, stop in by_distance[: 2 * MEASURED_AROUND + 1])
+        return [selected, self.own, *others]
+
+    def shared_moves(self) -> list[Move]:
+        """Return the moves that every play of the dial makes."""
+        return [move for move in self.play.moves if all(move in stop.play.moves for stop in self.stops)]
+
+    @property
+    def _earliest_us(self) -> int:
+        return self._space.instants[0] if self.level.moves.from_page else 0
+
+    def _open_dial(self, play: Candidate, row: int) -> None:
+        self.row = row
+        self.decision = list(self._decisions_of(play))[row]
+        stops = self._stops(play, self.decision)
+        self.stops = [stop for stop in stops if stop.play == play or self._space.is_legal(_as_played(stop.play))]
+        self.position = [stop.play for stop in self.stops].index(play)
+
+    def _decisions_of(self, play: Candidate) -> Iterator[Decision]:
+        yield Decision(DecisionKind.STRATEGY, tr("whatif.row-strategy", offer=play.offer))
+        for knob, value in self._space.planned_values(play).items():
+            yield Decision(DecisionKind.SETTING, describe_knob(self.level, knob, value or tr("whatif.unset")), knob)
+        for slot, move in enumerate(play.moves):
+            yield Decision(DecisionKind.MOVE, tr("whatif.row-move", move=move.text), slot=slot)
+            yield Decision(DecisionKind.TIME, tr("whatif.row-time", at=_format_time(move.at)), slot=slot)
+            if move.at is not None and self._space.amounts(play.offer, move):
+                yield Decision(DecisionKind.AMOUNT, tr("whatif.row-amount", amount=move.args[-1]), slot=slot)
+        if self.level.moves.allow:
+            yield Decision(DecisionKind.NEW_MOVE, tr("whatif.row-new-move"), slot=len(play.moves))
+
+    def _stops(self, play: Candidate, decision: Decision) -> Iterator[Stop]:
+        match decision.kind:
+            case DecisionKind.STRATEGY:
+                return self._strategy_stops(play)
+            case DecisionKind.SETTING:
+                dial = self._space.knob_dial(play, decision.knob)
+                return (
+                    Stop(tuple(value.split(" ", 2) if value else [tr("whatif.unset")]), dial[value]) for value in dial
+                )
+            case DecisionKind.MOVE:
+                return self._target_stops(play, decision.slot)
+            case DecisionKind.TIME:
+                return self._time_stops(play, decision.slot)
+            case DecisionKind.AMOUNT:
+                return self._amount_stops(play, decision.slot)
+            case DecisionKind.NEW_MOVE:
+                return self._new_move_stops(play)
+
+    def _strategy_stops(self, play: Candidate) -> Iterator[Stop]:
+        """Yield each offer with the moves that it supports, and then with the level's best play for it."""
+        for offer in dict.fromkeys([*self._offers, play.offer]):
+            same = play if offer == play.offer else self._space.with_offer(_as_played(play), offer)
+            count = len(_as_played(same).moves)
+            yield Stop((offer, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same)
+            known = best_known_play(self.level, self.own.seed, self.product, offer)
+            if known.offer == offer and (known.moves or known.knobs) and known != self.choices(same):
+                yield Stop((offer, tr("whatif.known-play")), _candidate(known))
+
+    def _target_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
+        """Yield the move left out, and each move that could be made in its place; those of its own verb first."""
+        move = play.moves[slot]
+        yield Stop((tr("whatif.none"),), _with_move(play, slot, replace(move, at=None)))
+        at = self._space.instants[0] if move.at is None else move.at
+        others = (replace(other, at=at) for other in [move, *self._space.alternatives(play.offer, move)])
+        for other in sorted(dict.fromkeys(others), key=lambda other: (other.verb != move.verb, other.text)):
+            yield Stop((other.verb, " ".join(other.args)), _with_move(play, slot, other))
+
+    def _time_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
+        instants, at = self._space.instants, play.moves[slot].at
+        own = [move.at for move in timed_moves(self.own) if move.text == play.moves[slot].text]
+        step = -(-len(instants) // TIME_STOPS)
+        kept = [time for time in (*self._space.pages, *own, at) if time is not None]
+        grid = (time for time in instants[::step] if all(2 * abs(time - other) >= step * SECOND_US for other in kept))
+        by_second = {time // SECOND_US: time for time in (*grid, *kept)}  # so that labels differ
+        return (_stop_at(play, slot, time) for time in (*sorted(by_second.values()), None))
+
+    def _amount_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
+        move = play.moves[slot]
+        amounts = list(dict.fromkeys([*self._space.amounts(play.offer, move), move.args[-1]]))
+        if all(map(str.isdecimal, amounts)):
+            amounts.sort(key=int)
+        for amount in amounts:
+            yield Stop((amount,), _with_move(play, slot, replace(move, args=(*move.args[:-1], amount))))
+
+    def _new_move_stops(self, play: Candidate) -> Iterator[Stop]:
+        yield Stop((tr("whatif.none"),), play)
+        played = _as_played(play)
+        is_overspent = not self._space.is_affordable(played)  # one of its moves is refused, which may leave enough
+        for move in dict.fromkeys([*self._space.undoing_moves(played), *self._space.new_moves(played)]):
+            longer = replace(play, moves=(*play.moves, move))
+            if is_overspent or self._space.is_affordable(_as_played(longer)):
+                yield Stop((move.verb, " ".join(move.args), _format_time(move.at)), longer)
+
+
+def _candidate(choices: RunChoices) -> Candidate:
+    return Candidate(choices.offer, choices.knobs, timed_moves(choices))
+
+
+def _as_played(play: Candidate) -> Candidate:
+    return play.with_moves([move for move in play.moves if move.at is not None])
+
+
+def _with_move(play: Candidate, slot: int, move: Move) -> Candidate:
+    return replace(play, moves=(*play.moves[:slot], move, *play.moves[slot + 1 :]))
+
+
+def _stop_at(play: Candidate, slot: int, at: int | None) -> Stop:
+    return Stop((_format_time(at),), _with_move(play, slot, replace(play.moves[slot], at=at)))
+
+
+def _format_time(at: int | None) -> str:
+    return tr("whatif.none") if at is None else format_clock(at, tenths=False)

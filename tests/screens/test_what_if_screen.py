@@ -1,0 +1,81 @@
+"""The what-if as a player uses it, and where Enter leads after a loss."""
+
+import asyncio
+
+import pytest
+from players import idle_result, playing
+
+from capgame.game.headless import RunChoices
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.lookback.screen import LookBackScreen
+from capgame.tui.messages import StartShift
+from capgame.tui.shift.screen import ShiftScreen
+
+pytestmark = pytest.mark.slow
+
+OVERBOOKED = find_level("overbooked")
+
+
+def frozen_late():
+    return idle_result("overbooked", strategy="crdt", moves=("28s freeze n3",))
+
+
+async def test_each_point_equals_its_headless_run_and_joins_the_first_page(tmp_path):
+    async with playing(tmp_path, size=(80, 24), level=OVERBOOKED) as player:
+        await player.end_with(frozen_late())
+        await player.until(lambda: tr("balance.working") not in player.text)
+        assert "freeze n3 at 0:" not in player.text.replace("freeze n3 at 0:28", "")
+        await player.press("i")
+        screen = player.app.screen
+        await player.until(lambda: all(choices in screen.measured for choices in screen.what_if.wanted()))
+        for choices in dict.fromkeys(screen.what_if.wanted()):
+            result, point = choices.run(OVERBOOKED).result, screen.measured[choices]
+            expected = result.score, round(result.uptime.value * 1e6), result.counts.get("oversold", 0)
+            assert (point.score, point.uptime_ppm, point.harm.used) == expected
+        await player.click("0:22")
+        assert tr("whatif.gain", gain=869 - 499) in player.text
+        await player.press("enter")
+        assert isinstance(player.app.screen, LookBackScreen)
+        await player.press("escape", "escape")
+        best = max(point.score for point in screen.measured.values())
+        assert f"{best} ★★★" in player.text
+
+
+async def test_playing_on_with_another_strategy_needs_no_point_and_wins_hollow_stars(tmp_path, monkeypatch):
+    async with playing(tmp_path, size=(80, 24), level=OVERBOOKED) as player:
+        monkeypatch.setattr(player.app.analysis, "run_cached", lambda *_, **__: asyncio.Event().wait())
+        monkeypatch.setattr(player.app.keeper, "ask", lambda *_: asyncio.Event().wait())
+        await player.end_with(idle_result("overbooked", strategy="raft"))
+        await player.press("i")
+        await player.click("escrow")
+        assert tr("tradeoff.running") in player.text
+        await player.press("p")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        await player.until_it_is_over()
+        assert "✧✧☆" in player.text
+        assert player.app.campaign.offer == "escrow"
+        assert player.app.progress.best_went_back("overbooked")
+
+
+async def test_enter_after_a_loss_returns_to_the_page_if_the_plan_can_win(tmp_path):
+    async with playing(tmp_path, level=OVERBOOKED) as player:
+        player.app.post_message(StartShift("crdt", seed="FARE"))
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        seed = player.shift.config.seed
+        await player.until_it_is_over()
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        assert (player.shift.config.seed, player.shift.live.session.now) == (seed, 4_000_000)
+
+
+async def test_enter_after_a_loss_with_other_settings_returns_to_the_choice(tmp_path):
+    level = find_level("anybody-home")
+    result = RunChoices("raft", "", (("election-timeout", "100ms"),)).run(level).result
+    async with playing(tmp_path, level=level) as player:
+        await player.end_with(result)
+        await player.press("enter")
+        assert not result.won
+        assert isinstance(player.app.screen, BriefingScreen)
+        assert player.app.campaign.level.id == level.id
