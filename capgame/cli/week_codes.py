@@ -76,7 +76,7 @@ def replay_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -
     return min((week.exit_code for week in checked if week.exit_code), default=0)
 
 
-def rank_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> int:
+def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options: argparse.Namespace) -> int:
     """Rank each week separately. Practice runs get no rank; identical runs share one and don't push others down."""
     checked: list[CheckedWeek] = []
     with (
@@ -96,7 +96,7 @@ def rank_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> 
     ]
     if options.json:
         table = [dict(zip(RANKING_COLUMNS, row, strict=True)) for row in (*rows, *refused)]
-        print_json({"format": "capgame-week-ranking-1", "weeks": table})
+        print_json({"format": "capgame-week-ranking-1", "weeks": table, "skipped": skipped})
     else:
         shown = [(str(row[0]), *map(str, row[2:6]), ": ".join(filter(None, (row[1], row[6])))) for row in rows]
         print_table(("", *column_headings("score", "ended", "week", "nights", "who")), shown)

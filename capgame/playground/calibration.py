@@ -16,7 +16,7 @@ from capgame.playground.export import IDLE_PLAY, replace_generated_plays
 from capgame.runtime.pools.base import InlinePool
 from capgame.search.measurements import Runner
 from capgame.search.targets import Obstacle
-from capgame.search.tuning import Tuner, score_keys
+from capgame.search.tuning import Tuner, score_keys, written_choices
 
 CALIBRATION_SEEDS = 2
 
@@ -33,7 +33,7 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     if play is None:
         return text, tr("building.wins-itself") if run_level(level).result.won else tr("building.nobody-won")
     trial = trial_of_play(level, play)
-    reference = RunChoices(trial.offer, "", play.knobs, play.moves)
+    reference = written_choices(level, play)
     idle = [RunChoices(offer.name) for offer in level.offers]
     tuner = Tuner(level, Runner(level, InlinePool()), sweep_seeds(level, CALIBRATION_SEEDS))
     tuner.confirm([reference])
@@ -53,7 +53,7 @@ def calibrate_slos(text: str, name: str) -> tuple[str, str]:
         "name": REFERENCE_PLAY,
         "strategy": play.strategy,
         "knobs": dict(play.knobs),
-        "moves": [*(play.written or play.moves)],
+        "moves": [*reference.moves],
     }
     claimed = {key: value for key, value in written.items() if value} | {"expect": ["stars is 3"]}
     keys = {

@@ -23,13 +23,13 @@ from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.promises import Measurement, Promises
-from capgame.lint.variations import OTHER_NIGHTS
+from capgame.lint.variations import OTHER_NIGHTS, reference_play
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer
 from capgame.search.measurements import Runner, unbeaten
 from capgame.search.space import Candidate, PlaySpace
 from capgame.search.targets import Obstacle, Targets, best_play
-from capgame.search.tuning import Tuner, score_keys
+from capgame.search.tuning import Tuner, score_keys, written_choices
 from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
 
@@ -119,6 +119,12 @@ def search_frontier(
     tuner = Tuner(level, runner, seeds)
     tuner.confirm(space.choices(play, "") for play in _spread(frontier, measured))
     tuner.confirm([*_best_by_offer(tried, Promises.of_level(level)), *filter(_is_idle, tried)])
+    with_lesson = (play for play in measured if any(move.verb in level.lesson.without for move in play.moves))
+    tuner.confirm(
+        _best_by_offer({space.choices(play, ""): measured[play] for play in with_lesson}, Promises.of_level(level))
+    )
+    if own_reference := reference_play(level):  # the author may know a better play than the search finds
+        tuner.confirm([written_choices(level, own_reference)])
     targets = _targets(level, tuner, varied=len(explorer.measured) > len(level.offers))
     on_frontier = [space.choices(play, "") for play in frontier]
     plays = _found_plays(level, runner, tuner, targets, on_frontier)

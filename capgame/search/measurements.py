@@ -11,6 +11,7 @@ from capgame.errors import BadInput
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
+from capgame.levels.sections.plays import moves_for_cause
 from capgame.lint.linter import submit_trials
 from capgame.lint.promises import Measurement
 from capgame.lint.trials import LintTrial, OutcomeDict, resolve_and_sort_moves
@@ -59,9 +60,10 @@ def unbeaten(measured: Mapping[Candidate, Measurement], among: Iterable[Candidat
 
 def trial_on_night(level: Level, choices: LintTrial) -> LintTrial:
     """Resolve the moves' times. A move whose page does not ring that night, or that comes too late, is not made."""
-    pages = page_times(draw_night(level, choices.seed))
+    night = draw_night(level, choices.seed)
+    pages = page_times(night)
     moves: list[str] = []
-    for text in choices.moves:
+    for text in moves_for_cause(choices.moves, night.cause):
         with suppress(BadInput):
             moves += resolve_and_sort_moves([text], pages)
     in_time = (text for text in moves if (parse_timed_move(text).at or 0) < level.duration_us)

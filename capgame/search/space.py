@@ -33,10 +33,6 @@ class Candidate:
     moves: tuple[Move, ...] = ()
 
     @property
-    def is_idle(self) -> bool:
-        return not self.knobs and not self.moves
-
-    @property
     def complexity(self) -> tuple[int, int]:
         return len(self.moves), len(self.knobs)
 

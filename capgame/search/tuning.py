@@ -9,7 +9,8 @@ from typing import Any
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
-from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.nights import resolve_play
+from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.levels.sections.plays import Play
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.writer import InlineMapping
@@ -49,7 +50,7 @@ class Tuner:
 
     def _vet(self, choices: RunChoices) -> Vetting:
         level = self._level
-        play = Play(name=REFERENCE_PLAY, strategy=choices.offer, knobs=choices.knobs, moves=choices.moves)
+        play = resolve_play(level, Play(REFERENCE_PLAY, choices.offer, choices.knobs, moves=choices.moves))
         per_cause = play_per_cause(level, play).values()
         try:
             groups = (
@@ -65,6 +66,11 @@ class Tuner:
         starred, late, others, without = (tuple(results[run] for run in group if run in results) for group in groups)
         is_playable = all(trial in results and trial_on_night(level, trial) == trial for trial in trials)
         return Vetting(starred, late, others, without, is_playable)
+
+
+def written_choices(level: Level, play: Play) -> RunChoices:
+    """Return a play for any seed: its moves keep their conditions on the night's cause."""
+    return RunChoices(offer_of_play(level, play), "", play.knobs, play.written or play.moves)
 
 
 def score_keys(level: Level, targets: Targets) -> dict[str, Any]:

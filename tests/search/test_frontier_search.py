@@ -127,6 +127,30 @@ def test_a_loss_on_correctness_gets_advice_on_correctness(tmp_path):
     assert "uptime" not in advice
 
 
+@pytest.mark.slow
+def test_a_trick_that_the_lint_finds_tightens_a_promise():
+    """The budget is too small to find either move, so only the author knows the route and only the lint the trick."""
+    text = """
+capgame: 1
+id: trick
+cluster: {regions: {us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 9/s}}}
+strategies: {raft: {leader: n1}}
+workload: {kind: register, keys: 2, reads: 70%}
+duration: 22s
+faults: [{at: 1s, for: 20s, cut: n1 n2 | n3, page: 1s}]
+moves: {allow: [route, reads], from: page}
+lesson: {without: [route]}
+score: {uptime: 55%, correctness: 20%}
+plays: [{name: reference, moves: [page 1 + 1s route eu n1]}]
+"""
+    level = load_text(text)
+    trick = run_level(level, moves=["page 1 + 0s reads n3 stale"]).result
+    result = search_frontier(level, InlinePool(), budget=2, seed_count=1)
+    assert trick.won
+    assert result.targets.promises.correctness > trick.truth.value
+    assert result.unmet == ()
+
+
 def test_the_simpler_of_two_equal_plays_is_best():
     one, two = RunChoices(moves=("1s freeze n3",)), RunChoices(moves=("1s freeze n3", "9s freeze n1"))
     assert [best_play({two: top, one: score}) for top, score in ((800, 790), (800, 789), (501, 499))] == [one, two, two]

@@ -57,9 +57,9 @@ def run_rank(options: argparse.Namespace) -> int:
     for option, path in (("--csv", options.csv), ("--html", options.html)):
         if path and not options.replace:
             _refuse_to_overwrite(option, Path(path))
-    if week_codes.has_week_codes(recordings):
-        return week_codes.rank_weeks(recordings, options)
-    return _rank_runs(recordings, skipped, options)
+    return (week_codes.rank_weeks if week_codes.has_week_codes(recordings) else _rank_runs)(
+        recordings, skipped, options
+    )
 
 
 def _rank_runs(recordings: Sequence[Recording], skipped: Sequence[str], options: argparse.Namespace) -> int:
