@@ -38,6 +38,7 @@ class AnomalyKind(StrEnum):
     LOST_OWN_WRITE = "lost-own-write"  # a read-your-writes violation
     WENT_BACK = "went-back"  # a monotonic-reads violation
     SPLIT_BRAIN = "split-brain"  # a leader acknowledged an update after another node had replaced it
+    FALSE_DECLINE = "false-decline"  # "insufficient" or "sold out" from stale data, in a level that prices this
 
 
 class IsolationAnomalyKind(StrEnum):

@@ -10,7 +10,7 @@ NO_SPLIT_BRAIN = "no-split-brain"
 
 # Each contract, and the anomalies that break it.
 CONTRACTS: dict[str, tuple[AnomalyKind, ...]] = {
-    NO_LOST_WRITES: DATA_LOSS_KINDS,
+    NO_LOST_WRITES: (*DATA_LOSS_KINDS, AnomalyKind.MONEY_LOST),
     NO_SPLIT_BRAIN: (AnomalyKind.DIVERGED_WRITE, AnomalyKind.SPLIT_BRAIN),
     "no-oversell": (AnomalyKind.OVERSOLD,),
     "money-conserved": (AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST, AnomalyKind.DOUBLE_CHARGE),

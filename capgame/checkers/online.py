@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Protocol
 
-from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import BudgetExhausted, CheckBudget
 from capgame.checkers.events import iter_events
 from capgame.checkers.verdict import CheckResult, Verdict
@@ -39,6 +39,21 @@ class PartialOnlineChecker(OnlineChecker, Protocol):
     """An online checker that may have to skip some keys."""
 
     unjudged: dict[str, str]  # key -> why it cannot be checked
+
+
+class CombinedChecker:
+    """Runs two checkers. An anomaly of `kind` from `extra` takes precedence; its other kinds are ignored."""
+
+    def __init__(self, main: OnlineChecker, extra: OnlineChecker, kind: AnomalyKind) -> None:
+        self._main, self._extra, self._kind = main, extra, kind
+
+    def invoke(self, op: Operation) -> None:
+        self._main.invoke(op)
+        self._extra.invoke(op)
+
+    def complete(self, op: Operation) -> Anomaly | None:
+        anomaly, extra = self._main.complete(op), self._extra.complete(op)
+        return extra if extra is not None and extra.kind is self._kind else anomaly
 
 
 def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], budget: CheckBudget) -> Iterator[Anomaly]:

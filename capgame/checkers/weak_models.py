@@ -35,7 +35,10 @@ class SessionGuaranteeChecker(Protocol):
 
 
 class WeakConsistencyChecker:
-    """Allows stale reads, except those that `sessions` objects to."""
+    """Allows stale reads, except those that `sessions` objects to.
+
+    A stale "insufficient" or "sold out" is allowed too, but turns a customer away, so `stale_declines` lists it.
+    """
 
     def __init__(
         self,
@@ -46,6 +49,8 @@ class WeakConsistencyChecker:
         self._strict = strict
         self._sessions = sessions
         self._context = context
+        self._declined: set[int] = set()  # operation ids; membership tests only
+        self.stale_declines: list[Anomaly] = []
 
     def invoke(self, op: Operation) -> None:
         self._strict.invoke(op)
@@ -54,9 +59,15 @@ class WeakConsistencyChecker:
 
     def complete(self, op: Operation) -> Anomaly | None:
         anomaly = self._strict.complete(op)
+        if op.no:
+            self._declined.add(op.id)
         if anomaly is not None and anomaly.kind is not AnomalyKind.STALE_READ:
             return anomaly
-        violation = self._sessions.complete(op) if self._sessions is not None and took_effect(op) else None
+        if anomaly is not None and anomaly.operations[0] in self._declined:
+            self.stale_declines.append(anomaly)
+        if self._sessions is None or not took_effect(op) or op.value is None:
+            return None
+        violation = self._sessions.complete(op)
         if violation is None:
             return None
         kind, earlier = violation

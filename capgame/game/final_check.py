@@ -10,31 +10,46 @@ from capgame.checkers.final_state import FinalState
 from capgame.errors import SimulationError
 from capgame.game.scoring.judge import MISSING_DATA_KINDS
 from capgame.i18n import tr
+from capgame.runtime.user_errors import print_notice
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import State
+from capgame.values.sequential import State, is_read_result
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
 
 
 def check_final_state(service: ServiceState) -> None:
-    """Judge the answers of the settle phase. A key that went unanswered is read from the replicas' own copies."""
+    """Judge the answers of the settle phase.
+
+    A key that went unanswered is read from the replicas' own copies. If the strategy shows none, the key is empty.
+    """
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
     # Without a leader, a replica answers only for its own copy, so every replica must have answered.
     has_leader = any(status.leads for status in service.statuses().values())
     lacks_leader = not service.config.strategy.leaderless and not has_leader
     answers_needed = len(service.cluster.copies) if lacks_leader else 1
-    unanswered = (key for key, answers in service.final_values.items() if len(answers) < answers_needed)
-    salvaged = {
-        key: values
-        for key in unanswered
-        if (values := _local_values(service, key, lambda node, part: node.salvage(part)))
+    sequential, f = service.workload.sequential, service.workload.final
+    finals = {
+        key: {node: value for node, value in answers.items() if is_read_result(sequential, value)}
+        for key, answers in service.final_values.items()
     }
-    sequential = service.workload.sequential
-    f = service.workload.final
-    silent_keys = {name for key in salvaged for name in (key, *sequential.keys(f, key, None))}
+    silent_keys: set[str] = set()
+    for key, answers in finals.items():
+        if len(answers) >= answers_needed:
+            continue
+        parts = sequential.keys(f, key, None)
+        copies = _local_values(service, key, lambda node, part: node.salvage(part))
+        if not copies and not answers:
+            copies = _local_values(service, key, lambda node, part: node.copy_of(part))
+        if copies:
+            finals[key] = copies
+            silent_keys.update((key, *parts))
+        elif not answers:
+            print_notice(tr("judge.unreadable", offer=service.config.offer.name))
+            empty = sequential.step(f, None, *(sequential.initial for _ in parts))[1].value
+            finals[key] = dict.fromkeys(service.cluster.copies, empty)
     try:
-        service.judge.settle({**service.final_values, **salvaged}, promotions, silent_keys)
+        service.judge.settle(finals, promotions, silent_keys)
     except (TypeError, ValueError) as error:  # a user's strategy may answer with values of another data type
         message = tr("api.unreadable-final-state", offer=service.config.offer.name, kind=service.workload.id, why=error)
         raise SimulationError(message) from error

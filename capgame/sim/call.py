@@ -26,13 +26,14 @@ class PendingCall:
     in 20 of 20 seeds.
     """
 
-    __slots__ = ("accept", "asked", "got", "need", "over", "refused", "task")
+    __slots__ = ("accept", "asked", "got", "grace_us", "need", "over", "refused", "task")
 
     def __init__(self, task: Task, need: int, asked: int, accept: Callable[[Any], bool] | None) -> None:
         self.task, self.need, self.asked, self.accept = task, need, asked, accept
         self.got: dict[str, Any] = {}
         self.refused: dict[str, Any] = {}
         self.over = False
+        self.grace_us = 0  # extends the timeout once it expires, so a call that ends sooner has the same trace
 
     def hear(self, source: str, reply: Any) -> bool:
         """Count a reply, and return whether the call has now succeeded or failed."""

@@ -239,16 +239,18 @@ class Node:
         within: int,
         accept: Callable[[Any], bool] | None = None,
         to: Iterable[str] | None = None,
+        grace_us: int = 0,
     ) -> dict[str, Any]:
         """Send a request to `to` (default: all members) and return the first `need` replies that `accept` approves.
 
         The replies are keyed by node, in arrival order. If this node is a target, its own handler answers immediately.
-        Raise NoQuorum after `within` microseconds, or as soon as `need` replies have become impossible.
+        Raise NoQuorum after `within` + `grace_us` microseconds, or as soon as `need` replies have become impossible.
         """
         targets = self.members if to is None else tuple(to)
         timeline = self._timeline
         assert timeline.current is not None, "only a task may ask"
         call = PendingCall(timeline.current, need, len(targets), accept)
+        call.grace_us = grace_us
         asks_itself = self.name in targets and not (self.disk.full and self.weighs(body))
         if asks_itself and call.hear(self.name, self._handle_locally(body)):
             return call.verdict(body, within)
@@ -282,6 +284,10 @@ class Node:
         return handler(self.name, body)
 
     def _expire(self, call: PendingCall) -> None:
+        if call.grace_us:
+            self._timeouts.add(self.clock.duration(call.grace_us), call)
+            call.grace_us = 0
+            return
         call.over = True
         self._timeline.wake(call.task)
 

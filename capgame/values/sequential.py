@@ -12,12 +12,15 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import MutableMapping
+from numbers import Number
 from typing import Any, NamedTuple
 
 from capgame.values.wire import wire
 
 State = Any
 BLIND_UPDATES = frozenset({"write", "post", "set-acl"})
+# Only these can have a negative result.
+CONDITIONAL_UPDATES = frozenset({"cas", "withdraw", "transfer", "reserve", "cancel", "remove", "acquire", "release"})
 COMPOSITE_OPERATIONS = frozenset({"work"})  # consist of other operations and belong to no data type
 READ_OPERATIONS = frozenset({"read", "view", "balance", "list", "get"})  # across all data types
 
@@ -315,3 +318,14 @@ class Feed(SequentialSpec):
         if f in (SET_ACL, POST):
             return (argument,), StepResult(argument)
         raise self.unknown(f, argument)
+
+
+def is_read_result(spec: SequentialSpec, value: Any) -> bool:
+    """Return whether a value has the shape of a read's result, so that a checker can say whether it is right."""
+    if isinstance(spec, Register):
+        return True
+    if isinstance(spec, Feed):
+        return isinstance(value, (tuple, list)) and len(value) == 2
+    if isinstance(spec, (Cart, Tickets)):
+        return isinstance(value, (tuple, list, set, frozenset))
+    return type(value) is int or (isinstance(value, Number) and not isinstance(value, bool))

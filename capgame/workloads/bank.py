@@ -50,7 +50,13 @@ class BankWorkload(Workload):
     final_rounds = 3
     models = OBJECT_MODELS
     anomalies = frozenset(
-        (AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST, AnomalyKind.DOUBLE_CHARGE, AnomalyKind.OVERDRAFT)
+        (
+            AnomalyKind.MONEY_MADE,
+            AnomalyKind.MONEY_LOST,
+            AnomalyKind.DOUBLE_CHARGE,
+            AnomalyKind.OVERDRAFT,
+            AnomalyKind.FALSE_DECLINE,
+        )
     )
     words = WorkloadVocabulary(
         "account",

@@ -74,7 +74,7 @@ class CartWorkload(Workload):
         return key, self.next_number()
 
     def completed(self, op: Operation) -> None:
-        if op.completion is Completion.OK and op.f in (CART_ADD, VIEW):
+        if op.completion is Completion.OK and op.f in (CART_ADD, VIEW) and op.value is not None:
             session_cart = op.process, op.key
             self._seen[session_cart] = op.value if op.f == VIEW else (*self._seen.get(session_cart, ()), op.value)
 

@@ -14,7 +14,7 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
-from capgame.checkers.online import OnlineChecker
+from capgame.checkers.online import CombinedChecker, OnlineChecker
 from capgame.history.operation import OK, Operation
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
@@ -88,6 +88,10 @@ class RegisterWorkload(Workload):
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         self._model = model
         self._checker = create_register_checker(model, context, plain=not self.expects(CAS))
+        if model not in ("linearizable", "eventual") and self.expects(CAS):  # their checkers skip a key with a cas
+            return CombinedChecker(
+                self._checker, create_register_checker("eventual", context), AnomalyKind.PHANTOM_READ
+            )
         return self._checker
 
     def finish(self, ending: FinalState) -> list[Anomaly]:

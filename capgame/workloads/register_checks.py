@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from importlib import import_module
 from typing import Any
 
@@ -14,7 +14,6 @@ from capgame.checkers.online import OnlineChecker
 from capgame.checkers.registers import durability
 from capgame.checkers.registers.linearizable import RegisterChecker
 from capgame.history.operation import Operation
-from capgame.values.sequential import INITIAL_VALUE
 
 CHECKER_PATHS = {  # imported on demand: a run needs only one
     "linearizable": "registers.cas:CasRegisterChecker",
@@ -32,7 +31,7 @@ SETTLE_SEARCH_STEPS = 80_000  # search budget for the final sequential check: ab
 def final_register_anomalies(ending: FinalState, model: str, referee: object) -> list[Anomaly]:
     """Return the anomalies in the registers' final state. `referee` is the checker that was used during the run."""
     lost = durability.lost_writes(ending)
-    if model not in TOTAL_ORDER_MODELS:
+    if lost and model not in TOTAL_ORDER_MODELS:
         lost = _definite_losses(lost, ending)
     diverged = durability.register_divergences(ending)  # writes that some replica still has, so none is also lost
     return (_sequential_anomalies(ending, referee) if model == "sequential" else []) + lost + diverged
@@ -51,22 +50,21 @@ def _sequential_anomalies(final_state: FinalState, checker: object) -> list[Anom
 def _definite_losses(lost: Sequence[Anomaly], final_state: FinalState) -> list[Anomaly]:
     """Return the losses that hold for any order of concurrent writes.
 
-    Under a weak model, a write that another one replaced is not lost. It is lost only if every replica shows the
-    initial value or an earlier write of the same session.
+    Under a weak model, a write that another one replaced is not lost. It is lost only if every replica shows a
+    value that its session had written or read before, or one that nobody wrote, such as the initial one.
     """
-    by_id, finals = {op.id: op for op in final_state.operations}, final_state.finals
+    updates = {op.id: op for op in final_state.operations if op.f in durability.REGISTER_UPDATES}
+    writers = {(op.key, durability.stored_value(op)) for op in updates.values()}
+    seen_at = {(op.key, op.process, op.value): op.id for op in reversed(final_state.operations)}
+
+    def precedes(value: Any, write: Operation) -> bool:
+        return (write.key, value) not in writers or seen_at.get((write.key, write.process, value), write.id) < write.id
+
     return [
         loss
         for loss in lost
-        if _is_definitely_lost(by_id[loss.operations[0]], finals[loss.key], final_state.operations)
+        if all(precedes(value, updates[loss.operations[0]]) for value in final_state.finals[loss.key].values())
     ]
-
-
-def _is_definitely_lost(write: Operation, final_values: Mapping[str, Any], operations: Sequence[Operation]) -> bool:
-    earlier_values = {
-        op.value for op in operations if op.key == write.key and op.process == write.process and op.id < write.id
-    }
-    return all(value == INITIAL_VALUE or value in earlier_values for value in final_values.values())
 
 
 def create_register_checker(model: str, context: NodeContext, *, plain: bool = False) -> OnlineChecker:

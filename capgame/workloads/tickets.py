@@ -55,7 +55,7 @@ class TicketsWorkload(Workload):
     final = LIST
     letter = "e"
     models = OBJECT_MODELS
-    anomalies = frozenset((AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT))
+    anomalies = frozenset((AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT, AnomalyKind.FALSE_DECLINE))
     words = WorkloadVocabulary(
         "event",
         "workloads.tickets-past",
@@ -96,7 +96,7 @@ class TicketsWorkload(Workload):
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.reservations import tickets
 
-        strict = tickets.TicketsChecker(self.seats, context)
+        strict = tickets.TicketsChecker(self.seats, context, stale_lists=model in ("sessions", "eventual"))
         return checker_for_model(model, strict, SetSessionChecker(RESERVE, CANCEL), context)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:

@@ -20,7 +20,7 @@ from tests.checkers.wrong_histories import WRONG
 GOLDEN = Path(__file__).parent.parent / "golden" / "explained"
 
 # A split brain is found from takeovers, which a history does not have.
-KINDS = [kind for kind in AnomalyKind if kind is not AnomalyKind.SPLIT_BRAIN]
+KINDS = [kind for kind in AnomalyKind if kind not in (AnomalyKind.SPLIT_BRAIN, AnomalyKind.FALSE_DECLINE)]
 
 
 def explained(kind):

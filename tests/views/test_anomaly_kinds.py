@@ -91,6 +91,7 @@ NIGHTS = {
     AnomalyKind.OVERDRAFT: Night(
         "is: crdt", BANK.replace("deposit: 40%, withdraw: 40%", "deposit: 20%, withdraw: 60%")
     ),
+    AnomalyKind.FALSE_DECLINE: Night("is: crdt", BANK, model=", model: eventual, prices: {false-decline: 1}"),
     AnomalyKind.MONEY_MADE: Night("is: majority", BANK, ""),
     AnomalyKind.MONEY_LOST: Night("is: majority", BANK, ""),
     AnomalyKind.DOUBLE_CHARGE: Night(

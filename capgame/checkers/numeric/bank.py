@@ -17,10 +17,10 @@ kinds may be mixed.
     a balance above everything ever paid in                               money-made
     a balance that is too low, by an amount that retried debits explain   double-charge
     a balance below everything that can have been paid out                money-lost
-    an "insufficient" although the balance was never that low             phantom-read
+    an "insufficient" although all debits together leave enough           phantom-read
     a balance that depends on a deposit which later failed                phantom-read
 
-An overdraft is reported once; the next one reports only the additional amount.
+An overdraft's amount is the part of that one debit which the account did not cover.
 Complexity: O(1) amortized per operation; see `ledger.py` for updates that fail.
 """
 
@@ -85,37 +85,29 @@ CHECKED_BANK_OPERATIONS = operations_matching("read", _is_checked)
 
 
 class AccountState:
-    __slots__ = ("_lows", "forgiven", "ledger", "retried")
+    __slots__ = ("ledger", "retried")
 
     def __init__(self, opening: Any, budget: CheckBudget) -> None:
         self.ledger = SumLedger(opening, budget)
-        self.forgiven: Any = 0  # the overdraft that has already been reported
         self.retried: Any = 0  # the total that retried debits would take if every retry were applied
-        # (event index, lowest possible balance from then on), decreasing
-        self._lows: list[tuple[int, Any]] = [(-1, opening)]
 
     @property
     def least(self) -> Any:
-        """The lowest balance that the account may ever have had."""
-        return self._lows[-1][1]
+        """The lowest balance that a replica may have: with every debit, and none of the credits."""
+        return self.ledger.base - self.ledger.may[1]
+
+    @property
+    def forgiven(self) -> Any:
+        """How far the account is certainly overdrawn. The next debit is not blamed for that part."""
+        return max(0, -self.ledger.high(self.ledger.must))
 
     def begin(self, op: Operation, amount: Any) -> None:
         """Record an update's invocation."""
         self.ledger.begin(op, amount)
-        self._record_low(op.called, self.ledger.low(self.ledger.must))
 
-    def withdrawn(self, op: Operation, amount: Any) -> list[BrokenClaim]:
+    def withdrawn(self, op: Operation, amount: Any) -> list[BrokenClaim]:  # noqa: ARG002 - a released signature
         """Record that an update had no effect. Return the accepted responses that depended on it."""
-        since, low = self._lows[-1]
-        if amount < 0 and since >= op.called:
-            while self._lows[-1][0] >= op.called:
-                self._lows.pop()
-            self._record_low(since, low - amount)
         return self.ledger.withdrawn(op)
-
-    def _record_low(self, since: int, low: Any) -> None:
-        if low < self.least:
-            self._lows.append((since, low))
 
 
 class BankChecker:
@@ -176,13 +168,12 @@ class BankChecker:
         anomaly = None
         for key, amount in postings(op):
             account = self._account(key)
-            ledger = account.ledger
+            ledger, forgiven = account.ledger, account.forgiven
             ledger.happened(op)
             self._note_retries(key, op, amount)
             if amount < 0:
-                spare = ledger.high(ledger.must) + account.forgiven
+                spare = ledger.high(ledger.must) + forgiven
                 if spare < 0:
-                    account.forgiven -= spare
                     anomaly = self._overdraft_anomaly(op, -spare)
                 else:
                     ledger.on_plus.add(op, spare)
@@ -206,7 +197,7 @@ class BankChecker:
             # the balance must be strictly less than the request
             account.ledger.on_minus.add(op, requested - low - isinstance(requested - low, int))
             return None
-        kind = AnomalyKind.STALE_READ if account.least < requested else AnomalyKind.PHANTOM_READ
+        kind = AnomalyKind.STALE_READ if account.least - account.retried < requested else AnomalyKind.PHANTOM_READ
         return self._anomaly(
             kind, punctuate("{}, {}", self._describe_refusal(op), _at_least_clause(low)), op, totals.raised
         )
@@ -227,7 +218,7 @@ class BankChecker:
             when=phrases.by_node(refused),
         )
         if not op.no and op.f not in (BALANCE, READ):
-            account.forgiven += shortfall
+            shortfall = min(shortfall, _requested_amount(op))
             message = tr(
                 "judge.acknowledged-but",
                 who=phrases.session_name(op),
@@ -278,18 +269,18 @@ class BankChecker:
         if op.value > high:
             stale = op.value <= ledger.base + ledger.may[0]
             kind = AnomalyKind.STALE_READ if stale else AnomalyKind.MONEY_MADE
-            return self._anomaly(kind, punctuate("{}, {}", self._describe_balance(op), _at_most_clause(high)), op)
+            message = punctuate("{}, {}", self._describe_balance(op), _at_most_clause(high))
+            return self._anomaly(kind, message, op, amount=0 if stale else op.value - ledger.base - ledger.may[0])
         if op.value < low:
             kind = self._shortfall_kind(op, account, low)
-            return self._anomaly(
-                kind, punctuate("{}, {}", self._describe_balance(op), _at_least_clause(low)), op, totals.raised
-            )
+            message = punctuate("{}, {}", self._describe_balance(op), _at_least_clause(low))
+            return self._anomaly(kind, message, op, totals.raised, amount=max(0, account.least - op.value))
         ledger.on_plus.add(op, high - op.value, older=totals.minus)
         ledger.on_minus.add(op, op.value - low, older=totals.plus)
         return None
 
     def _shortfall_kind(self, op: Operation, account: AccountState, low: Any) -> AnomalyKind:
-        if op.value >= account.ledger.base - account.ledger.may[1]:
+        if op.value >= account.least:
             return AnomalyKind.STALE_READ
         return AnomalyKind.DOUBLE_CHARGE if low - op.value <= account.retried else AnomalyKind.MONEY_LOST
 

@@ -17,8 +17,9 @@ from capgame.checkers.numeric.repeats import RepeatTolerantChecker, hidden_repea
 from capgame.checkers.numeric.subset_sum import smallest_subset_reaching, smallest_subset_within
 from capgame.checkers.online import run_online_checker
 from capgame.checkers.value_types import is_number
+from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
-from capgame.values.sequential import DEPOSIT, TRANSFER
+from capgame.values.sequential import DEPOSIT, TRANSFER, WITHDRAW
 
 BANK_IMBALANCE_KINDS = ImbalanceKinds(
     credit_lost=AnomalyKind.MONEY_LOST,
@@ -34,26 +35,32 @@ def bank_final_anomalies(ending: FinalState, opening: Any = 0) -> list[Anomaly]:
     Overdrafts that the online checker reports are not repeated. `opening` is each account's initial balance.
     """
     updates = [op for op in ending.operations if op.f in BANK_UPDATES and not is_jepsen_transfer(op)]
-    # without a debit, no account can be overdrawn
-    has_debits = any(op.f != DEPOSIT and took_effect(op) for op in updates)
-    online_anomalies = (
-        run_online_checker(
-            RepeatTolerantChecker(BankChecker(opening), postings), RecordedHistory(updates), unlimited_budget()
-        ).anomalies
-        if has_debits
-        else ()
-    )
-    overdrafts = [anomaly for anomaly in online_anomalies if anomaly.kind is AnomalyKind.OVERDRAFT]
-    blamed = {anomaly.operations[0] for anomaly in overdrafts}
+    overdrafts = _find_overdrafts(updates, opening)
+    reported = {anomaly.operations[0] for anomaly in overdrafts}
+    late: list[Anomaly] = []
+    if any(op.f != WITHDRAW and had_no_effect(op) for op in updates):
+        # A pending credit may have covered many debits, and its failure blamed only the first.
+        in_hindsight = _find_overdrafts([op for op in updates if not had_no_effect(op)], opening)
+        late = [anomaly for anomaly in in_hindsight if anomaly.operations[0] not in reported]
+    overdrafts += late
     entries: dict[str, list[Posting]] = {}
     for op in updates:
         for key, amount in postings(op):
             entries.setdefault(key, []).append(Posting(op, amount))
-    anomalies = find_imbalances(entries, ending, opening, BANK_IMBALANCE_KINDS, blamed)
+    anomalies = find_imbalances(entries, ending, opening, BANK_IMBALANCE_KINDS)
     if not anomalies:
         anomalies = list(_torn_transfers(entries, ending, opening))
     anomalies += list(hidden_repeats(BankChecker(opening), ending, postings, BANK_IMBALANCE_KINDS, anomalies))
-    return anomalies + list(_final_overdrafts(entries, ending, opening, overdrafts, blamed))
+    blamed = {op_id for anomaly in (*overdrafts, *anomalies) for op_id in anomaly.operations[:1]}
+    return anomalies + late + list(_final_overdrafts(entries, ending, opening, overdrafts, blamed))
+
+
+def _find_overdrafts(updates: list[Operation], opening: Any) -> list[Anomaly]:
+    if not any(op.f != DEPOSIT and took_effect(op) for op in updates):
+        return []
+    checker = RepeatTolerantChecker(BankChecker(opening), postings)
+    result = run_online_checker(checker, RecordedHistory(updates), unlimited_budget())
+    return [anomaly for anomaly in result.anomalies if anomaly.kind is AnomalyKind.OVERDRAFT]
 
 
 def _final_overdrafts(

@@ -19,6 +19,7 @@ checks the end of a run.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -115,7 +116,8 @@ class CounterChecker:
         why = tr("judge.sum-at-most", sum=high)
         if read.value <= ledger.base + ledger.may[0]:
             return self._anomaly(AnomalyKind.STALE_READ, why, read, totals.lowered)
-        return self._anomaly(AnomalyKind.DOUBLE_ADD if ledger.may[0] else AnomalyKind.PHANTOM_READ, why, read)
+        kind = AnomalyKind.DOUBLE_ADD if ledger.may[0] else AnomalyKind.PHANTOM_READ
+        return replace(self._anomaly(kind, why, read), amount=read.value - ledger.base - ledger.may[0])
 
     def _failed_add_anomaly(self, broken: BrokenClaim, add: Operation) -> Anomaly:
         why = tr("judge.add-then-refused", who=phrases.session_name(add), value=add.value, when=phrases.by_node(add))
@@ -149,7 +151,7 @@ def counter_final_anomalies(ending: FinalState, initial: Any = 0) -> list[Anomal
             entries.setdefault(op.key, []).append(Posting(op, op.value))
     found = find_imbalances(entries, ending, initial_sum(initial), COUNTER_IMBALANCE_KINDS)
     strict = CounterChecker(initial=initial)
-    return [*found, *hidden_repeats(strict, ending, add_postings, COUNTER_IMBALANCE_KINDS, found, marked=False)]
+    return [*found, *hidden_repeats(strict, ending, add_postings, COUNTER_IMBALANCE_KINDS, found)]
 
 
 def add_postings(op: Operation) -> list[tuple[str, Any]]:

@@ -7,7 +7,7 @@ charges what the reads had proved.
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import count
@@ -25,12 +25,16 @@ from capgame.history.operation import Completion, Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import READ_OPERATIONS
 
+# A read of these kinds shows a sum that no subset of the updates reaches. Its `amount` is the distance.
+WRONG_SUM_KINDS = (AnomalyKind.DOUBLE_ADD, AnomalyKind.DOUBLE_CHARGE, AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST)
+
 
 class RepeatTolerantChecker:
     """Shows `checker` each attempt that was resent as a new request, as a further update with an unknown outcome.
 
     An attempt that is marked as a retry should not be applied again, so it excuses no stale read. It excuses only a
-    read of one of `repeat_kinds`, which no older state explains.
+    read of one of `repeat_kinds`, which no older state explains. Otherwise each such read stands for one repeated
+    update, and is reported only until those add up to its error.
     """
 
     def __init__(
@@ -40,13 +44,17 @@ class RepeatTolerantChecker:
         self._open = defaultdict[str, dict[int, Operation]](dict)  # the pending updates of each key, by id
         self._shown: dict[int, int] = {}  # by id: how many further attempts the checker has seen
         self._retried_keys: set[str] = set()  # membership tests only
+        self._reported = Counter[tuple[str, AnomalyKind]]()  # by key and kind: the error that is accounted for
+        self._largest = Counter[str]()  # by key: the amount of its largest update
         self._ids = count(-1, -1)
         self.unjudged: dict[str, str] = getattr(checker, "unjudged", {})
+        self.stale_declines: list[Anomaly] = getattr(checker, "stale_declines", [])
 
     def invoke(self, op: Operation) -> None:
         self._checker.invoke(op)
-        for key in self._keys(op):
+        for key, amount in () if op.f in READ_OPERATIONS else self._postings(op):
             self._open[key][op.id] = op
+            self._largest[key] = max(self._largest[key], abs(amount))
 
     def complete(self, op: Operation) -> Anomaly | None:
         for update in self._open[op.key].values():
@@ -56,8 +64,13 @@ class RepeatTolerantChecker:
             del self._open[key][op.id]
         self._shown.pop(op.id, None)
         anomaly = self._checker.complete(op)
-        if anomaly and op.f in READ_OPERATIONS and anomaly.kind in self._repeat_kinds and op.key in self._retried_keys:
+        if anomaly is None or op.f not in READ_OPERATIONS or anomaly.kind not in WRONG_SUM_KINDS:
+            return anomaly
+        if anomaly.kind in self._repeat_kinds and op.key in self._retried_keys:
             return None
+        if anomaly.amount <= self._reported[op.key, anomaly.kind]:
+            return None
+        self._reported[op.key, anomaly.kind] += self._largest[op.key]
         return anomaly
 
     def _keys(self, op: Operation) -> list[str]:
@@ -80,34 +93,34 @@ def hidden_repeats(
     postings: PostingsFunction,
     kinds: ImbalanceKinds,
     found: Sequence[Anomaly],
-    *,
-    marked: bool = True,
 ) -> Iterator[Anomaly]:
-    """Yield one repeated update for each key and sign that a read proves, and that is not among those `found`.
+    """Yield the fewest repeated updates that explain the reads, beyond those `found`.
 
-    `strict` is a new checker that allows for no repeats. `marked` includes attempts that were marked as retries.
+    `strict` is a new checker that allows for no repeats.
     """
-    resent = [
-        op
-        for op in ending.operations
-        if op.f not in READ_OPERATIONS and (op.attempts > 1 if marked else op.anew) and not had_no_effect(op)
-    ]
-    if not resent:
+    updates = [op for op in ending.operations if op.f not in READ_OPERATIONS and not had_no_effect(op)]
+    if not found and all(op.attempts == 1 for op in updates):
         return
-    done = {(anomaly.key, anomaly.kind) for anomaly in found}  # membership tests only
+    explained = Counter[tuple[str, AnomalyKind]]()  # the total amount, by key and kind
+    for anomaly in found:
+        explained[anomaly.key, anomaly.kind] += anomaly.amount
+    blamed = {anomaly.operations[0] for anomaly in found if anomaly.operations}  # membership tests only
     for proof in run_online_checker(strict, RecordedHistory(list(ending.operations)), unlimited_budget()).anomalies:
-        if (proof.key, proof.kind) in done:
-            continue
-        suspects = [
-            (abs(amount), op)
-            for op in resent
-            for key, amount in postings(op)
-            if (key, kinds.credit_twice if amount > 0 else kinds.debit_twice) == (proof.key, proof.kind)
-            and op.at <= proof.at
-        ]
-        if suspects:
-            done.add((proof.key, proof.kind))
+        while proof.kind in WRONG_SUM_KINDS and explained[proof.key, proof.kind] < proof.amount:
+            suspects = [
+                (abs(amount), op)
+                for op in updates
+                for key, amount in postings(op)
+                if (key, kinds.credit_twice if amount > 0 else kinds.debit_twice) == (proof.key, proof.kind)
+                and op.at <= proof.at
+                and op.id not in blamed
+            ]
+            if not suspects:
+                break
+            suspects = [suspect for suspect in suspects if suspect[1].attempts > 1] or suspects
             amount, op = max(suspects, key=lambda suspect: suspect[0])
+            explained[proof.key, proof.kind] += amount * max(1, op.attempts - 1)
+            blamed.add(op.id)
             update = phrases.describe_update(op)
             update = tr("judge.or-others", update=update) if suspects[1:] else update
             message = tr("judge.applied-twice", update=update, copies=proof.sentence)

@@ -6,6 +6,7 @@ read returned or a cas replaced:
     no update of the value was invoked before the response                       `phantom-read`
     a newer update was acknowledged between its last update and the operation    `stale-read`
     another value was read between its last update and the operation             `new-old-inversion`
+    it is a cas, and others had replaced the value as often as it was written    `stale-read`
 
 If none applies, no single operation is enough evidence, and the message says that no order explains the response.
 """
@@ -134,6 +135,18 @@ def _diagnose_observed_value(
     if written:
         return _anomaly_with_evidence(AnomalyKind.STALE_READ, op, written[-1:], context, _describe_acknowledgement)
     read = [other for other in rivals if other.f == READ and took_effect(other)]
+    swaps = [
+        other
+        for other in before
+        if other.f == CAS and took_effect(other) and other.value[0] == observed != other.value[1]
+    ]
+    if (
+        op.f == CAS
+        and op.value[1] != observed
+        and not read
+        and len(swaps) >= len(possible_sources) + (observed == initial)
+    ):
+        return _anomaly_with_evidence(AnomalyKind.STALE_READ, op, swaps[-1:], context, _describe_rival_cas)
     return _anomaly_with_evidence(AnomalyKind.NEW_OLD_INVERSION, op, read[-1:], context, had_read)
 
 
@@ -220,6 +233,10 @@ def _observed_values(op: Operation) -> tuple[Any, ...]:
     if op.f == READ:
         return (op.value,)
     return (op.value[0],) if op.f == CAS else ()
+
+
+def _describe_rival_cas(cas: Operation) -> str:
+    return tr("judge.replaced-same", rival=describe_action_and_time(cas))
 
 
 def _describe_failed_write(write: Operation) -> str:

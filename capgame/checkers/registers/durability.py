@@ -61,6 +61,7 @@ def register_divergences(ending: FinalState) -> list[Anomaly]:
         values = dict.fromkeys(replicas.values())
         if len(values) > 1:
             writes = tuple(writers[key, value] for value in values if (key, value) in writers)
+            writes = writes or tuple(op.id for op in ending.operations if op.key == key)[-1:]
             message = register_anomalies.replica_disagreement_message(key, replicas)
             anomalies.append(Anomaly(AnomalyKind.DIVERGED_WRITE, ending.at, key, writes, tuple(replicas), message))
     return anomalies

@@ -6,10 +6,13 @@ Complexity: O(1) per operation.
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.events import had_no_effect
 from capgame.checkers.messages import phrases, register_anomalies
+from capgame.checkers.registers.diagnosis import no_order_anomaly
 from capgame.history.operation import Completion, Operation
 from capgame.values.sequential import CAS, INITIAL_VALUE, READ
 
@@ -21,13 +24,22 @@ class EventualChecker:
         self._context = context
         self._initial = initial
         self._written: dict[tuple[str, Any], list[Operation]] = {}
+        self._updates = Counter[str]()  # by key: how many may have taken effect
 
     def invoke(self, op: Operation) -> None:
         if op.f != READ:
             value = op.value[1] if op.f == CAS else op.value
             self._written.setdefault((op.key, value), []).append(op)
+            self._updates[op.key] += 1
 
     def complete(self, op: Operation) -> Anomaly | None:
+        if op.f != READ and had_no_effect(op):
+            self._updates[op.key] -= 1
+            declined = op.f == CAS and op.completion is Completion.OK
+            if declined and op.value[0] == self._initial and not self._updates[op.key]:
+                return no_order_anomaly(
+                    AnomalyKind.PHANTOM_READ, phrases.describe_action_and_time(op), op, self._context
+                )
         if op.f != READ or op.completion is not Completion.OK or op.value == self._initial:
             return None
         writes = self._written.get((op.key, op.value), [])

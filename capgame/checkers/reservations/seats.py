@@ -60,10 +60,14 @@ class SeatHolding:
 
 
 class SeatTracker:
-    """Tracks how many of `limit` seats are certainly and possibly held."""
+    """Tracks how many of `limit` seats are certainly and possibly held.
 
-    def __init__(self, limit: int, budget: CheckBudget) -> None:
+    With `keeps_excess`, a holder beyond the limit still counts: it takes the next seat that is released.
+    """
+
+    def __init__(self, limit: int, budget: CheckBudget, *, keeps_excess: bool = False) -> None:
         self.limit = limit
+        self._keeps_excess = keeps_excess
         self.held = 0  # seats that are certainly held
         self.peak_possibly_held = 0  # the most seats that may ever have been held at once
         self._acquires = 0  # acquires that have not failed
@@ -94,7 +98,7 @@ class SeatTracker:
         return True
 
     def confirm_acquire(self, op: Operation, name: Hashable) -> int:
-        """Record an acknowledged acquire. Return its excess over the limit; with an excess it is not counted."""
+        """Record an acknowledged acquire. Return its excess over the limit."""
         assert op.returned is not None
         holding = self._holdings[name]
         self._end(op)
@@ -102,6 +106,8 @@ class SeatTracker:
         self._possibly_brief.pop(op.id, None)
         others = holding.fewest_others if holding.releases else self.held
         if others + 1 > self.limit:
+            if self._keeps_excess and not holding.releases:
+                self._count(holding, 1)
             return others + 1 - self.limit
         if holding.releases:
             holding.doubted_since = op.returned
@@ -196,7 +202,8 @@ class SeatTracker:
             self._count(holding, 1)
         else:
             holding.doubted_since = max(next_release, holding.acquire.returned)
-        self._exclude(broken)
+        if not self._keeps_excess:
+            self._exclude(broken)
         return broken
 
     def invoke_query(self, op: Operation) -> None:

@@ -14,7 +14,7 @@ ticket again leaves its key undecided. In a recorded history each sale is checke
     a list or cancellation that misses an acknowledged reservation                  stale-read
     a list or cancellation of a ticket that was never reserved, or was refused      phantom-read
     a list or cancellation of a ticket that was already cancelled or seen gone      stale-read
-    a "sold out" that has never been true, or is no longer true                     phantom-read, stale-read
+    a "sold out" with too few reservations, or that misses a cancellation           phantom-read, stale-read
 
 An outdated list is only stale; a seat counts as lost at the end of the run (`tickets_final_state.py`). A false "sold
 out" asserts a state just as a read does, so a replica that is only locally full should refuse the request instead.
@@ -59,22 +59,33 @@ UNLIMITED_SEATS = sys.maxsize
 class BoxOfficeState:
     """The checker's state for one key."""
 
-    __slots__ = ("cancelled", "forgiven", "seats", "shelf", "twice")
+    __slots__ = ("cancelled", "forgiven", "last_sale", "overfull", "seats", "shelf", "twice")
 
     def __init__(self, seats: int, budget: CheckBudget) -> None:
         self.shelf = SetFlags()
-        self.seats = SeatTracker(seats, budget)
+        self.seats = SeatTracker(seats, budget, keeps_excess=True)
         self.twice: dict[int, Operation] = {}  # by id: repeated reservations of a ticket, which may each take a seat
         self.cancelled: dict[SetElement, Operation] = {}
+        self.last_sale: Operation | None = None  # the latest reservation that found a seat
+        self.overfull: set[SetElement] = set()  # a list that was blamed for a reservation which is still pending
         self.forgiven = 0  # oversold seats that were already reported; a list may show them
 
 
 class TicketsChecker:
-    """An online checker for box offices with `seats` seats per event."""
+    """An online checker for box offices with `seats` seats per event.
+
+    With `stale_lists`, a list may be out of date, which is much cheaper to check.
+    """
 
     def __init__(
-        self, seats: int = UNLIMITED_SEATS, context: NodeContext = no_context, budget: CheckBudget | None = None
+        self,
+        seats: int = UNLIMITED_SEATS,
+        context: NodeContext = no_context,
+        budget: CheckBudget | None = None,
+        *,
+        stale_lists: bool = False,
     ) -> None:
+        self._stale_lists = stale_lists
         self.unjudged: dict[str, str] = {}
         self._limit = seats
         self._context = context
@@ -115,24 +126,27 @@ class TicketsChecker:
         possible = event.seats.possibly_held(op) + len(event.twice)
         if took_effect(op):
             event.shelf.confirm_add(op, op.value)
-            last = event.seats.last_acquire
             if not event.seats.confirm_acquire(op, op.value):
+                event.last_sale = op
+                return None
+            if op.value in event.overfull:
+                event.overfull.clear()
                 return None
             event.forgiven += 1
-            return self._oversold_anomaly(op, last)
+            last = event.last_sale
+            return self._oversold_anomaly(op, last if last and event.seats.is_certainly_held(last.value) else None)
         if not had_no_effect(op):
             event.seats.complete_unknown(op)
             return None
-        most_ever = event.seats.peak_possibly_held
         violation = event.shelf.fail_add(op, op.value)
         broken = event.seats.fail_acquire(op, op.value)
         if op.no and possible - 1 < self._limit:
-            return self._false_sold_out_anomaly(op, possible - 1, most_ever - 1)
+            return self._false_sold_out_anomaly(op, possible - 1)
         if op.no:
             event.seats.accept_full(op, possible - 1)
         if violation:
             return self._violation_anomaly(violation, op.ended)
-        return self._false_sold_out_anomaly(broken[0].op, self._limit - 1, self._limit - 1, op) if broken else None
+        return self._false_sold_out_anomaly(broken[0].op, self._limit - 1, op) if broken else None
 
     def _complete_repeat(self, op: Operation, event: BoxOfficeState) -> Anomaly | None:
         """Complete a reservation of a ticket that another operation had already requested."""
@@ -140,7 +154,7 @@ class TicketsChecker:
         if had_no_effect(op):
             del event.twice[op.id]
             if op.no and possible < self._limit:
-                return self._false_sold_out_anomaly(op, possible, event.seats.peak_possibly_held)
+                return self._false_sold_out_anomaly(op, possible)
             if op.no:
                 event.seats.accept_full(op, possible)
             return None
@@ -161,10 +175,8 @@ class TicketsChecker:
         evidence = phrases.drop_none([last])
         return self._anomaly(AnomalyKind.OVERSOLD, punctuate("{}, {}", _describe_reservation(op), why), op, *evidence)
 
-    def _false_sold_out_anomaly(
-        self, op: Operation, possible: int, peak: int, refused: Operation | None = None
-    ) -> Anomaly:
-        stale = peak >= self._limit
+    def _false_sold_out_anomaly(self, op: Operation, possible: int, refused: Operation | None = None) -> Anomaly:
+        stale = len(self._event(op.key).shelf.added) >= self._limit  # a replica may have missed every cancellation
         why = tr("judge.seats-free", taken=possible, seats=format_seats(self._limit))
         if refused is not None:
             why = punctuate("{}: {}", why, phrases.then_refused(refused, phrases.update_as_noun(refused)))
@@ -230,12 +242,13 @@ class TicketsChecker:
                 op,
             )
         if len(shown) > self._limit + event.forgiven:
-            event.forgiven = len(shown) - self._limit
+            event.forgiven, event.overfull = len(shown) - self._limit, shown
             message = tr(
                 "judge.too-many-listed", answer=_describe_listing(op), count=len(shown), seats=format_seats(self._limit)
             )
             return self._anomaly(AnomalyKind.OVERSOLD, message, op)
-        violation = event.shelf.observe_view(op, shown)
+        observe = event.shelf.observe_stale_view if self._stale_lists else event.shelf.observe_view
+        violation = observe(op, shown)
         return self._violation_anomaly(violation, op.ended) if violation else None
 
     def _violation_anomaly(self, violation: ElementViolation | None, at: int | None) -> Anomaly:

@@ -21,7 +21,7 @@ from capgame.values.sequential import CANCEL, RESERVE
 def tickets_final_anomalies(ending: FinalState, seats: int = UNLIMITED_SEATS) -> list[Anomaly]:
     """Return the anomalies in the replicas' final lists.
 
-    A reservation that the online checker reports as oversold is not blamed again.
+    A reservation that the online checker reports as oversold is not reported so again, but it may also be lost.
     """
     operations, finals = ending.operations, ending.finals
     final_tickets = {
@@ -29,7 +29,7 @@ def tickets_final_anomalies(ending: FinalState, seats: int = UNLIMITED_SEATS) ->
     }
     reserved = {(op.key, op.value): op for op in operations if op.f == RESERVE and (op.key, op.value) in final_tickets}
     blamed = _already_reported_oversold(operations, seats)
-    gone = [op for op in lost_adds(ending, RESERVE, CANCEL) if op.id not in blamed]
+    gone = lost_adds(ending, RESERVE, CANCEL)
     anomalies = [final_state_anomaly(AnomalyKind.LOST_SEAT, op, "judge.gone", ending) for op in gone]
     for key, replicas in finals.items():
         fullest = max(replicas.values(), key=len, default=())

@@ -187,6 +187,15 @@ class SetFlags:
             self._mark_absent(self.flags[element], element, op)
         return None
 
+    def observe_stale_view(self, op: Operation, shown: set[SetElement]) -> ElementViolation | None:
+        """Like `observe_view` for a view that may be of any age, so that only a phantom is a violation."""
+        unconfirmed = shown - self.present - self.removed
+        if phantoms := unconfirmed - self.added:
+            return self._phantom_violation(op, smallest_element(phantoms))
+        for element in unconfirmed:
+            self._mark_present(self.flags[element], element, op)
+        return None
+
     def observe_present(self, op: Operation, element: SetElement) -> ElementViolation | None:
         violation = (
             self._phantom_violation(op, element) if element not in self.added else self._check_reappeared(op, element)

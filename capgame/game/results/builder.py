@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.schema import (
     RESULT_FORMAT,
@@ -70,6 +71,7 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         digests=tuple(trace.digests),
         events=events,
         virtual_s=until / SECOND_US,
+        uncharged=worst.uncharged,
     )
 
 
@@ -93,6 +95,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         anomalies=tuple(_wrong_answer(charge) for charge in sorted(judge.charges, key=_charge_sort_key)),
         refusals=group_refusals(judge.offered, bounds.lowest, service.workload.plural),
         timeline=tuple(_timeline_row(second) for second in judge.meters.seconds()),
+        uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
     )
 
 

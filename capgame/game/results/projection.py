@@ -66,6 +66,7 @@ async def project_run(session: Session) -> RunProjection:
     """Settle the session now and return the additional costs. The session cannot advance afterwards."""
     at = session.now
     snapshots = [_snapshot_meters(service, at) for service in session.services]
+    await _finish_pending_moves(session)
     session.nemesis.end_all()  # restart crashed nodes, so that their hints are visible
     hinted = [service.losses_without_hints() for service in session.services]
     await session.settle()
@@ -74,6 +75,16 @@ async def project_run(session: Session) -> RunProjection:
         for service, (before, charge_count), at_risk in zip(session.services, snapshots, hinted, strict=True)
     )
     return RunProjection(at, tuple(products))
+
+
+async def _finish_pending_moves(session: Session) -> None:
+    """Let pending moves meet the faults as they are. Healing first would let `promote` succeed on a dead node."""
+    if due := [record.due for record in session.operator.records if record.pending]:
+        session.nemesis.freeze()
+        for service in session.services:
+            for clients in service.clients.values():
+                clients.leave()
+        await session.advance(min(max(due), session.duration))
 
 
 def _snapshot_meters(service: Service, at: int) -> tuple[Tally, int]:
@@ -93,7 +104,7 @@ def _project_product(judge: Judge, before: Tally, charge_count: int, hinted: Seq
     at_risk = [(anomaly, ZERO) for anomaly in hinted if anomaly.operations not in charged]
     return ProductProjection(
         unserved=DECIMAL_CONTEXT.subtract(tally.uptime.spent, before.uptime.spent),
-        charged=sum((charge.price for charge in new_charges), ZERO),
+        charged=max(ZERO, DECIMAL_CONTEXT.subtract(tally.truth.spent, before.truth.spent)),
         broken=tuple(name for name, kept in before.contracts.items() if kept and kinds & {*CONTRACTS[name]}),
         losses=_group_losses(judge, [*((charge.anomaly, charge.price) for charge in new_charges), *at_risk]),
         spent=(before.uptime.spent, before.truth.spent),

@@ -7,7 +7,7 @@ The names in `@wire` are the JSON keys, in order; changing them breaks stored fi
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import accumulate
 from typing import TypeAlias
 
@@ -21,7 +21,7 @@ from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import wire
 
 RESULT_FORMAT = "capgame-result-1"
-RULES_VERSION = 13  # covers everything that decides a score; older replays cannot be verified after a change
+RULES_VERSION = 14  # covers everything that decides a score; older replays cannot be verified after a change
 
 Number: TypeAlias = int | float  # an int if the value is integral
 
@@ -144,7 +144,7 @@ class TimelineRow:
 
 @wire(
     "ProductResult",
-    "name offer strategy knobs outcome stars score uptime truth contracts counts anomalies refusals timeline",
+    "name offer strategy knobs outcome stars score uptime truth contracts counts anomalies refusals timeline uncharged",
 )
 @dataclass(frozen=True, slots=True)
 class ProductResult:
@@ -164,12 +164,13 @@ class ProductResult:
     anomalies: tuple[WrongAnswer, ...]
     refusals: tuple[RefusalCause, ...]
     timeline: tuple[TimelineRow, ...]
+    uncharged: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # harm that the level allows, by kind
 
 
 @wire(
     "Result",
     "format rules level seed offer strategy knobs moves outcome stars score products uptime truth contracts "
-    "counts anomalies refusals timeline digest history_digest digests events virtual_s",
+    "counts anomalies refusals timeline digest history_digest digests events virtual_s uncharged",
 )
 @dataclass(frozen=True, slots=True)
 class RunResult:
@@ -203,6 +204,7 @@ class RunResult:
     digests: tuple[str, ...]  # the running digest after each virtual second
     events: int
     virtual_s: float
+    uncharged: Mapping[str, int] = field(default_factory=dict, kw_only=True)
 
     @property
     def won(self) -> bool:

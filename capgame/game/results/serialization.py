@@ -29,7 +29,11 @@ def as_json(thing: object) -> Any:
 def from_json(kind: Callable[..., T], document: Any) -> T:
     """Rebuild a dataclass of type `kind` from the output of `as_json`. Unknown keys are ignored."""
     keys = wire_fields(cast("type", kind))
-    return kind(**{name: _decode_field(hint, document[keys[name]]) for name, hint in _field_types(kind).items()})
+    added_later = {field.name for field in fields(cast("type", kind)) if field.kw_only}
+    hints = {
+        name: hint for name, hint in _field_types(kind).items() if keys[name] in document or name not in added_later
+    }
+    return kind(**{name: _decode_field(hint, document[keys[name]]) for name, hint in hints.items()})
 
 
 def _decode_field(hint: Any, value: Any) -> Any:

@@ -2,7 +2,7 @@
 
 1. Each budget is fixed at the start: (1 - SLO) x V, where V is the total weight of the operations that the seed offers.
 2. With s = spent / budget, each SLO earns 1000 x 2^-s points. The score is their harmonic mean, 2000 / (2^s_uptime +
-   2^s_truth). Budgets only drain, so the score never rises during a run.
+   2^s_truth). Budgets only drain, so the score never rises during a shift. (For the final check, see `judge.py`.)
 3. A run is won if it exceeds neither budget and breaks no contract. A lost run scores at most 499.
 
 Two budgets that are exactly used up give 500, so the cap only affects runs in which one good SLO would hide a bad one.

@@ -3,32 +3,46 @@
 1. An invocation is added to the history before any checker sees it.
 2. An operation is charged at most once, at the price of the anomaly's kind (1 if the level lists none).
 3. Verdicts depend only on the history. The state of the nemesis and the nodes is used only to explain them.
+4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end, and the reads that
+   only repeat a lost or doubled update are refunded at the end, once they have cost as much as the update itself.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Mapping
-from dataclasses import dataclass, field
+from collections import Counter
+from collections.abc import Callable, Container, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions
-from capgame.checkers.online import OnlineChecker
+from capgame.checkers.messages import phrases, timed_text
+from capgame.checkers.online import CombinedChecker, OnlineChecker
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
-from capgame.game.scoring.budgets import lookup_amount, lost_write_price
+from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount, lost_write_price
 from capgame.game.scoring.meters import Meters
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.history.events import History
-from capgame.history.operation import OK, Completion, Operation
+from capgame.history.operation import FAIL, OK, Completion, Operation
+from capgame.i18n import tr
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
-from capgame.workloads.base import Workload
+from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, is_read_result
+from capgame.workloads.base import SESSION_ANOMALIES, Workload
 
 STALE_TOKEN_LOG_INTERVAL_US = 5_000_000  # log at most one stale-token refusal per group in this period
 # Anomalies in which acknowledged data is on no replica. Unlike `DATA_LOSS_KINDS`, this excludes diverged replicas.
 MISSING_DATA_KINDS = (AnomalyKind.LOST_WRITE, AnomalyKind.LOST_ADD, AnomalyKind.LOST_SEAT, AnomalyKind.MONEY_LOST)
+# Anomalies that stay in the data, so that later reads show them too.
+LASTING_KINDS = (
+    *MISSING_DATA_KINDS,
+    *CONTRACTS["money-conserved"],
+    AnomalyKind.DOUBLE_ADD,
+    AnomalyKind.RESURRECTED_ITEM,
+)
+OUTDATED_READ_KINDS = SESSION_ANOMALIES | {AnomalyKind.STALE_READ}
 
 OVERDRAFT_UNIT = 100  # an overdraft is charged once per this amount, rounded up
 
@@ -64,7 +78,17 @@ class Judge:
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self._checker = self.workload.referee(self.model, self.explain)
+        workload, leak = self.workload, AnomalyKind.LEAK
+        unchecked = workload.anomalies - workload.possible_anomalies(self.model)
+        needs_causal = "no-leaks" in self.meters.tally.contracts and leak in unchecked
+        causal = workload.referee("causal", self.explain) if needs_causal else None
+        checker = workload.referee(self.model, self.explain)  # last, because the workload remembers the model
+        self._checker = checker if causal is None else CombinedChecker(checker, causal, leak)
+
+    @property
+    def free_declines(self) -> list[Anomaly]:
+        """The customers who were turned away on stale data, where the model allows it and the level sets no price."""
+        return getattr(self._checker, "stale_declines", [])
 
     def replace_checker(self, checker: OnlineChecker) -> None:
         """Use another checker for the same model. Call this before the first operation."""
@@ -81,7 +105,16 @@ class Judge:
     def complete(self, op: Operation, completion: Completion, answer: Ok, why: str) -> None:
         """Record an operation's completion, and charge any anomaly that it reveals."""
         now = self.timeline.now
-        self.history.complete(op, completion, now, answer.value, answer.node or None, why, answer.no)
+        if answer.no and op.f not in CONDITIONAL_UPDATES:
+            completion, why = FAIL, tr("judge.cannot-decline", f=op.f, no=answer.no)
+            answer = Ok(None, answer.node)
+        value, spec, malformed = answer.value, self.workload.sequential, False
+        if completion is OK and op.f in READ_OPERATIONS:
+            if value is None and op.f == READ and not isinstance(spec, Feed):
+                value = spec.initial  # "nothing here", which is right for a register or counter that nobody has updated
+            elif malformed := not is_read_result(spec, value):
+                value = None  # the checkers skip such a read
+        self.history.complete(op, completion, now, value, answer.node or None, why, answer.no)
         if not op.part_of:
             self._count_completion(op, why, now)
         if op.id in self._deferred_charges:
@@ -89,8 +122,25 @@ class Judge:
         anomaly = self._checker.complete(op)
         if self.split_brain is not None and (split := self.split_brain.complete(op)):
             self._charge(split, self._price(split))
+        if malformed:
+            anomaly = self._malformed_read_anomaly(op, answer.value)
+        if AnomalyKind.FALSE_DECLINE in self.prices:
+            anomaly = self._as_false_decline(anomaly)
         if anomaly is not None:
             self._charge(anomaly, self._price(anomaly))
+
+    def _malformed_read_anomaly(self, read: Operation, value: object) -> Anomaly:
+        who, when, kind = phrases.session_name(read), phrases.from_node(read), self.workload.id
+        message = timed_text.tr("judge.malformed-read", who=who, value=repr(value), key=read.key, when=when, kind=kind)
+        return make_anomaly(AnomalyKind.PHANTOM_READ, message, read)
+
+    def _as_false_decline(self, anomaly: Anomaly | None) -> Anomaly | None:
+        """Give a stale negative answer its own kind, whether the model forbids or allows it."""
+        if anomaly is None and self.free_declines:
+            anomaly = self.free_declines.pop()
+        if anomaly and anomaly.kind is AnomalyKind.STALE_READ and self._parent_operation(anomaly.operations[0]).no:
+            return replace(anomaly, kind=AnomalyKind.FALSE_DECLINE)
+        return anomaly
 
     def _count_completion(self, op: Operation, why: str, now: int) -> None:
         if op.completion is OK:
@@ -158,9 +208,49 @@ class Judge:
             self._charge(*self._deferred_charges.pop(op_id))
         at, _ = self.timeline.recorded
         final_state = FinalState(self.history.operations, finals, promotions, at, self.explain)
-        for anomaly in self.workload.finish(final_state):
-            if anomaly.key not in silent or anomaly.kind in MISSING_DATA_KINDS:
+        anomalies = [
+            anomaly
+            for anomaly in self.workload.finish(final_state)
+            if anomaly.key not in silent or anomaly.kind in MISSING_DATA_KINDS
+        ]
+        revealed = Counter(
+            (charge.anomaly.key, charge.anomaly.kind)
+            for charge in self.charges
+            if charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD)
+            and self._parent_operation(charge.anomaly.operations[0]).f in READ_OPERATIONS
+        )
+        for anomaly in anomalies:
+            if revealed[anomaly.key, anomaly.kind]:
+                revealed[anomaly.key, anomaly.kind] -= 1
+            else:
                 self._charge(anomaly, self._price(anomaly))
+        self._refund_aftereffects(final_state, anomalies)
+
+    def _refund_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
+        losses: dict[str, list[Anomaly]] = {}
+        for anomaly in anomalies:
+            if anomaly.kind in LASTING_KINDS:
+                losses.setdefault(anomaly.key, []).append(anomaly)
+        reads: dict[str, dict[int, Charge]] = {}  # by key, then by index in `charges`
+        for index, charge in enumerate(self.charges):
+            if charge.anomaly.key in losses and charge.anomaly.kind in OUTDATED_READ_KINDS:
+                reads.setdefault(charge.anomaly.key, {})[index] = charge
+        budget = self.meters.tally.truth
+        for key, charges in reads.items():
+            unpaid = sum(lookup_amount(self.prices, loss.kind) for loss in losses[key])
+            if sum(charge.price for charge in charges.values()) <= unpaid:
+                continue
+            from capgame.game.scoring.aftereffects import explained_reads  # imported late: few runs need it
+
+            stale = [charge.anomaly for charge in charges.values()]
+            explained = explained_reads(self.workload, self.model, final_state, losses[key], stale)
+            for index, charge in charges.items():
+                if charge.anomaly.operations[0] not in explained:
+                    continue
+                if unpaid <= 0:
+                    self.charges[index] = Charge(charge.anomaly, ZERO)
+                    budget.spent = DECIMAL_CONTEXT.subtract(budget.spent, charge.price)
+                unpaid -= charge.price
 
     def _price(self, anomaly: Anomaly) -> Decimal:
         """Return an anomaly's price. A data loss is discounted by the wrong answers that it has already caused."""

@@ -90,6 +90,8 @@ def possible_anomalies(product: Product | Level) -> frozenset[AnomalyKind]:
     possible = WORKLOADS[product.workload.kind].possible_anomalies(product.score.model)
     if any(not STRATEGIES[offer.strategy].leaderless for offer in product.offers):
         possible |= {AnomalyKind.SPLIT_BRAIN}
+    if "no-leaks" in product.score.contracts:  # checked under every model
+        possible |= WORKLOADS[product.workload.kind].anomalies & {AnomalyKind.LEAK}
     return possible
 
 

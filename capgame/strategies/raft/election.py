@@ -37,13 +37,16 @@ class Candidate(RaftRole):
         super().__init__(server)
         self.handed = handed
         self.has_rival = False  # another candidate is running in the same term
+        self._pre_vote_us = 0  # what the pre-vote took of the election timeout; the vote gets it back
 
     async def main(self) -> None:
         server, node = self.server, self.node
         server.leader = None
         while not node.machine.fenced:
             server.reset_election_timer()
+            started, self._pre_vote_us = node.now, 0
             if self.handed or not node.knob(PRE_VOTE) or await self.request_votes(server.term + 1, pre=True):
+                self._pre_vote_us = node.now - started
                 self.campaign()
                 if await self.request_votes(server.term, pre=False):
                     self.win()
@@ -73,7 +76,12 @@ class Candidate(RaftRole):
             for voters in self.log.membership.quorums:
                 within = max(1, server.election_timer.left)
                 await self.node.quorum(
-                    request, need=len(voters) // 2 + 1, within=within, accept=self.count_vote, to=voters
+                    request,
+                    need=len(voters) // 2 + 1,
+                    within=within,
+                    accept=self.count_vote,
+                    to=voters,
+                    grace_us=self._pre_vote_us,
                 )
         except NoQuorum:
             return False

@@ -125,8 +125,13 @@ class Leader(RaftRole):
                 return
             peer.next, peer.rewound_at = log.upto(answer.upto, answer.upto_term) + 1, node.now
             peer.probing = True
-        if node.role is self and peer.next <= log.last:
-            self.replication.ship(peer.next, [source])
+        if node.role is not self or peer.next > log.last:
+            return
+        if peer.next <= log.start:
+            if answer.sent <= peer.snapshot_for:
+                return  # a duplicate: a snapshot for each one would multiply them with every round trip
+            peer.snapshot_for = answer.sent
+        self.replication.ship(peer.next, [source])
 
     def record_match(self, source: str, upto: int) -> None:
         """Record that the log of `source` matches this one up to index `upto` (its matchIndex)."""

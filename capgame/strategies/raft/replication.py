@@ -17,7 +17,17 @@ from capgame.values.quorum import Membership
 class PeerProgress:
     """The leader's view of one peer. Times are in microseconds on the leader's clock."""
 
-    __slots__ = ("acknowledged", "match", "matched_at", "next", "probing", "replied_at", "rewound_at", "sent_at")
+    __slots__ = (
+        "acknowledged",
+        "match",
+        "matched_at",
+        "next",
+        "probing",
+        "replied_at",
+        "rewound_at",
+        "sent_at",
+        "snapshot_for",
+    )
 
     def __init__(self, last: int, never: int) -> None:
         self.next = last + 1  # the paper's nextIndex; initially assumes that the peer is up to date
@@ -26,6 +36,7 @@ class PeerProgress:
         self.matched_at = 0  # when `match` last increased
         self.rewound_at = 0  # when `next` last decreased
         self.sent_at = never  # when entries or a heartbeat were last sent to it
+        self.snapshot_for = never  # send time of the latest request whose reply was answered with a snapshot
         self.replied_at = never  # when its last reply arrived
         self.acknowledged = never  # send time of the latest request that it answered
 

@@ -275,7 +275,14 @@ def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
         allowance = [tr("chooser.such-as-stale", amount=allowance[0])]
     forbidden = [anomaly_name(kind, 2) for kind, count in fits.items() if not count]
     banned = {kind for name in level.score.contracts for kind in CONTRACTS[name]}
-    unpriced = possible - {*dict(level.score.prices), *fits, *banned, *MINOR_KINDS, AnomalyKind.STALE_READ}
+    unpriced = possible - {
+        *dict(level.score.prices),
+        *fits,
+        *banned,
+        *MINOR_KINDS,
+        AnomalyKind.STALE_READ,
+        AnomalyKind.FALSE_DECLINE,
+    }
     omits_kinds = "wrong-answer" not in fits and (bool(unpriced) or len(plain) > len(named))
     allowance_id = ALLOWANCE_IDS[promised.has_prices, bool(level.score.contracts or forbidden)]
     return join_sentences(

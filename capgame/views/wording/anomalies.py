@@ -150,6 +150,9 @@ ANOMALY_MESSAGES: dict[AnomalyKind, AnomalyMessages] = {
         "harm.lost-own-write.did", "harm.lost-own-write.means", "harm.lost-own-write.became", ""
     ),
     AnomalyKind.WENT_BACK: AnomalyMessages("harm.went-back.did", "harm.went-back.means", "harm.went-back.became", ""),
+    AnomalyKind.FALSE_DECLINE: AnomalyMessages(
+        "harm.false-decline.did", "harm.false-decline.means", "harm.false-decline.became", ""
+    ),
     AnomalyKind.SPLIT_BRAIN: AnomalyMessages(
         "harm.split-brain.did", "harm.split-brain.means", "harm.split-brain.became", ""
     ),

@@ -107,6 +107,11 @@ def result_correctness(level: Level, result: RunResult | ProductResult) -> Corre
     return CorrectnessUsage(spent, displayed_budget(spent, budget), None, ())
 
 
+def describe_free_harm(declines: int) -> str:
+    """Describe `sum(result.uncharged.values())`; empty if it is 0."""
+    return tr("harm.free-declines", count=declines) if declines else ""
+
+
 def displayed_budget(spent: Decimal, budget: Decimal) -> Decimal:
     """Round a budget down, unless that would make it look overspent, as in "5.2 of 5"."""
     return budget if budget // ONE < spent <= budget else budget // ONE

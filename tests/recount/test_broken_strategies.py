@@ -1,0 +1,130 @@
+"""Strategies with a beginner's bug lose, on every workload and model."""
+
+import pytest
+
+import capgame
+from capgame.strategies import NodeStatus, Ok, Read, Refused, Strategy, Write, on
+from capgame.values.sequential import apply_operation
+from capgame.workloads import WORKLOADS
+from tests.recount.recount_runs import TRAFFIC, make_level
+
+
+class NeverReplicates(Strategy):
+    """Keeps a copy of its own."""
+
+    leaderless = True
+
+    def view(self):
+        return NodeStatus(role="copy", leads=False, epoch=0, newest=0)
+
+    def apply(self, f, key, argument):
+        value, no = apply_operation(self.sequential, vars(self).setdefault("states", {}), f, key, argument)
+        return Ok(value, self.name, no)
+
+    def answer(self, read):
+        return self.apply(read.f, read.key, None)
+
+    def update(self, write):
+        return self.apply(write.f, write.key, write.value)
+
+    @on(Read)
+    def read(self, _source, read):
+        return self.answer(read)
+
+    @on(Write)
+    def write(self, _source, write):
+        return self.update(write)
+
+
+class StoresNothing(NeverReplicates):
+    """Acknowledges every update."""
+
+    def update(self, write):
+        return Ok(write.value, self.name)
+
+
+class ReadsNone(StoresNothing):
+    """Forgets to return the value."""
+
+    def answer(self, _read):
+        return Ok(None, self.name)
+
+
+class ReadsConstant(StoresNothing):
+    """Always reads the same number."""
+
+    def answer(self, _read):
+        return Ok(-7, self.name)
+
+
+class RefusesReads(StoresNothing):
+    """Lets nobody see that it stores nothing."""
+
+    def answer(self, _read):
+        return Refused("busy")
+
+
+class SaysNo(NeverReplicates):
+    """Declines every update."""
+
+    def update(self, write):
+        return Ok(write.value, self.name, "no")
+
+
+class AppliesTwice(NeverReplicates):
+    """Shares one copy between all replicas, so that repeating updates is its only bug."""
+
+    def apply(self, f, key, argument):
+        self.states = vars(self.cluster.machines["n1"].node).setdefault("states", {})
+        return super().apply(f, key, argument)
+
+    def update(self, write):
+        reply = super().update(write)
+        super().update(write)
+        return reply
+
+
+CASES = [(kind, model) for kind in TRAFFIC if kind != "lock" for model in WORKLOADS[kind].models]
+
+
+def play(strategy, kind, model, traffic="", rate=10):
+    contract = {"bank": "money-conserved", "lock": ""}.get(kind, "no-lost-writes")
+    workload = f"{kind}, {traffic or TRAFFIC[kind]}"
+    level = make_level(workload, "raft", score=f"model: {model}, contracts: [{contract}]", rate=rate, seconds=3)
+    return capgame.run(level, strategy=strategy)
+
+
+@pytest.mark.parametrize(("kind", "model"), CASES)
+@pytest.mark.parametrize("strategy", [NeverReplicates, StoresNothing, ReadsNone, ReadsConstant, RefusesReads])
+def test_strategy_that_drops_updates_breaks_its_contract(strategy, kind, model):
+    result = play(strategy, kind, model)
+    assert (result.outcome, *result.contracts.values()) == ("lost", "broken")
+    if strategy is ReadsConstant and kind != "bank":
+        assert result.counts["phantom-read"] >= 5
+
+
+@pytest.mark.parametrize(("kind", "model"), [*CASES, ("lock", "invariant"), ("lock", "linearizable")])
+def test_saying_no_to_everything_loses(kind, model):
+    assert play(SaysNo, kind, model).outcome == "lost"
+
+
+@pytest.mark.parametrize("model", WORKLOADS["config"].models)
+def test_declining_every_cas_of_the_initial_value_loses(model):
+    assert play(SaysNo, "config", model, "read: 50%, cas: 50%").outcome == "lost"
+
+
+@pytest.mark.parametrize(("kind", "model"), CASES)
+def test_applying_updates_twice_loses_unless_they_are_idempotent(kind, model):
+    result = play(AppliesTwice, kind, model)
+    assert result.won == (kind not in ("counter", "bank"))
+    if kind == "counter":
+        assert result.counts["double-add"] == sum(op.f == "add" for op in result.history().operations)
+
+
+def test_lock_that_is_granted_to_everybody_loses_when_a_holder_pauses():
+    level = make_level(
+        "lock, locks: 1", "raft", faults=[f"{{at: {at}s, for: 900ms, pause: holder}}" for at in range(1, 7)]
+    )
+    result = capgame.run(level, strategy=StoresNothing)
+    assert result.counts["double-execution"] > 0
+    assert not result.won
