@@ -330,9 +330,8 @@ def test_seats_that_were_charged_in_the_run_are_not_charged_again():
         tickets_final_state.tickets_final_anomalies(FinalState(shift.operations, {"e1": {"n1": (1, 2, 3)}}), seats=2)
         == []
     )
-    assert (
-        tickets_final_state.tickets_final_anomalies(FinalState(shift.operations, {"e1": {"n1": (1, 2)}}), seats=2) == []
-    )
+    (lost,) = tickets_final_state.tickets_final_anomalies(FinalState(shift.operations, {"e1": {"n1": (1, 2)}}), seats=2)
+    assert lost.kind == "lost-seat"  # the judge charges the reservation once, but this breaks `no-lost-writes`
 
 
 def test_an_indeterminate_reservation_may_oversell_the_event():

@@ -49,13 +49,14 @@ HINTED = "somebody-elses-disk-hints"
 REBOOTED = "your-monitor-is-lying-rebooted"
 HIDDEN_SPLIT = "split-brain-won"
 REPEATED = "repeated-withdrawals"
+REREAD = "43-seconds-other-night"
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, *MENDED})
+    "name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, REREAD, *MENDED})
 )
 def test_released_recording_verifies(name: str) -> None:
     """On its own edition of the level, as a file and as a code."""
@@ -263,6 +264,15 @@ def test_released_hollow_stars_and_puzzle_progress_still_load() -> None:
         puzzle_progress.puzzle_entry(progress, "one-answer")[puzzle_progress.BEST_SCRIPT_KEY],
     )
     assert run_attack(best.puzzle, best.script).violation is not None
+
+
+def test_replay_in_which_lost_writes_were_read_repeatedly_shows_both_results(tmp_path, capsys):
+    """Until rules 14 every such read was charged."""
+    path = tmp_path / "old"
+    path.write_text(REPLAYS[REREAD], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["rules"], document["score"], document["today"]["score"]) == (5, 11, 11)
 
 
 def missing(recorded: Any, found: Any, path: str = "result") -> list[str]:
