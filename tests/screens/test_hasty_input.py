@@ -138,7 +138,7 @@ async def test_the_arrows_reach_every_level_and_button_at_home(tmp_path, size):
                     reached.add(target)
                     waiting.append((player.app.campaign.key, home._focus))
         assert wanted <= reached
-        home._move_focus(("key", "c"))
+        home._focus_on(("key", "c"))
         await write(player, "right", "enter")
         assert stack(player) == ["Playground"]
 

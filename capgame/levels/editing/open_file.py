@@ -13,7 +13,6 @@ from __future__ import annotations
 import hashlib
 import os
 import stat
-import time
 from contextlib import suppress
 from pathlib import Path
 
@@ -43,7 +42,7 @@ class OpenFile:
         self.manuscript = EncodedText.of(begins.encode() if self.known is None else self.known)
         name = hashlib.sha256(str(resolve_link(path)).encode("utf-8", "surrogateescape")).hexdigest()[:12]
         self._draft_pattern = f"*.{name}*.yaml"
-        self._draft_path = drafts / f"{path.stem[:50]}.{name}.{time.time_ns():x}.yaml"
+        self._draft_path = drafts / f"{path.stem[:50]}.{name}.{os.urandom(6).hex()}.yaml"
 
     def changed(self, text: str) -> bool:
         """Return whether `text` differs from the text last read or saved, or from the initial text."""

@@ -60,7 +60,6 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
     def __init__(self, campaign: Campaign) -> None:
         super().__init__()
         self._campaign = campaign
-        self._level_key = campaign.key
         self.plan = PlanEditor(campaign)
         self._state = BriefingState(product=self.plan.undecided_product or 0)
         self._story_pane = ScrollPane()
@@ -70,8 +69,6 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         yield self._story_pane
 
     def on_mount(self) -> None:
-        """Reselect this level: keys typed while the screen was opening may have selected another at home."""
-        self._campaign.select_level(self._level_key)
         if self._campaign.backend:
             self.help_keys = REAL_SHIFT_HELP
 

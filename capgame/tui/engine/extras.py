@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from enum import Enum
 
 from capgame.i18n import tr
@@ -20,13 +19,14 @@ class Extra(Enum):
     PAGE = "terminal.no-page"
 
 
-@contextmanager
-def contain_errors(extra: Extra) -> Iterator[None]:
-    """Report an exception in the block, and continue after it. Outside a running app the exception propagates."""
-    try:
-        yield
-    except Exception as error:
-        app = running_app()
-        if app is None:
-            raise
-        app.report_contained(error, tr(extra.value))
+class contain_errors(AbstractContextManager[None]):  # noqa: N801 (used like `contextlib.suppress`)
+    """Reports an exception in the block, and continues after it. Outside a running app the exception propagates."""
+
+    def __init__(self, extra: Extra) -> None:
+        self._extra = extra
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
+        if not isinstance(error, Exception) or (app := running_app()) is None:
+            return False
+        app.report_contained(error, tr(self._extra.value))
+        return True

@@ -126,9 +126,8 @@ class MapActions:
         self.open_menu(tr("playground.all-actions"), entries)
 
     def open_menu(self, title: str, entries: Sequence[MenuEntry], *, focus: str = "", highlighted: int = -1) -> None:
-        if self._shift.app.screen is self._shift:
-            self._state.tip = ""
-            self._shift.app.push_screen(MenuScreen(title, entries, replace(self._backdrop, focus=focus), highlighted))
+        self._state.tip = ""
+        self._shift.app.push_screen(MenuScreen(title, entries, replace(self._backdrop, focus=focus), highlighted))
 
     def _apply(self, change: FaultChange) -> None:
         self._state.tip = ""
