@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from previews import instant_preview, tried_preview
 
+import capgame
 from capgame.game.config import configure_run
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session
@@ -161,3 +162,10 @@ def test_a_promotion_that_loses_nothing_explains_how_a_lagging_backup_catches_up
 def test_a_quorum_above_n_is_previewed_as_n():
     sentence = instant_preview(run("opening-bell", "quorum", "BEAR", 4), "tune r 5").sentence
     assert sentence.startswith("There are only 3 copies, so 5 acts as 3. R 3 + W 1")
+
+
+@pytest.mark.parametrize(("level", "routable"), [("man-overboard", ["ferry"]), ("overbooked", [])])
+def test_customers_behind_a_wall_are_marked_if_they_can_be_routed(level, routable):
+    with capgame.start(level, strategy="raft") as game:
+        game.advance("13s")
+        assert [name for name, group in game.observe().groups.items() if group.routable] == routable

@@ -104,9 +104,14 @@ def _asked_nodes_label(group: GroupView, max_width: int) -> str:
     )
 
 
+def _group_name(group: GroupView) -> str:
+    """Failing customers are drawn behind their nodes' wall, so say if it doesn't stop them."""
+    return tr("terms.routable") if group.routable and group.not_answered else tr("screens.customers")
+
+
 def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
     """Return the longest description that fits: the share of load being shed, the state of workers, or "customers"."""
-    candidates: tuple[str, ...] = (" " + tr("screens.customers"),)
+    candidates: tuple[str, ...] = (" " + _group_name(group), " " + tr("screens.customers"))
     if group.shed:
         candidates = (
             " " + tr("screens.shed-by-you", shed=group.shed),
@@ -125,7 +130,7 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
 
 
 def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool) -> None:
-    label = tr("screens.customers") if simple else f"{group.per_second:g}"
+    label = _group_name(group) if simple else f"{group.per_second:g}"
     end = canvas.put(rect.x, rect.y, f"⌂ {label}", bold=not simple)
     if group.shed:
         end = canvas.put(end, rect.y, f" -{group.shed}%", canvas.palette.unanswered, bold=True)

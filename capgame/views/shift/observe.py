@@ -12,6 +12,7 @@ from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, punctuate, region_name, tr, tr_term
+from capgame.levels.nights import with_all_causes
 from capgame.moves import MoveKind
 from capgame.nemesis.descriptions import describe_cut, fault_clause, fault_label
 from capgame.nemesis.kinds import FaultKind, TargetKind
@@ -136,6 +137,18 @@ def _group_view(session: Session, name: str) -> GroupView:
         workers=len(workers),
         holding=sum(bool(worker.token) for worker in workers),
         stopped=sum(worker.owner.paused or not worker.owner.alive for worker in workers),
+        routable=clients.route is None and _can_cross_cut(session, name, clients.home),
+    )
+
+
+def _can_cross_cut(session: Session, group: str, home: Sequence[str]) -> bool:
+    """Return whether the group reaches a node that its own nodes can't. Hidden faults make this unknown."""
+    level, links = with_all_causes(session.level), session.cluster.network.links
+    if MoveKind.ROUTE not in level.moves.allow or level.cluster.fog or any(fault.unseen_us for fault in level.faults):
+        return False
+    others = (node for node in session.cluster.copies if node not in home)
+    return any(
+        session.service.reaches_node(group, node) and all(links[own, node].down for own in home) for node in others
     )
 
 

@@ -144,6 +144,7 @@ class GroupView:
     workers: int = 0  # number of lock workers; 0 for ordinary clients
     holding: int = 0  # workers that believe they hold a lock
     stopped: int = 0  # workers that are down or paused
+    routable: bool = False  # its region is cut off, but `route` could take it to a node elsewhere
 
     @property
     def not_answered(self) -> int:
