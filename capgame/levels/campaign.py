@@ -28,6 +28,8 @@ class Act(NamedTuple):
     trouble: str
 
 
+# These joined an act that players had already finished, so the act counts as finished without them.
+OPTIONAL_LEVELS = ("read-the-room",)
 _NUMERALS = ("I", "II", "III", "IV", "V")
 
 
@@ -115,6 +117,12 @@ def level_to_resume(levels: Sequence[Level], past: CampaignRecord) -> Level:
     rotated = [*levels[last_index:], *levels[:last_index]]
     unlocked = (level for level in rotated if not required_level(level, levels, past))
     return next((level for level in unlocked if not past.stars.get(level_key(level))), levels[last_index])
+
+
+def first_level_to_diagnose(levels: Sequence[Level], past: CampaignRecord) -> Level:
+    """Return an unlocked level that was never played, preferably with hidden causes; else the one to resume."""
+    new = [level for level in levels if level_key(level) not in past.stars and not required_level(level, levels, past)]
+    return min(new, key=lambda level: not level.causes) if new else level_to_resume(levels, past)
 
 
 def position_label(level: Level) -> str:

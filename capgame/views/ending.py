@@ -1,4 +1,4 @@
-"""The ending of an act of the main campaign: the player's best run of each of its levels, and what to play next."""
+"""The ending of an act of the main campaign: the player's best run and a takeaway for each level."""
 
 from __future__ import annotations
 
@@ -7,13 +7,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from capgame.errors import BadInput
-from capgame.game.config import configure_run
 from capgame.game.headless import RunChoices
-from capgame.i18n import join_names, join_sentences, tr, tr_prose
+from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.campaign import main_act
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
-from capgame.moves.parser import parse_timed_move
 from capgame.strategies.cap import CapLabel
 from capgame.views.briefing.cards import offer_label
 from capgame.views.home import MAX_STARS, LevelRecord
@@ -27,7 +25,7 @@ class LevelChoice:
     title: str
     offer: str = ""
     label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products
-    response: str = ""  # the knobs that were set and the moves that were made
+    takeaway: str = ""  # empty until the level is won
     stars: int = 0
     score: int = 0
 
@@ -73,16 +71,11 @@ def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) ->
     title = tr_prose(level.title)
     if record is None:
         return LevelChoice(level.number, title)
+    takeaway = " ".join(tr_prose(level.teaches).split()) if record.stars else ""
     try:
-        presets = configure_run(level, offer=record.offer).knob_texts
         config = (run or RunChoices(record.offer)).config(level)
     except BadInput:  # the save file may hold anything
-        return LevelChoice(level.number, title, record.offer, stars=record.stars, score=record.score)
+        return LevelChoice(level.number, title, record.offer, takeaway=takeaway, stars=record.stars, score=record.score)
     label = CapLabel.UNKNOWN if level.products else offer_label(config)
-    if run is None:  # an older version saved only the number of moves
-        response = tr("screens.moves", count=record.moves) if record.moves else ""
-    else:
-        knobs = [f"{name} {value}" for name, value in run.knobs if value != presets.get(name)]
-        response = join_names([*knobs, *(parse_timed_move(line).text for line in run.moves)], "")
     offer = "/".join(part.offer.name for part in config.parts)
-    return LevelChoice(level.number, title, offer, label, response, record.stars, record.score)
+    return LevelChoice(level.number, title, offer, label, takeaway, record.stars, record.score)

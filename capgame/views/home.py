@@ -12,6 +12,7 @@ from functools import cache
 
 from capgame.i18n import join_names, tr, tr_prose
 from capgame.levels.campaign import (
+    OPTIONAL_LEVELS,
     CampaignRecord,
     has_acts,
     level_to_resume,
@@ -97,6 +98,11 @@ class StationView:
     fewest_moves: int | None = None  # over all three-star runs
     hollow_stars: int = 0
 
+    @property
+    def is_owed(self) -> bool:
+        """Whether its act is unfinished until it is won."""
+        return not self.stars and self.id not in OPTIONAL_LEVELS
+
 
 @dataclass(frozen=True, slots=True)
 class PackView:
@@ -151,7 +157,7 @@ class HomeView:
 
     @property
     def finished(self) -> bool:
-        return all(station.stars for station in self.stations)
+        return not any(station.is_owed for station in self.stations)
 
 
 def home_view(

@@ -30,12 +30,12 @@ duration: 36s
 seed: WAVE
 
 faults:
-  - {at: 2s, cut: n5 | *, page: never}  # the story announces it, and nothing can be done before the ferry docks
+  - {at: 2s, cut: n5 | *, page: never}  # the story announces it, and nothing can be done before the wave
   - at: 12s
     crash: n5
     disk: wipe
     page: 1s
-    say: A wave took n5 and its disk. The ferry's crew is safe, and back in radio range.
+    say: A wave took n5 and its disk. The crew is safe, and their scanners can be routed ashore.
   - at: 18s
     for: 16s
     cut: depot | port
@@ -70,7 +70,7 @@ lesson: {choice: on}
 hints:
   - The ferry will be a side of one replica, and the depot and the port sides of two. Which should confirm scans?
   - A scan that only the ferry has can sink with it. A quorum larger than two stops the depot and the port.
-  - "Pick quorum with W and R at 2. When the ferry docks, `route ferry n3`."
+  - "Pick quorum with W and R at 2. When n5 is lost, `route ferry n3`."
 
 debrief:
   frontier: on

@@ -33,7 +33,7 @@ faults:
   - at: 17s
     disk-full: n1
     page: 1s
-    say: n1's disk filled up at 0:17. As a primary it still sends its backlog; n2 gets each order 17 s late, and n3 10 s late.
+    say: n1's disk filled up at 0:17. Only under primary-backup do n2 and n3 lag, by 17 s and 10 s; n1 still sends to them.
 
 moves: {budget: 2, refill: 1m, allow: [promote, transfer], from: page}
 

@@ -45,7 +45,9 @@ def results_on(level, play, seeds):
 def test_second_act_follows_the_first_and_starts_unlocked():
     levels = load_all_levels()
     act = [level for level in levels_in_campaign(levels, MAIN_CAMPAIGN) if level.act == 2]
-    assert [(level.id, level.number) for level in act] == list(zip(NAMES, range(13, 19), strict=True))
+    assert [(level.id, level.number) for level in act] == list(
+        zip([*NAMES, "read-the-room"], range(13, 20), strict=True)
+    )
     assert [required_level(level, levels, CampaignRecord()) for level in act] == [None, *act[:-1]]
 
 

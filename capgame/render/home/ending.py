@@ -1,4 +1,4 @@
-"""The ending of an act: each level with what the player chose, then what to play next."""
+"""The ending of an act: each level with what the player chose and what it teaches, then what to play next."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from capgame.views.ending import EndingView, LevelChoice
 
 WIDTH_MAX = 116
 OFFER_WIDTH_MAX = 16
-RESPONSE_INDENT = 5  # of a response that is too long to stand beside its offer
+TAKEAWAY_INDENT = 3
 
 _SpanRow = tuple[Span, ...]
 
@@ -48,7 +48,5 @@ def _choice_rows(canvas: Canvas, choice: LevelChoice, width: int, widths: tuple[
     label = cap_label_spans(canvas, choice.label)
     offer = Span(pad(clip(choice.offer, offer_width - 1), offer_width), palette.text, bold=True)
     row += (*star_spans(canvas, choice.stars), Span(" "), *label, Span(" " * (label_width - spans_width(label))), offer)
-    if spans_width(row) + text_width(choice.response) <= width:
-        return [(*row, Span(choice.response, palette.data))]
-    lines = wrap(choice.response, width - RESPONSE_INDENT)
-    return [row, *((Span(" " * RESPONSE_INDENT + line, palette.data),) for line in lines)]
+    lines = wrap(choice.takeaway, width - TAKEAWAY_INDENT)
+    return [row, *((Span(" " * TAKEAWAY_INDENT + line, palette.data),) for line in lines)]

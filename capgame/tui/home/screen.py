@@ -169,7 +169,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         """Whether the selected level is in an act of the main campaign that is all won."""
         level = self._campaign.level
         act = (station for station in self._home.stations if station.act == level.act)
-        return is_main_level(level) and all(station.stars for station in act)
+        return is_main_level(level) and not any(station.is_owed for station in act)
 
     def action_achievements(self) -> None:
         from capgame.tui.home.achievements_screen import AchievementsScreen

@@ -1,0 +1,57 @@
+"""The ending of an act."""
+
+
+import pytest
+from players import playing
+from results import make_result
+
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.campaign import levels_in_campaign
+from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.records.progress import Progress
+from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.home.ending_screen import EndingScreen
+from capgame.tui.messages import OpenBriefing
+
+pytestmark = pytest.mark.slow
+
+
+async def open_briefing(player, name):
+    player.app.post_message(OpenBriefing(name))
+    await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+
+
+@pytest.mark.parametrize(("last", "following"), [("opening-night", "overbooked"), ("read-the-room", "odd-one-out")])
+async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path, last, following):
+    progress, level = Progress(tmp_path), find_level(last)
+    played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
+    for each in played[:-1]:
+        progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
+    reference = next(play for play in level.plays if play.name == "reference")
+    result = run_level(level, strategy=reference.strategy, moves=reference.moves).result
+    async with playing(tmp_path, size=(120, 48), home=True) as player:
+        await open_briefing(player, last)
+        await player.end_with(result)
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, EndingScreen))
+        assert [each for each in played if each.teaches.strip() in " ".join(player.text.split())] == [
+            each for each in played if each.act == level.act
+        ]
+        assert tr("ending.also")[-12:] in " ".join(player.text.split())
+        await player.press("enter")
+        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+        assert player.app.campaign.level.id == following
+
+
+async def test_a_second_act_that_was_finished_with_six_levels_keeps_its_ending(tmp_path):
+    progress = Progress(tmp_path)
+    for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)[:18]:
+        progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
+    async with playing(tmp_path, home=True) as player:
+        await open_briefing(player, "read-the-room")
+        await player.press("escape")
+        assert (player.app.campaign.level.id, player.app.campaign.home().finished) == ("read-the-room", True)
+        await player.press("e")
+        assert isinstance(player.app.screen, EndingScreen)
