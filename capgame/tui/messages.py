@@ -16,8 +16,12 @@ if TYPE_CHECKING:
     from capgame.tui.lookback.screen import Takeover
 
 
+class Navigation(Message):
+    """A request for another screen, which `Navigator` handles."""
+
+
 @dataclass
-class StartShift(Message):
+class StartShift(Navigation):
     """Start a shift with `offer`, or with the selected offer if that is empty.
 
     `seed` names the night; empty means a new one. With `watch` the shift runs unattended and is not recorded.
@@ -27,23 +31,22 @@ class StartShift(Message):
     watch: bool = False
     seed: str = ""
     lesson: str = ""  # what the previous attempt's debrief taught
-    level: str = ""  # if set, the message is ignored when typed-ahead keys have selected another level
 
 
 @dataclass
-class OpenBriefing(Message):
+class OpenBriefing(Navigation):
     """Open the briefing of the level with this id, or of the current level if it is empty."""
 
     level: str = ""
 
 
 @dataclass
-class OpenEnding(Message):
+class OpenEnding(Navigation):
     """Open the ending of the selected level's act."""
 
 
 @dataclass
-class PlanOnServers(Message):
+class PlanOnServers(Navigation):
     """Open the current level's briefing for a real `backend`, on the night `seed` and preferably with `offer`."""
 
     backend: str
@@ -66,7 +69,7 @@ class ShiftOver(Message):
 
 
 @dataclass
-class ResumeRun(Message):
+class ResumeRun(Navigation):
     """Continue a run from an earlier moment.
 
     A `borrowed` run is someone else's and is not recorded: taking over a won shift in its last second is no win.
@@ -80,26 +83,26 @@ class ResumeRun(Message):
 
 
 @dataclass
-class PlayTonight(Message):
+class PlayTonight(Navigation):
     """Open the daily shift of a date."""
 
     day: date
 
 
 @dataclass
-class GoHome(Message):
+class GoHome(Navigation):
     """Return to the home screen."""
 
 
 @dataclass
-class TutorialOver(Message):
+class TutorialOver(Navigation):
     """The tutorial was finished, which leads to the first level, or skipped, which leads home."""
 
     finished: bool
 
 
 @dataclass
-class OpenLevel(Message):
+class OpenLevel(Navigation):
     """Open a level outside the campaign, optionally racing `against` another player's run."""
 
     level: Level
@@ -107,7 +110,7 @@ class OpenLevel(Message):
 
 
 @dataclass
-class OpenEditor(Message):
+class OpenEditor(Navigation):
     """Open an editor and make it the home screen. None closes the editor and lists the player's levels."""
 
     editor: Screen[None] | None

@@ -8,6 +8,8 @@ from textual import events
 
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.moves import parse_move
+from capgame.playground.drafts import DraftStore
 from capgame.render.briefing.screen import STORY_PAGE
 from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.preferences.keys import Keymap
@@ -158,3 +160,42 @@ async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
         later_screens, later_sessions = await play_and_count(2)
         assert later_screens <= screens
         assert later_sessions <= sessions
+
+
+async def test_a_playground_that_cannot_be_kept_is_not_left_unasked(tmp_path):
+    (tmp_path / "playground.json").mkdir()
+    async with playing(tmp_path, won=True) as player:
+        await write(player, "b", "h", "escape")
+        assert stack(player) == ["Playground", "Confirm"]
+        await write(player, "y")
+        assert stack(player) == ["Home"]
+
+
+async def test_the_oldest_of_many_playgrounds_can_be_continued(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        await write(player, "b")
+        for second in range(1, 11):
+            DraftStore(tmp_path).save(player.shift.workshop.stage._replace(at=second * 1_000_000))
+        await write(player, "E", "up", "enter", "1")
+        assert player.shift.view.now == 1_000_000
+
+
+async def test_the_weeks_coffee_is_not_drunk_unasked(tmp_path):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await open_scene(player, "NightScreen", "t", "enter", "enter")
+        await player.until_it_is_over()
+        await write(player, "c", "escape")
+        assert player.app.screen.week_attempt.record.coffee is None
+        await write(player, "c", "y")
+        assert player.app.screen.week_attempt.record.coffee == 0
+
+
+async def test_a_level_about_timing_can_be_skipped_after_the_move(tmp_path):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await open_scene(player, "ShiftScreen", OpenBriefing("mind-the-gap"), StartShift("primary-backup"), "space")
+        await player.until_it_stops()
+        await write(player, "j")
+        assert not player.shift.live.skipping
+        await player.shift.move_input.submit(parse_move("promote n3"))
+        await write(player, "j")
+        assert player.shift.live.skipping

@@ -16,7 +16,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from textual import events
+from textual import events, on
 from textual.app import SystemCommand
 from textual.binding import Binding
 from textual.driver import Driver
@@ -44,15 +44,9 @@ from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
 from capgame.tui.messages import (
     CodePasted,
     FollowLink,
-    OpenBriefing,
-    OpenEditor,
-    OpenLevel,
-    PlanOnServers,
-    PlayTonight,
-    ResumeRun,
+    GoHome,
+    Navigation,
     ShiftOver,
-    StartShift,
-    TutorialOver,
 )
 from capgame.tui.preferences.options import PlayerOptions, default_options
 from capgame.tui.preferences.store import PreferenceStore
@@ -310,35 +304,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         if self.options.kernel == "live":
             loop.run_in_executor(None, import_module, "capgame.tui.engine.trio_guest")
 
-    async def on_start_shift(self, message: StartShift) -> None:
-        await self._navigation.start_shift(message)
-
-    async def on_resume_run(self, message: ResumeRun) -> None:
-        await self._navigation.resume_run(message)
-
-    async def on_open_briefing(self, message: OpenBriefing) -> None:
-        await self._navigation.open_briefing(message)
-
-    async def on_plan_on_servers(self, message: PlanOnServers) -> None:
-        await self._navigation.plan_on_servers(message)
-
-    async def on_play_tonight(self, message: PlayTonight) -> None:
-        await self._navigation.play_tonight(message)
-
-    async def on_open_level(self, message: OpenLevel) -> None:
-        await self._navigation.open_level(message)
-
-    async def on_open_ending(self) -> None:
-        await self._navigation.open_ending()
-
-    async def on_go_home(self) -> None:
-        await self._navigation.go_home()
-
-    async def on_tutorial_over(self, message: TutorialOver) -> None:
-        await self._navigation.tutorial_over(message)
-
-    async def on_open_editor(self, message: OpenEditor) -> None:
-        await self._navigation.open_editor(message)
+    @on(Navigation)
+    async def _navigate(self, message: Navigation) -> None:
+        await self._navigation.handle(message)
 
     async def on_shift_over(self, message: ShiftOver) -> None:
         with contain_errors(Extra.ANALYSIS):
@@ -346,7 +314,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             if not message.left:
                 self.ignore_late_keys()
             return
-        await self._navigation.go_home()  # the result is recorded before its debrief is built
+        self.action_home()  # the result is recorded before its debrief is built
 
     def on_paste(self, event: events.Paste) -> None:
         """Handle a paste outside a text field, where only share codes and links are accepted."""
@@ -375,6 +343,9 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     async def on_follow_link(self, message: FollowLink) -> None:
         await self._navigation.follow_link(message.link)
+
+    def action_home(self) -> None:
+        self.post_message(GoHome())
 
     def action_copy_link(self) -> None:
         from capgame.tui.widgets.clipboard import copy_and_notify

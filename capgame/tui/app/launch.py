@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from textual.screen import Screen
 
@@ -20,7 +20,7 @@ from capgame.render.glyphs import RenderMode
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import default_options, external_overrides
-from capgame.tui.progress.campaign import FIRST_LEVEL_ID, find_first_level
+from capgame.tui.progress.campaign import find_first_level
 from capgame.tui.terminal.capabilities import Platform, configured_site_url
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals, schedule_exit
@@ -122,13 +122,7 @@ def launch_editor(file: OpenFile, *, saves: str | None = None, ink: str = "", fo
     """Run the level editor on a file and return the exit code."""
     from capgame.tui.editor.screen import EditorScreen
 
-    options = default_options(ink=RenderMode(ink) if ink else None)
-    progress = Progress(saves_folder(saves))
-    return run_app(
-        CapgameApp(
-            find_level(FIRST_LEVEL_ID), progress, options=options, home_screen=EditorScreen(file, follows=follows)
-        )
-    )
+    return run_app(_make_app(saves, ink, home_screen=EditorScreen(file, follows=follows)))
 
 
 def launch_playground(text: str, *, saves: str | None = None, ink: str = "") -> int:
@@ -137,14 +131,8 @@ def launch_playground(text: str, *, saves: str | None = None, ink: str = "") -> 
     from capgame.playground.state import PlaygroundState
     from capgame.tui.playground.start import open_new_playground, open_playground
 
-    options, progress = default_options(ink=RenderMode(ink) if ink else None), Progress(saves_folder(saves))
-    state = PlaygroundState(reduce_to_one_cause(text)) if text else None
-    return run_app(
-        CapgameApp(
-            find_first_level(()), progress, options=options,
-            first_screen=lambda game: open_new_playground(game) if state is None else open_playground(game, state),
-        )
-    )  # fmt: skip
+    first = partial(open_playground, state=PlaygroundState(reduce_to_one_cause(text))) if text else open_new_playground
+    return run_app(_make_app(saves, ink, first_screen=first))
 
 
 def launch_real_playground(text: str, backend: str, *, saves: str | None = None, ink: str = "") -> int:
@@ -152,9 +140,10 @@ def launch_real_playground(text: str, backend: str, *, saves: str | None = None,
     from capgame.playground.state import PlaygroundState
     from capgame.tui.real.playground import start_playground
 
-    def first_screen(_: GameContext) -> Screen[None]:
-        return start_playground(PlaygroundState(text).config, backend)
+    config = PlaygroundState(text).config
+    return run_app(_make_app(saves, ink, first_screen=lambda _: start_playground(config, backend)), warm_up=False)
 
-    options, progress = default_options(ink=RenderMode(ink) if ink else None), Progress(saves_folder(saves))
-    app = CapgameApp(find_first_level(()), progress, options=options, first_screen=first_screen)
-    return run_app(app, warm_up=False)
+
+def _make_app(saves: str | None, ink: str, **screens: Any) -> CapgameApp:
+    options = default_options(ink=RenderMode(ink) if ink else None)
+    return CapgameApp(find_first_level(()), Progress(saves_folder(saves)), options=options, **screens)

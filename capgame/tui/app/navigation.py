@@ -7,12 +7,12 @@ imported on first use to keep start-up fast.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from datetime import date
 from difflib import get_close_matches
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from textual.app import App
 from textual.screen import Screen
@@ -26,8 +26,11 @@ from capgame.levels.level import MAIN_CAMPAIGN, Level
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import (
     CodePasted,
+    GoHome,
+    Navigation,
     OpenBriefing,
     OpenEditor,
+    OpenEnding,
     OpenLevel,
     PlanOnServers,
     PlayTonight,
@@ -83,7 +86,22 @@ class Navigator:
     @property
     def has_unsaved_shift(self) -> bool:
         """Whether leaving now would lose a shift that the player is playing."""
-        return (shift := self.running_shift) is not None and not (self._watching or shift.is_saved)
+        return (shift := self.running_shift) is not None and not (self._watching or shift.try_to_save())
+
+    async def handle(self, message: Navigation) -> None:
+        handlers: dict[type, Callable[[Any], Awaitable[None]]] = {
+            StartShift: self.start_shift,
+            ResumeRun: self.resume_run,
+            OpenBriefing: self.open_briefing,
+            PlanOnServers: self.plan_on_servers,
+            PlayTonight: self.play_tonight,
+            OpenLevel: self.open_level,
+            OpenEnding: self.open_ending,
+            GoHome: self.go_home,
+            TutorialOver: self.tutorial_over,
+            OpenEditor: self.open_editor,
+        }
+        await handlers[type(message)](message)
 
     def _show_save_warning(self) -> None:
         if self._progress.warning:
@@ -274,8 +292,6 @@ class Navigator:
 
     async def start_shift(self, message: StartShift) -> None:
         """Save the plan and start a shift, on a new night unless the message names one."""
-        if message.level not in ("", self.campaign.level.id):
-            return
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()
@@ -348,7 +364,7 @@ class Navigator:
         self.campaign.select_level(message.level)
         await self._switch_to(self._make_briefing(self.campaign))
 
-    async def open_ending(self) -> None:
+    async def open_ending(self, _: OpenEnding) -> None:
         from capgame.tui.home.ending_screen import EndingScreen
 
         await self._switch_to(EndingScreen(self.campaign))
@@ -391,7 +407,7 @@ class Navigator:
         self._player_campaign.level = own
         return self._player_campaign
 
-    async def go_home(self) -> None:
+    async def go_home(self, _: GoHome) -> None:
         """Open the home screen. After a debrief or an ending, select the level to continue with."""
         from capgame.tui.debrief.screen import DebriefScreen
         from capgame.tui.home.ending_screen import EndingScreen

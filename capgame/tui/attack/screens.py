@@ -49,7 +49,6 @@ from capgame.tui.playground.survivors import survivors_screen
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHOW_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.canvas_widget import click_target
-from capgame.tui.widgets.help_screen import help_screen
 from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
 from capgame.values.units import SECOND_US
@@ -113,6 +112,7 @@ class DraggedFault:
 class PuzzleScreen(PageScreen, inherit_bindings=False):
     """The fault script editor for one puzzle."""
 
+    help_keys = PUZZLE_HELP
     BINDINGS = [
         *(Binding(str(n), f"add_fault({n})", tr_lazy("game.fault-n", n=n), id=f"chair.put{n}") for n in range(1, 10)),
         Binding("up,k", "select_fault(-1)", tr_lazy("keys.previous-fault"), id="chair.up"),
@@ -139,7 +139,7 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         Binding("ctrl+r", "load_best", tr_lazy("keys.your-best-script"), id="chair.best"),
         Binding("b", "open_playground", tr_lazy("keys.live-in-the-playground"), id="chair.live"),
         Binding("n", "next", tr_lazy("keys.next-puzzle"), id="chair.next"),
-        Binding("question_mark", "help", tr_lazy("keys.help"), id="chair.help"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="chair.help"),
         Binding("escape", "back", tr_lazy("keys.all-puzzles"), id="chair.back"),
     ]
 
@@ -302,9 +302,6 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         state = PlaygroundState(script_to_level_text(self.attempt.puzzle, self.attempt.script))
         self.app.switch_screen(open_playground(self.game, state))
 
-    def action_help(self) -> None:
-        self.app.push_screen(help_screen(PUZZLE_HELP))
-
     def action_next(self) -> None:
         self.app.switch_screen(PuzzleListScreen(self._level.id, open_next=True))
 
@@ -416,10 +413,11 @@ class PuzzleListScreen(ListScreen):
     The puzzle with id `after` starts selected. With `open_next`, the next unlocked puzzle opens at once.
     """
 
+    help_keys = PUZZLE_HELP
     BINDINGS = [
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="road.play"),
-        Binding("question_mark", "help", tr_lazy("keys.help"), id="road.help"),
-        Binding("escape,o", "back", tr_lazy("keys.home"), id="road.back"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="road.help"),
+        Binding("escape,o", "app.home", tr_lazy("keys.home"), id="road.back"),
     ]
 
     def __init__(self, after: str = "", *, open_next: bool = False) -> None:
@@ -494,9 +492,3 @@ class PuzzleListScreen(ListScreen):
     def action_choose(self) -> None:
         if self._levels and not self._puzzle_views[self.rows.index].unlock_hint:
             self.app.switch_screen(PuzzleScreen(self._levels[self.rows.index]))
-
-    def action_help(self) -> None:
-        self.app.push_screen(help_screen(PUZZLE_HELP))
-
-    def action_back(self) -> None:
-        self.post_message(GoHome())

@@ -253,7 +253,7 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self._retry(offers[offer - 1], self._result.seed)
 
     def _retry(self, offer: str, seed: str = "") -> None:
-        self.post_message(StartShift(offer, seed=seed, lesson=self._lesson, level=self._result.level.id))
+        self.post_message(StartShift(offer, seed=seed, lesson=self._lesson))
 
     @property
     def _lesson(self) -> str:

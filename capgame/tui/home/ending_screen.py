@@ -18,7 +18,7 @@ class EndingScreen(ScrollScreen):
 
     BINDINGS = [
         Binding("enter", "continue", tr_lazy("keys.next-level"), id="ending.next"),
-        Binding("escape", "home", tr_lazy("keys.home"), id="ending.home"),
+        Binding("escape", "app.home", tr_lazy("keys.home"), id="ending.home"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="ending.help"),
     ]
 
@@ -39,6 +39,3 @@ class EndingScreen(ScrollScreen):
     def action_continue(self) -> None:
         level = self._campaign.ending().next_level
         self.post_message(OpenBriefing(level) if level else GoHome())
-
-    def action_home(self) -> None:
-        self.post_message(GoHome())

@@ -27,9 +27,12 @@ def model_menu(backdrop: Backdrop, choose: Callable[[str], None]) -> MenuScreen:
 
 
 def drafts_menu(
-    backdrop: Backdrop, drafts: Sequence[tuple[int, PlaygroundState]], choose: Callable[[int, PlaygroundState], None]
+    backdrop: Backdrop,
+    drafts: Sequence[tuple[int, PlaygroundState]],
+    choose: Callable[[int, PlaygroundState], None],
+    older: Callable[[], None] | None,
 ) -> MenuScreen:
-    """Return the menu of numbered drafts, most recent first."""
+    """Return the menu of numbered drafts, most recent first. `older` opens the next ones, if there are any."""
     entries = []
     for index, (number, state) in enumerate(drafts):
         level = state.level
@@ -42,4 +45,6 @@ def drafts_menu(
             count=len(level.cluster.nodes),
         )
         entries.append(MenuEntry(label, partial(choose, number, state), SHORTCUTS[index : index + 1], description))
+    if older is not None:
+        entries.append(MenuEntry(tr("terminal.older-drafts"), older))
     return MenuScreen(tr("playground.drafts-title"), entries, backdrop)

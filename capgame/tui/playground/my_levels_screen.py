@@ -15,7 +15,6 @@ from capgame.playground.state import PlaygroundState
 from capgame.records.progress import Progress
 from capgame.render.canvas import Canvas
 from capgame.render.home.my_levels import draw_own_level_row
-from capgame.tui.messages import GoHome
 from capgame.tui.playground.level_files import edit_file, play_file
 from capgame.tui.playground.start import open_new_playground, open_playground
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
@@ -43,7 +42,7 @@ class MyLevelsScreen(ListScreen):
         Binding("b", "open_playground", tr_lazy("keys.build-on"), id="own.build"),
         Binding("delete", "unlist", tr_lazy("keys.remove-from-the-list"), id="own.drop"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="own.help"),
-        Binding("escape,m", "back", tr_lazy("keys.home"), id="own.back"),
+        Binding("escape,m", "app.home", tr_lazy("keys.home"), id="own.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:
@@ -107,6 +106,3 @@ class MyLevelsScreen(ListScreen):
             self._levels = list_own_levels(self._progress)
             self.rows.set_rows(len(self._levels), self.rows.index)
             self.show_highlighted()
-
-    def action_back(self) -> None:
-        self.post_message(GoHome())

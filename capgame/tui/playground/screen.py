@@ -9,6 +9,10 @@ Rules:
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import partial
+from itertools import islice
+
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -31,9 +35,11 @@ from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
+from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
 
 AUTOSAVE_INTERVAL_S = 5.0
+DRAFTS_PER_MENU = 9
 WELCOME_US = 20 * SECOND_US
 OWN_ACTIONS = (
     ("W", tr_lazy("playground.key-cluster")),
@@ -101,7 +107,7 @@ class PlaygroundScreen(ShiftScreen):
         self._state = workshop.state
         self._request_panel = RequestPanel()
         self._map = MapActions(workshop.backdrop, FAULTS, workshop.change_faults)
-        self._offers_drafts = workshop.state.banner is WELCOME_BANNER and bool(workshop.other_drafts)
+        self._offers_drafts = workshop.state.banner is WELCOME_BANNER and any(workshop.other_drafts)
 
     def compose(self) -> ComposeResult:
         yield from super().compose()
@@ -184,7 +190,7 @@ class PlaygroundScreen(ShiftScreen):
         else:
             self._map.open_numbered_node(number)
 
-    def action_drafts(self) -> None:
+    def action_drafts(self, first: int = 0) -> None:
         """Offer the earlier playgrounds. This one is kept among them."""
 
         async def resume(number: int, state: PlaygroundState) -> None:
@@ -197,10 +203,12 @@ class PlaygroundScreen(ShiftScreen):
             self.app.switch_screen(PlaygroundScreen(workshop, start))
 
         def choose(number: int, state: PlaygroundState) -> None:
-            self.run_before_input(resume(number, state))
+            self._leave(lambda: self.run_before_input(resume(number, state)))
 
-        if drafts := self.workshop.other_drafts:
-            self.app.push_screen(drafts_menu(self.workshop.backdrop, drafts, choose))
+        end = first + DRAFTS_PER_MENU
+        if drafts := list(islice(self.workshop.other_drafts, first, end + 1)):
+            older = partial(self.action_drafts, end) if len(drafts) > DRAFTS_PER_MENU else None
+            self.app.push_screen(drafts_menu(self.workshop.backdrop, drafts[:DRAFTS_PER_MENU], choose, older))
         else:
             self.move_input.set_note(tr("playground.no-drafts"), refused=True)
             self.repaint()
@@ -238,16 +246,26 @@ class PlaygroundScreen(ShiftScreen):
             super().handle_click(target, clicks)
 
     async def action_back(self) -> None:
-        """Close one thing at a time, then go home. There is no prompt, because the draft is saved."""
+        """Close one thing at a time, then go home."""
         if self.workshop.deselect_fault():
             self.repaint()
         elif self._request_panel.display and self.move_input.state.mode is InputMode.IDLE:
             self.workshop.requests.index = None
             self.repaint()
         elif self.move_input.state.mode is InputMode.IDLE and not (self._state.drawer or self._state.focused_node):
-            self._end(GoHome())
+            self._leave(lambda: self._end(GoHome()))
         else:
             await super().action_back()
+
+    def try_to_save(self) -> bool:
+        return self.workshop.save_draft()
+
+    def _leave(self, leave: Callable[[], None]) -> None:
+        if self.try_to_save():
+            leave()
+        else:
+            question, warning = tr("terminal.leave-playground"), tr("terminal.playground-not-kept")
+            self.app.push_screen(ConfirmScreen(question, warning, tr("keys.leave"), leave))
 
     def _end(self, message: Message) -> None:
         """At the end of the night, show its debrief and stay in the playground."""

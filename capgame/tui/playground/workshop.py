@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -113,8 +113,8 @@ class Workshop:
         return self.stage._replace(moves=tuple((record.at, record.move) for record in records if record.accepted))
 
     @property
-    def other_drafts(self) -> list[tuple[int, PlaygroundState]]:
-        return [draft for draft in self._drafts.all if draft[0] != self._drafts.number]
+    def other_drafts(self) -> Iterator[tuple[int, PlaygroundState]]:
+        return (draft for draft in self._drafts if draft[0] != self._drafts.number)
 
     @property
     def is_replaying(self) -> bool:
@@ -228,8 +228,7 @@ class Workshop:
         def choose(model: str) -> None:
             screen.run_before_input(self.set_model(model, then_compare=then_compare))
 
-        if screen.app.screen is screen:
-            screen.app.push_screen(model_menu(self.backdrop, choose))
+        screen.app.push_screen(model_menu(self.backdrop, choose))
 
     def _set_pins(self, pins: tuple[StrategySetting, ...]) -> None:
         self._pins = pins
@@ -467,10 +466,10 @@ class Workshop:
             self._open_comparison()
             self._screen.game.ignore_late_keys()
 
-    def save_draft(self, *, leaving: bool = False) -> None:
-        """Save a draft, unless nothing was changed: an untouched cluster would displace a real draft."""
+    def save_draft(self, *, leaving: bool = False) -> bool:
+        """Save a draft, unless nothing was changed. Return False if that failed."""
         if not self._screen.is_mounted:  # the next one is on its way, with the same in it
-            return
+            return True
         stage = self.stage
-        if self._undo_stack or stage.moves or stage.pins or self._drafts.number is not None:
-            self._drafts.save(stage, leaving=leaving)
+        is_changed = self._undo_stack or stage.moves or stage.pins or self._drafts.number is not None
+        return not is_changed or self._drafts.save(stage, leaving=leaving)

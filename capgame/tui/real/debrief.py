@@ -14,7 +14,7 @@ from capgame.errors import BadInput, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.render.canvas import Canvas
-from capgame.tui.messages import GoHome, OpenBriefing
+from capgame.tui.messages import OpenBriefing
 from capgame.tui.preferences.keys import HOME_KEY, KeyHints
 from capgame.tui.real.comparison import RunColumn, draw_comparison_page, mark_if_unfinished, simulate
 from capgame.tui.real.logs import LOG_KEY, LogScreen
@@ -41,7 +41,7 @@ class RealDebriefScreen(ScrollScreen):
         Binding("p", "plan", tr_lazy("keys.plan"), id="servers.plan"),
         Binding("s,ctrl+s", "save_history", tr_lazy("servers.key-save"), id="servers.save"),
         Binding("l", "log", tr_lazy("servers.key-log"), id="servers.last_log"),
-        Binding("escape", "leave", tr_lazy("keys.home"), id="servers.leave"),
+        Binding("escape", "app.home", tr_lazy("keys.home"), id="servers.leave"),
     ]
 
     def __init__(self, run: ServerRun, again: Callable[[], Screen[None]]) -> None:
@@ -133,9 +133,6 @@ class RealDebriefScreen(ScrollScreen):
 
     def action_plan(self) -> None:
         self.post_message(OpenBriefing())
-
-    def action_leave(self) -> None:
-        self.post_message(GoHome())
 
 
 def _unused_path(stem: str) -> Path:

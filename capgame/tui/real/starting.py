@@ -11,7 +11,6 @@ from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy, tr_prose
 from capgame.render.canvas import Canvas
 from capgame.render.screen import draw_page
-from capgame.tui.messages import GoHome
 from capgame.tui.preferences.keys import HOME_KEY
 from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.run import ServerRun
@@ -26,7 +25,7 @@ class StartingScreen(PageScreen, inherit_bindings=False):
     The shift takes over the run. `again` returns a screen that starts the same shift on new servers.
     """
 
-    BINDINGS = [Binding("escape", "leave", tr_lazy("keys.home"), id="servers.cancel")]
+    BINDINGS = [Binding("escape", "app.home", tr_lazy("keys.home"), id="servers.cancel")]
 
     def __init__(
         self, config: RunConfig, backend: str, open_shift: Callable[[ServerRun, ScreenFactory], Screen[None]]
@@ -70,6 +69,3 @@ class StartingScreen(PageScreen, inherit_bindings=False):
 
         title = tr("servers.title-on", title=tr_prose(level.title), server=self._backend)
         return draw_page(size, title, self.render_state((HOME_KEY,)), draw)
-
-    def action_leave(self) -> None:
-        self.post_message(GoHome())

@@ -64,11 +64,12 @@ class ShiftRenderer:
         move_input: MoveInput,
         state: ShiftScreenState,
         options: PlayerOptions,
+        picture: ShiftPicture,
         appearance: Callable[[], Appearance],
     ) -> None:
         self._attempt, self._live_view, self._move_input, self._state = attempt, live_view, move_input, state
         self._scheduler, self._appearance = RepaintScheduler(options), appearance
-        self.picture = ShiftPicture()
+        self.picture = picture
 
     def frame(self, real_us: int, *, was_running: bool, due: bool) -> RepaintScope:
         """Handle one frame and return what was repainted. `due` means that a projection exists for this moment."""

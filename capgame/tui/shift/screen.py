@@ -37,9 +37,11 @@ from capgame.tui.engine.rewind_history import current_moment
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import GoHome, OpenBriefing, ShiftOver, StartShift
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.headlines import HintSequence
 from capgame.tui.shift.input_state import HINT_KEY, InputMode
 from capgame.tui.shift.move_input import MoveInput
+from capgame.tui.shift.picture import ShiftPicture
 from capgame.tui.shift.playback import PlaybackControls
 from capgame.tui.shift.renderer import RepaintScope, ShiftRenderer
 from capgame.tui.shift.screen_state import INSPECT_DRAWER, ShiftScreenState
@@ -114,7 +116,6 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="shift.help"),
         Binding("escape", "back", tr_lazy("keys.leave"), id="shift.back"),
     ]
-    is_saved = False  # True if progress is saved continuously, so that leaving loses nothing
 
     def __init__(
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",
@@ -147,6 +148,13 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             projector.stop()
         self._live_view = LiveView(projector, self.live.session, watched=self._watch, new=new)
         self._live_view.race = self._race
+        is_new_run = self._start is None or self._start.is_new_run
+        self.playback = PlaybackControls(
+            self.attempt, self._live_view, self._state, self.game.progress, is_new_run=is_new_run
+        )
+        yield from self._compose_picture(options, ShiftPicture())
+
+    def _compose_picture(self, options: PlayerOptions, picture: ShiftPicture) -> ComposeResult:
         self.move_input = MoveInput(
             self.attempt,
             self._live_view,
@@ -154,14 +162,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             holds_clock=lambda: options.stop_while_typing,
             on_change=self.repaint,
         )
-        is_new_run = self._start is None or self._start.is_new_run
-        self.playback = PlaybackControls(
-            self.attempt, self._live_view, self._state, self.game.progress, is_new_run=is_new_run
-        )
         self.renderer = ShiftRenderer(
-            self.attempt, self._live_view, self.move_input, self._state, options, lambda: self.game.appearance
+            self.attempt, self._live_view, self.move_input, self._state, options, picture, lambda: self.game.appearance
         )
-        yield from self.renderer.picture.parts.values()
+        yield from picture.parts.values()
         yield self.move_input.line
 
     @property
@@ -232,6 +236,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         if self.live.session.now or scope is RepaintScope.NOTHING:  # do not delay the first paint
             budget_s = RUNNING_PREPARE_BUDGET_S if self.live.running else PAUSED_PREPARE_BUDGET_S
             await use_idle_time(self, self.attempt.prepare_rewind, started_at + budget_s)
+
+    def try_to_save(self) -> bool:
+        """Return whether the player could continue from here after leaving. A level's shift is never saved."""
+        return False
 
     def _end(self, message: Message) -> None:
         self.playback.save_speed()

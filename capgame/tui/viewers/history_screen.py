@@ -16,7 +16,7 @@ from capgame.render.footer import draw_key_hints
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.text import clip, first_that_fits, text_width, wrap
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
-from capgame.tui.widgets.help_screen import HISTORY_HELP, help_screen
+from capgame.tui.widgets.help_screen import HISTORY_HELP
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
 
 WIDE_FOOTER_WIDTH = 110
@@ -48,6 +48,7 @@ KEYS_BRIEF: KeyHints = (
 class HistoryScreen(PageScreen, inherit_bindings=False):
     """Shows the history's sessions as columns. Leaving it exits the app."""
 
+    help_keys = HISTORY_HELP
     BINDINGS = [
         Binding("up", "scroll_by(-1)", tr_lazy("keys.up"), id="history.up"),
         Binding("down", "scroll_by(1)", tr_lazy("keys.down"), id="history.down"),
@@ -69,8 +70,8 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
         Binding("right", "sessions(1)", tr_lazy("keys.sessions-to-the-right"), id="history.right"),
         Binding("minus", "zoom(1)", tr_lazy("keys.more-events-per-row"), id="history.out"),
         Binding("plus,equals_sign", "zoom(-1)", tr_lazy("keys.fewer-events-per-row"), id="history.in"),
-        Binding("question_mark", "help", tr_lazy("keys.help"), id="history.help"),
-        Binding("escape", "leave", tr_lazy("keys.leave"), id="history.leave"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="history.help"),
+        Binding("escape", "app.quit", tr_lazy("keys.leave"), id="history.leave"),
     ]
 
     def __init__(self, name: str, model: Model, result: CheckResult, history: RecordedHistory) -> None:
@@ -181,12 +182,6 @@ class HistoryScreen(PageScreen, inherit_bindings=False):
     def action_zoom(self, delta: int) -> None:
         self._zoom = max(0, min(len(EVENTS_PER_ROW) - 1, self._zoom + delta))
         self.repaint()
-
-    def action_help(self) -> None:
-        self.app.push_screen(help_screen(HISTORY_HELP))
-
-    def action_leave(self) -> None:
-        self.app.exit(0)
 
     def _apply_filters(self) -> None:
         """Apply the filters and scroll to the selected anomaly."""

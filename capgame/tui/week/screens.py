@@ -29,13 +29,10 @@ from capgame.render.week.reference import draw_rules_page, draw_runbook_page, dr
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.render.week.week_list import WeekRow, draw_week_row
 from capgame.tui.engine.projector import Projector
-from capgame.tui.engine.trials import TrialRunner
-from capgame.tui.messages import FollowLink, GoHome
+from capgame.tui.messages import FollowLink
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
 from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
 from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
-from capgame.tui.shift.move_input import MoveInput
-from capgame.tui.shift.renderer import ShiftRenderer
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.tui.widgets.canvas_block import Paragraph
@@ -173,7 +170,7 @@ class WeekListScreen(ListScreen):
         Binding("y", "share", tr_lazy("keys.share"), id="weeks.share"),
         Binding("o", "daily_shifts", tr_lazy("keys.single-shifts-of-earlier-days"), id="weeks.old"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="weeks.help"),
-        Binding("escape,t", "back", tr_lazy("keys.home"), id="weeks.back"),
+        Binding("escape,t", "app.home", tr_lazy("keys.home"), id="weeks.back"),
     ]
 
     def __init__(self, progress: Progress, name: str = "") -> None:
@@ -244,9 +241,6 @@ class WeekListScreen(ListScreen):
         from capgame.tui.week.tonight_screen import TonightScreen
 
         self.app.switch_screen(TonightScreen(self._progress))
-
-    def action_back(self) -> None:
-        self.post_message(GoHome())
 
 
 def _new_seed(progress: Progress) -> str:
@@ -449,8 +443,6 @@ class NightScreen(ShiftScreen):
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="night.help"),
     ]
 
-    is_saved = True
-
     def __init__(self, attempt: WeekAttempt) -> None:
         super().__init__(attempt.week.session.level, seed=weeks.strip_edition(attempt.week.seed))
         self.week_attempt, self._tonight = attempt, attempt.week.tonight
@@ -460,24 +452,12 @@ class NightScreen(ShiftScreen):
         game, options = self.game, self.game.options
         self.attempt = NightAttempt(game.runs, options, self.week_attempt.week, self.week_attempt.save)
         self._live_view = live_view = NightView(Projector(game.keeper), self.week_attempt.week)
-        self.move_input = MoveInput(
-            self.attempt,
-            live_view,
-            TrialRunner(game.keeper),
-            holds_clock=lambda: options.stop_while_typing,
-            on_change=self.repaint,
-        )
         self.playback = NightPlayback(self.attempt, live_view, self._state, game.progress, is_new_run=True)
-        self.renderer = ShiftRenderer(
-            self.attempt, live_view, self.move_input, self._state, options, lambda: game.appearance
-        )
         picture = NightPicture(
             draw_top=lambda canvas, view, render_state: draw_night_top_bar(canvas, view, render_state, live_view.top)
         )
         picture.usable_kit = lambda: self.week_attempt.week.kit
-        self.renderer.picture = picture
-        yield from self.renderer.picture.parts.values()
-        yield self.move_input.line
+        yield from self._compose_picture(options, picture)
 
     async def frame(self, real_us: int) -> None:
         if self.week_attempt.conflicting_record is not None:

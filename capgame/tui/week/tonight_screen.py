@@ -10,7 +10,7 @@ from capgame.records.daily import FIRST_DATE, daily_best, format_daily_share, re
 from capgame.records.progress import Progress
 from capgame.render.canvas import Canvas
 from capgame.render.home.daily_shifts import draw_daily_shift_row
-from capgame.tui.messages import GoHome, PlayTonight
+from capgame.tui.messages import PlayTonight
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.clipboard import copy_and_notify
@@ -27,7 +27,7 @@ class TonightScreen(ListScreen):
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="tonight.play"),
         Binding("y", "share", tr_lazy("keys.share"), id="tonight.share"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="tonight.help"),
-        Binding("escape,t", "back", tr_lazy("keys.home"), id="tonight.back"),
+        Binding("escape,t", "app.home", tr_lazy("keys.home"), id="tonight.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:
@@ -71,6 +71,3 @@ class TonightScreen(ListScreen):
             self.notify(tr("game.nothing-to-share"), markup=False)
             return
         self.app.run_worker(copy_and_notify(self.app, format_daily_share(day, best)))
-
-    def action_back(self) -> None:
-        self.post_message(GoHome())

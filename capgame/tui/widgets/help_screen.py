@@ -45,6 +45,7 @@ _CLOCK_HELP = (
 )
 _GLOBAL_HELP = (
     ("", tr_lazy("keyhelp.anywhere")),
+    ("esc q", tr_lazy("keys.back")),
     ("ctrl+p", tr_lazy("keys.find-any-command")),
     ("ctrl+o", tr_lazy("keys.settings-and-keys")),
     ("ctrl+v", tr_lazy("keyhelp.paste")),
