@@ -122,7 +122,7 @@ async def test_projection_is_painted_at_once_while_paused(frames: int) -> None:
 
     keeper = keeper_that(lambda question: RunProjection(question.now, (ProductProjection(ZERO, Decimal(0), (), ()),)))
     seen = LiveView(Projector(keeper), session, watched=False)
-    renderer = ShiftRenderer(Mock(live=live), seen, Mock(), Mock(), PlayerOptions(), Mock())
+    renderer = ShiftRenderer(Mock(live=live), seen, Mock(), Mock(), PlayerOptions(), Mock(), Mock())
     renderer.picture = Mock(real_us=0, command_row=None)
 
     def frame() -> RepaintScope:

@@ -179,7 +179,7 @@ def test_coffee_replays_one_night_once(tmp_path):
         async with playing(tmp_path, first_screen=partial(opening_screen, "KIWI")) as player:
             assert quote("week.dawn.lost") in player.text
             await player.until(lambda: quote("week.would", cost=quote("week.cost"), moves="r…") in player.text)
-            await player.press("c")
+            await player.press("c", "y")
             await to_dawn(player)
             assert quote("week.dawn.won") in player.text
             await player.press("c")
