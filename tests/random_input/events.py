@@ -1,5 +1,6 @@
 """Draws the input of a hasty player, weighted by what the screen offers."""
 
+from collections import defaultdict
 from string import ascii_letters
 
 from textual import events
@@ -55,8 +56,11 @@ def draw_events(app, rng):
     answers = _prompt_answers(app, rng)
     if answers and rng.random() < 0.6:
         return [key_event(key) for key in rng.choice(answers)]
-    bound = [key for key, binding in app.screen.active_bindings.items() if binding.node is not app]
-    bound = [key for key in bound if key not in ("q", "slash", *QUIT_KEYS)] or ANYWHERE
+    by_action = defaultdict(list)  # so that nine digits weigh no more than one letter
+    for key, (node, binding, *_) in app.screen.active_bindings.items():
+        if node is not app and key not in ("q", "slash", *QUIT_KEYS):
+            by_action["digit" if key.isdigit() else binding.action].append(key)
+    bound = rng.choice([*by_action.values()] or [ANYWHERE])
     key = rng.choice(rng.choices((bound, ANYWHERE, CHARACTERS), (6, 3, 1))[0])
     return [key_event(key) for _ in range(rng.choice((*[1] * 9, 2, 2, 4)))]
 

@@ -21,6 +21,8 @@ from tests.random_input.events import QUIT_KEYS, SIZES, draw_events, key_event, 
 from tests.random_input.scenes import COMMANDS, SCENES, open_scene
 
 STARTS = (*SCENES, *COMMANDS)
+MAX_EVENTS_AWAY = 40  # since the first screen closed; otherwise most games would end up in the same shift
+ROAMING_STARTS = ("home", "form", "node menu", "moves", "balance")  # these games go on wherever they lead
 HANG_S = 60
 OFFER_TO_QUIT = ("HomeScreen", "SplashScreen", "EditorScreen", "SafeCommandPalette", "ConfirmScreen")
 MAY_STACK = ("ScrollingPageScreen", "ConfirmScreen")  # each class shows many different pages
@@ -44,7 +46,7 @@ class RandomGame:
         self._lost_errors = []  # of tasks that nobody awaited
 
     def play(self, folder, count):
-        """Send at least `count` events, unless they quit the game first."""
+        """Send at least `count` events, unless they quit the game or stray from its first screen."""
         with (
             chdir(folder),
             mock.patch.dict(os.environ, EDITOR="true", VISUAL="true", BROWSER="true"),
@@ -71,9 +73,12 @@ class RandomGame:
             player.app.keeper.adopt(KEEPER)
             if home is None:
                 await open_scene(player, *SCENES[self.start])
-            while len(self.log) < count and not has_ended(player.app):
+            first_screen, left_at = type(player.app.screen), 0
+            while len(self.log) < min(count, left_at + MAX_EVENTS_AWAY) and not has_ended(player.app):
                 gestures = rng.choice((1, 1, 1, 2, 3, 8))
                 await self._send(player, [event for _ in range(gestures) for event in draw_events(player.app, rng)])
+                if self.start in ROAMING_STARTS or first_screen in map(type, player.app.screen_stack):
+                    left_at = len(self.log)
             await self._go_home(player, home)
             assert player.app.failure.error or not has_ended(player.app) or self._may_exit, "the game exited unasked"
 
@@ -93,7 +98,8 @@ class RandomGame:
                 break
         app.screen_change_signal.unsubscribe(app)
         chose_quit = keys != {"escape"} and not screens.isdisjoint(OFFER_TO_QUIT)
-        self._may_exit = chose_quit or not keys.isdisjoint(QUIT_KEYS) or self.start == "replay"
+        closed_viewer = self.start == "replay" and "ScrollingPageScreen" in screens
+        self._may_exit = chose_quit or not keys.isdisjoint(QUIT_KEYS) or closed_viewer
         if has_ended(app):
             handled.cancel()
             return

@@ -5,8 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 from players import playing
+from textual import events
 
 from capgame.tui.home.screen import HomeScreen
+from tests.random_input.events import mouse_event
 
 
 async def test_extra_close_key_does_not_close_the_screen_below(tmp_path: Path) -> None:
@@ -28,3 +30,11 @@ async def test_search_after_the_palette_has_closed_does_not_crash(tmp_path: Path
         search = palette._gather_commands("route")
         await player.until(lambda: search.is_finished)
         assert player.app.is_running
+
+
+async def test_a_click_beyond_a_terminal_that_has_shrunk_does_not_crash_the_palette(tmp_path: Path) -> None:
+    async with playing(tmp_path, size=(80, 24)) as player:
+        await player.press("ctrl+p")
+        player.app.screen.post_message(mouse_event(events.Click, 103, 12))
+        await player.look()
+        assert player.app.return_code is None

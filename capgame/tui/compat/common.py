@@ -90,10 +90,10 @@ class _SafeCommandList(CommandList):
 
 
 class SafeCommandPalette(CommandPalette):
-    """A palette that survives two kinds of fast input.
+    """A palette that survives fast input.
 
-    Textual's crashes on a page key that arrives before its list is laid out. Dismissed twice, as by a double click
-    beside it, it also closes the screen below.
+    Textual's crashes on a page key that arrives before its list is laid out, and on a click just before the terminal
+    shrinks. Dismissed twice, as by a double click beside it, it also closes the screen below.
     """
 
     def compose(self) -> ComposeResult:
@@ -101,6 +101,10 @@ class SafeCommandPalette(CommandPalette):
             if isinstance(widget, SearchIcon):
                 widget.icon = ">"  # terminals disagree about the width of the default icon
             yield _SafeCommandList() if isinstance(widget, CommandList) else widget
+
+    def on_click(self, event: events.Click) -> None:
+        if event.screen_offset not in self.region:
+            event.prevent_default()
 
     def dismiss(self, result: None = None) -> AwaitComplete:
         return super().dismiss(result) if self.app.screen is self else AwaitComplete()

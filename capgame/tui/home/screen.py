@@ -181,7 +181,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         if self._focus is None and 0 <= row + delta < len(columns[column]):  # it may be scrolled out of sight
             self._select_level(columns[column][row + delta].id)
         elif start := self._buttons.get(self._focus or ("level", self._campaign.key)):
-            self._move_focus(button_in_next_row([*self._buttons.values()], start, delta).target)
+            self._focus_on(button_in_next_row([*self._buttons.values()], start, delta).target)
 
     def action_move_sideways(self, delta: int) -> None:
         if self._focus is None:
@@ -190,7 +190,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
             self._select_level(next_column[min(row, len(next_column) - 1)].id)
         else:
             targets = [target for target in self._buttons if target[0] != "level"]
-            self._move_focus(targets[(targets.index(self._focus) + delta) % len(targets)])
+            self._focus_on(targets[(targets.index(self._focus) + delta) % len(targets)])
 
     def _position(self) -> tuple[list[list[StationView]], int, int]:
         """Return the map's columns, and the selected level's column and row."""
@@ -202,7 +202,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
             if station.is_selected
         )
 
-    def _move_focus(self, target: ClickTarget) -> None:
+    def _focus_on(self, target: ClickTarget) -> None:
         if target[0] == "level":
             self._select_level(target[1])
         else:
