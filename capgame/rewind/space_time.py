@@ -18,7 +18,6 @@ from capgame.i18n import tr, tr_term
 from capgame.rewind.jobs import advance_and_collect_flights
 from capgame.rewind.snapshots import KeeperJob, TimedMoves
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.tracing import mentions_key
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.anomalies import describe_anomaly
 
@@ -97,9 +96,9 @@ async def _build_space_time(session: Session, shown: int, moves: TimedMoves, unt
     ]
     proof_times = _proof_interval(service, anomaly)
     messages = (
-        SpaceTimeMessage(source, target, sent, arrives, lost, sent in proof_times and mentions_key(body, key))
+        SpaceTimeMessage(source, target, sent, arrives, lost, sent in proof_times and _mentions_key(body, key))
         for source, target, sent, arrives, lost, _, body in flights
-        if not only or mentions_key(body, only)
+        if not only or _mentions_key(body, only)
     )
     return SpaceTimeView(
         at=session.now,
@@ -152,3 +151,10 @@ def _status_mark(service: Service, op: Operation, visibility: VisibilityFilter) 
     if service.judge.meters.is_charged(op) and visibility.shows_wrong_answers:
         return WRONG_MARK
     return "" if op.ended is None else STATUS_MARKS[response_status(op)]
+
+
+def _mentions_key(body: object, key: str) -> bool:
+    """Return whether a message contains the key at any depth."""
+    if isinstance(body, str):
+        return body == key or body.endswith(f".{key}")
+    return isinstance(body, tuple) and any(_mentions_key(part, key) for part in body)

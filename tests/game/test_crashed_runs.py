@@ -22,6 +22,7 @@ from capgame.runtime.pools.base import InlinePool
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.majority import Majority
 from capgame.strategies.raft import Raft
+from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
 
@@ -129,11 +130,11 @@ def test_sweep_goes_on_and_prints_a_command(path: str, options: tuple[str, str])
 def test_debrief_reports_a_background_run_and_keeps_the_others(path: str) -> None:
     level, crashes = load_file(Path(path)), []
     worker = AnalysisWorker(InlinePool(), crashes.append)
-    product = run_level(level).result.products
-    assert [offer.offer for offer in asyncio.run(worker.frontier(level, level.seed)).offers] == ["raft"]
-    assert asyncio.run(worker.rival(level, product[0].name if product else "", "majority", level.seed)) is None
-    assert [crash.offer for crash in crashes] == ["majority", "majority"]
-    assert_repeats_crash(crashes[1].command)
+    analysis = DebriefAnalysis(worker, level, run_level(level).result, best=None, unlocked=["raft", "majority"])
+    asyncio.run(analysis.load_trade_off(lambda: None))
+    assert analysis.trade_off.theorem
+    assert [crash.offer for crash in crashes] == list(analysis.trade_off.failed) == ["majority"]
+    assert_repeats_crash(crashes[0].command)
 
 
 @pytest.mark.usefixtures("transfer_crashes")

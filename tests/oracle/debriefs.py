@@ -26,7 +26,7 @@ from capgame.views.analysis.claims import (
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.cost import describe_cost
-from capgame.views.debrief.ending import describe_ending
+from capgame.views.debrief.ending import describe_costliest_interval, describe_ending
 from capgame.views.debrief.summary import summarize_run
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import CASES, mechanism_at_work
@@ -47,7 +47,11 @@ MESSAGES = {
 
 def check_ending(level, run, report):
     """Check the lines that need no replay."""
-    lines = [describe_ending(level, run.result).sentence, describe_cost(run, ranked_impacts(run))]
+    lines = [
+        describe_ending(level, run.result).sentence,
+        describe_cost(run, ranked_impacts(run)),
+        describe_costliest_interval(run.result),
+    ]
     _check_lines(join_statements(*lines), Night(level, run), report)
 
 

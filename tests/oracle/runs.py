@@ -12,6 +12,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.views.analysis.claims import MechanismAtWork
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import Week, dated_weeks, week_seed
+from tests.oracle.cases import check_cases
 from tests.oracle.debriefs import check_debrief, check_ending, check_labels
 from tests.oracle.generated import generated_run
 from tests.oracle.previews import check_preview
@@ -55,6 +56,7 @@ def check_generated(number, report):
     run = choices.run(level, traced=False)
     check_ending(level, run, report)
     check_labels(level, run, report)
+    check_cases(level, run, report)
     summary = check_debrief(level, run, report)
     if summary.is_wrong_answer and not run.result.won:
         names = [claim.name for claim in summary.claims if isinstance(claim, MechanismAtWork)]

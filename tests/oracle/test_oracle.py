@@ -11,6 +11,7 @@ from sampling import soak_size
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.scoring.refusals import ResponseStatus
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
@@ -19,6 +20,8 @@ from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
 from capgame.views.analysis import fault_set, impacts
 from capgame.views.analysis.rerun import RerunBudget
+from capgame.views.case.narration import CaseNarrator
+from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
 from capgame.views.debrief import ending
 from capgame.views.preview import consequences, risks
@@ -26,6 +29,7 @@ from capgame.views.shift import headline
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import Headline
 from tests.oracle import debriefs, facts, previews, screens
+from tests.oracle.cases import check_cases
 from tests.oracle.mechanisms import CASES
 from tests.oracle.report import Report
 from tests.oracle.runs import check_generated, check_level, check_run, check_runs
@@ -263,3 +267,22 @@ def test_advice_with_a_score_that_its_play_does_not_get_is_caught(monkeypatch):
     rerun = RerunBudget.rerun
     monkeypatch.setattr(RerunBudget, "rerun", lambda *given: replace(rerun(*given), score=999, stars=3))
     assert "RivalScore" in check_case("sloppy")
+
+
+@pytest.mark.slow
+def test_a_case_that_calls_a_slow_link_cut_is_caught(monkeypatch):
+    assert not check_case("slow", check_cases)
+    monkeypatch.setattr(CaseNarrator, "_describe_fault", lambda *_: tr("case.cut", sides="n1 and n3"))
+    assert check_case("slow", check_cases) == {"case: faults"}
+
+
+@pytest.mark.slow
+def test_a_case_that_takes_a_neighbour_for_an_isolated_node_is_caught(monkeypatch):
+    assert not check_case("through", check_cases)
+    side_of = ClusterLayout.side_of
+
+    def with_n2_as_n1(layout, node, sides):
+        return side_of(layout, node, sides) or side_of(layout, node.replace("n2", "n1"), sides)
+
+    monkeypatch.setattr(ClusterLayout, "side_of", with_n2_as_n1)
+    assert check_case("through", check_cases) == {"case: messages"}

@@ -17,6 +17,7 @@ from quotes import quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.config import configure_run
+from capgame.game.frontier import compute_frontier
 from capgame.game.headless import run_level
 from capgame.game.results.projection import ProductProjection, RunProjection
 from capgame.game.scoring.budgets import ZERO
@@ -138,7 +139,7 @@ async def test_projection_is_painted_at_once_while_paused(frames: int) -> None:
 def test_stopping_the_analysis_worker_does_not_wait_for_its_task() -> None:
     async def main() -> None:
         worker = AnalysisWorker()
-        asking = asyncio.create_task(worker.frontier(find_level("first-cut"), "KIWI"))
+        asking = asyncio.create_task(worker.run_on_level(compute_frontier, find_level("first-cut"), "KIWI"))
         while not worker._process._workers._all:
             await asyncio.sleep(0)
         worker.stop()
@@ -157,7 +158,7 @@ def test_analysis_exception_degrades_the_debrief_and_writes_a_crash_report(
         async with playing(tmp_path) as player:
             monkeypatch.setattr(player.app.analysis._process, "submit", breaks)
             player.app.post_message(ShiftOver(run_level(find_level("first-cut")).result))
-            await player.until(lambda: quote("tradeoff.unexplained") in player.text)
+            await player.until(lambda: quote("tradeoff.not-run") in player.text)
             await player.press("w")
             await player.until(lambda: quote("report.cost") in player.text)
             assert "[/lost]" in (tmp_path / CRASH_REPORT_FILE).read_text()

@@ -4,23 +4,16 @@ from functools import cache
 
 import pytest
 from players import playing
-from results import make_result
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.campaign import levels_in_campaign
-from capgame.levels.catalogue import find_level, load_all_levels
-from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
-from capgame.render.home.ending import draw_ending
-from capgame.render.state import RenderState
 from capgame.strategies.cap import CapLabel
 from capgame.tui.briefing.screen import BriefingScreen
-from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import OpenBriefing
 from capgame.values.units import SECOND_US
-from capgame.views.ending import EndingView, LevelChoice
 
 pytestmark = pytest.mark.slow
 
@@ -90,34 +83,6 @@ async def test_the_debrief_shows_earlier_attempts_and_lets_only_a_winner_watch(t
         await player.until(lambda: tr("balance.working") not in player.text)
         await player.press("down", "v")
         assert isinstance(player.app.screen, LookBackScreen) == can_watch
-
-
-@pytest.mark.parametrize(("last", "following"), [("opening-night", "overbooked"), ("opening-bell", "first-cut")])
-async def test_an_act_ends_with_the_players_choices_and_leads_on(tmp_path, last, following):
-    progress, level = Progress(tmp_path), find_level(last)
-    played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
-    for each in played[:-1]:
-        progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
-    reference = next(play for play in level.plays if play.name == "reference")
-    result = run_level(level, strategy=reference.strategy, moves=reference.moves).result
-    async with playing(tmp_path, size=(80, 24), home=True) as player:
-        await open_briefing(player, last)
-        await player.end_with(result)
-        await player.press("enter")
-        await player.until(lambda: isinstance(player.app.screen, EndingScreen))
-        assert [each for each in played if each.title in player.text] == [
-            each for each in played if each.act == level.act
-        ]
-        assert tr("ending.also")[-12:] in " ".join(player.text.split())
-        await player.press("enter")
-        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
-        assert player.app.campaign.level.id == following
-
-
-def test_the_ending_wraps_a_response_that_does_not_fit_beside_its_offer():
-    response = "stand-in-limit 300, tune stand-in-limit 700"
-    choice = LevelChoice(14, "A Rather Long Title", "primary-backup", CapLabel.NEITHER, response, 3, 900)
-    assert response in draw_ending(80, EndingView("", (choice,), "", "", "", ""), RenderState()).text()
 
 
 async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp_path):

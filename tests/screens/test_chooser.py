@@ -108,9 +108,8 @@ async def test_the_debrief_opens_on_the_trade_off_and_one_key_replays_the_night(
     lost = idle_result("sold-out", strategy="crdt", seed="MANGO")
     async with briefed(tmp_path, size=size) as player:
         await player.end_with(lost)
-        await player.until(lambda: tr("tradeoff.played.best") in player.text)
-        assert quote("tradeoff.broke-correctness") in player.text
-        assert "CAP" in player.text
+        await player.until(lambda: quote("whatif.better") in player.text)
+        assert quote("tradeoff.gave-up-consistency") in player.text
         await player.press("w")
         assert quote("report.happened") in player.text
         await player.press("escape", "2")
@@ -134,6 +133,5 @@ async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
         player.app.analysis.adopt(SimpleNamespace(submit=refuse, close=lambda: None))
         await player.end_with(replace(idle_result("sold-out", strategy="crdt"), digest="unseen"))
         await player.until(lambda: tr("tradeoff.not-run") in player.text)
-        assert quote("tradeoff.unexplained") in player.text
         await player.press("2")
         assert player.shift.config.offer.name == "raft"

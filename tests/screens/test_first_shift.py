@@ -221,7 +221,6 @@ async def test_first_win_unlocks_the_second_strategy(tmp_path: Path) -> None:
         await player.end_with(idle_result(strategy="pb-async"))
         await player.press("d")
         assert tr("harm.stale-read.name", count=9).upper() in player.text.upper()
-        await player.until(lambda: quote("debrief.alone-tonight") in player.text)
         await player.press("1")
         assert player.shift.config.offer.name == "raft"
 

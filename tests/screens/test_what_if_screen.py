@@ -11,6 +11,7 @@ from capgame.levels.catalogue import find_level
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.messages import StartShift
+from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.shift.screen import ShiftScreen
 
 pytestmark = pytest.mark.slow
@@ -79,3 +80,21 @@ async def test_enter_after_a_loss_with_other_settings_returns_to_the_choice(tmp_
         assert not result.won
         assert isinstance(player.app.screen, BriefingScreen)
         assert player.app.campaign.level.id == level.id
+
+
+async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_played_on(tmp_path):
+    async with playing(tmp_path, size=(80, 24), home=True) as player:
+        await player.press("b")
+        await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
+        await player.press("V")
+        comparison = player.app.screen
+        await player.until(lambda: comparison.table[1].result)
+        await player.press("1", "i")
+        screen, row = player.app.screen, comparison.table[1]
+        await player.until(lambda: screen.what_if.own in screen.measured)
+        assert screen.measured[screen.what_if.own].position == (row.result.uptime_ppm, row.result.correctness_ppm)
+        await player.press("right")
+        ((knob, value),) = screen.what_if.play.knobs
+        await player.press("p")
+        await player.until(lambda: getattr(player.app.screen.run_config, "knob_texts", {}).get(knob) == value)
+        assert player.shift.config.offer.strategy == row.candidate.setting.strategy

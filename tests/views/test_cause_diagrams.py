@@ -13,7 +13,7 @@ from capgame.levels.catalogue import find_level
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.sequence.story import build_cause_diagrams
-from capgame.views.sequence.tracing import OperationTracer
+from capgame.views.sequence.tracing import trace_operations
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, format_step_times
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
@@ -62,11 +62,13 @@ def test_every_cause_has_a_diagram(diagrams: CauseDiagrams, result: RunResult) -
     assert len(diagrams.unserved) == len(result.refusals)
 
 
-def test_tracing_operations_does_not_change_the_digest(result: RunResult) -> None:
+def test_traced_operations_have_the_times_of_the_original_run(result: RunResult) -> None:
     run = rerun_night(find_level("two-rooms"), result)
-    watch = OperationTracer(run.service.judge.history.operations[100:110], 0, run.judged.duration)
-    assert rerun_night(find_level("two-rooms"), result, traced=True, hooks=watch.hooks()).result.digest == result.digest
-    assert any(trail.holder_changes for trail in watch.trails.values())
+    trails = trace_operations(run, run.service.judge.history.operations[100:110]).values()
+    for trail in trails:
+        assert trail.hops[0].sent_us == trail.operation.at
+        assert trail.operation.ended in [hop.arrives_us for hop in trail.hops if hop.target is None]
+    assert any(trail.holder_changes for trail in trails)
 
 
 @pytest.mark.slow

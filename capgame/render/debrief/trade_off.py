@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.i18n import join_names, tr
+from capgame.i18n import join_names, punctuate, tr
 from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
@@ -67,7 +67,7 @@ def _fit_lesson(report: DebriefView, width: int, rows: int, table_rows: int) -> 
     """Keep as much of the lesson as fits: the rule and the example, or one of them."""
     lesson = report.lesson
     options = (
-        (lesson.with_rule, table_rows - 1),
+        (lesson.with_rule, table_rows),
         (lesson.aha, min(table_rows, CHART_ROWS_MIN + 1)),
         (lesson.teaches, 0),
     )
@@ -86,6 +86,8 @@ def _draw_result(canvas: Canvas, rect: Rect, report: DebriefView, view: TradeOff
         view.race_result,
         tr("tradeoff.weakest", product=view.config.product) if view.config.product else "",
         describe_hidden_loss(view.yours),
+        punctuate("{}: {}", join_names(view.failed), tr("tradeoff.not-run")) if view.failed else "",
+        report.free_harm,
         "" if report.is_finished else tr("tradeoff.so-far"),
         tr("tradeoff.hollow") if report.rewound and report.stars else "",
         tr("screens.new-best") if report.new_best else "",
@@ -133,7 +135,7 @@ def _draw_chart(
         marks.append(ChartPoint(marker, label, *point.position, point in (selected, view.yours), target, is_faint))
     for index, position in enumerate(view.earlier):
         marks.append(ChartPoint(EARLIER_MARKER, "" if index else tr("whatif.earlier"), *position, faint=True))
-    has_frontier = view.level.debrief.frontier or len(view.others) > len(view.best_of_each_offer)
+    has_frontier = view.level.debrief.frontier or len(view.others) > len(view.level.offers)
     frontier = [point.position for point in unbeaten_plays(view.points)] if has_frontier else None
     draw_promise_chart(canvas, rect, marks, view.axes, frontier)
 

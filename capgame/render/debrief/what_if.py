@@ -37,16 +37,14 @@ def draw_what_if(size: tuple[int, int], what_if: WhatIf, measured: Measurements,
     def draw(canvas: Canvas) -> None:
         gap = int(canvas.height >= TALL_ROWS)
         x, width = 1 + gap, canvas.width - 2 - 2 * gap
-        upper = Rect(x, 1 + gap, width, canvas.height * 9 // 20)
+        upper = Rect(x, 1 + gap, width, canvas.height * (8 + gap) // 20)
         points = [measured.get(what_if.choices(stop.play)) for stop in what_if.stops]
         axes = chart_axes(what_if.config, list(filter(None, measured.values())))
         half = width * 9 // 20
         _draw_decisions(canvas, upper._replace(width=half), what_if)
         _draw_chart(canvas, Rect(x + half + 2, upper.y, width - half - 2, upper.height), what_if, measured, axes)
         y = upper.bottom + gap
-        done = sum(what_if.choices(stop.play) in measured for stop in what_if.stops)
-        progress = tr("whatif.progress", done=done, total=len(points)) if done < len(points) else ""
-        canvas.heading(x, y, width, clip(_question(what_if), width - 2), progress)
+        canvas.heading(x, y, width, clip(_question(what_if), width - 2), _dial_note(what_if, measured))
         result_y = canvas.height - 3 - gap
         _draw_dial(canvas, Rect(x, y + 1 + gap, width, result_y - y - 1 - 2 * gap), what_if, points, axes)
         _draw_result(canvas, Rect(x, result_y, width, 2), what_if, measured, axes)
@@ -63,6 +61,16 @@ def _question(what_if: WhatIf) -> str:
     if decision.kind is DecisionKind.NEW_MOVE and len(what_if.stops) == 1:
         return tr("whatif.no-move-left")
     return tr(f"whatif.ask-{decision.kind.value}")
+
+
+def _dial_note(what_if: WhatIf, measured: Measurements) -> str:
+    """Count the runs while they arrive, and then name the best, which may be scrolled out of sight."""
+    plays = [what_if.choices(stop.play) for stop in what_if.stops]
+    if any(choices not in measured for choices in what_if.wanted()):
+        return tr("whatif.progress", done=sum(choices in measured for choices in plays), total=len(plays))
+    best = what_if.best_position(measured)
+    point, label = measured.get(plays[best]), " ".join(what_if.stops[best].label)
+    return tr("whatif.best", stop=label, score=point.score) if point and point.stars else ""
 
 
 def _draw_decisions(canvas: Canvas, rect: Rect, what_if: WhatIf) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from string import ascii_lowercase
 
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.nemesis.descriptions import fault_label
@@ -12,7 +11,7 @@ from capgame.nemesis.faults import Fault
 from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Latency, Measurement, NotMeasured
 from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
+from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
 from capgame.render.indicators import format_percent
 from capgame.render.palette import Palette
 from capgame.render.state import RenderState
@@ -22,11 +21,11 @@ from capgame.values.units import MILLISECOND_US, format_clock
 from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.trade_off import ChartAxes
 
-MARKERS = PLAYER_MARKER + "123456789" + ascii_lowercase
+MARKERS = PLAYER_MARKER + NUMBERS
 NAME_X = 4
 WRONG_WIDTH_MIN, WRONG_WIDTH_MAX = 11, 60
 NEARBY_PPM = 100_000
-NAMED_RUNS_MAX = 4  # a longer list gives only their markers
+NAMED_RUNS_MAX = 4  # a longer list ends with a count
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +110,8 @@ def draw_table_heading(canvas: Canvas, rows: Sequence[ComparisonRow]) -> None:
         ),
         pad(tr("compare.head-latency"), columns.latency + 3, str.rjust),
     )
-    canvas.put(NAME_X, 0, "".join(cells), canvas.palette.muted)
+    end = canvas.put(NAME_X, 1, "".join(cells), canvas.palette.muted)
+    canvas.put_right(end - 1, 0, Span(tr("compare.head-answered"), canvas.palette.muted))
 
 
 def draw_table_row(canvas: Canvas, rows: Sequence[ComparisonRow], index: int, width: int) -> None:
@@ -159,14 +159,14 @@ def draw_run_details(
 
 def _list_runs(rows: Sequence[ComparisonRow]) -> str:
     """Name the runs. One with its own knobs is known by its marker too, since a strategy may have several."""
-    if len(rows) > NAMED_RUNS_MAX:
-        return " ".join(row.marker for row in rows)
     names = [
         f"{row.marker} {row.candidate.name.partition(' ')[0]}"
         if " " in _run_name(row.candidate)
         else row.candidate.name
         for row in rows
     ]
+    if len(names) > NAMED_RUNS_MAX:
+        names[NAMED_RUNS_MAX - 1 :] = [tr("compare.more-runs", count=len(names) - NAMED_RUNS_MAX + 1)]
     return join_names(names, "") or tr("compare.nobody")
 
 
@@ -249,8 +249,8 @@ def _wrong_kinds(result: Measurement, most: int | None = None) -> str:
 
 def _describe_wrong_answers(result: Measurement, width: int) -> str:
     """List all kinds, or else the commonest and the number of other wrong answers, or else only the total."""
-    commonest = f"{_wrong_kinds(result, 1)} +{result.wrong - result.wrong_by_kind[0][1]:,}"
-    return first_that_fits(width, _wrong_kinds(result), commonest, f"{_wrong_kinds(result, 1)} +", f"{result.wrong:,}")
+    commonest = tr("compare.and-others", kind=_wrong_kinds(result, 1), count=result.wrong - result.wrong_by_kind[0][1])
+    return first_that_fits(width, _wrong_kinds(result), commonest, f"{result.wrong:,}")
 
 
 def _mean_ms(latency: Latency | None) -> str:

@@ -81,7 +81,8 @@ class DebriefAnalysis:
     @property
     def trade_off(self) -> TradeOffView:
         others = (point for point in self.measured.values() if point and point is not self._view.yours)
-        return replace(self._view, others=tuple(others))
+        failed = dict.fromkeys(choices.offer for choices, point in self.measured.items() if point is None)
+        return replace(self._view, others=tuple(others), failed=tuple(failed))
 
     @cached_property
     def is_plan_sound(self) -> bool:

@@ -44,6 +44,7 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         Binding("end", "turn(100000)", tr_lazy("keys.to-the-end"), id="whatif.last"),
         Binding("comma", "nudge(-1)", tr_lazy("keys.a-second-back"), id="whatif.sooner"),
         Binding("full_stop", "nudge(1)", tr_lazy("keys.a-second-forward"), id="whatif.later"),
+        Binding("b", "best", tr_lazy("whatif.help-best"), id="whatif.best"),
         Binding("r", "reset", tr_lazy("whatif.help-reset"), id="whatif.reset"),
         Binding("enter", "watch", tr_lazy("keys.watch"), id="whatif.watch"),
         Binding("p", "play_on", tr_lazy("keys.play-on-from-here"), id="whatif.play_on"),
@@ -54,6 +55,7 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         ("↑ ↓", tr_lazy("whatif.help-decision")),
         ("← →", tr_lazy("whatif.help-turn")),
         (", .", tr_lazy("whatif.help-nudge")),
+        ("b", tr_lazy("whatif.help-best")),
         ("r", tr_lazy("whatif.help-reset")),
         ("↵", tr_lazy("whatif.help-watch")),
         ("p", tr_lazy("whatif.help-play")),
@@ -83,7 +85,7 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         keys = (
             ("↑↓", tr("whatif.key-decision")),
             ("←→", tr("whatif.key-turn")),
-            *([(",.", "1 s")] if what_if.decision.kind is DecisionKind.TIME else []),
+            (",.", "1 s") if what_if.decision.kind is DecisionKind.TIME else ("b", tr("whatif.key-best")),
             ("↵", tr("keys.watch")),
             ("p", tr("whatif.key-play")),
             *([("r", tr("whatif.key-reset"))] if what_if.choices(what_if.play) != what_if.own else []),
@@ -107,6 +109,9 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
             self._update()
         else:
             self.action_turn(seconds)
+
+    def action_best(self) -> None:
+        self.action_turn(self.what_if.best_position(self.measured) - self.what_if.position)
 
     def action_reset(self) -> None:
         self.what_if.start_from(self.what_if.own)

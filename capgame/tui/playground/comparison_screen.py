@@ -319,7 +319,7 @@ class ComparisonScreen(ListScreen):
         return canvas
 
     def _paint_heading(self, width: int) -> Canvas:
-        canvas = self.render_state().canvas(width, 1)
+        canvas = self.render_state().canvas(width, 2)
         draw_table_heading(canvas, self.table)
         return canvas
 

@@ -6,11 +6,11 @@ or fault can therefore be measured exactly.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import replace
 
 from capgame.errors import BadInput, SimulationError
-from capgame.game.headless import HeadlessRun, RunChoices, ScriptRunner, SessionHook, build_move_script
+from capgame.game.headless import HeadlessRun, RunChoices, ScriptRunner, build_move_script
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.levels.level import Level
@@ -22,9 +22,9 @@ EVENT_BUDGET = 150_000  # simulator events; about one second of computing
 MIN_RERUNS, MAX_RERUNS = 4, 12
 
 
-def rerun_night(level: Level, result: RunResult, *, hooks: Sequence[tuple[int, SessionHook]] = ()) -> HeadlessRun:
+def rerun_night(level: Level, result: RunResult) -> HeadlessRun:
     """Simulate the result's run again. It has no digest, because tracing takes a third of the time."""
-    return RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, hooks=hooks, traced=False)
+    return RunChoices.of_result(result, level).run(level, until_us=result.stopped_us, traced=False)
 
 
 @gc.gc_paused()

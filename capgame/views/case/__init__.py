@@ -3,7 +3,6 @@
 - `view`: the steps that the screen plays.
 - `selection`: chooses the requests that show what a run cost, and finds the same requests in another run.
 - `sides`: chooses the two replicas to draw.
-- `recording`: repeats the run for the requests' messages and the replicas' contents.
 - `wording`: requests, answers and contents in the level's nouns.
 - `narration`: turns one run's requests into steps.
 - `story`: chooses the runs; its functions are the worker's jobs.

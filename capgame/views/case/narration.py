@@ -10,14 +10,13 @@ from capgame.game.request_path import RequestHop
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
-from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_capitalized, tr_prose, tr_reason
+from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.nemesis.descriptions import describe_past_fault
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import READ_OPERATIONS, RESERVE, WRITE
-from capgame.values.units import SECOND_US, format_clock, format_ms
-from capgame.views.case.recording import sample_service, trace_requests
+from capgame.values.units import format_clock, format_ms
 from capgame.views.case.selection import Case, CaseFinder, is_overtaken_list
 from capgame.views.case.sides import Side
 from capgame.views.case.view import CaseStep
@@ -32,6 +31,7 @@ from capgame.views.replica_pair import (
     ReplicaBox,
 )
 from capgame.views.sequence.layout import SurroundingEvents, next_invocation_us
+from capgame.views.sequence.recording import sample_service, trace_requests
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US, holds_update
 from capgame.views.shift.workload_state import describe_key_share
@@ -72,7 +72,7 @@ class CaseNarrator:
         self._wording = wording_for(finder.service, case)
         self._sides = self._layout.sides(case.ops, case.focus)
         last_us = max(op.ended or op.at for op in case.ops)
-        paths = trace_requests(self._run, finder.product, case.ops, min(last_us + SECOND_US, finder.end_us))
+        paths = trace_requests(self._run, finder.product, case.ops)
         self._journeys = [self._journey(op, paths[op.id]) for op in case.ops]
         self._start_us = max(0, case.ops[0].at - 1)
         self._later_faults = self._faults_after_start(min(last_us, finder.end_us))
@@ -318,16 +318,16 @@ class CaseNarrator:
 
     def _cuts_the_link(self, active: ActiveFault) -> bool:
         links = [link for ends in self._link_ends() for link in (ends, ends[::-1])]
-        return active.shape is not None and any(link in active.pairs for link in links)
+        return active.fault.cuts_links and any(link in active.pairs for link in links)
 
     def _describe_fault(self, active: ActiveFault, at_us: int) -> str:
         """Use the pager's words while they are fresh, where the level shows the truth and not just a symptom."""
         if active.fault.say and self._service.level.show is not None and at_us - active.began <= PAGE_FRESH_US:
             return tr_prose(active.fault.say).strip()
-        if self._cuts_the_link(active):
+        if self._cuts_the_link(active) and any(link.cut for link in self._snapshots[at_us].picture.links):
             return tr("case.cut", sides=join_names([self._wording.replica(side) for side in self._sides]))
-        clause = describe_past_fault(active, tell=tr_capitalized)
-        return punctuate("{}.", clause) if clause else ""
+        clause = describe_past_fault(active)
+        return tr("summary.fault", at=format_clock(active.began, tenths=False), fault=clause) if clause else ""
 
     def _describe_moves(self) -> str:
         last_us = self._case.ops[-1].at

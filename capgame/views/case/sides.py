@@ -86,10 +86,8 @@ class ClusterLayout:
         )
 
     def side_of(self, node: str, sides: Sequence[Side]) -> Side | None:
-        """Return the side that a node is drawn on: its own, or else the only one in its region."""
-        own = [side for side in sides if self.place_of(side.node) == self.place_of(node)]
-        near = own or [side for side in sides if side.region == self._geography.nodes.get(node)]
-        return near[0] if len(near) == 1 else None
+        """Return the side that a node is drawn on, or None if it is not in the picture."""
+        return next((side for side in sides if node in (side.node, *side.nodes)), None)
 
     def _holder(self, node: str, key: str) -> str:
         regions = self._geography.nodes

@@ -57,12 +57,13 @@ class CauseView:
     ceiling: AvailabilityBound | None = None  # who could have served the requests
 
 
-def wrong_answer_causes(result: RunResult) -> tuple[CauseView, ...]:
-    """Return one cause per anomaly kind, most expensive first."""
+def wrong_answer_causes(result: RunResult, *, quotes_checker: bool = True) -> tuple[CauseView, ...]:
+    """Return one cause per anomaly kind, most expensive first. The checker's words name sessions and keys."""
     groups = sorted(result.by_kind.items(), key=lambda kind: (-total_price(kind[1]), kind[1][0].at_us, kind[0]))
     lost = apportion(1000 - result.truth.points, [total_price(anomalies) for _, anomalies in groups])
     return tuple(
-        _wrong_answer_cause(kind, anomalies, points) for (kind, anomalies), points in zip(groups, lost, strict=True)
+        _wrong_answer_cause(kind, anomalies, points, quotes_checker)
+        for (kind, anomalies), points in zip(groups, lost, strict=True)
     )
 
 
@@ -94,8 +95,10 @@ def apportion(amount: int, parts: Sequence[float]) -> list[int]:
     return shares
 
 
-def _wrong_answer_cause(kind: str, anomalies: list[WrongAnswer], points: int) -> CauseView:
-    first = punctuate("{}.", anomalies[0].sentence)
+def _wrong_answer_cause(kind: str, anomalies: list[WrongAnswer], points: int, quotes_checker: bool) -> CauseView:
+    example = punctuate("{}.", anomalies[0].sentence)
+    if len(anomalies) > 1:
+        example = tr("causes.the-first", sentence=example)
     return CauseView(
         is_wrong_answer=True,
         mark=WRONG_MARK,
@@ -105,9 +108,7 @@ def _wrong_answer_cause(kind: str, anomalies: list[WrongAnswer], points: int) ->
         last_us=max(anomaly.at_us for anomaly in anomalies),
         points=points,
         attribution=_name_answering_nodes(node for anomaly in anomalies for node in anomaly.nodes[:1]),
-        sentence=join_sentences(
-            first if len(anomalies) == 1 else tr("causes.the-first", sentence=first), _describe_prices(anomalies)
-        ),
+        sentence=join_sentences(example if quotes_checker else "", _describe_prices(anomalies)),
         kind=kind,
     )
 

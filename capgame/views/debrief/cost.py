@@ -10,6 +10,7 @@ from capgame.views.analysis.claims import Statement, UnservedTotal, join_stateme
 from capgame.views.analysis.impacts import Impact, count_claim
 from capgame.views.debrief.ending import format_score
 from capgame.views.shift.workload_state import describe_stranded_stock
+from capgame.views.wording.correctness import describe_free_harm
 
 MAX_ANOMALY_KINDS_NAMED = 3
 NEGLIGIBLE_ONE_IN = 20  # impacts below 1/20 of the total are not mentioned
@@ -28,6 +29,7 @@ def describe_cost(run: HeadlessRun, impacts: Sequence[Impact]) -> Statement:
         join_statements(*harms) or tr("summary.no-cost"),
         punctuate("{}.", stranded) if unserved and (stranded := describe_stranded_stock(run.judged)) else "",
         _describe_weights(run, unserved),
+        describe_free_harm(sum(run.result.uncharged.values())),
         tr("summary.makes", worth=format_score(run.result)),
     )
 

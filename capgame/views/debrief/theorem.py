@@ -64,8 +64,9 @@ def theorem_sentence(run: HeadlessRun) -> str:
     uptime = run.result.uptime
     if uptime.late > len(failed) and uptime.points <= run.result.truth.points:
         return tr("summary.mostly-late", count=uptime.late, sentence=sentence)
-    if outside > len(failed) - outside:
-        return tr("tradeoff.and-outside", sentence=sentence, count=outside)
+    total = uptime.offered - uptime.in_time
+    if 2 * outside > total:
+        return tr("tradeoff.and-outside", sentence=sentence, total=total)
     return sentence
 
 

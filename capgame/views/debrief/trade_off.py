@@ -45,6 +45,7 @@ class TradeOffView:
     config: RunConfig  # of the product that is shown
     yours: PlayPoint
     others: tuple[PlayPoint, ...] = ()
+    failed: tuple[str, ...] = ()  # the offers of plays that could not be run
     pending: bool = False  # some known plays have yet to run
     reveals_plays: bool = True  # a loser sees targets, amounts and times only after asking for the what-if
     opponent: PlayPoint | None = None  # the shared run that the player tried to beat
@@ -61,7 +62,9 @@ class TradeOffView:
 
     @property
     def best_of_each_offer(self) -> list[PlayPoint]:
-        return list({point.name: point for point in sorted(self.others, key=lambda point: point.score)}.values())
+        """The player's own offer counts only if another play of it scores more."""
+        best = {point.name: point for point in sorted([*self.others, self.yours], key=lambda point: point.score)}
+        return [point for point in best.values() if point is not self.yours]
 
     @property
     def listed(self) -> list[PlayPoint]:

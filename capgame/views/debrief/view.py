@@ -36,7 +36,7 @@ from capgame.views.debrief.ending import (
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
-from capgame.views.wording.correctness import CorrectnessUsage
+from capgame.views.wording.correctness import CorrectnessUsage, describe_free_harm
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
@@ -139,6 +139,7 @@ class DebriefView:
     # (name, description) of each achievement that this run earned for the first time.
     achievements: tuple[tuple[str, str], ...] = ()
     cause: str = ""  # tonight's hidden cause, in a level with several
+    free_harm: str = ""  # harm that the level puts no price on
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
 
@@ -206,7 +207,7 @@ def debrief_view(
         contracts=tuple((tr_term(name.replace("-", " ")), state == "kept") for name, state in result.contracts.items()),
         availability_bar=availability_segments(result),
         ceilings=_availability_bounds(result.uptime),
-        wrong=wrong_answer_causes(result),
+        wrong=wrong_answer_causes(result, quotes_checker=level.show is None),
         unanswered=unserved_causes(result),
         lesson=lesson_view(level, result, lines.luck if lines else ""),
         duration=level.duration_us,
@@ -219,6 +220,7 @@ def debrief_view(
         achievements=deeds,
         cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
+        free_harm=describe_free_harm(sum(result.uncharged.values())),
         rewound=went_back,
     )
 

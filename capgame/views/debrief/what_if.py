@@ -10,20 +10,22 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum
 
-from capgame.game.config import RunConfig
+from capgame.game.config import RunConfig, find_offer
 from capgame.game.decisions import describe_knob
 from capgame.game.headless import RunChoices
 from capgame.game.results.comparison import divergence_time
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.moves import Move
+from capgame.moves.verbs import READ_MODES
 from capgame.search.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.briefing.cards import display_order
+from capgame.views.briefing.cards import display_order, offer_names_by_product
 from capgame.views.debrief.plays import PlayPoint, best_known_play, timed_moves
 
 TIME_STOPS = 11  # with "none", they fill 80 columns
-MEASURED_AROUND = 14  # stops on either side of the selected one; a dial of further moves can have hundreds
+MEASURED_MAX = 60  # of the stops nearest to the selected one; a dial of further moves can have hundreds
+STRONG_READS = READ_MODES[1]
 
 Measurements = Mapping[RunChoices, PlayPoint | None]  # None for a play that could not be run
 
@@ -41,7 +43,7 @@ class DecisionKind(Enum):
 class Decision:
     kind: DecisionKind
     text: str
-    knob: str = ""
+    name: str = ""  # of its knob or product
     slot: int = 0  # the index of its move
 
 
@@ -119,8 +121,14 @@ class WhatIf:
     def wanted(self) -> list[RunChoices]:
         """Return the plays to measure, nearest first."""
         by_distance = sorted(enumerate(self.stops), key=lambda entry: abs(entry[0] - self.position))
-        selected, *others = (self.choices(stop.play) for _, stop in by_distance[: 2 * MEASURED_AROUND + 1])
+        selected, *others = (self.choices(stop.play) for _, stop in by_distance[:MEASURED_MAX])
         return [selected, self.own, *others]
+
+    def best_position(self, measured: Measurements) -> int:
+        """Return the stop with the highest score so far. A tie goes to the selected one."""
+        points = [measured.get(self.choices(stop.play)) for stop in self.stops]
+        scores = [-1 if point is None else point.score for point in points]
+        return self.position if scores[self.position] == max(scores) else scores.index(max(scores))
 
     def shared_moves(self) -> list[Move]:
         """Return the moves that every play of the dial makes."""
@@ -138,7 +146,9 @@ class WhatIf:
         self.position = [stop.play for stop in self.stops].index(play)
 
     def _decisions_of(self, play: Candidate) -> Iterator[Decision]:
-        yield Decision(DecisionKind.STRATEGY, tr("whatif.row-strategy", offer=play.offer))
+        for product, offer in self._picks(play.offer).items():
+            text = punctuate("{}: {}", product, offer) if product else tr("whatif.row-strategy", offer=offer)
+            yield Decision(DecisionKind.STRATEGY, text, product)
         for knob, value in self._space.planned_values(play).items():
             yield Decision(DecisionKind.SETTING, describe_knob(self.level, knob, value or tr("whatif.unset")), knob)
         for slot, move in enumerate(play.moves):
@@ -152,9 +162,9 @@ class WhatIf:
     def _stops(self, play: Candidate, decision: Decision) -> Iterator[Stop]:
         match decision.kind:
             case DecisionKind.STRATEGY:
-                return self._strategy_stops(play)
+                return self._strategy_stops(play, decision.name)
             case DecisionKind.SETTING:
-                dial = self._space.knob_dial(play, decision.knob)
+                dial = self._space.knob_dial(play, decision.name)
                 return (
                     Stop(tuple(value.split(" ", 2) if value else [tr("whatif.unset")]), dial[value]) for value in dial
                 )
@@ -167,15 +177,21 @@ class WhatIf:
             case DecisionKind.NEW_MOVE:
                 return self._new_move_stops(play)
 
-    def _strategy_stops(self, play: Candidate) -> Iterator[Stop]:
+    def _picks(self, offer: str) -> dict[str, str]:
+        return offer_names_by_product(find_offer(self.level, offer))
+
+    def _strategy_stops(self, play: Candidate, product: str) -> Iterator[Stop]:
         """Yield each offer with the moves that it supports, and then with the level's best play for it."""
         for offer in dict.fromkeys([*self._offers, play.offer]):
+            name = self._picks(offer)[product]
+            if self._picks(offer) != self._picks(play.offer) | {product: name}:
+                continue
             same = play if offer == play.offer else self._space.with_offer(_as_played(play), offer)
             count = len(_as_played(same).moves)
-            yield Stop((offer, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same)
-            known = best_known_play(self.level, self.own.seed, self.product, offer)
+            yield Stop((name, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same)
+            known = best_known_play(self.level, self.own.seed, product, offer)
             if known.offer == offer and (known.moves or known.knobs) and known != self.choices(same):
-                yield Stop((offer, tr("whatif.known-play")), _candidate(known))
+                yield Stop((name, tr("whatif.known-play")), _candidate(known))
 
     def _target_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
         """Yield the move left out, and each move that could be made in its place; those of its own verb first."""
@@ -207,7 +223,9 @@ class WhatIf:
         yield Stop((tr("whatif.none"),), play)
         played = _as_played(play)
         is_overspent = not self._space.is_affordable(played)  # one of its moves is refused, which may leave enough
-        for move in dict.fromkeys([*self._space.undoing_moves(played), *self._space.new_moves(played)]):
+        # Reads are strong to begin with, so that move is worth making only to undo another.
+        new = (move for move in self._space.new_moves(played) if move.args[-1:] != (STRONG_READS,))
+        for move in dict.fromkeys([*self._space.undoing_moves(played), *new]):
             longer = replace(play, moves=(*play.moves, move))
             if is_overspent or self._space.is_affordable(_as_played(longer)):
                 yield Stop((move.verb, " ".join(move.args), _format_time(move.at)), longer)

@@ -1,7 +1,8 @@
 """Sequence diagrams that show how each debrief cause came about.
 
 - `view`: the diagram's view models.
-- `tracing`: records the messages and replica contents for chosen operations during a rerun.
+- `recording`: repeats a run for some requests' messages and the replicas' contents. Cases use it too.
+- `tracing`: follows which replicas hold an operation's update.
 - `story`: chooses an example for each cause and writes a sentence per step.
 - `layout`: adds the surrounding faults, takeovers and moves, and builds the lifelines.
 """

@@ -19,7 +19,7 @@ from capgame.nemesis.descriptions import describe_past_fault
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.tracing import TRACEABLE_UPDATES, OperationTrail
+from capgame.views.sequence.tracing import REPLICATION_GRACE_US, TRACEABLE_UPDATES, OperationTrail
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView
 
 
@@ -114,10 +114,12 @@ def first_hops(trail: OperationTrail, until: int | None = None) -> list[Sequence
     Messages that were still in flight at `until` are omitted.
     """
     first: dict[str, SequenceHop] = {}
-    for source, target, _, arrives, lost, _, _ in trail.flights:
-        under_way = until is not None and arrives > until and not lost
-        if source in (trail.operation.node, trail.operation.asked) and not under_way:
-            first.setdefault(target, SequenceHop(0, source, target, lost))
+    op = trail.operation
+    for hop in trail.hops:
+        under_way = until is not None and hop.arrives_us > until and not hop.lost
+        is_prompt = op.ended is None or hop.sent_us <= op.ended + REPLICATION_GRACE_US
+        if hop.source and hop.target and hop.source in (op.node, op.asked) and is_prompt and not under_way:
+            first.setdefault(hop.target, SequenceHop(0, hop.source, hop.target, hop.lost))
     return list(first.values())
 
 

@@ -6,7 +6,7 @@ served again.
 
 A step's time is when someone learned of it. It is displayed beside the sentence, which does not repeat it.
 
-The example of a kind is preferably one that came after the blamed move or fault, while a fault affected its nodes. A
+The example of a kind is preferably one that came after the blamed fault, while a fault affected its nodes. A
 replica can lag without any fault, and such an example would explain nothing.
 """
 
@@ -21,7 +21,7 @@ from capgame.checkers.messages.operations import describe_operation, operation_l
 from capgame.checkers.messages.phrases import session_name
 from capgame.checkers.messages.timed_text import without_timestamps
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import RunResult, worst_product_index
+from capgame.game.results.schema import RunResult
 from capgame.game.scoring.judge import Judge
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus, response_status
 from capgame.history.operation import Operation
@@ -34,8 +34,8 @@ from capgame.views.sequence.tracing import (
     REMOVING_OPERATIONS,
     SAMPLE_INTERVAL_US,
     TRACEABLE_UPDATES,
-    OperationTracer,
     OperationTrail,
+    trace_operations,
 )
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView
 
@@ -45,7 +45,7 @@ UNDONE_UPDATE_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.RESURRECTED_ITEM)
 
 
 def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> CauseDiagrams:
-    """Return a diagram for each cause. `since` is when the blamed move or fault began. This takes two reruns."""
+    """Return a diagram for each cause. `since` is when the blamed fault began. This takes three reruns."""
     run = rerun_night(level, result)
     judge = run.service.judge
     wrong = {
@@ -53,10 +53,7 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
     }
     missed = [_first_operation_of(judge, cause) for cause in result.refusals]
     operations = [op for ops in wrong.values() for op in ops] + [op for op in missed if op is not None]
-    tracer = OperationTracer(operations, worst_product_index(result.products), run.judged.duration)
-    traced_run = rerun_night(level, result, hooks=tracer.hooks())
-    tracer.sample_replicas(traced_run.judged)
-    narrator = SequenceNarrator(traced_run, tracer.trails)
+    narrator = SequenceNarrator(run, trace_operations(run, operations))
     return CauseDiagrams(
         {str(kind): narrator.narrate_anomaly(kind, [op.id for op in ops]) for kind, ops in wrong.items()},
         tuple(
@@ -67,7 +64,7 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
 
 
 def _anomalies_by_kind(run: HeadlessRun, judge: Judge, since: int) -> dict[AnomalyKind, list[Anomaly]]:
-    """Group the anomalies by kind, with those first that the blamed move or fault explains."""
+    """Group the anomalies by kind, with those first that the blamed fault explains."""
     kinds: dict[AnomalyKind, list[Anomaly]] = {}
     for charge in judge.charges:
         kinds.setdefault(charge.anomaly.kind, []).append(charge.anomaly)
@@ -110,7 +107,7 @@ def _first_operation_of(judge: Judge, cause: RefusalCause) -> Operation | None:
 
 
 class SequenceNarrator:
-    """Narrates traced operations. They are passed by id, because the traced run is a repeat of the original."""
+    """Narrates traced operations. They are passed by id."""
 
     def __init__(self, run: HeadlessRun, trails: Mapping[int, OperationTrail]) -> None:
         self._trails = trails

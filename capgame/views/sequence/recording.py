@@ -1,4 +1,4 @@
-"""Repeats a run to observe a case. The repeats stop after the case, and observing changes nothing."""
+"""Repeats a run to observe an example. The repeats stop after it, and observing changes nothing."""
 
 from __future__ import annotations
 
@@ -15,20 +15,23 @@ from capgame.runtime import gc
 from capgame.sim.network import MessageInFlight, MessageObserver
 from capgame.sim.stepped import run_headless
 
+FOLLOW_US = 1_000_000
+
 T = TypeVar("T")
 
 
-def trace_requests(
-    run: HeadlessRun, product: int, ops: Sequence[Operation], until_us: int
-) -> dict[int, list[RequestHop]]:
-    """Return the messages that each operation caused up to `until_us`, by its id."""
+def trace_requests(run: HeadlessRun, product: int, ops: Sequence[Operation]) -> dict[int, list[RequestHop]]:
+    """Return the messages that each operation caused until `FOLLOW_US` after it ended, by its id."""
+    end_us = run.result.stopped_us or run.judged.duration
+    until = {op.id: min(end_us, (op.ended or op.at) + FOLLOW_US) for op in ops}
     tracers: dict[int, PathTracer] = {}
 
     def observe(service: Service, previous: MessageObserver | None, flight: MessageInFlight) -> None:
         if previous is not None:
             previous(flight)
         for number, tracer in tracers.items():
-            if number <= len(service.judge.history.operations) and not tracer.finished:
+            is_invoked = number <= len(service.judge.history.operations)
+            if is_invoked and service.timeline.now <= until[number] and not tracer.finished:
                 tracer.observe(flight)
 
     def watch_links(session: Session) -> None:
@@ -37,7 +40,7 @@ def trace_requests(
         for link in service.cluster.network.links.values():
             link.watcher = partial(observe, service, link.watcher)
 
-    _repeat(run, [(max(0, ops[0].at - 1), watch_links)], until_us)
+    _repeat(run, [(max(0, min(end_us, *(op.at for op in ops)) - 1), watch_links)], max(until.values()))
     return {number: tracer.hops for number, tracer in tracers.items()}
 
 
