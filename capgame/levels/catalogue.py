@@ -29,7 +29,7 @@ from capgame.levels.discovery import (
 )
 from capgame.levels.editions import PIN_SEPARATOR, Edition, read_edition_index, select_edition
 from capgame.levels.index import LevelFile, LevelIndex, explain_misnamed_manifest, find_enclosing_pack, index_levels
-from capgame.levels.level import ON_CALL_CAMPAIGN, Level
+from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.loader import load_bytes, load_file
 from capgame.levels.packs import Pack
 from capgame.levels.yaml.tree import FILE_BYTES_MAX
@@ -183,7 +183,7 @@ def load_catalogue(folders: Sequence[Path] = (), unwanted: Callable[[], bool] = 
     """
     index = index_levels(folders)
     loaded, problems = _load_files(index.files.values(), unwanted)
-    packs = sorted(index.packs.values(), key=lambda pack: (pack.position, not pack.shipped, pack.id))
+    packs = _in_menu_order(index)
     by_pack = {
         pack.id: _in_pack_order(pack, [level for level in loaded if level.campaign == pack.id]) for pack in packs
     }
@@ -193,6 +193,13 @@ def load_catalogue(folders: Sequence[Path] = (), unwanted: Callable[[], bool] = 
         tuple(level for campaign in campaigns for level in by_pack[campaign]),
         (*index.problems, *problems),
     )
+
+
+def load_main_campaign() -> Catalogue:
+    """Return every shipped pack, but only the main campaign's levels: a quarter of the work with a cold cache."""
+    index = index_levels()
+    levels, _ = _load_files(file for file in index.files.values() if file.campaign == MAIN_CAMPAIGN)
+    return Catalogue(_in_menu_order(index), tuple(_in_pack_order(index.packs[MAIN_CAMPAIGN], levels)))
 
 
 def load_all_levels(folders: Sequence[Path] = (), unwanted: Callable[[], bool] = lambda: False) -> tuple[Level, ...]:
@@ -215,6 +222,10 @@ def load_all_puzzles(folders: Sequence[Path] = ()) -> tuple[Level, ...]:
     if catalogue.problems:
         raise BadInput(*catalogue.problems)
     return catalogue.levels
+
+
+def _in_menu_order(index: LevelIndex) -> tuple[Pack, ...]:
+    return tuple(sorted(index.packs.values(), key=lambda pack: (pack.position, not pack.shipped, pack.id)))
 
 
 def _in_pack_order(pack: Pack, levels: Sequence[Level]) -> list[Level]:

@@ -40,6 +40,7 @@ class Case:
     arguments: tuple[str, ...]
     awaited_text: bytes | None  # None waits until the process has ended
     skip_tutorial: bool = False
+    cold: bool = False  # no level is cached, as after installing
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +54,7 @@ CASES = {
     "run": Case(("-m", "capgame", "run", "first-cut", "--json"), None),
     "first-screen": Case(("-m", "capgame"), b"The CAP theorem in three minutes"),
     "home": Case(("-m", "capgame"), b"Sold Out", skip_tutorial=True),
+    "first-home": Case(("-m", "capgame"), b"Sold Out", skip_tutorial=True, cold=True),
     "briefing": Case(("-m", "capgame", "play", "sold-out"), b"farewell concert"),
     "empty-app": Case(("-c", EMPTY_APP), b"ready"),
 }
@@ -64,7 +66,8 @@ def measure(tree: Path, case: Case, cache: Path) -> Cost:
             Path(saves, "progress.json").write_text(json.dumps({"capgame": 1, "player": {"tutorial": "skipped"}}))
         environment = {
             **{name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "CAPGAME"))},
-            "CAPGAME_SAVES": saves, "XDG_CACHE_HOME": str(cache), "PYTHONPYCACHEPREFIX": str(cache / "bytecode"),
+            "CAPGAME_SAVES": saves, "XDG_CACHE_HOME": saves if case.cold else str(cache),
+            "PYTHONPYCACHEPREFIX": str(cache / "bytecode"),
             "TERM": "xterm-256color", "COLORTERM": "truecolor", "LANG": "C.UTF-8",
         }  # fmt: skip
         started_at = time.perf_counter()

@@ -1,6 +1,5 @@
 """The ending of an act."""
 
-
 import pytest
 from players import playing
 from results import make_result

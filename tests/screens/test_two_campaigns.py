@@ -77,3 +77,15 @@ def test_the_chinese_manual_has_every_section(page):
         chinese = page_text(page)
     assert chinese != page_text(page)
     assert chinese.count("\n## ") == page_text(page).count("\n## ")
+
+
+def test_a_new_players_home_screen_needs_only_the_main_campaign(tmp_path):
+    loads = []
+    quick = Campaign(find_level("first-cut"), Progress(tmp_path), lambda: loads.append(1) or load_catalogue())
+    whole = Campaign(find_level("first-cut"), Progress(tmp_path), load_catalogue)
+    quick.preload_main()
+    for pack in whole.packs:
+        for campaign in (quick, whole):
+            campaign.select_where_left_off(pack.id)
+        assert quick.home() == whole.home()
+        assert bool(loads) == (pack.id != "main")

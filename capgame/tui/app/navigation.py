@@ -144,13 +144,15 @@ class Navigator:
                 app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
 
     async def _load_and_go_home(self, code: str) -> None:
-        """Load all levels, then open the home screen where the player left off and verify `code`, if any."""
-        await asyncio.to_thread(self.campaign.preload)
+        """Load the levels, then open the home screen where the player left off and verify `code`, if any."""
+        needs_all = self._folders or self._progress.played
+        await asyncio.to_thread(self.campaign.preload if needs_all else self.campaign.preload_main)
         while len(self._app.screen_stack) > 2:  # the player opened the settings meanwhile
             await asyncio.sleep(0.05)
         self.campaign.select_where_left_off()
         await self._open_home()
-        self._report_broken_files()
+        if needs_all:
+            self._report_broken_files()
         if code:
             self._app.post_message(CodePasted(code, autoplay=True))
 

@@ -17,7 +17,7 @@ from capgame.game.config import configure_run
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_prose
-from capgame.levels.catalogue import Catalogue, find_level
+from capgame.levels.catalogue import Catalogue, find_level, load_main_campaign
 from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
@@ -67,6 +67,7 @@ class Campaign:
         self.level, self.progress = level, progress
         self.opponent: Opponent | None = None  # replaces the best run as the rival on its night
         self._load = load
+        self._main_only: Catalogue | None = None  # serves a new player until another level is needed
         self._nights = NightPicker(progress, {self.key: seed} if seed else {})
         self._offers = {self.key: offer} if offer else {}  # the last offer used, by level key
         self._knobs: dict[tuple[str, str], KnobValues] = {}  # the last values used, by level key and offer
@@ -88,13 +89,19 @@ class Campaign:
         by_key[self.key] = self.level if number == self.level.number else replace(self.level, number=number)
         return tuple(by_key.values())
 
+    @property
+    def _known_levels(self) -> tuple[Level, ...]:
+        """The levels loaded so far, which include all that were played."""
+        main_only = None if "levels" in vars(self) else self._main_only
+        return main_only.levels if main_only else self.levels
+
     @cached_property
     def packs(self) -> tuple[Pack, ...]:
         """The campaigns in menu order, including that of an initial level from elsewhere."""
         from capgame.levels.campaign import pack_for_level
 
-        packs = {pack.id: pack for pack in self.catalogue.packs}
-        for level in self.levels:
+        packs = {pack.id: pack for pack in (self._main_only or self.catalogue).packs}
+        for level in self._known_levels:
             if level.campaign not in packs:
                 packs[level.campaign] = pack_for_level(level)
         return tuple(packs.values())
@@ -104,12 +111,17 @@ class Campaign:
         with suppress(BadInput):
             _ = self.levels
 
+    def preload_main(self) -> None:
+        """Load only what the home screen of an empty save shows."""
+        self._main_only = load_main_campaign()
+
     def select_level(self, level: str) -> None:
         """Select a level by key. Unknown keys are ignored."""
         self.level = self._find(level) or self.level
 
     def _find(self, key: str) -> Level | None:
-        return next((level for level in self.levels if level_key(level) == key), None)
+        levels = self._known_levels if not key or key in map(level_key, self._known_levels) else self.levels
+        return next((level for level in levels if level_key(level) == key), None)
 
     def request_level(self, level: Level, offer: str, seed: str) -> None:
         """Select a level, even a locked one, as if the game had been started with it."""
@@ -233,24 +245,26 @@ class Campaign:
 
     @property
     def _records(self) -> dict[str, LevelRecord]:
-        return _level_records(self.progress, self.levels)
+        return _level_records(self.progress, self._known_levels)
 
     @property
     def _campaign_progress(self) -> CampaignRecord:
         """The progress that decides which levels are unlocked and where to continue."""
         from capgame.levels.campaign import CampaignRecord
 
-        bests = {key: self.progress.best(key) for key in map(level_key, self.levels)}
+        bests = {key: self.progress.best(key) for key in map(level_key, self._known_levels)}
         last = self.progress.chosen(LAST_LEVEL_SAVE_KEY)
         stars = {name: best.stars for name, best in bests.items() if best.played}
         open_packs = {pack.id for pack in self.packs if not pack.sequential}
-        opened = self.progress.opened | {level_key(level) for level in self.levels if level.campaign in open_packs}
+        opened = self.progress.opened | {
+            level_key(level) for level in self._known_levels if level.campaign in open_packs
+        }
         return CampaignRecord(stars, opened, last if isinstance(last, str) else "")
 
     def _levels_in(self, campaign: str) -> tuple[Level, ...]:
         from capgame.levels.campaign import levels_in_campaign
 
-        return levels_in_campaign(self.levels, campaign)
+        return levels_in_campaign(self._known_levels if campaign == MAIN_CAMPAIGN else self.levels, campaign)
 
     def select_where_left_off(self, campaign: str = "") -> None:
         """Select the level where the player left off in a campaign.
@@ -272,7 +286,7 @@ class Campaign:
         """Return all achievements, with the levels in which they were earned."""
         from capgame.views.home import achievement_views
 
-        titles = {level_key(level): tr_prose(level.title) for level in self.levels}
+        titles = {level_key(level): tr_prose(level.title) for level in self._known_levels}
         return achievement_views(
             {achievement: titles.get(level, level) for achievement, level in self.progress.deeds.items()}
         )
@@ -362,7 +376,7 @@ class Campaign:
 
     @property
     def _played_levels(self) -> list[Level]:
-        return [level for level in self.levels if self.progress.best(level_key(level)).played]
+        return [level for level in self._known_levels if self.progress.best(level_key(level)).played]
 
     @property
     def new_details(self) -> frozenset[str]:
