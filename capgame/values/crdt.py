@@ -20,7 +20,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from capgame.values.vector import EMPTY_VECTOR, Dot, VersionVector, actor_count, join_vectors, total_count
-from capgame.values.wire import wire
+from capgame.values.wire import format_in_chunks, wire
 
 
 @wire("PNCounter", "plus minus")
@@ -99,6 +99,9 @@ class DotStore(NamedTuple):
 
     entries: tuple[tuple[Dot, Any], ...] = ()  # sorted by dot
     context: DotContext = DotContext()
+
+    def __repr__(self) -> str:
+        return f"Dotted(entries={format_in_chunks(self.entries)}, context={self.context!r})"
 
     def join(self, other: DotStore) -> DotStore:
         """Keep the entries that both hold, or that one holds and the other has not seen. The rest were removed."""

@@ -175,11 +175,12 @@ class Tickets(SequentialSpec):
         if f == LIST:
             return (sold,), StepResult(sold)
         if f == RESERVE:
-            if argument in sold:
+            with_ticket = _with_element(sold, argument)
+            if len(with_ticket) == len(sold):
                 return (sold,), StepResult(argument)
             if len(sold) >= self.seats:
                 return (sold,), StepResult(argument, SOLD_OUT)
-            return (tuple(sorted((*sold, argument))),), StepResult(argument)
+            return (with_ticket,), StepResult(argument)
         if f == CANCEL:
             remaining = tuple(ticket for ticket in sold if ticket != argument)
             return (remaining,), StepResult(argument, "" if argument in sold else ABSENT)
@@ -284,7 +285,7 @@ def _with_element(elements: State, element: int) -> State:
     index = bisect_left(elements, element)
     if elements[index : index + 1] == (element,):
         return elements
-    return (*elements[:index], element, *elements[index:])
+    return elements[:index] + (element,) + elements[index:]  # noqa: RUF005 (unpacking copies twice as much)
 
 
 SET_ACL = "set-acl"

@@ -62,14 +62,24 @@ def pinned_classes() -> list[type]:
 
 def format_value(value: Any) -> str:
     """Return `str(value)`. Messages hold whole carts and lists of tickets, and successive ones differ very little."""
-    if type(value) is not tuple or len(value) <= FORMAT_CHUNK or type(value[0]) is not int:
+    if type(value) is not tuple or not value or type(value[0]) is not int:
         return str(value)
+    return format_in_chunks(value)
+
+
+def format_in_chunks(value: tuple[Any, ...]) -> str:
+    """Return `repr(value)` for a tuple whose elements print alike if they are equal."""
+    if len(value) <= FORMAT_CHUNK:
+        return repr(value)
     chunks = [value[start : start + FORMAT_CHUNK] for start in range(0, len(value), FORMAT_CHUNK)]
-    return f"({', '.join(map(_format_chunk, chunks))})"
+    try:
+        return f"({', '.join(map(_format_chunk, chunks))})"
+    except TypeError:  # a user's elements may be unhashable
+        return repr(value)
 
 
 @lru_cache(maxsize=1024)
-def _format_chunk(elements: tuple[int, ...]) -> str:
+def _format_chunk(elements: tuple[Any, ...]) -> str:
     return ", ".join(map(repr, elements))
 
 

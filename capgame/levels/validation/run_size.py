@@ -18,7 +18,7 @@ from capgame.levels.schema.diagnostics import locate_problem
 from capgame.levels.sections.workload import WorkloadSpec
 from capgame.levels.yaml.tree import YamlMapping, format_position
 from capgame.nemesis.faults import Fault
-from capgame.values.sequential import CART_ADD, REMOVE
+from capgame.values.sequential import CANCEL, CART_ADD, REMOVE, RESERVE
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US, WHOLE_PPM, format_duration
 
 EVENTS_MAX = 50_000_000
@@ -48,21 +48,25 @@ def check_run_size(level: Level, tree: YamlMapping, name: str) -> None:
 
 
 def size_warnings(level: Level, tree: YamlMapping, name: str) -> tuple[Problem, ...]:
-    """Warn about carts that grow large. Every view and message has a whole cart, so the cost is quadratic."""
+    """Warn about carts and ticket lists that grow large. Every read returns a whole one, so the cost is quadratic."""
     operations = count_operations(level)
     parts = [(product.share_ppm, product.workload) for product in level.products] or [(WHOLE_PPM, level.workload)]
-    sizes = [_final_cart_size(workload, operations * share // WHOLE_PPM) for share, workload in parts]
+    sizes = [_final_set_size(workload, operations * share // WHOLE_PPM) for share, workload in parts]
+    kind = parts[sizes.index(max(sizes))][1].kind
     if max(sizes) <= LARGE_CART_ITEMS:
         return ()
     where = format_position(name, tree.key_marks[PRODUCTS_KEY if level.products else "workload"])
-    reason = tr("sizes.large-cart", items=f"{max(sizes):,}")
+    reason = tr("sizes.large-cart" if kind == "cart" else "sizes.many-tickets", items=f"{max(sizes):,}")
     return (Notice("workload", "", reason, where=where, missing=True),)
 
 
-def _final_cart_size(workload: WorkloadSpec, operations: int) -> int:
+def _final_set_size(workload: WorkloadSpec, operations: int) -> int:
+    shares = dict(workload.shares)
+    if workload.kind == "tickets":
+        sold = operations * (shares.get(RESERVE, 0) - shares.get(CANCEL, 0)) // WHOLE_PPM
+        return int(min(sold // workload.parameters["events"], workload.parameters["seats"]))
     if workload.kind != "cart":
         return 0
-    shares = dict(workload.shares)
     growth_ppm = shares.get(CART_ADD, 0) - shares.get(REMOVE, 0)
     busiest_ppm: int = max(workload.parameters.get("hot") or 0, WHOLE_PPM // workload.parameters["carts"])
     return operations * growth_ppm * busiest_ppm // WHOLE_PPM**2
