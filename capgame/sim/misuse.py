@@ -12,13 +12,15 @@ from capgame.values.units import SECOND_US
 SECONDS_BELOW = 100  # no message arrives within this many microseconds
 
 
-def check_microseconds(name: str, value: Any) -> None:
+def check_microseconds(node: object, name: str, value: Any) -> None:
     """Raise TypeError for a duration that is no number, and print a notice for one that looks like seconds.
 
     A computed duration, such as jitter, may well be tiny, but is rarely a round number.
     """
     if not isinstance(value, Number):
         raise TypeError(tr("authoring.not-microseconds", name=name, value=repr(value)))
+    if type(node).__module__.startswith("capgame."):
+        return
     if isinstance(value, int | float) and 0 < value < SECONDS_BELOW and value == round(value, 3):
         meant = f"{round(value * SECOND_US):_}"
         print_notice(tr("authoring.seconds", name=name, value=value, meant=meant))

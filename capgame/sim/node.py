@@ -261,7 +261,7 @@ class Node:
     ) -> dict[str, Any]:
         """Send the request to `others` and wait until the call succeeds, fails or times out."""
         if type(within) is not int or within < misuse.SECONDS_BELOW:
-            misuse.check_microseconds("within", within)
+            misuse.check_microseconds(self, "within", within)
         timeline = self._timeline
         timeline.calls = call_id = timeline.calls + 1
         self._calls[call_id] = call
@@ -394,14 +394,14 @@ class Node:
     def after(self, us: int, function: Callable[[None], object]) -> None:
         """Call `function(None)` after `us` microseconds on this machine's clock, unless the node has crashed."""
         if type(us) is not int:
-            misuse.check_microseconds("us", us)
+            misuse.check_microseconds(self, "us", us)
         assert us >= 0, f"{self.name} wants something {-us} us ago"
         self._timeline.at(self._timeline.now + self.clock.duration(us), RANK_TIMER, self.owner, function, None)
 
     async def sleep(self, us: int) -> None:
         """Wait for `us` microseconds on this machine's clock."""
         if type(us) is not int:
-            misuse.check_microseconds("us", us)
+            misuse.check_microseconds(self, "us", us)
         timeline = self._timeline
         when = timeline.now + self.clock.duration(us)
         timeline.at(when, RANK_TIMER, self.owner, timeline.wake, timeline.current)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from command import CommandResult, capgame
-from quotes import quote
+from quotes import QuotableText, quote
 
 from capgame.runtime.user_errors import print_notice
 
@@ -20,6 +20,10 @@ def run_changed(tmp_path: Path, old: str, new: str, *command: str) -> CommandRes
     assert old in SOURCE
     (tmp_path / "mine.py").write_text(SOURCE.replace(old, new))
     return capgame(*(command or ("run", NIGHT, "--until", "1s")), "--load", str(tmp_path / "mine.py"))
+
+
+def count_notices(result: CommandResult, message: str) -> int:
+    return sum(quote(f"authoring.{message}") in QuotableText(line) for line in result.stderr.splitlines())
 
 
 def line_of(text: str) -> int:
@@ -62,8 +66,7 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
 def test_a_likely_mistake_gets_one_notice_and_the_run_goes_on(tmp_path: Path, old: str, new: str, message: str) -> None:
     print_notice.cache_clear()
     result = run_changed(tmp_path, old, new)
-    assert (result.returncode, result.stderr.count("warning:")) == (0, 1)
-    assert quote(f"authoring.{message}") in result.stderr
+    assert (result.returncode, count_notices(result, message)) == (0, 1)
 
 
 @pytest.mark.parametrize(
@@ -86,7 +89,7 @@ def test_misusing_the_node_api_says_what_to_write_instead(tmp_path: Path, old: s
 @pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()"])
 def test_a_computed_duration_gets_no_notice(tmp_path: Path, within: str) -> None:
     result = run_changed(tmp_path, QUORUM, f"within={within}")
-    assert (result.returncode, result.stderr.count("warning:")) == (0, 0)
+    assert (result.returncode, count_notices(result, "seconds")) == (0, 0)
 
 
 @pytest.mark.slow
@@ -98,3 +101,9 @@ def test_a_report_needs_a_view_method_and_says_so_if_it_is_missing(tmp_path: Pat
     assert result.returncode == code
     assert (quote("authoring.no-view") in result.stderr) == bool(code)
     assert "Traceback" not in result.stderr
+
+
+def test_a_built_in_strategy_gets_no_notice_for_the_rest_of_a_timeout() -> None:
+    assert (
+        capgame("run", "anybody-home", "--strategy", "raft", "--knob", "election-timeout=200ms", "--json").stderr == ""
+    )
