@@ -2,17 +2,12 @@
 
 The names in `__all__` are the Python API (docs/api.md). They are imported on first use.
 
-docs/architecture.md has the map of the code. Good places to start reading:
-
-1. `strategies/majority/strategy.py`: a short protocol, written to be read beside its paper.
-2. `sim/node.py`: the interface that a strategy is written against.
-3. `sim/timeline.py`: why the same seed always gives the same run.
-4. `game/session.py`: one run of one level, from its configuration to its score.
+docs/architecture.md has the map of the code, and the files to read first.
 """
 
 from capgame.compat import hooks, lazy
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"
 
 TYPE_CHECKING = False  # importing `typing` would double the time that this module takes
 if TYPE_CHECKING:

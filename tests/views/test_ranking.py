@@ -203,7 +203,7 @@ def test_oversized_level_is_skipped_as_undecided(
     assert quote("records.too-long", level="first-cut") in QuotableText(capsys.readouterr().out)
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="it has no alarm")
+@pytest.mark.skipif(sys.platform == "win32", reason="needs SIGALRM")
 def test_verification_times_out_and_later_runs_are_still_judged(monkeypatch: pytest.MonkeyPatch) -> None:
     (long,) = extract_recordings(encode_run(short(us=6_000_000), FIRST), "Ann")
     monkeypatch.setattr(ranking, "JUDGE_TIMEOUT_S", 0.02)
