@@ -21,6 +21,7 @@ from textual.pilot import Pilot
 
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
+from capgame.i18n import current_language
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_offers
@@ -211,7 +212,7 @@ class CachingPool(Pool):
         self._known: dict[bytes, Future[Any]] = {}
 
     def submit(self, task: Callable[[], Any]) -> Future[Any]:
-        key = pickle.dumps(task)
+        key = pickle.dumps((task, current_language()))
         if key not in self._known or self._known[key].cancelled():
             self._known[key] = self._process.submit(task)
         return self._known[key]

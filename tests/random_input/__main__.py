@@ -1,6 +1,7 @@
 """Plays games with random input, and prints what went wrong: see `tests/README.md`."""
 
 import argparse
+import gc
 import itertools
 import sys
 import tempfile
@@ -19,8 +20,11 @@ def main():
     parser.add_argument("--events", type=int, default=10_000, help="start games until this many events were sent")
     parser.add_argument("--first", type=int, default=0, help="the number of the first game, as a finding gives it")
     options = parser.parse_args()
+    gc.set_threshold(300_000, 20, 100)
     by_screen, findings = Counter(), 0
     for number in itertools.count(options.first):
+        gc.collect()
+        gc.freeze()  # as the command does, so that the game's own collections skip the loaded code
         game = RandomGame(STARTS[number % len(STARTS)], f"{options.seed} {number}")
         with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
             try:

@@ -49,7 +49,7 @@ def running_app() -> BaseApp | None:
 async def wait_for_messages(pump: MessagePump) -> None:
     """Wait until a widget or app has handled the messages that it has now, or has closed."""
     handled: asyncio.Future[None] = asyncio.Future()
-    if pump._task is not None and pump.call_later(handled.set_result, None):
+    if pump._task is not None and pump.call_later(lambda: handled.set_result(None)):
         await asyncio.wait((handled, pump._task), return_when=asyncio.FIRST_COMPLETED)
 
 
