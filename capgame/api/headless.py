@@ -5,7 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Unpack
 
 from capgame.game.headless import HeadlessRun, RunChoices, SessionOptions
+from capgame.i18n import tr
 from capgame.levels.level import Level
+from capgame.nemesis.runner import NOBODY
+from capgame.runtime.user_errors import print_notice
 
 if TYPE_CHECKING:
     from capgame.api.policy import PolicySource
@@ -20,6 +23,20 @@ def play(
     **options: Unpack[SessionOptions],
 ) -> HeadlessRun:
     """Return the finished run. `capgame.run` and the commands `run` and `sweep` call this."""
+    run = _play(level, choices, policy, until_us, **options)
+    for active in run.session.nemesis.begun:
+        if active.target == NOBODY:
+            print_notice(tr("console.hit-nothing", fault=f"{active.fault.word}: {active.fault.target}"))
+    return run
+
+
+def _play(
+    level: Level,
+    choices: RunChoices,
+    policy: PolicySource | None,
+    until_us: int | None,
+    **options: Unpack[SessionOptions],
+) -> HeadlessRun:
     if policy is None:
         return choices.run(level, until_us=until_us, **options)
     from capgame.api.policy import load_policy, play_policy  # imported late: most runs have no policy

@@ -12,6 +12,7 @@ from capgame.lint.findings import SCHEMA_RULE, LintFinding, schema_findings
 from capgame.lint.pack_rules import StrategyRecord, pack_warnings, strategy_standings
 from capgame.lint.puzzle_rules import PuzzleAudit, find_skeleton_keys
 from capgame.lint.rules import NightStatistics
+from capgame.lint.score_notes import score_notes
 
 REPORT_FORMAT = "capgame-lint-1"
 
@@ -38,10 +39,11 @@ class LintReport:
 
 
 def unused_key_findings(level: Level) -> tuple[LintFinding, ...]:
-    return tuple(
+    unused = (
         LintFinding(SCHEMA_RULE, warning.where, warning.thing, warning.complaint, is_note=True)
         for warning in level.warnings
     )
+    return (*unused, *score_notes(level))
 
 
 def schema_only_report(level: Level) -> LintReport:

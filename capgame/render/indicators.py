@@ -26,7 +26,7 @@ def draw_budget_bar(
     *,
     bright: bool = False,
 ) -> None:
-    """Draw an error budget: the remainder (solid), the part at risk (hatched), then the spent part (shaded).
+    """Draw an error budget: the remainder (solid), the part at risk (hatched), then the spent part (a thin line).
 
     `colour` is for the last two. `bright` highlights the edge of the remainder.
     """
@@ -39,7 +39,7 @@ def draw_budget_bar(
     canvas.put(x, y, "█" * remaining, palette.ok_fill)
     at_risk = min(width - remaining, -(-at_risk_ppm * width // 1_000_000))
     canvas.put(x + remaining, y, "╱" * at_risk, colour)
-    canvas.put(x + remaining + at_risk, y, "▒" * (width - remaining - at_risk), colour)
+    canvas.put(x + remaining + at_risk, y, "─" * (width - remaining - at_risk), colour)
     if 0 < remaining < width:
         canvas.put(x + remaining - 1, y, "█", palette.text if bright else palette.ok)
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from itertools import starmap
 
 from capgame.errors import sanitize
-from capgame.game.results.schema import RunResult, SloResult
+from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
@@ -15,8 +14,10 @@ from capgame.report.text import WHO_COULD_SERVE, format_fraction
 from capgame.report.trade_off import comparison_lines, comparison_text
 from capgame.values.units import format_clock
 from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
+from capgame.views.wording.correctness import CorrectnessUsage, format_cost
 
 MAX_TIMELINE_ROWS = 60
 _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
@@ -35,7 +36,13 @@ def markdown_report(captured: CapturedRun, file_name: str = "", site: str = "") 
         [tr("overview.chart-about")],
         [f"{number}. {escape_markdown(line)}" for number, line in enumerate(comparison_lines(captured), 1)],
         *_lesson_parts(captured),
-        [_heading("pages.impact"), "", *_budget_table(result), "", *_impact_lines(captured)],
+        [
+            _heading("pages.impact"),
+            "",
+            *_budget_table(result, correctness_usage(captured.level, result)),
+            "",
+            *_impact_lines(captured),
+        ],
         [_heading("pages.timeline"), "", *_timeline_table(captured)],
         [_heading("pages.causes"), "", *_cause_lines(result)],
         [_heading("pages.wrong-answers"), "", *_wrong_answer_lines(result)],
@@ -90,16 +97,19 @@ def _closing_parts(captured: CapturedRun, file_name: str, site: str) -> Iterator
     ]
 
 
-def _budget_table(result: RunResult) -> list[str]:
-    def row(name: str, budget: SloResult) -> str:
-        spent = tr("pages.spent", spent=budget.spent, budget=budget.budget)
-        status = tr("pages.overspent") if budget.overspent else tr("pages.budget-kept")
-        return _table_row(
-            tr(f"cli.head-{name}"), format_fraction(budget.slo), format_fraction(budget.value), spent, status
-        )
+def _budget_table(result: RunResult, usage: CorrectnessUsage) -> list[str]:
+    def row(name: str, *cells: str) -> str:
+        status = tr("pages.overspent" if result.halves[name].overspent else "pages.budget-kept")
+        return _table_row(tr(f"cli.head-{name}"), *cells, status)
 
-    head = _table_row("", tr("pages.head-promised"), tr("pages.came-to"), tr("pages.budget-spent"), "")
-    return [head, "|---|---:|---:|---:|---|", *starmap(row, result.halves.items())]
+    uptime = result.uptime
+    spent = tr("pages.spent", spent=uptime.spent, budget=uptime.budget)
+    return [
+        _table_row("", tr("pages.head-promised"), tr("pages.came-to"), tr("pages.budget-spent"), ""),
+        "|---|---:|---:|---:|---|",
+        row("uptime", format_fraction(uptime.slo), format_fraction(uptime.value), spent),
+        row("truth", f"≤ {format_cost(usage.allowed)}", format_cost(usage.used), usage.text),
+    ]
 
 
 def _impact_lines(captured: CapturedRun) -> Iterable[str]:

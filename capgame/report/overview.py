@@ -20,8 +20,10 @@ from capgame.runtime import shell
 from capgame.values.units import format_clock, format_ms, format_share
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
+from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.shift.timeline import fault_spans
+from capgame.views.wording.correctness import describe_prices, format_cost, result_correctness
 
 MAX_FAULTS, MAX_MOVES = 4, 6
 
@@ -59,7 +61,7 @@ def introduction(captured: CapturedRun) -> str:
 def opening_sections(captured: CapturedRun) -> tuple[Section, ...]:
     """Return what the level asked, what the player chose, and what came of it."""
     parts = captured.run.config.parts
-    asked = [_of_product(part, join_sentences(*_promises(part))) for part in parts]
+    asked = [_of_product(part, join_sentences(*_promises(part, captured.result))) for part in parts]
     return (
         Section(tr("overview.asked"), (*asked, *_faults(captured))),
         Section(tr("overview.chosen"), (*(_of_product(part, _offer(part)) for part in parts), *_actions(captured))),
@@ -98,13 +100,18 @@ def _of_product(part: RunConfig, line: str) -> str:
     return punctuate("{}: {}", part.product, line) if part.product else line
 
 
-def _promises(part: RunConfig) -> Iterator[str]:
+def _promises(part: RunConfig, run: RunResult) -> Iterator[str]:
     contract = contract_view(part.level)
     (_, first_us), *others = contract.deadlines
     each = [tr("plan.time-each", time=format_ms(us), operation=tr_term(f)) for f, us in contract.deadlines]
     deadline = join_names(each) if others else format_ms(first_us)
     yield tr("overview.uptime", share=format_share(contract.uptime_ppm), deadline=deadline)
-    yield tr("overview.correctness", share=format_share(contract.truth_ppm))
+    result = next((product for product in run.products if product.name == part.product), run)
+    usage = result_correctness(part.level, result)
+    limit = f"{format_cost(usage.allowed)} {usage.unit_name}"
+    yield tr(
+        "overview.correctness", limit=limit if usage.unit else punctuate("{} ({})", limit, describe_prices(part.level))
+    )
     if forbidden := [tr(f"briefing.never.{name}") for name in part.level.score.contracts]:
         yield tr("overview.forbidden", kinds=join_names(forbidden, "or"))
 
@@ -140,6 +147,6 @@ def _actions(captured: CapturedRun) -> Iterator[str]:
 def _outcome(captured: CapturedRun) -> tuple[str, ...]:
     result, summary = captured.result, captured.summary
     ending = tr("pages.of-1000", score=format_outcome(result.outcome, result.stars, result.score))
-    uptime, correctness = (format_fraction(budget.value) for budget in (result.uptime, result.truth))
+    uptime, correctness = format_fraction(result.uptime.value), correctness_usage(captured.level, result).text
     measured = tr("overview.measured", ending=capitalize(ending), uptime=uptime, correctness=correctness)
     return measured, summary.happened, summary.cost

@@ -26,10 +26,12 @@ from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.html import interactive_page
 from capgame.report.text import format_fraction, text_report
 from capgame.values.units import SECOND_US, format_clock
+from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.anomalies import describe_anomaly
+from capgame.views.wording.correctness import format_cost
 
 FORMAT = "capgame-film-1"
 MAX_FLIGHTS = 30_000
@@ -125,6 +127,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
     data = playback_data(captured)
     night = result.seed.strip()
     counted = result.outcome is not RunOutcome.PENDING  # only a finished shift earns stars
+    usage = correctness_usage(captured.level, result)
     fields = {
         "title": tr_prose(level.title),
         "introduction": overview.introduction(captured),
@@ -144,8 +147,8 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         ),
         "uptime": format_fraction(result.uptime.value),
         "uptime_slo": format_fraction(result.uptime.slo),
-        "truth": format_fraction(result.truth.value),
-        "truth_slo": format_fraction(result.truth.slo),
+        "truth": format_cost(usage.used),
+        "truth_slo": f"{format_cost(usage.allowed)} {usage.unit_name}",
         "duration": format_clock(data["until"], tenths=False),
         "closing": overview_html.closing(captured, file_name or f"{overview.default_file_stem(result)}.html", site),
         "text": text_report(captured.run, captured.summary),

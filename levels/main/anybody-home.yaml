@@ -8,8 +8,7 @@ teaches: >
   A timeout is a guess that silence means failure. It must outlast a round trip, and all that you add to it is downtime.
 story: >
   You run an auction on three continents, with a replica on each and round trips of 200 to 240 ms. America's replica is
-  in charge, and a digger is parked beside its line to the other two. Its bidders have a line to every replica. An old
-  bid costs two refusals, and a vanished one five.
+  in charge, and a digger is parked beside its line to the other two. Its bidders have a line to every replica.
 
 cluster:
   regions:
@@ -71,8 +70,9 @@ hints:
 debrief:
   frontier: on
   aha: >
-    Raft replaces a leader that is cut off only after a timeout, and until then nobody is served. Shorten it to about a
-    round trip, and no election ever finishes. Either way no answer is wrong: in Raft, timing affects only uptime.
+    Raft replaces a leader that is cut off only after a timeout, and until then nobody is served. Make it shorter than a
+    round trip, and no leader lasts. Either way no answer is wrong: unless reads trust a lease, timing affects only
+    uptime.
   nouns:
     places: {us: America, eu: Europe, asia: Asia}
     people: {write: a bidder, read: a rival bidder}

@@ -9,7 +9,7 @@ teaches: >
 story: >
   You track parcels on five replicas: two at the depot, two at the port, and one on the deck of a ferry, which is
   sailing out of radio range into a storm. Later, roadworks will cut the depot from the port. Three requests in ten are
-  lookups. A lost scan costs three refusals, and an old answer one.
+  lookups.
 
 cluster:
   regions:

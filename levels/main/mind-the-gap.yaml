@@ -7,9 +7,9 @@ number: 17
 teaches: >
   A failover loses what the new primary has not received yet. While the old one is still sending, waiting buys correctness with downtime.
 story: >
-  You take orders for two shops over thin lines. Head office's replica, n1, is in charge, and its disk is nearly full.
-  Backups run many seconds behind it; a CRDT's replicas compare notes every 15 seconds. Three requests in ten are
-  lookups. An order that is lost or not found costs three refusals.
+  You take orders for two shops over thin lines. Head office's replica, n1, is in charge, and its disk is nearly full. A
+  backup can take over, but runs many seconds behind. A Raft leader in one shop is too slow for the other's orders. A
+  CRDT hides new orders from the other shop for up to 15 seconds.
 
 cluster:
   regions:

@@ -8,7 +8,8 @@ teaches: >
   How long an old copy is good enough depends on how fast the data changes. A response that was right can become wrong.
 story: >
   You publish 24 share prices, and Europe is about to be cut off. Only its traders are awake until America's exchange
-  opens at 0:22. Three in four requests only look at a price; the rest change one. An old price costs two refusals.
+  opens at 0:22. Three in four requests only look at a price; the rest change one. Any price that Europe changes on its
+  own will be out of date for the American crowd.
 
 cluster:
   regions:
@@ -58,7 +59,7 @@ lesson: {choice: on}
 
 hints:
   - An old copy is right until somebody changes the price. When will most of Europe's prices be wrong?
-  - At two refusals for an old price, answering pays until about half are old. After the bell that takes only a second or two.
+  - An old price costs several refusals, so answer only while few are old. After the bell that lasts only a second or two.
   - "Pick raft. At the first page, `reads n3 stale`. At 0:23, `reads n3 strong`."
 
 debrief:

@@ -44,7 +44,7 @@ def test_a_level_without_such_keys_has_no_warnings():
         (UPTIME, f"{UPTIME}, prices: {{stale-read: 2, oversold: 2}}", "score.prices.oversold", 15),
         (UPTIME, f"{UPTIME}, model: eventual, prices: {{stale-read: 2}}", "score.prices.stale-read", 15),
         (UPTIME, f"{UPTIME}, weights: {{read: 2, cas: 2}}", "score.weights.cas", 15),
-        (UPTIME, f"{UPTIME}, contracts: [no-lost-writes, no-leaks]", "score.contracts[1]", 15),
+        (UPTIME, f"{UPTIME}, contracts: [no-lost-writes, no-oversell]", "score.contracts[1]", 15),
         (RTT, f"{RTT}\n  lag: {{n2: 1s}}", "cluster.lag", 8),
         (RTT, f"{RTT}\n  prefer: [n2]", "cluster.prefer", 8),
         (RTT, f"{RTT}\n  queue: 1s", "cluster.queue", 8),

@@ -81,10 +81,9 @@ def test_stale_risk_line_shows_its_time_until_it_is_updated(at_risk: str) -> Non
         draw_top_bar(
             canvas, replace(first_cut(), at_risk=at_risk), replace(look(), projection_pending=True, projected_at=at)
         )
-        return canvas.text().splitlines()[3].strip()
+        return "".join(canvas.text().splitlines()[3:]).strip()
 
-    what = at_risk or tr("screens.nothing-at-risk")
-    assert last_row(25_100_000) == tr("screens.updating", what=what, as_of="0:25.1")
+    assert last_row(25_100_000) == (at_risk and f"{at_risk} (as of 0:25.1)")
     assert last_row(None) == (at_risk or tr("screens.projecting"))
 
 

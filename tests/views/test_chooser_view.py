@@ -101,14 +101,13 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
 def test_promises_are_exact_shares_with_estimated_counts():
     (rooms,) = chooser_view(find_level("two-rooms"), {}, LevelExperience()).products
     assert quote("chooser.uptime-of-every", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
-    for count, kind in ((6, "lost-write"), (540, "stale-read")):
-        assert f"{count} {tr(f'harm.{kind}.name', count=count)}" in rooms.correctness
+    assert "54 penalty points: 8 per lost write, 0.1 per stale read" in rooms.correctness
     for level in LEVELS:
         for product in chooser_view(level, {}, LevelExperience()).products:
             assert "%" in product.uptime
             assert "at most" not in (product.uptime + product.correctness).lower()
     (profiles,) = chooser_view(find_level("nothing-is-broken"), {}, LevelExperience()).products
-    assert quote("chooser.allowance", share="80%") in QuotableText(profiles.correctness)
+    assert "96 wrong answers" in profiles.correctness
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
@@ -182,7 +181,7 @@ def test_every_system_on_a_card_is_in_the_docs():
     ("name", "offer", "expected"),
     [
         ("mind-the-gap", "primary-backup", "promote (takes 2s)"),
-        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (r); cost: 1, 2, 1 of 2 points"),
+        ("opening-bell", "quorum", "reads, fence, tune; you may make 2 moves, fence counts as 2"),
     ],
 )
 def test_moves_are_listed_with_their_delay_and_their_knobs(name, offer, expected):
@@ -191,7 +190,29 @@ def test_moves_are_listed_with_their_delay_and_their_knobs(name, offer, expected
 
 def test_the_promise_names_stale_reads_when_they_cost_the_default_price():
     (product,) = chooser_view(find_level("man-overboard"), {}, LevelExperience()).products
-    assert product.correctness == "Room for about 84 lost writes or 250 stale reads."
+    assert "3 per lost write, 1 per stale read" in product.correctness
+
+
+@pytest.mark.parametrize(
+    ("name", "rate"),
+    [
+        ("overbooked", "6.7"),
+        ("payday", "4.9"),
+        ("anybody-home", "2.5"),
+        ("man-overboard", "4.5"),
+        ("mind-the-gap", "3.6"),
+        ("opening-bell", "3.7"),
+    ],
+)
+def test_the_exchange_rate_comes_from_the_budgets_and_not_from_the_story(name, rate):
+    view = chooser_view(find_level(name), {}, LevelExperience())
+    assert f" {rate}" in view.products[0].correctness
+    assert "refusals" not in view.story
+
+
+def test_the_settings_row_does_not_say_which_strategy_has_settings():
+    (row,) = (line for line in page(find_level("anybody-home"), (80, 24), {}).splitlines() if "Settings" in line)
+    assert "raft" not in row
 
 
 def test_the_promise_says_so_when_it_leaves_out_a_charged_kind():

@@ -108,12 +108,8 @@ class Judge:
         if answer.no and op.f not in CONDITIONAL_UPDATES:
             completion, why = FAIL, tr("judge.cannot-decline", f=op.f, no=answer.no)
             answer = Ok(None, answer.node)
-        value, spec, malformed = answer.value, self.workload.sequential, False
-        if completion is OK and op.f in READ_OPERATIONS:
-            if value is None and op.f == READ and not isinstance(spec, Feed):
-                value = spec.initial  # "nothing here", which is right for a register or counter that nobody has updated
-            elif malformed := not is_read_result(spec, value):
-                value = None  # the checkers skip such a read
+        is_read = completion is OK and op.f in READ_OPERATIONS
+        value = self._read_result(op, answer.value) if is_read else answer.value
         self.history.complete(op, completion, now, value, answer.node or None, why, answer.no)
         if not op.part_of:
             self._count_completion(op, why, now)
@@ -122,12 +118,19 @@ class Judge:
         anomaly = self._checker.complete(op)
         if self.split_brain is not None and (split := self.split_brain.complete(op)):
             self._charge(split, self._price(split))
-        if malformed:
+        if is_read and value is None:
             anomaly = self._malformed_read_anomaly(op, answer.value)
         if AnomalyKind.FALSE_DECLINE in self.prices:
             anomaly = self._as_false_decline(anomaly)
         if anomaly is not None:
             self._charge(anomaly, self._price(anomaly))
+
+    def _read_result(self, read: Operation, value: object) -> object:
+        """Return the value to record. For one of the wrong type that is None, which the checkers skip."""
+        spec = self.workload.sequential
+        if value is None and read.f == READ and not isinstance(spec, Feed):
+            return spec.initial  # "nothing here", which is right for a register or counter that nobody has updated
+        return value if is_read_result(spec, value) else None
 
     def _malformed_read_anomaly(self, read: Operation, value: object) -> Anomaly:
         who, when, kind = phrases.session_name(read), phrases.from_node(read), self.workload.id

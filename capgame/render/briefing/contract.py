@@ -6,7 +6,7 @@ from capgame.i18n import join_names, tr, tr_term
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.text import clip, text_width, wrap
 from capgame.values.units import SECOND_US, format_ms, format_share
-from capgame.views.briefing.contract import ContractView
+from capgame.views.briefing.contract import ContractView, round_down_to_two_digits
 from capgame.views.briefing.details import BriefingView
 
 LABEL_WIDTH = 10  # columns for the row labels
@@ -103,8 +103,7 @@ def _single_product_rows(canvas: Canvas, contract: ContractView) -> list[_Contra
         answered += [
             [Span(tr("screens.kind-within", kind=tr_term(f), deadline=format_ms(us)))] for f, us in contract.deadlines
         ]
-    correct = [Span(format_share(contract.truth_ppm), palette.wrong, True), Span(" " + tr("screens.of-answers-right"))]
-    correct += [Span(" " + tr("chooser.weighted"), palette.muted)] if contract.has_prices else []
+    correct = _correctness_spans(canvas, contract, tr("screens.of-answers-right"))
     rows: list[_ContractRow] = [
         (tr("screens.uptime"), answered, _uptime_allowance_text(contract)),
         (tr("screens.truth"), [correct], _correctness_allowance_text(contract)),
@@ -123,8 +122,7 @@ def _single_product_rows(canvas: Canvas, contract: ContractView) -> list[_Contra
 def _product_rows(canvas: Canvas, name: str, contract: ContractView) -> list[_ContractRow]:
     """Return the row with the promises and error budgets of one product out of several."""
     palette = canvas.palette
-    correct = [Span(format_share(contract.truth_ppm), palette.wrong, True), Span(" " + tr("screens.right"))]
-    correct += [Span(" " + tr("chooser.weighted"), palette.muted)] if contract.has_prices else []
+    correct = _correctness_spans(canvas, contract, tr("screens.right"))
     promises = [
         [Span(format_share(contract.uptime_ppm), palette.unanswered, True), Span(" " + _deadline_text(contract))],
         correct,
@@ -142,6 +140,14 @@ def _product_rows(canvas: Canvas, name: str, contract: ContractView) -> list[_Co
             ),
         )
     ]
+
+
+def _correctness_spans(canvas: Canvas, contract: ContractView, share_label: str) -> list[Span]:
+    """Return the promised share of right answers. With prices it is no such share, so return the points instead."""
+    amount, label = format_share(contract.truth_ppm), share_label
+    if contract.has_prices:
+        amount, label = str(round_down_to_two_digits(contract.correctness_budget)), tr("chooser.penalty-limit")
+    return [Span(amount, canvas.palette.wrong, True), Span(" " + label)]
 
 
 def _deadline_text(contract: ContractView) -> str:

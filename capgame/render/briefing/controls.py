@@ -1,6 +1,6 @@
 """The rows under the chooser's cards: the knobs of the selected offer, and the moves that the shift allows.
 
-Setting  ◂ ━━━━●───── ▸  A cash machine may overdraw by $250
+Setting  ◂ ━━━━●───── ▸  A cash machine may pay out $250 more
 Moves    reads, tune (stand-in-limit); you may make 1 move
 """
 
@@ -56,7 +56,7 @@ def draw_controls(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None
 
 def _draw_knobs(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None:
     if not controls.knobs:
-        text = tr("chooser.settings-elsewhere", offers=join_names(controls.view.offers_with_knobs, "or"))
+        text = tr("chooser.settings-elsewhere")
         canvas.put(rect.x, rect.y, clip(text, rect.width), canvas.palette.muted)
     first = max(0, controls.selected + 1 - rect.height)
     track = min(TRACK_CELLS_MAX, max((len(knob.steps) for knob in controls.knobs), default=0))
@@ -101,10 +101,6 @@ def _draw_moves(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None:
         return
     labels = join_names([move.label for move in moves if move.available], "")
     verbs = join_names([move.verb for move in moves if move.available], "")
-    wordings = [
-        wording
-        for names in (labels, verbs)
-        for wording in (*(tr("screens.semicolon").join((names, cost)) for cost in controls.view.attention), names)
-    ]
-    text = (first_that_fits(rect.width, *wordings) or verbs) if verbs else tr("chooser.no-moves")
+    wordings = [tr("screens.semicolon").join((names, controls.view.attention)) for names in (labels, verbs)]
+    text = (first_that_fits(rect.width, *wordings, labels) or verbs) if verbs else tr("chooser.no-moves")
     canvas.put(rect.x, rect.y, clip(text, rect.width), palette.text)

@@ -89,10 +89,12 @@ def last_known_risk(at_risk: str, at: int | None, max_width: int) -> str:
     """Describe what was at risk at time `at`, while a newer projection is pending."""
     if at is None:
         return at_risk or str(PROJECTING_TEXT)
-    risk = at_risk or tr("screens.nothing-at-risk")
-    as_of = format_clock(at)
-    candidates = tr("screens.updating", what=risk, as_of=as_of), punctuate("{} ({})", risk, as_of)
-    return first_that_fits(max_width, *candidates) or risk
+    if not at_risk:
+        return ""
+    return (
+        first_that_fits(max_width, punctuate("{} ({})", at_risk, tr("screens.as-of", as_of=format_clock(at))))
+        or at_risk
+    )
 
 
 def remaining_budget_text(budget: BudgetView) -> str:

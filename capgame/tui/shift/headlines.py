@@ -226,6 +226,8 @@ def _candidate_suggestions(draft: MoveDraft, input_state: InputState, *, brief: 
     for count in range(_MAX_SUGGESTIONS, 0, -1):
         first = max(0, min(marked - count // 2, len(suggestions) - count))
         shown = suggestions[first : first + count]
+        if 2 < count < len(names) and all(map(str.isdigit, names)):  # amounts near the current one would read as advice
+            shown = [suggestions[index] for index in _spread_indexes(len(names), count, marked)]
         if (
             not brief
             or sum(text_width(suggestion.key + suggestion.label) + _SUGGESTION_PADDING for suggestion in shown)
@@ -233,6 +235,13 @@ def _candidate_suggestions(draft: MoveDraft, input_state: InputState, *, brief: 
         ):
             break
     return tuple(shown)
+
+
+def _spread_indexes(length: int, count: int, marked: int) -> list[int]:
+    """Return `count` indexes from the first to the last, with `marked` in place of the nearest one."""
+    spread = [round(step * (length - 1) / (count - 1)) for step in range(count)]
+    nearest = min(spread, key=lambda index: abs(index - marked))
+    return [marked if index == nearest else index for index in spread]
 
 
 def _candidate_label(name: str, draft: MoveDraft, input_state: InputState) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Context, Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
@@ -17,7 +17,6 @@ from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
-from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, WHOLE_PPM, format_ms, format_share
 from capgame.views.briefing.cards import (
     StrategyCard,
@@ -28,18 +27,17 @@ from capgame.views.briefing.cards import (
 )
 from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
 from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.correctness import (
+    ANY_KIND,
+    MINOR_KINDS,
+    charges_stale_reads,
+    describe_prices,
+    format_cost,
+    harm_unit,
+    main_prices,
+)
 
-# Keyed by (wrong answers have prices, something is forbidden). With prices the promised share is not a share of the
-# answers: 97% of 1,800 leaves room for 540 stale reads at 0.1 each. So only the counts are shown.
-ALLOWANCE_IDS = {
-    (False, False): "chooser.allowance",
-    (False, True): "chooser.other-allowance",
-    (True, False): "chooser.priced-allowance",
-    (True, True): "chooser.other-priced-allowance",
-}
 SLOW_MOVE_US = SECOND_US  # from here on, a player who times a move to the second has to allow for it
-# Variants of other kinds, and one that no shipped strategy produces.
-MINOR_KINDS = (AnomalyKind.DIVERGED_WRITE, AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.PHANTOM_READ)
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,8 +88,7 @@ class ChooserView:
     products: tuple[ProductChoice, ...]
     hints: tuple[str, ...]  # the level's hints, then one that lists the offers with no known win
     moves: tuple[AllowedMove, ...] = ()
-    attention: tuple[str, ...] = ()  # how many of the moves the player can afford, longest wording first
-    offers_with_knobs: tuple[str, ...] = ()
+    attention: str = ""  # how many of the moves the player can afford
     knob_count: int = 0  # the most that any offer has
 
 
@@ -118,7 +115,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
     is_complete = len(picks) == len(products)
     offered = offered_moves(configure_run(level, offer=picked.name))
     verbs, knobs = (offered.allow, tuple(offered.knobs)) if is_complete else (level.moves.allow, level.moves.knobs)
-    knob_counts = {offer.name: len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible}
+    knob_counts = [len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible]
     return ChooserView(
         tr_prose(level.story).strip(),
         _describe_replicas(level),
@@ -129,8 +126,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
             for verb in level.moves.allow
         ),
         _describe_attention(level, verbs),
-        tuple(name for name, count in knob_counts.items() if count),
-        max(knob_counts.values(), default=0),
+        max(knob_counts, default=0),
     )
 
 
@@ -177,15 +173,16 @@ def _move_note(verb: str, knobs: Sequence[str]) -> str:
     return tr("display.takes", seconds=takes_us / SECOND_US) if takes_us >= SLOW_MOVE_US else ""
 
 
-def _describe_attention(level: Level, verbs: Sequence[str]) -> tuple[str, ...]:
+def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
     rules = level.moves
-    if rules.refill_us >= level.duration_us and all(VERBS[verb].cost == 1 for verb in verbs):
-        return (tr("chooser.attention-for-moves", count=rules.budget),)
-    costs = join_names([str(VERBS[verb].cost) for verb in verbs], "")
-    return (
-        tr("chooser.attention-points", costs=costs, budget=rules.budget, count=len(verbs)),
-        tr("chooser.attention-points-short", costs=costs, budget=rules.budget),
+    message_id = (
+        "chooser.attention-for-moves" if rules.refill_us >= level.duration_us else "chooser.attention-at-a-time"
     )
+    costs = {verb: VERBS[verb].cost for verb in verbs}
+    if len(set(costs.values())) == 1 and (cost := costs[verbs[0]]):
+        return tr(message_id, count=rules.budget // cost)
+    unusual = [tr("chooser.counts-as", verb=verb, cost=cost) for verb, cost in costs.items() if cost != 1]
+    return join_names([tr(message_id, count=rules.budget), *unusual], "")
 
 
 def _card_summary(card: StrategyCard) -> str:
@@ -250,48 +247,47 @@ def _describe_uptime_promise(promised: ContractView) -> str:
 
 
 def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
-    """Describe the contracts and the allowance for two representative kinds, and say if others are charged too."""
-    workload = build_workload(level)
+    workload, prices = build_workload(level), main_prices(level)
     model = workload.checked_as(level.score.model)
-    possible = workload.possible_anomalies(model)
-    fits = {kind: count for kind, count in promised.allowance_by_kind if kind in possible or kind == "wrong-answer"}
-    has_stale_reads = AnomalyKind.STALE_READ in possible and any(
-        f in READ_OPERATIONS and share for f, share in level.workload.shares
-    )
-    if has_stale_reads and "wrong-answer" not in fits and AnomalyKind.STALE_READ not in dict(level.score.prices):
-        fits[AnomalyKind.STALE_READ] = promised.unpriced_allowance
-    limited = sorted((kind for kind, count in fits.items() if 0 < count < promised.requests), key=fits.__getitem__)
-    plain = [kind for kind in limited if kind not in MINOR_KINDS] or limited
-    named = [kind for kind in plain if kind in (*plain[:1], *plain[-1:])]  # the most and the least expensive
-    allowance = [
-        tr(
-            "briefing.so-many",
-            number=round_down_to_two_digits(Decimal(fits[kind])),
-            kind=anomaly_name(kind, fits[kind]),
-        )
-        for kind in named
-    ]
-    if named == ["wrong-answer"] and has_stale_reads:
-        allowance = [tr("chooser.such-as-stale", amount=allowance[0])]
-    forbidden = [anomaly_name(kind, 2) for kind, count in fits.items() if not count]
-    banned = {kind for name in level.score.contracts for kind in CONTRACTS[name]}
-    unpriced = possible - {
-        *dict(level.score.prices),
-        *fits,
-        *banned,
-        *MINOR_KINDS,
-        AnomalyKind.STALE_READ,
-        AnomalyKind.FALSE_DECLINE,
-    }
-    omits_kinds = "wrong-answer" not in fits and (bool(unpriced) or len(plain) > len(named))
-    allowance_id = ALLOWANCE_IDS[promised.has_prices, bool(level.score.contracts or forbidden)]
+    banned = (kind for name in level.score.contracts for kind in CONTRACTS[name])
+    unnamed = workload.possible_anomalies(model) - {*prices, *banned, *MINOR_KINDS, AnomalyKind.FALSE_DECLINE}
+    forbidden = [anomaly_name(kind, 2) for kind, price in prices.items() if price > promised.correctness_budget]
+    has_room = len(forbidden) < len(prices)
+    room_id = "chooser.other-priced-allowance" if level.score.contracts or forbidden else "chooser.priced-allowance"
     return join_sentences(
         *(tr(f"chooser.contract.{name}") for name in level.score.contracts),
         tr("chooser.none-at-all", kinds=join_names(forbidden, "or")) if forbidden else "",
-        tr(allowance_id, share=format_share(promised.truth_ppm), amounts=join_names(allowance, "or"))
-        if allowance
-        else "",
-        tr("chooser.stale-is-cheap") if fits.get(AnomalyKind.STALE_READ, 0) >= promised.requests > 0 else "",
+        tr(room_id, amounts=_describe_room(level, promised.correctness_budget)) if has_room else "",
+        _describe_exchange_rate(level) if has_room else "",
         tr(f"chooser.model.{model}") if model in ("eventual", "sessions", "causal", "sequential") else "",
-        tr("chooser.others-count") if allowance and omits_kinds else "",
-    ) or tr("chooser.wrong-is-cheap")
+        tr("chooser.others-count") if has_room and unnamed and ANY_KIND not in prices else "",
+    )
+
+
+def _describe_room(level: Level, budget: Decimal) -> str:
+    unit = harm_unit(level)
+    if unit is None:
+        return tr(
+            "chooser.points", points=round_down_to_two_digits(budget) or f"{budget:.1g}", prices=describe_prices(level)
+        )
+    count = round_down_to_two_digits(budget / unit.price)
+    amount = tr("briefing.so-many", number=count, kind=anomaly_name(unit.kind, count))
+    return (
+        tr("chooser.such-as-stale", amount=amount) if unit.kind == ANY_KIND and charges_stale_reads(level) else amount
+    )
+
+
+def _describe_exchange_rate(level: Level) -> str:
+    """Say how many refusals take the same share of their budget as one wrong answer takes of its own."""
+    rules = level.score
+    prices = main_prices(level)
+    if rules.uptime_ppm == WHOLE_PPM or (rules.contracts and ANY_KIND in prices):
+        return ""  # beside a contract, it would read as the price of breaking that
+    per_point = Decimal(WHOLE_PPM - rules.uptime_ppm) / (WHOLE_PPM - rules.truth_ppm)
+    two_digits = Context(prec=2, rounding=ROUND_HALF_UP)
+    (kind, rate), *cheaper = (
+        (anomaly_name(kind, 1), format_cost(two_digits.multiply(price, per_point))) for kind, price in prices.items()
+    )
+    first = tr("chooser.exchange-rate", kind=kind, rate=rate, count=1 if rate == "1" else 2)
+    others = (tr("chooser.other-rate", kind=kind, rate=other) for kind, other in cheaper if other != rate)
+    return punctuate("{}.", join_names([first, *others], ""))

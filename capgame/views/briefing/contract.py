@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
 from capgame.i18n import tr
@@ -37,9 +38,8 @@ class ContractView:
     cheap: tuple[str, ...]  # kinds that cost points but cannot exhaust the budget: "stale reads"
     forbidden: tuple[str, ...]  # kinds of which a single one loses the shift: "lost writes"
     stars_at: tuple[int, ...]  # the second star's threshold, then each possible one for the third
-    allowance_by_kind: tuple[tuple[str, int], ...] = ()  # how many of each kind fit, most expensive first
     has_prices: bool = False  # some wrong answers cost more or less than 1
-    unpriced_allowance: int = 0  # how many fit of a kind that the level gives no price, which costs 1
+    correctness_budget: Decimal = Decimal(0)  # in points
 
 
 def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
@@ -62,16 +62,15 @@ def contract_view(level: Level, share_ppm: int = WHOLE_PPM) -> ContractView:
         weights=rules.weights,
         truth_ppm=rules.truth_ppm,
         allowances=tuple(
-            tr("briefing.so-many", number=round_down_to_two_digits(Decimal(count)), kind=anomaly_name(kind, count))
+            tr("briefing.so-many", number=round_down_to_two_digits(Decimal(count)), kind=_explained_name(kind, count))
             for kind, count in allowances.items()
             if 0 < count < requests
         ),
         cheap=tuple(anomaly_name(kind, count) for kind, count in allowances.items() if count >= requests and count),
         forbidden=(*contracts, *(anomaly_name(kind, 2) for kind, count in allowances.items() if not count)),
         stars_at=level.stars_on_any_night,
-        allowance_by_kind=tuple(allowances.items()),
         has_prices=any(price != 1 for price in parse_amounts(rules.prices).values()),
-        unpriced_allowance=int(truth_budget),
+        correctness_budget=truth_budget,
     )
 
 
@@ -80,6 +79,10 @@ def round_down_to_two_digits(count: Decimal) -> int:
     integer = int(count)
     unit: int = 10 ** max(0, len(str(integer)) - 2)
     return integer // unit * unit
+
+
+def _explained_name(kind: str, count: int) -> str:
+    return tr("chooser.diverged", count=count) if kind == AnomalyKind.DIVERGED_WRITE else anomaly_name(kind, count)
 
 
 def _request_counts(level: Level) -> list[Decimal]:

@@ -2,56 +2,75 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections.abc import Iterator
 from decimal import Decimal
+from math import ceil
 
 from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.service import Service
 from capgame.i18n import join_names, tr, tr_term
 from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage
+from capgame.views.wording.correctness import (
+    CorrectnessUsage,
+    describe_prices,
+    displayed_budget,
+    format_cost,
+    measure_correctness,
+)
 
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
     budget = tally.uptime
-    if any(Decimal(weight) != 1 for _, weight in service.level.score.weights):
-        return BudgetUsage(_usage_wordings("points", budget), _describe_allowance(budget, weighted=True))
     unit = "missed" if service.judge.meters.totals().late else "unanswered"
-    return BudgetUsage(_usage_wordings(unit, budget), _describe_allowance(budget))
+    names = _unit_names("points" if _has_weights(service) else unit)
+    wordings = _usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), *names)
+    return BudgetUsage(wordings, _describe_allowance(service, budget))
 
 
 def correctness_usage(service: Service, tally: Tally, projected: Tally, *, itemized: bool) -> BudgetUsage:
-    """Return the usage as a count of wrong answers if each costs 1, or else as points with their sum.
+    """Return the usage as a count of the level's one harm, or else as points with their sum.
 
     `tally` is what has been charged, and `projected` what would be if the shift ended now. Don't set `itemized` if
     `tally` is delayed: listing the charges would reveal the current one.
     """
-    budget = tally.truth
-    score = service.level.score
-    charged = Counter((charge.anomaly.kind, charge.price) for charge in service.judge.charges if charge.price)
-    terms = charged.most_common() if itemized else []
-    total = " + ".join(
-        f"{count} {tr(f'harm.{kind}.name', count=count)} × {_format_decimal(price)}" for (kind, price), count in terms
-    )
-    allowance = _describe_allowance(budget, weighted=any(Decimal(weight) != 1 for _, weight in score.weights))
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
         return BudgetUsage(texts, "", broken=True)
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
         return BudgetUsage((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
-    unit = "wrong" if all(Decimal(price) in (0, 1) for _, price in score.prices) else "points"
+    budget = tally.truth
+    usage = measure_correctness(service.level, _charges_up_to(service, budget.spent), budget.size)
+    unit, name = usage.unit, usage.unit_name
+    counts = _usage_wordings(usage.used, usage.allowed, name, _unit_names("wrong" if unit else "points")[1])
+    working = _describe_working(service, budget, usage) if itemized else ""
     if (at_stake := projected.truth.spent - budget.spent) > 0 and budget.kept and not projected.truth.kept:
-        counts = _usage_wordings(unit, budget)
-        more = tr("display.more-at-risk", count=_format_decimal(at_stake))
-        return BudgetUsage((*(tr("display.both", first=text, second=more) for text in counts), counts[-1]), allowance)
+        more = tr("display.more-at-risk", count=ceil(at_stake / unit.price) if unit else format_cost(at_stake))
+        return BudgetUsage((*(tr("display.both", first=text, second=more) for text in counts), counts[-1]), working)
     if contracts and not budget.spent:  # "0 of 5 allowed" would suggest that the contract may be broken five times
         texts = (tr("display.contract-kept", contracts=join_names(list(contracts))), tr("display.kept"))
-        others = tr("display.other-answers", unit=tr(f"display.unit-{unit}"), allowed=int(budget.size))
-        return BudgetUsage(texts, others)
-    working = f"{total} = {_format_decimal(budget.spent)}" if total and unit == "points" else allowance
-    counts = _usage_wordings(unit, budget)
+        return BudgetUsage(texts, tr("display.other-answers", unit=name, allowed=int(usage.allowed)))
     return BudgetUsage(_with_contracts(counts, list(contracts)) if contracts else counts, working)
+
+
+def _charges_up_to(service: Service, spent: Decimal) -> Iterator[tuple[str, Decimal]]:
+    """Yield the earliest charges that add up to `spent`, which in fog is an earlier total."""
+    for charge in service.judge.charges:
+        spent -= charge.price
+        if spent < 0:
+            return
+        yield charge.anomaly.kind, charge.price
+
+
+def _describe_working(service: Service, budget: ErrorBudget, usage: CorrectnessUsage) -> str:
+    if usage.unit is None:
+        return (
+            f"{' + '.join(usage.terms)} = {format_cost(usage.used)}" if usage.terms else describe_prices(service.level)
+        )
+    if declines := len(service.judge.free_declines):
+        return tr("display.free-declines", count=declines)
+    return _describe_allowance(service, budget) if usage.unit.price == 1 else ""
 
 
 def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str, ...]:
@@ -61,31 +80,32 @@ def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str,
     return (*(tr("display.both", first=promise, second=text) for promise, text in pairs), counts[-1])
 
 
-def _usage_wordings(unit: str, budget: ErrorBudget) -> tuple[str, ...]:
+def _unit_names(unit: str) -> tuple[str, str]:
+    return tr(f"display.unit-{unit}"), tr(f"display.unit-{unit}-brief")
+
+
+def _usage_wordings(amount: Decimal, limit: Decimal, name: str, brief_name: str) -> tuple[str, ...]:
     """Return the wordings, longest first."""
-    used = _format_decimal(budget.spent)
-    needs_fraction = budget.kept and budget.spent > int(budget.size)  # "5.2 of 5" would look overspent
-    allowed = _format_decimal(budget.size) if needs_fraction else int(budget.size)
-    state = "used" if budget.kept else "over"
-    name = tr(f"display.unit-{unit}")
+    used, allowed = format_cost(amount), format_cost(limit)
+    state = "used" if amount <= limit else "over"
     return (
         tr(f"display.{state}", used=used, allowed=allowed, unit=name),
         tr(f"display.{state}-short", used=used, allowed=allowed, unit=name),
         tr("screens.used-of-allowed", used=used, allowed=allowed),
-        tr("display.used-brief", used=used, allowed=allowed, unit=tr(f"display.unit-{unit}-brief")),
+        tr("display.used-brief", used=used, allowed=allowed, unit=brief_name),
         f"{used}/{allowed}",
     )
 
 
-def _describe_allowance(budget: ErrorBudget, *, weighted: bool = False) -> str:
+def _describe_allowance(service: Service, budget: ErrorBudget) -> str:
     return tr(
-        "display.allowance-weighted" if weighted else "display.allowance",
+        "display.allowance-weighted" if _has_weights(service) else "display.allowance",
         promised=format_share(budget.slo_ppm),
         share=format_share(WHOLE_PPM - budget.slo_ppm),
-        offered=_format_decimal(budget.offered),
+        offered=format_cost(budget.offered),
         allowed=int(budget.size),
     )
 
 
-def _format_decimal(amount: Decimal) -> str:
-    return f"{amount.normalize():,f}"
+def _has_weights(service: Service) -> bool:
+    return any(Decimal(weight) != 1 for _, weight in service.level.score.weights)

@@ -20,7 +20,7 @@ from capgame.i18n import (
 )
 from capgame.levels.paging import PageCall
 from capgame.nemesis.descriptions import describe_fault, describe_fault_end, fault_label
-from capgame.nemesis.runner import ActiveFault
+from capgame.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.units import format_clock
 from capgame.views.claims import ErrorReceived, FaultActive, TookOver
 from capgame.views.shift.view import PagerLine
@@ -103,6 +103,8 @@ def _describe_fault_event(event: events.Event, regions: Sequence[str]) -> PagerL
 
 
 def _describe_fault(active: ActiveFault, regions: Sequence[str]) -> str:
+    if active.target == NOBODY:
+        return tr("console.hit-nothing", fault=f"{active.fault.word}: {active.fault.target}")
     target = active.target or active.fault.target
     return capitalize_regions(describe_fault(active.fault, target), target, regions)
 

@@ -14,19 +14,28 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import ONE, ZERO, parse_amounts
-from capgame.i18n import tr
+from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.workloads import WORKLOADS
 
 ANY_KIND = "wrong-answer"  # the unit of a level in which every kind costs 1
+# Variants of other kinds, and one that no shipped strategy produces.
+MINOR_KINDS = (AnomalyKind.DIVERGED_WRITE, AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.PHANTOM_READ)
 
 
 @dataclass(frozen=True, slots=True)
 class HarmUnit:
     kind: str  # an anomaly kind, or `ANY_KIND`
     price: Decimal
+
+    def includes(self, kind: str) -> bool:
+        """To a customer, a new-old inversion is a stale read too."""
+        return self.kind in (kind, ANY_KIND) or (self.kind, kind) == (
+            AnomalyKind.STALE_READ,
+            AnomalyKind.NEW_OLD_INVERSION,
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,17 +71,25 @@ def expected_prices(level: Level) -> dict[str, Decimal]:
     possible = {*workload.possible_anomalies(level.score.model), AnomalyKind.SPLIT_BRAIN}
     possible -= {kind for name in level.score.contracts for kind in CONTRACTS[name]}
     prices = {kind: price for kind, price in parse_amounts(level.score.prices).items() if kind in possible}
-    if all(price == ONE for price in prices.values()):
+    if all(price in (ZERO, ONE) for price in prices.values()):
         return {ANY_KIND: ONE}
-    if AnomalyKind.STALE_READ in possible and any(f in READ_OPERATIONS and ppm for f, ppm in level.workload.shares):
+    if charges_stale_reads(level):
         prices.setdefault(AnomalyKind.STALE_READ, ONE)
-    return dict(sorted(prices.items(), key=lambda item: -item[1]))
+    return {kind: price for kind, price in sorted(prices.items(), key=lambda item: -item[1]) if price}
+
+
+def charges_stale_reads(level: Level) -> bool:
+    possible = WORKLOADS[level.workload.kind].possible_anomalies(level.score.model)
+    has_reads = any(f in READ_OPERATIONS and share for f, share in level.workload.shares)
+    is_free = parse_amounts(level.score.prices).get(AnomalyKind.STALE_READ) == 0
+    return has_reads and AnomalyKind.STALE_READ in possible and not is_free
 
 
 def harm_unit(level: Level) -> HarmUnit | None:
     """Return the one kind of harm that a level is about, or None if there are several."""
-    (kind, price), *others = expected_prices(level).items()
-    return None if others else HarmUnit(kind, price)
+    unit = HarmUnit(*next(iter(main_prices(level).items())))
+    is_alone = all(unit.includes(kind) and price == unit.price for kind, price in expected_prices(level).items())
+    return unit if is_alone else None
 
 
 def measure_correctness(level: Level, charges: Iterable[tuple[str, Decimal]], budget: Decimal) -> CorrectnessUsage:
@@ -85,7 +102,7 @@ def measure_correctness(level: Level, charges: Iterable[tuple[str, Decimal]], bu
     terms = tuple(_describe_term(kind, prices) for kind, prices in ranked)
     spent = sum((sum(prices) for _, prices in ranked), ZERO)
     unit = harm_unit(level)
-    if unit and all(unit.kind in (kind, ANY_KIND) and {*prices} == {unit.price} for kind, prices in ranked):
+    if unit and all(unit.includes(kind) and {*prices} == {unit.price} for kind, prices in ranked):
         return CorrectnessUsage(spent / unit.price, budget // unit.price, unit, terms)
     return CorrectnessUsage(spent, displayed_budget(spent, budget), None, terms)
 
@@ -101,10 +118,25 @@ def result_correctness(level: Level, result: RunResult | ProductResult) -> Corre
             level, ((wrong.kind, Decimal(str(wrong.price))) for wrong in result.anomalies), budget
         )
     if unit := harm_unit(level):
-        count = sum(count for kind, count in result.counts.items() if unit.kind in (kind, ANY_KIND))
+        count = sum(count for kind, count in result.counts.items() if unit.includes(kind))
         if count * unit.price == spent:
             return CorrectnessUsage(Decimal(count), budget // unit.price, unit, ())
     return CorrectnessUsage(spent, displayed_budget(spent, budget), None, ())
+
+
+def main_prices(level: Level) -> dict[str, Decimal]:
+    """Return the highest and the lowest of the expected prices, leaving out mere variants."""
+    prices = expected_prices(level)
+    kinds = [kind for kind in prices if kind not in MINOR_KINDS] or list(prices)
+    return {kind: prices[kind] for kind in (*kinds[:1], *kinds[-1:])}
+
+
+def describe_prices(level: Level) -> str:
+    """Return `3 per lost write, 1 per stale read`."""
+    prices = main_prices(level).items()
+    return join_names(
+        [tr("harm.per", cost=format_cost(price), kind=anomaly_name(kind, 1)) for kind, price in prices], ""
+    )
 
 
 def describe_free_harm(declines: int) -> str:
