@@ -8,9 +8,9 @@ from itertools import pairwise
 from unittest import mock
 
 from players import playing
-from quotes import quote
 from textual import events
 
+from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.preferences.options import PlayerOptions
@@ -122,7 +122,7 @@ class RandomGame:
             if has_ended(app) or app.screen is home or type(app.screen).__name__ == "HomeScreen":
                 return
             await self._send(player, [event])
-            is_asked = not has_ended(app) and quote("game.yes-leave") in player.text
+            is_asked = not has_ended(app) and tr("game.yes-leave") in player.text
             event = key_event(app.options.keymap.to_player_key("y") if is_asked else "escape")
         raise AssertionError(f"no way home from\n{player.text}")
 
