@@ -5,13 +5,17 @@ from pathlib import Path
 import pytest
 
 import capgame
+from capgame.cli.app import run
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
+from capgame.lint.score_notes import score_notes
+from capgame.runtime.user_errors import print_notice
 from capgame.sim.stepped import run_headless
+from capgame.views.shift.budget_usage import correctness_usage
 from tests.recount.recount_runs import generated_run, make_level
 from tests.recount.test_broken_strategies import ReadsNone, RefusesReads, SaysNo
 
@@ -113,3 +117,39 @@ def test_duplicated_replies_do_not_multiply_snapshots():
 def test_cas_operations_that_replace_one_value_are_explained_as_such():
     anomalies = capgame.check_history(CASES / "threecas.edn", model="cas-register").anomalies
     assert [(anomaly.kind, "the same value" in anomaly.sentence) for anomaly in anomalies] == [("stale-read", True)] * 2
+
+
+def test_fault_that_hits_nothing_says_so(capsys):
+    print_notice.cache_clear()
+    capgame.run(case("gc-pause"))
+    assert "`pause: holder` hit nothing" in capsys.readouterr().err
+
+
+def test_lint_notes_lost_writes_that_the_score_would_miss():
+    def noted(level):
+        return [note.tried for note in score_notes(level)]
+
+    assert noted(case("lone-primary")) == ["score.contracts"]
+    assert noted(case("lone-primary", "reads: 50%", "keys: fresh")) == []
+    assert noted(find_level("man-overboard")) == ["score.prices"]
+    assert noted(find_level("two-rooms")) == []
+
+
+def test_meter_counts_overdrafts_and_shows_the_free_declines():
+    service = run_level(find_level("payday"), strategy="crdt").service
+    tally = service.judge.meters.tally
+    wordings, working, _ = correctness_usage(service, tally, tally, itemized=True)
+    assert "51 of 103 allowed overdrafts" in wordings[0]
+    assert "156 customers" in working
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("suffix", ["md", "html"])
+def test_report_counts_overdrafts_instead_of_a_share_of_answers(tmp_path, suffix):
+    replay, report = str(tmp_path / "r.capreplay"), tmp_path / f"r.{suffix}"
+    run(["run", "payday", "--strategy", "crdt", "--json", "--save", replay])
+    assert run(["report", replay, "--out", str(report)]) == 0
+    text = report.read_text(encoding="utf-8")
+    assert "at most 103 overdrafts" in text
+    assert "51 of 103 overdrafts" in text
+    assert "% correct" not in text

@@ -19,10 +19,12 @@ from capgame.views.wording.correctness import measure_correctness
         ("man-overboard", [], "60.5", "0 of 60 penalty points"),
         (
             "man-overboard",
-            [("stale-read", "1")] * 5 + [("lost-write", "3")] * 12 + [("lost-write", "0")],
+            [("stale-read", "1")] * 5 + [("lost-write", "3")] * 12 + [("diverged-write", "0")],
             "60.5",
             "12 lost writes × 3 + 5 stale reads = 41 of 60",
         ),
+        ("mind-the-gap", [("lost-write", "3"), ("lost-write", "0")], "9", "2 lost writes costing 3 = 3 of 9"),
+        ("opening-bell", [("stale-read", "2"), ("new-old-inversion", "2")], "9", "2 of 4 stale reads"),
         ("two-rooms", [("stale-read", "0.1")] * 52, "5.3", "52 stale reads × 0.1 = 5.2 of 5.3"),
     ],
 )

@@ -28,7 +28,8 @@ def tickets_final_anomalies(ending: FinalState, seats: int = UNLIMITED_SEATS) ->
         (key, ticket) for key, replicas in finals.items() for tickets in replicas.values() for ticket in tickets
     }
     reserved = {(op.key, op.value): op for op in operations if op.f == RESERVE and (op.key, op.value) in final_tickets}
-    blamed = _already_reported_oversold(operations, seats)
+    is_overfull = any(len(tickets) > seats for replicas in finals.values() for tickets in replicas.values())
+    blamed = _already_reported_oversold(operations, seats) if is_overfull else set()
     gone = lost_adds(ending, RESERVE, CANCEL)
     anomalies = [final_state_anomaly(AnomalyKind.LOST_SEAT, op, "judge.gone", ending) for op in gone]
     for key, replicas in finals.items():

@@ -61,6 +61,7 @@ def was_reachable(run: HeadlessRun, group: str, node: str, span: TimeSpan) -> bo
 
 OBSERVATION_IDS = {  # what was seen, for when no mechanism applies; {by} names the nodes
     AnomalyKind.STALE_READ: "harm.stale-read.how",
+    AnomalyKind.FALSE_DECLINE: "harm.stale-read.how",
     AnomalyKind.NEW_OLD_INVERSION: "harm.new-old-inversion.how",
     AnomalyKind.PHANTOM_READ: "harm.phantom-read.how",
     AnomalyKind.DOUBLE_ADD: "harm.double-add.how",

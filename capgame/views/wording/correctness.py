@@ -96,13 +96,12 @@ def measure_correctness(level: Level, charges: Iterable[tuple[str, Decimal]], bu
     """Add up (kind, price) pairs. A charge that is not exactly one of the level's unit turns the count into points."""
     by_kind: dict[str, list[Decimal]] = {}
     for kind, price in charges:
-        if price:
-            by_kind.setdefault(kind, []).append(price)
-    ranked = sorted(by_kind.items(), key=lambda item: -sum(item[1]))
+        by_kind.setdefault(kind, []).append(price)
+    ranked = sorted((item for item in by_kind.items() if any(item[1])), key=lambda item: -sum(item[1]))
     terms = tuple(_describe_term(kind, prices) for kind, prices in ranked)
-    spent = sum((sum(prices) for _, prices in ranked), ZERO)
+    spent = sum((sum(prices, ZERO) for _, prices in ranked), ZERO)
     unit = harm_unit(level)
-    if unit and all(unit.includes(kind) and {*prices} == {unit.price} for kind, prices in ranked):
+    if unit and all(unit.includes(kind) and {*prices} <= {unit.price, ZERO} for kind, prices in ranked):
         return CorrectnessUsage(spent / unit.price, budget // unit.price, unit, terms)
     return CorrectnessUsage(spent, displayed_budget(spent, budget), None, terms)
 
@@ -155,6 +154,6 @@ def format_cost(amount: Decimal) -> str:
 
 def _describe_term(kind: str, prices: list[Decimal]) -> str:
     counted = tr("briefing.so-many", number=len(prices), kind=anomaly_name(kind, len(prices)))
-    if min(prices) != max(prices):  # a large overdraft costs more, and a loss that reads have paid for costs less
+    if min(prices) != max(prices):  # a large overdraft costs more, and a loss shares its price with its stale reads
         return tr("harm.costing", counted=counted, cost=format_cost(sum(prices, ZERO)))
     return counted if prices[0] == ONE else f"{counted} × {format_cost(prices[0])}"
