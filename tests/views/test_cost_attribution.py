@@ -201,27 +201,6 @@ def test_summary_names_a_refusing_node_that_clients_are_stuck_on(moves: tuple[st
     assert (quote("summary.stuck", node="n3") in QuotableText(lines.happened)) is is_told
 
 
-LATE = """
-capgame: 1
-id: late
-title: Late
-act: 9
-cluster:
-  regions: {a: {nodes: n1 n2, clients: 10/s}}
-  rtt: {inside: 2ms}
-  lag: {n2: 3s}
-strategies: {pb: {is: primary-backup, primary: n1, replication: async}}
-workload: {kind: register, keys: fresh, reads: 0%}
-deadline: 250ms
-duration: 16s
-seed: OWL
-faults: [{at: 8s, crash: n1, disk: wipe}]
-moves: {budget: 9, allow: [promote, route, shed, probe]}
-score: {uptime: 20%, contracts: [no-lost-writes]}
-"""
-TAKE_OVER = ("8s promote n2", "8s route a n2", "10s shed a 0")
-
-
 # ── beside the best known run
 
 TWICE = """
@@ -242,8 +221,6 @@ moves: {budget: 6, allow: [route, promote]}
 score: {uptime: %d%%, stars: [%s]}
 plays: [{name: reference, moves: [%s], expect: [outcome is won]}]
 """
-ASTRAY = load_text(TWICE % ("{at: 12s, cut: c:b -/- n3, page: 1s}", 50, "700, 820", "13s route b n1"))
-HEIRS = load_text(TWICE % ("{at: 12s, crash: [n1, n2], page: 1s}", 65, "700, 800", "13s promote n3, 13s route a n3"))
 
 
 @pytest.mark.slow

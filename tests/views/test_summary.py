@@ -15,7 +15,6 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.i18n import capitalize, tr, tr_reason, tr_term
 from capgame.levels.catalogue import find_edition, find_level
-from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
 from capgame.views.analysis.impacts import ranked_impacts
@@ -32,13 +31,6 @@ pytestmark = pytest.mark.usefixtures("replayed_once")
 @cache
 def summary_of(level: str, *moves: str, strategy: str = "") -> DebriefSummary:
     return summarize_run(find_level(level), run_level(find_level(level), strategy=strategy, moves=moves))
-
-
-def last_seat() -> Level:
-    """Return the edition in which all links go down at once and stay down."""
-    level = find_edition("the-last-seat", "1eff9480a27cc339")
-    assert level is not None
-    return level
 
 
 @pytest.mark.slow

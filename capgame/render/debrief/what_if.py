@@ -44,7 +44,9 @@ def draw_what_if(size: tuple[int, int], what_if: WhatIf, measured: Measurements,
         _draw_decisions(canvas, upper._replace(width=half), what_if)
         _draw_chart(canvas, Rect(x + half + 2, upper.y, width - half - 2, upper.height), what_if, measured, axes)
         y = upper.bottom + gap
-        canvas.heading(x, y, width, clip(_question(what_if), width - 2), _dial_note(what_if, measured))
+        note, best = _dial_note(what_if, measured), what_if.best_position(measured)
+        canvas.heading(x, y, width, clip(_question(what_if), width - 2), note)
+        canvas.set_click_target(Rect(x + width - text_width(note), y, text_width(note), 1), ("stop", str(best)))
         result_y = canvas.height - 3 - gap
         _draw_dial(canvas, Rect(x, y + 1 + gap, width, result_y - y - 1 - 2 * gap), what_if, points, axes)
         _draw_result(canvas, Rect(x, result_y, width, 2), what_if, measured, axes)

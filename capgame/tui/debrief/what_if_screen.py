@@ -174,7 +174,7 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         """Have the keeper branch off at the play's first move that the dial's other plays don't share."""
         level, shared = self.what_if.level, self.what_if.shared_moves()
         config, moves, _ = past = RewindableRun.of(level, choices)
-        branch = past.moment(next((at for at, move in moves if move not in shared), 0))
+        branch = past.moment(next((at for at, move in moves if move not in shared), self._followed_us))
         job = play_point_job(moves, self.what_if.product)
         request = KeeperRequest(moves[: branch.move_count], branch.at, job, is_past=branch.at <= self._followed_us)
         self._followed_us = max(self._followed_us, branch.at)

@@ -72,9 +72,6 @@ class Impact:
         """Return the time by which `tenths` tenths of the occurrences had happened."""
         return self.times_us[max(0, -(-len(self.times_us) * tenths // 10) - 1)]
 
-    def covers(self, at: int) -> bool:
-        return self.times_us[0] <= at <= self.times_us[-1]
-
     @property
     def onset_us(self) -> int:
         """The time of the first decile. The very first occurrence may be an isolated one, long before the rest."""
@@ -152,39 +149,6 @@ def uptime_exhausted_second(run: HeadlessRun) -> int | None:
     seconds = sorted(costs)
     spent = accumulate(costs[second] for second in seconds)
     return next((second for second, total in zip(seconds, spent, strict=True) if total > budget), None)
-
-
-def worst_avoided_impact(run: HeadlessRun, other: HeadlessRun) -> tuple[Impact, int] | None:
-    """Return the impact that `other` suffered most in excess of `run`, with its count in `run`; None if there is none.
-
-    The other run's costliest impact would be the wrong choice, because both runs may have suffered it equally.
-    """
-    # otherwise the runs' worst products differ and impacts cannot be matched
-    same_product = run.service.name == other.service.name
-    by_key = {_impact_key(impact): impact for impact in ranked_impacts(run) if same_product}
-    pairs = [(impact, by_key.get(_impact_key(impact))) for impact in ranked_impacts(other)]
-    worse = [
-        (impact, counterpart)
-        for impact, counterpart in pairs
-        if counterpart is None or impact.count > counterpart.count
-    ]
-    if not worse:
-        return None
-    forbidden_kinds = {kind for name in broken_contracts(other) for kind in CONTRACTS[name]}  # membership tests only
-
-    def excess(pair: tuple[Impact, Impact | None]) -> tuple[bool, Decimal]:
-        impact, counterpart = pair
-        return any(anomaly.kind in forbidden_kinds for anomaly in impact.anomalies), impact.share - (
-            counterpart.share if counterpart else 0
-        )
-
-    impact, counterpart = max(worse, key=excess)
-    return impact, counterpart.count if counterpart else 0
-
-
-def _impact_key(impact: Impact) -> tuple[bool, str]:
-    """Return a key that matches the impact across runs, where another kind of its family may be the commonest."""
-    return impact.is_wrong_answer, _anomaly_family(impact.anomalies[0]) if impact.is_wrong_answer else impact.kind
 
 
 def broken_contracts(run: HeadlessRun) -> tuple[str, ...]:

@@ -18,7 +18,7 @@ from capgame.sim.clients import RequestClients
 from capgame.sim.cluster import client_endpoint
 from capgame.sim.evidence import Sighting
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import SECOND_US, format_clock, format_duration
+from capgame.values.units import format_clock, format_duration
 from capgame.views.analysis.claims import MechanismAtWork, Statement, join_statements
 from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
@@ -26,7 +26,6 @@ from capgame.views.wording.anomalies import name_operations, stores_only_totals
 from capgame.workloads.lock import LockWorkload
 
 MOSTLY_TENTHS = 8  # "mostly" means at least 8 in 10
-SIGNIFICANT_ONE_IN = 5  # a share of at least 1 in 5 is no coincidence
 MECHANISM_ONE_IN = 3  # a mechanism is named if it explains at least 1/3 of the wrong answers
 MAX_ANOMALIES_EXAMINED = 60  # evenly spaced
 MIN_OPERATIONS = 10  # the smallest sample that supports a statement about operations
@@ -37,15 +36,6 @@ class TimeSpan(NamedTuple):
 
     start_us: int
     end_us: int
-
-    @property
-    def seconds(self) -> range:
-        """The whole seconds that the span overlaps."""
-        return range(self.start_us // SECOND_US, self.end_us // SECOND_US + 1)
-
-    @property
-    def second_count(self) -> int:
-        return len(self.seconds)
 
 
 def was_reachable(run: HeadlessRun, group: str, node: str, span: TimeSpan) -> bool:
@@ -76,11 +66,6 @@ OBSERVATION_IDS = {  # what was seen, for when no mechanism applies; {by} names 
     AnomalyKind.LOST_OWN_WRITE: "harm.lost-own-write.how",
     AnomalyKind.WENT_BACK: "harm.went-back.how",
 }
-# Kinds whose mechanism would only repeat the sentence that counts them.
-SELF_EXPLANATORY_KINDS = (
-    AnomalyKind.STALE_READ,
-    AnomalyKind.DOUBLE_EXECUTION,
-)
 
 
 def explain_impact(run: HeadlessRun, impact: Impact) -> str:
