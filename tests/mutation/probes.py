@@ -12,7 +12,7 @@ FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 
 
 def add_probes(source: str, lines: Mapping[int, int]) -> str:
-    """Make the source add a mutant's number to the built-in `REACHED` before it runs the mutant's line.
+    """Make the source set a mutant's flag in `reached.py` before it runs the mutant's line.
 
     `lines` maps numbers to lines. A line that runs on import, such as a constant, counts as reached by any function of
     its module.
@@ -24,7 +24,7 @@ def add_probes(source: str, lines: Mapping[int, int]) -> str:
         around = [(block, node) for block, node in statements if node.lineno <= line <= node.end_lineno]
         innermost = sorted(around, key=lambda pair: pair[1].end_lineno - pair[1].lineno)[:1]
         for block, node in innermost or [_first_statement(function) for function in functions]:
-            block.insert(block.index(node), ast.parse(f"REACHED.add({number})").body[0])
+            block.insert(block.index(node), ast.parse(f"__import__('reached').FLAGS[{number}] = 1").body[0])
     return ast.unparse(tree)
 
 

@@ -15,18 +15,8 @@ from random import Random
 from cosmic_ray.ast import ast_nodes, get_ast
 from cosmic_ray.mutating import mutate_code
 from cosmic_ray.plugins import get_operator, operator_names
+from parso.tree import NodeOrLeaf
 
-PACKAGES = ("sim", "strategies", "game/scoring", "levels/validation")
-# The checkers that levels use. The others only check histories from other tools.
-CHECKERS = """
-    anomaly budget contracts events final_state online split_brain weak_models
-    numeric/bank* numeric/counter numeric/ledger numeric/reconciliation numeric/repeats numeric/subset_sum
-    registers/diagnosis registers/durability registers/feeds registers/interleaving registers/linearizable
-    registers/phantoms registers/pruning registers/saturation registers/search_spec registers/sequential
-    registers/steps registers/zones reservations/lock reservations/resales reservations/seats reservations/tickets*
-    search/blame search/calls search/linearizability search/order_search search/scheduler
-    sets/final_state sets/flags sets/linearizable sets/repeated_adds
-"""
 # Slips that nobody makes, such as `<<` for `+` or `<` for `is`. Nearly any test kills them, which flatters the result.
 IMPLAUSIBLE = re.compile(
     r"Binary.*_(Pow|.Shift|BitXor)$|Binary\w+_(Add|Sub|Mul|Div|FloorDiv|Mod|Pow)_Bit\w+$|Unary.*_Invert$"
@@ -51,11 +41,9 @@ class Mutant:
         return [f"{line[0]} {line[1:].strip()}" for line in lines if line[0] in "+-"]
 
 
-def draw(root: Path, seed: int, size: int) -> list[Mutant]:
+def draw(root: Path, patterns: list[str], seed: int, size: int) -> list[Mutant]:
     """Draw places in the source with equal probability, and one mutant at each."""
-    package = root / "capgame"
-    paths = [path for name in PACKAGES for path in (package / name).rglob("*.py")]
-    paths += [path for pattern in CHECKERS.split() for path in _match(package / "checkers", f"{pattern}.py")]
+    paths = [path for pattern in patterns for path in _match(root / "capgame", pattern)]
     places = defaultdict(list)
     for path in sorted(paths):
         for mutant in _mutants(root, path):
@@ -77,7 +65,7 @@ def _compiles(root: Path, mutant: Mutant) -> bool:
 def _match(folder: Path, pattern: str) -> list[Path]:
     if paths := list(folder.glob(pattern)):
         return paths
-    raise FileNotFoundError(f"no {pattern} in {folder}: update CHECKERS in {__file__}")
+    raise FileNotFoundError(f"no {pattern} in {folder}: update tests/mutation/scopes.py")
 
 
 def _mutants(root: Path, path: Path) -> Iterator[Mutant]:
@@ -86,7 +74,7 @@ def _mutants(root: Path, path: Path) -> Iterator[Mutant]:
         ((node.lineno, node.col_offset), (node.end_lineno, node.end_col_offset))
         for node in _declarations(ast.parse(source))
     ]
-    nodes = list(ast_nodes(get_ast(source)))
+    nodes = [node for node in ast_nodes(get_ast(source)) if _can_mutate(node)]
     occurrences = Counter()
     for name in sorted(operator_names()):
         if IMPLAUSIBLE.search(name):
@@ -97,6 +85,13 @@ def _mutants(root: Path, path: Path) -> Iterator[Mutant]:
                 if not any(first <= start < last for first, last in skipped):
                     yield Mutant(path.relative_to(root).as_posix(), start, name, occurrences[name])
                 occurrences[name] += 1
+
+
+def _can_mutate(node: NodeOrLeaf) -> bool:
+    """Rule out the commonest nodes at once, instead of asking every operator about each."""
+    if node.type == "operator":
+        return node.value not in "()[]{},.:="
+    return node.type not in ("name", "string", "newline", "trailer", "simple_stmt", "arglist", "param")
 
 
 def _declarations(tree: ast.AST) -> Iterator[ast.AST]:

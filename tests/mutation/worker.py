@@ -1,25 +1,23 @@
 """Runs pytest in the copy of the repository: `python -m tests.mutation.worker JOB RESULT`, both JSON files.
 
-Limits are in CPU time, so that a busy machine can't kill a mutant.
+Limits are in CPU time, so that a busy machine can't kill a mutant. Only a test that waits for minutes counts as hung.
 """
 
 from __future__ import annotations
 
-import builtins
 import json
 import os
 import resource
 import signal
 import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from reached import FLAGS
 
 OPTIONS = ["-n0", "-q", "-m", "not soak", "--tb=short", "--hypothesis-seed=0", "-p", "no:cacheprovider"]
 MEMORY_BYTES = 4 << 30
-REACHED: set[int] = set()
 
 
 class IgnoreGoldens:
@@ -38,23 +36,18 @@ class IgnoreGoldens:
 class Baseline:
     """Records each test's CPU time and the mutants that it reaches."""
 
-    def __init__(self, quick_only: list[str]) -> None:
-        self.quick_only = tuple(quick_only)
+    def __init__(self) -> None:
         self.tests: dict[str, dict] = {}
         self.failed: list[str] = []
 
-    def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:
-        items[:] = [
-            item for item in items if not (item.nodeid.startswith(self.quick_only) and item.get_closest_marker("slow"))
-        ]
-
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_protocol(self, item: pytest.Item) -> Iterator[None]:
-        REACHED.clear()
-        start = time.process_time()
+        FLAGS[:] = bytes(len(FLAGS))
+        start = _cpu_s()
         result = yield
         if item.nodeid not in self.failed:
-            self.tests[item.nodeid] = {"cpu_s": time.process_time() - start, "reached": sorted(REACHED)}
+            reached = [number for number, flag in enumerate(FLAGS[:]) if flag]
+            self.tests[item.nodeid] = {"cpu_s": _cpu_s() - start, "reached": reached}
         return result
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
@@ -67,11 +60,12 @@ class Baseline:
 class Trial:
     """Runs the given tests in the given order, and ends the process at the first failure."""
 
-    def __init__(self, result: Path) -> None:
-        self.result = result
+    def __init__(self, result: Path, plugins: list[object]) -> None:
+        self.result, self.plugins = result, plugins
         self.batch: dict[str, float] = {}  # each test's usual CPU time
         self.current = "import"
         signal.signal(signal.SIGPROF, lambda *_: self.finish(self.current, "out of CPU time"))
+        signal.signal(signal.SIGALRM, lambda *_: self.finish(self.current, "hung"))
 
     def finish(self, killer: str | None, reason: str = "") -> None:
         self.result.write_text(json.dumps({"killer": killer, "reason": reason}), encoding="utf-8")
@@ -80,8 +74,9 @@ class Trial:
     def run(self, batch: dict[str, float]) -> None:
         self.batch = batch
         signal.setitimer(signal.ITIMER_PROF, 120)
+        signal.alarm(0)
         files = dict.fromkeys(test.partition("::")[0] for test in batch)
-        code = pytest.main([*OPTIONS, *files], plugins=[IgnoreGoldens(), self])
+        code = pytest.main([*OPTIONS, *files], plugins=[*self.plugins, self])
         if code not in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED):
             self.finish("import", f"pytest ended with {code!r}")
 
@@ -93,6 +88,7 @@ class Trial:
     def pytest_runtest_logstart(self, nodeid: str) -> None:
         self.current = nodeid
         signal.setitimer(signal.ITIMER_PROF, 10 + 10 * self.batch[nodeid])
+        signal.setitimer(signal.ITIMER_REAL, 120 + 30 * self.batch[nodeid])
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         if report.failed:
@@ -102,20 +98,23 @@ class Trial:
 
 def main(job_path: str, result_path: str) -> None:
     job, result = json.loads(Path(job_path).read_text(encoding="utf-8")), Path(result_path)
-    builtins.REACHED = REACHED
+    plugins = [] if job["counts_goldens"] else [IgnoreGoldens()]
     if "batches" in job:
         resource.setrlimit(resource.RLIMIT_DATA, (MEMORY_BYTES, MEMORY_BYTES))
-        trial = Trial(result)
+        trial = Trial(result, plugins)
         for batch in job["batches"]:
             trial.run(batch)
         trial.finish(None)
-    baseline = Baseline(job["quick_only"])
-    code = pytest.main(
-        [*OPTIONS, "--continue-on-collection-errors", *job["folders"]], plugins=[IgnoreGoldens(), baseline]
-    )
-    if code not in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED):
+    baseline = Baseline()
+    code = pytest.main([*OPTIONS, "--continue-on-collection-errors", *job["select"]], plugins=[*plugins, baseline])
+    if code not in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED, pytest.ExitCode.NO_TESTS_COLLECTED):
         sys.exit(code)
     result.write_text(json.dumps({"tests": baseline.tests, "failed": baseline.failed}), encoding="utf-8")
+
+
+def _cpu_s() -> float:
+    """Return the CPU time of this process and of its children that have ended."""
+    return sum(os.times()[:4])
 
 
 if __name__ == "__main__":
