@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from capgame.compat.members import aliased
 from capgame.i18n import tr
 from capgame.moves import Move, MoveKind
-from capgame.values.units import SECOND_US, format_clock
+from capgame.values.units import SECOND_US
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -44,7 +44,7 @@ class MoveTracker:
         alone = not any(machine.up for name, machine in cluster.machines.items() if name != node)
         if move.verb == MoveKind.REPAIR and not alone and (goal := strategy.repair_goal(cluster, node)):
             message_id = "console.repair-swapped" if strategy.leaderless else "console.repair-caught-up"
-            done_text = tr(message_id, text=move.text, node=node, at=format_clock(now))
+            done_text = tr(message_id, text=move.text, node=node)
             count_unreplicated = None if service.level.cluster.fog else strategy.repair_left(cluster, node)
             boots = cluster.machines[node].boots
             self._running[node] = _TrackedMove(move.text, now, goal, done_text, count_unreplicated, boots)
@@ -72,10 +72,8 @@ class MoveTracker:
             return
         message = tr("console.move-unfinished", text=move.text, seconds=seconds)
         if unreplicated:
-            message = tr(
-                "console.repair-not-out", unfinished=message, count=unreplicated, node=key, at=format_clock(move.since)
-            )
+            message = tr("console.repair-not-out", unfinished=message, count=unreplicated, node=key)
         elif unreplicated is not None:
-            message = tr("console.repair-out", unfinished=message, node=key, at=format_clock(move.since))
+            message = tr("console.repair-out", unfinished=message, node=key)
             self._running[key] = move._replace(count_unreplicated=None)
         self._service.notify(message)

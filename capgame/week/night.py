@@ -16,7 +16,7 @@ from functools import partial
 from itertools import product
 
 from capgame.history.operation import OK
-from capgame.i18n import join_names, region_name, tr
+from capgame.i18n import join_names, join_sentences, region_name, tr
 from capgame.levels.paging import PageCall
 from capgame.moves import Move, MoveKind
 from capgame.nemesis.faults import Fault
@@ -375,9 +375,10 @@ class LiveNight:
             self.called_debt = debt
             self._debt_faults[debt.fix] = fault
             self.par = tuple((uptime + session.edition.debt_par_allowance, truth) for uptime, truth in self.par)
-            self._add_page(
-                self.now + self._page_delay_us, "debt", tr(f"week.called.{debt.kind}", node=debt.node, whom=victim)
-            )
+            text = tr(f"week.called.{debt.kind}", node=debt.node, whom=victim)
+            if any(record.done and record.move.text == debt.fix for record in session.operator.records):
+                text = join_sentences(text, tr("week.called.despite-repair", node=debt.node))
+            self._add_page(self.now + self._page_delay_us, "debt", text)
             return
 
 

@@ -26,6 +26,7 @@ from capgame.render.week.reference import play_labels
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView
 from capgame.week import Debt, ImprovementEffect, NightCost, NightResult, Week, WeekRecord, day_name
+from capgame.week.lifecycle import REQUESTS_PER_WRONG_ANSWER
 
 
 def draw_dawn_page(
@@ -88,6 +89,7 @@ def _dawn_rows(
         (tr("week.label.called"), weeks.describe_called_debt(night), palette.fault),
         (tr("week.label.you"), weeks.describe_night_moves(night.moves), palette.you),
         (tr("week.label.cost"), _cost_against_par(night), palette.text),
+        (tr("week.label.par"), _describe_missed_par(night), palette.text),
         *(
             (label, tr("week.would", cost=weeks.describe_cost(cost), moves=moves), colour)
             for (label, colour), (moves, cost) in labelled_plays
@@ -109,6 +111,18 @@ def _cost_against_par(night: NightResult) -> str:
     pars = [weeks.describe_cost(NightCost(*cost)) for cost in night.par]
     par = pars[0] if len(pars) == 1 else tr("week.either", safe=pars[0], fast=pars[1])
     return join_sentences(tr("week.par", cost=weeks.describe_cost(night.cost), par=par), lost)
+
+
+def _describe_missed_par(night: NightResult) -> str:
+    """Return the limit that the night exceeded; "" if it made par or ended in a split brain."""
+    cost = night.cost
+    if night.won or cost.split:
+        return ""
+    allowed = [wrong for wrong in range(cost.truth) if night.is_par(NightCost(cost.uptime, wrong))]
+    if not allowed:
+        return tr("week.par-unserved", most=max(uptime for uptime, _ in night.par), actual=cost.uptime)
+    trade = tr("week.par-trade", requests=REQUESTS_PER_WRONG_ANSWER) if night.trades_uptime else ""
+    return join_sentences(tr("week.par-wrong", uptime=cost.uptime, most=max(allowed), actual=cost.truth), trade)
 
 
 def _debts_text(debts: Sequence[Debt]) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame import week as weeks
-from capgame.i18n import catalogue, punctuate, tr
+from capgame.i18n import catalogue, join_sentences, punctuate, tr
 from capgame.records import daily
 from capgame.render.canvas import Canvas
 from capgame.render.state import RenderState
@@ -101,12 +101,19 @@ def draw_runbook_page(week: Week, first: str, width: int, state: RenderState, *,
     for page in [first] if brief else sorted(runbook, key=lambda page: page != first):
         writer.heading(tr(f"week.page.{page}"))
         for cause in runbook[page]:
-            writer.paragraph(tr(f"week.runbook.{cause}"), palette.text)
+            writer.paragraph(_describe_cause(week, cause), palette.text)
             plays = [f"week.runbook.{cause}.{kind}" for kind in ("fix", "safe", "fast")]
             plays = [play for play in plays if play in catalogue("week")]
             for (label, colour), play in zip(play_labels(writer, len(plays)), plays, strict=True):
                 writer.paragraph(tr(play), colour, label=f"  {label}", indent=9)
     return writer.finish()
+
+
+def _describe_cause(week: Week, cause: str) -> str:
+    """Leave out the advice for fog on a clear night, when `probe` is not on offer."""
+    advice = f"week.runbook.{cause}.fog"
+    applies = advice in catalogue("week") and (not week.is_night or week.tonight.fog)
+    return join_sentences(tr(f"week.runbook.{cause}"), tr(advice) if applies else "")
 
 
 def play_labels(writer: PageWriter, count: int) -> list[tuple[str, str]]:

@@ -5,8 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.decisions import describe_setting
+from capgame.game.operator.rules import supports_verb
 from capgame.game.service import Service
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_term
+from capgame.moves import MoveKind
 from capgame.moves.verbs import READ_MODES
 from capgame.nemesis.kinds import FaultKind
 from capgame.values.units import MILLISECOND_US, format_seconds
@@ -86,6 +88,13 @@ def preview_reads(known: KnownState, args: MoveArgs) -> MovePreview:
 
 
 def preview_repair(known: KnownState, args: MoveArgs) -> MovePreview:
+    preview = _preview_repair_of_shown_product(known, args)
+    if sum(supports_verb(service.config, MoveKind.REPAIR) for service in known.session.services) == 1:
+        return preview
+    return preview._replace(sentence=join_sentences(preview.sentence, tr("preview.repair-by-product")))
+
+
+def _preview_repair_of_shown_product(known: KnownState, args: MoveArgs) -> MovePreview:
     node = known.nodes[args[0]]
     untold = tr("preview.tag-untold", count=node.untold) if node.untold else ""
     text = untold or node.meter or lag_tag(node) or tr("preview.tag-nothing")
