@@ -14,6 +14,7 @@ from capgame.render.briefing.screen import STORY_PAGE
 from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.preferences.keys import Keymap
 from capgame.tui.widgets.game_screen import GameScreen
+from capgame.views.shift.decisions import timing_matters
 from tests.random_input.events import click_events, key_event
 from tests.random_input.scenes import open_scene
 from tests.screens.test_editor_screen import editor, writing
@@ -197,5 +198,16 @@ async def test_a_level_about_timing_can_be_skipped_after_the_move(tmp_path):
         await write(player, "j")
         assert not player.shift.live.skipping
         await player.shift.move_input.submit(parse_move("promote n3"))
+        await write(player, "j")
+        assert player.shift.live.skipping
+
+
+async def test_a_level_about_timing_can_be_skipped_once_it_is_lost(tmp_path):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        await open_scene(player, "ShiftScreen", OpenBriefing("opening-bell"), StartShift("raft"))
+        while player.shift.view.stars or player.shift.view.savable:
+            player.shift.live.set_running(True)
+            await player.frames(1, 1_000_000)
+        assert timing_matters(player.shift.live.session)
         await write(player, "j")
         assert player.shift.live.skipping

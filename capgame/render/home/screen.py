@@ -166,10 +166,12 @@ def _draw_level_panel(canvas: Canvas, y: int, home: HomeView, *, skip_story: boo
     y += 1
     if not skip_story:
         # If only one fits, prefer the lesson to a story the player has already played.
-        paragraphs = [home.lesson] if home.lesson else []
-        paragraphs = [home.story, *paragraphs] if canvas.height >= TALL_ROWS or not paragraphs else paragraphs
+        bottom -= len(rows) + (canvas.height >= TALL_ROWS)
+        paragraphs = [text for text in (home.story, home.lesson) if text]
+        if canvas.height < TALL_ROWS or y + sum(len(wrap(text, width)) for text in paragraphs) > bottom:
+            paragraphs = paragraphs[-1:]
         for index, text in enumerate(paragraphs):
-            for line in wrap_whole_sentences(text, width, bottom - y - len(rows)):
+            for line in wrap_whole_sentences(text, width, bottom - y):
                 canvas.put(2, y, line, palette.text if index == 0 else palette.data)
                 y += 1
         y += canvas.height >= TALL_ROWS

@@ -184,6 +184,8 @@ def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView
     tag = f"{product}: " if product else ""
     tag = (tag + (draft.ready_move or draft.move).text).upper()
     candidates = _candidate_suggestions(draft, input_state, brief=brief)
+    if draft.ready_move is not None and input_state.problem(draft.ready_move):
+        return Headline(tag, "you", input_state.note or _argument_prompt(draft, input_state))
     if draft.ready_move is not None:
         preview = input_state.current_preview or MovePreview("", True)
         more = tr("game.more-nodes") if draft.may_end and draft.candidates else ""
