@@ -1,9 +1,10 @@
 """Measure the main process's resident memory over 30 levels in one sitting. Linux only.
 
-    python tests/bench/memory.py
+    python tests/bench/memory.py [COUNT]
 
 The main campaign's levels are played in order, then again, from the choice page to the debrief, without moves.
-The collector is set as the command sets it, and the script never calls it.
+The collector is set as the command sets it, and the script never calls it. With COUNT, only that many levels are
+repeated: with 5, any growth is a leak, and not a later level that needs more.
 """
 
 import asyncio
@@ -32,11 +33,12 @@ def resident_mb():
     return int(Path("/proc/self/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 1e6
 
 
-async def measure(folder):
+async def measure(folder, count):
     sizes = []
     async with playing(folder, won=True, options=PlayerOptions(ink=RenderMode.FULL)) as player:
         player.app.analysis.adopt(ProcessPool(1))  # the tests' pool keeps every result
-        for level in islice(cycle(filter(is_main_level, player.app.campaign.levels)), LATE):
+        levels = list(filter(is_main_level, player.app.campaign.levels))[:count]
+        for level in islice(cycle(levels), LATE):
             for message in (OpenBriefing(level.id), StartShift()):
                 player.app.post_message(message)
                 await player.look()
@@ -51,4 +53,4 @@ async def measure(folder):
 if __name__ == "__main__":
     collect_less_often()
     with tempfile.TemporaryDirectory() as saves:
-        asyncio.run(measure(Path(saves)))
+        asyncio.run(measure(Path(saves), int(sys.argv[1]) if sys.argv[1:] else LATE))

@@ -12,6 +12,7 @@ from capgame.moves import parse_move
 from capgame.playground.drafts import DraftStore
 from capgame.render.briefing.screen import STORY_PAGE
 from capgame.tui.messages import OpenBriefing, StartShift
+from capgame.tui.playground.start import open_new_playground
 from capgame.tui.preferences.keys import Keymap
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.views.shift.decisions import timing_matters
@@ -211,3 +212,16 @@ async def test_a_level_about_timing_can_be_skipped_once_it_is_lost(tmp_path):
         assert timing_matters(player.shift.live.session)
         await write(player, "j")
         assert player.shift.live.skipping
+
+
+async def test_leaving_a_playground_that_a_command_opened_leads_to_the_main_campaign(tmp_path):
+    async with playing(tmp_path, first_screen=open_new_playground) as player:
+        await write(player, "escape")
+        assert (stack(player), player.app.campaign.level.id) == (["Home"], "sold-out")
+
+
+async def test_an_open_list_survives_a_terminal_that_shrinks(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        await write(player, "b", "X", "space")
+        await player.resize(12, 3)
+        assert stack(player) == ["Playground", "Form"]

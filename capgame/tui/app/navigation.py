@@ -69,6 +69,7 @@ class Navigator:
         self.campaign = self._player_campaign = campaign
         self.home_screen = home_screen
         self._skip_home = skip_home
+        self._placeholder: Level | None = None  # selected only because a command opened on another screen
         self._briefing: Screen[None] | None = None  # the briefing opened last
         self._watching = False  # the current or last shift was only watched
         self.followed_link: tuple[str, Screen[None]] | None = None  # code and page of the last run link
@@ -113,6 +114,7 @@ class Navigator:
         """Open the first screen. A `link` to a night or puzzle opens it; a link to a run is verified on top."""
         app = self._app
         parsed_link = self._parse_link(link) if link else None
+        self._placeholder = self.campaign.level if first or tonight or link else None
         first = first or (parsed_link and self._screen_for_link(parsed_link))
         code = parsed_link.code if parsed_link else ""
         if self.home_screen is not None:
@@ -237,6 +239,7 @@ class Navigator:
         except BadInput as error:
             self._report_bad_link(error)
             return None
+        self._placeholder = None
         self._player_campaign.request_level(level, offer if link.strategy else "", link.seed)
         return self._make_briefing(self._player_campaign)
 
@@ -426,6 +429,9 @@ class Navigator:
             await self._switch_to(self.home_screen)
             return
         self.campaign = self._player_campaign
+        if self.campaign.level is self._placeholder:
+            self.campaign.select_where_left_off()
+        self._placeholder = None
         await self._switch_to(HomeScreen(self.campaign))
 
     async def open_editor(self, message: OpenEditor) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import re
 from typing import Any
 
@@ -11,6 +12,7 @@ from rich.segment import Segment
 from textual import _time, _xterm_parser, events
 from textual._context import active_app
 from textual._keyboard_protocol import MODIFIER_FUNCTIONAL_KEYS
+from textual._styles_cache import StylesCache
 from textual.app import App, ComposeResult
 from textual.await_complete import AwaitComplete
 from textual.command import CommandList, CommandPalette, SearchIcon
@@ -51,6 +53,12 @@ async def wait_for_messages(pump: MessagePump) -> None:
     handled: asyncio.Future[None] = asyncio.Future()
     if pump._task is not None and pump.call_later(lambda: handled.set_result(None)):
         await asyncio.wait((handled, pump._task), return_when=asyncio.FIRST_COMPLETED)
+
+
+def free_closed_screens() -> None:
+    """Screens and runs are full of cycles, and too old for the frequent collections by the time they close."""
+    StylesCache.get_inner_outer.cache_clear()  # holds the painted lines of a thousand widgets
+    gc.collect()
 
 
 def crash_app(app: App[Any], error: Exception) -> None:

@@ -50,6 +50,7 @@ class TrioGuest:
             async with trio.open_nursery() as nursery:
                 async for task in new_tasks:
                     nursery.start_soon(task)
+                    del task  # it holds the session
 
     def _on_done(self, result: outcome.Outcome[None]) -> None:
         self._finished.set()

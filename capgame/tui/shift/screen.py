@@ -10,7 +10,6 @@ Rules:
 from __future__ import annotations
 
 import asyncio
-import gc
 import time
 from collections.abc import Awaitable, Callable, Mapping
 from contextvars import Context
@@ -27,6 +26,7 @@ from capgame.moves import VERBS
 from capgame.render.canvas import ClickTarget
 from capgame.rewind.past import Moment
 from capgame.rewind.race import Race
+from capgame.tui.compat.common import free_closed_screens
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
 from capgame.tui.engine.frame_clock import use_idle_time
@@ -200,8 +200,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     def on_unmount(self) -> None:
         self.attempt.close()
-        # A run is full of cycles, and by now too old for the frequent collections.
-        asyncio.get_running_loop().call_later(COLLECT_DELAY_S, gc.collect, context=Context())
+        asyncio.get_running_loop().call_later(COLLECT_DELAY_S, free_closed_screens, context=Context())
 
     async def frame(self, real_us: int) -> None:
         """Advance the run by one frame and repaint."""

@@ -55,6 +55,7 @@ class Field(Vertical):
         & SelectCurrent Static#label {{ height: 1; text-wrap: nowrap; text-overflow: ellipsis; }}
         & > Select:focus Static#label {{ color: $cap-you; text-style: bold reverse; }}
         & > Select > SelectOverlay.-textual-compact {{
+            min-width: 12;  /* Textual crashes on a list with no room for text */
             border: round $cap-you !important;
             background: $cap-surface;
             {SCROLLBAR_CSS}
