@@ -19,7 +19,7 @@ from capgame.levels.level import Level, Offer
 from capgame.nemesis.faults import Fault
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.cluster_form import supported_workloads
-from capgame.playground.settings import StrategySetting, make_setting, with_setting
+from capgame.playground.settings import StrategySetting, make_setting, setting_fields, with_setting
 from capgame.playground.state import PlaygroundState, with_unlimited_moves
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
@@ -176,7 +176,9 @@ def _as_offer(level: Level, setting: StrategySetting) -> Offer:
     own = level.offers[0]
     if setting == make_setting(level, own.strategy, dict(own.presets)):
         return replace(own, name=setting.name)
-    return replace(PlaygroundState(with_setting(level.source, setting)).level.offers[0], name=setting.name)
+    declared, texts = STRATEGIES[setting.strategy].knobs, setting_fields(level, setting)
+    presets = tuple((name, texts[name]) for name, knob in declared.items() if texts[name] != knob.default)
+    return Offer(setting.name, setting.strategy, presets)
 
 
 def _measurement(run: HeadlessRun) -> Measurement:

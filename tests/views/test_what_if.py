@@ -13,6 +13,9 @@ from capgame.game.decisions import describe_decisions
 from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.playground import comparison
+from capgame.playground.settings import with_setting
+from capgame.playground.state import PlaygroundState
 from capgame.render.charts.promise_chart import ChartPoint, PromiseAxis, place_points
 from capgame.render.debrief.what_if import draw_what_if
 from capgame.render.state import RenderState
@@ -142,3 +145,14 @@ def test_markers_keep_the_order_of_their_uptimes_and_their_side_of_the_promise(r
     for (one, cell), (other, other_cell) in combinations(placed, 2):
         assert (one.uptime_ppm - other.uptime_ppm) * (cell[0] - other_cell[0]) >= 0
         assert cell != other_cell or one.faint or other.faint
+
+
+@pytest.mark.slow
+def test_the_playgrounds_what_if_offers_each_strategy_as_its_comparison_runs_it():
+    state = PlaygroundState(find_level("first-cut").source)
+    candidates = comparison.list_candidates(state)
+    level = comparison.what_if_of(state, candidates, candidates[0]).level
+    for candidate in candidates:
+        compared = PlaygroundState(with_setting(state.text, candidate.setting)).config
+        offered = RunChoices(candidate.name).config(level)
+        assert (offered.strategy, offered.knobs) == (compared.strategy, compared.knobs)

@@ -132,7 +132,7 @@ def place_points(points: Sequence[ChartPoint], x_axis: PromiseAxis, y_axis: Prom
     for side in (range(x_axis.boundary), range(x_axis.boundary, x_axis.cells)):
         order = sorted((i for i, column in enumerate(columns) if column in side), key=lambda i: points[i].uptime_ppm)
         crowd = max(Counter(rows[i] for i in order if not points[i].faint).values(), default=0)
-        spacing = 2 if 4 * crowd <= len(side) else 1
+        spacing = 2 if 2 * crowd <= len(side) else 1
         # Push to the left, and then back from the left edge.
         for direction, edge, indices in ((-1, side[-1], order[::-1]), (1, side[0], order)):
             for rank, i in enumerate(indices):

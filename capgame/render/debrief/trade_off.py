@@ -177,8 +177,9 @@ def _draw_table(
 
 def _name_spans(canvas: Canvas, point: PlayPoint, width: int) -> list[Span]:
     spans = [Span(clip(point.name, width), canvas.palette.text, True)]
-    for separator, label in zip(" →", point.labels, strict=False):
+    for separator, label in zip((" (", "→"), point.labels, strict=False):
         spans += [Span(separator, canvas.palette.muted), *cap_label_spans(canvas, label)]
+    spans.append(Span(")", canvas.palette.muted))
     return spans if spans_width(spans) <= width else spans[:1]
 
 

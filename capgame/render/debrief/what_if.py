@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from capgame.game.decisions import describe_setting
 from capgame.i18n import tr, tr_prose
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_promise_chart
@@ -20,6 +21,7 @@ from capgame.render.palette import blend
 from capgame.render.screen import TALL_ROWS, draw_page
 from capgame.render.state import RenderState
 from capgame.render.text import clip, clip_middle, pad, text_width, wrap
+from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.plays import PlayPoint, unbeaten_plays
 from capgame.views.debrief.trade_off import ChartAxes, chart_axes, describe_hidden_loss
 from capgame.views.debrief.what_if import DecisionKind, Measurements, WhatIf
@@ -57,11 +59,15 @@ def draw_what_if(size: tuple[int, int], what_if: WhatIf, measured: Measurements,
 
 
 def _question(what_if: WhatIf) -> str:
+    """Return the dial's heading. A knob that the level has no sentence for is explained there."""
     decision = what_if.decision
     if decision.kind is DecisionKind.TIME:
         return tr("whatif.ask-time", move=what_if.play.moves[decision.slot].text)
     if decision.kind is DecisionKind.NEW_MOVE and len(what_if.stops) == 1:
         return tr("whatif.no-move-left")
+    if decision.kind is DecisionKind.SETTING and not describe_setting(what_if.level, decision.name, ""):
+        knobs = plan_knobs(what_if.choices(what_if.play).config(what_if.level))
+        return next(knob.sentence for knob in knobs if knob.name == decision.name)
     return tr(f"whatif.ask-{decision.kind.value}")
 
 
@@ -158,16 +164,14 @@ def _draw_figures(canvas: Canvas, column: Rect, point: PlayPoint | None, axes: C
         return
     eighths = max(1, round(8 * (base - column.y - 1) * point.score / MAX_SCORE))
     colour = blend(palette.background, palette.ok, 0.25 + 0.22 * point.stars) if point.stars else palette.dim
-    y = base - 1
+    y, bar_width = base - 1, min(BAR_WIDTH_MAX, column.width - 1)
+    bar_x = column.x + (column.width - 1 - bar_width) // 2
     for left in range(eighths, 0, -8):
-        bar = BAR_GLYPHS[min(8, left)] * min(BAR_WIDTH_MAX, column.width - 1)
-        canvas.put(column.x, y, _centred(bar, column), colour if canvas.mode.coloured else palette.text)
+        canvas.put(bar_x, y, BAR_GLYPHS[min(8, left)] * bar_width, colour if canvas.mode.coloured else palette.text)
         y -= 1
     if is_own and eighths >= 8:
-        you = pad(tr("tradeoff.you"), len(bar), str.center)
-        canvas.put(
-            column.x + _centred(bar, column).index(bar), base - 1, you, palette.background, palette.text, bold=True
-        )
+        you = pad(tr("tradeoff.you"), bar_width, str.center)
+        canvas.put(bar_x, base - 1, you, palette.background, palette.text, bold=True)
     top = PLAYER_MARKER * is_own + ("★" * point.stars or "✕")
     canvas.put(column.x, y, _centred(top, column), palette.you if is_own else palette.data)
     uptime = (
