@@ -104,9 +104,7 @@ async def test_abandoned_shift_is_marked_as_not_counted(tmp_path: Path) -> None:
 async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.end_with(run_level(find_level("first-cut"), moves=["page 1 + 2s route eu n1"]).result)
-        debrief = player.app.screen
-        debrief.action_brief(following=True)
-        debrief.action_again(1)
+        await player.burst("n1")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         await player.pilot.pause()
         assert isinstance(player.app.screen, BriefingScreen)
