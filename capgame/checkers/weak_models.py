@@ -61,13 +61,15 @@ class WeakConsistencyChecker:
         anomaly = self._strict.complete(op)
         if op.no:
             self._declined.add(op.id)
-        if anomaly is not None and anomaly.kind is not AnomalyKind.STALE_READ:
+        is_wrong = anomaly is not None and anomaly.kind is not AnomalyKind.STALE_READ
+        violation = None
+        # A session must see its own update even if that oversold, but learns nothing from an impossible read.
+        if self._sessions and took_effect(op) and op.value is not None and not (is_wrong and op.f in READ_OPERATIONS):
+            violation = self._sessions.complete(op)
+        if is_wrong:
             return anomaly
         if anomaly is not None and anomaly.operations[0] in self._declined:
             self.stale_declines.append(anomaly)
-        if self._sessions is None or not took_effect(op) or op.value is None:
-            return None
-        violation = self._sessions.complete(op)
         if violation is None:
             return None
         kind, earlier = violation

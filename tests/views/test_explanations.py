@@ -143,7 +143,8 @@ def test_each_repeated_update_is_charged_once(changes, kind):
 def test_duplicate_that_later_timeouts_hide_from_the_final_sum_is_still_charged():
     lost_requests = '  - {at: 3s, for: 2s, pause: n1}\n  - {at: 8s, for: 10s, cut: "c:dc -/> n1"}'
     run = run_level(load("double-charge-count", changes=[("  - {at: 3s, for: 2s, pause: n1}", lost_requests)]))
-    assert run.result.counts == {"double-charge": 2}  # one for each account
+    assert run.result.counts == {"double-charge": 10}  # as many as the reads prove
+    assert run_level(load("double-charge-count")).result.counts["double-charge"] >= 10
 
 
 @pytest.mark.slow
