@@ -12,6 +12,7 @@ from capgame.cli.checking.workers import job_count
 from capgame.cli.output import print_table
 
 COMMANDS = [
+    "moves --help",
     "moves drain",
     "moves undrain",
     "moves promote",

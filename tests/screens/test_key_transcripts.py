@@ -4,6 +4,7 @@ They cover what no rule states: which way a key moves, where a list wraps, which
 """
 
 import asyncio
+import math
 from datetime import date
 from pathlib import Path
 from tempfile import mkdtemp
@@ -14,6 +15,7 @@ from golden import check_golden_with_messages
 from players import playing
 
 from capgame.records import daily
+from capgame.tui.engine import live_run
 from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.progress import nights
 from tests.random_input.scenes import SCENES, open_scene
@@ -21,7 +23,8 @@ from tests.screens.test_viewers import judged
 
 GOLDENS = Path(__file__).parents[1] / "golden" / "keys"
 SIZE = 80, 24
-# The way to a screen, as in `SCENES`, and the keys to press there. None may wait for a worker process.
+# The way to a screen, as in `SCENES`, and the keys to press there. `wait` plays a second.
+# No screen here may depend on a worker process.
 TOURS = {
     "home": (SCENES["home"], "down up up right left"),
     "weeks": (SCENES["weeks"], "down down up up enter h"),
@@ -31,6 +34,8 @@ TOURS = {
         ("ShiftScreen", StartShift(), "space", 8, "space"),
         "plus minus tab tab shift+tab i escape colon r tab e tab backspace escape g",
     ),
+    "page": (("ShiftScreen", StartShift(), "space", 70), "r colon escape r escape space wait exclamation_mark wait"),
+    "tuning": (("PlaygroundScreen", "b", 8, "space"), "t right enter tab enter space wait space G G"),
     "node-menu": (("MenuScreen", "b", 8, "space", "4"), "down down up up up escape"),
     "fault-form": (("FormScreen", "b", 8, "space", "F"), "right right right right right left down down down 5 up"),
     "cluster-form": (("FormScreen", "b", 8, "space", "W"), "right down right down space down enter down left"),
@@ -49,7 +54,7 @@ async def transcript(folder, name):
         await open_scene(player, *way)
         lines, before = [], [""] * SIZE[1]
         for key in ("", *keys.split()):
-            await player.press(*key.split())
+            await (player.frames(4, 250_000) if key == "wait" else player.press(*key.split()))
             after = player.text.split("\n")
             lines.append(f"---- {key or 'opened'}")
             lines += [f"{y:2}|{row}" for y, row in enumerate(after) if row != before[y]]
@@ -62,6 +67,7 @@ async def transcript(folder, name):
 def test_keys_change_the_screen_as_in_the_transcript(name, tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 29))
     monkeypatch.setattr(nights, "os", SimpleNamespace(urandom=bytes))  # accepting a golden plays twice
+    monkeypatch.setattr(live_run, "SIMULATION_FRAME_SHARE", math.inf)  # or a busy machine cuts frames short
     check_golden_with_messages(
         GOLDENS / f"{name}.txt", lambda: asyncio.run(transcript(Path(mkdtemp(dir=tmp_path)), name))
     )
