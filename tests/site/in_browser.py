@@ -79,6 +79,7 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             player.until("◆◆◇")
             player.to_the_debrief()
             player.until(tr("whatif.key"))
+            player.page.wait_for_timeout(3_000)  # a debrief ignores keys at first
             player.press("i", "ArrowRight")
             player.until(tr("whatif.gain", gain=0).removeprefix("+0"))
             player.press("Escape")
