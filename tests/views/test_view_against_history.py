@@ -1,15 +1,20 @@
 """The shift view's fields, compared with the history and with what the level's script says must be so."""
 
 from collections import Counter
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 from every_verb import run_until
 
 from capgame.levels.loader import load_text
+from capgame.views.claims import Backlog, Condition, NodeImpaired
+from capgame.views.shift.budgets import budget_status, no_projection
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.causes import LONG_QUEUE_LENGTH, _slowness
+from capgame.views.shift.observe import observe
 from capgame.views.shift.quiet import has_just_changed, is_quiet
-from capgame.views.shift.view import BudgetUsage, BudgetView, FaultSpan, fit_faults_in_one_lane
+from capgame.views.shift.view import BudgetUsage, BudgetView, FaultSpan, ResyncProgress, fit_faults_in_one_lane
 
 S = 1_000_000
 CLUSTER = """
@@ -142,3 +147,34 @@ def test_a_budget_is_spent_only_below_zero_and_its_overrun_rounds_up(left_ppm, a
 def test_a_minor_fault_that_would_cover_a_major_ones_label_waits_for_its_end(begins, ends, shown_from):
     spans = [FaultSpan("", "cut", S, 9 * S), FaultSpan("", "slow", begins, ends)]
     assert [span.begins for span in fit_faults_in_one_lane(spans, 20 * S)] == [S, *shown_from]
+
+
+@pytest.mark.parametrize(("replication", "old_primary_accepts"), [("async", True), ("semi-sync", False)])
+def test_a_cut_off_primary_with_a_rival_accepts_writes_only_if_it_needs_no_backup(replication, old_primary_accepts):
+    text = CLUSTER.replace("raft: {leader: n1}", f"primary-backup: {{primary: n3, replication: {replication}}}")
+    level = load_text(text.replace("drain", "promote") + "faults: [{at: 1s, cut: us | eu}]")
+    session = run_until(level, 7 * S, moves=["2s promote n1"])
+    state = observe(session, budget_status(session, no_projection))
+    writes = [op for op in session.judge.history.operations if op.f == "write" and op.at > 2 * S]
+    assert [node.leads for node in state.nodes.values()] == [True, False, True]
+    assert any(op.in_time for op in writes if op.group == "eu") == old_primary_accepts
+    assert [state.replicas[name].accepts_writes for name in ("n1", "n3")] == [True, old_primary_accepts]
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"state": "slow"}, Condition.SLOW),
+        ({"state": "slow", "resync": ResyncProgress(10, waits=True)}, Condition.SLOW),
+        ({"state": "slow", "resync": ResyncProgress(10, waits=False)}, Condition.CATCHING_UP),
+        ({"catching_up": True, "waiting": LONG_QUEUE_LENGTH}, Condition.CATCHING_UP),
+        ({"state": "slow", "waiting": LONG_QUEUE_LENGTH - 1}, Condition.SLOW),
+        ({"state": "slow", "waiting": LONG_QUEUE_LENGTH}, Backlog("n1", S, LONG_QUEUE_LENGTH)),
+        ({"resync": ResyncProgress(10, waits=False)}, None),
+    ],
+)
+def test_slowness_is_blamed_on_a_running_resync_then_on_a_long_queue_then_on_the_machine(shift, fields, expected):
+    state = SimpleNamespace(nodes={"n1": replace(shift.views[0].nodes[0], **fields)}, product="", now=S)
+    if isinstance(expected, Condition):
+        expected = NodeImpaired("", "n1", S, expected)
+    assert _slowness(state, "n1") == expected
