@@ -66,7 +66,7 @@ class Campaign:
     ) -> None:  # fmt: skip
         self.level, self.progress = level, progress
         self.opponent: Opponent | None = None  # replaces the best run as the rival on its night
-        self._load = load
+        self._load, self._initial_level = load, level
         self._main_only: Catalogue | None = None  # serves a new player until another level is needed
         self._nights = NightPicker(progress, {self.key: seed} if seed else {})
         self._offers = {self.key: offer} if offer else {}  # the last offer used, by level key
@@ -85,8 +85,9 @@ class Campaign:
     def levels(self) -> tuple[Level, ...]:
         by_key = {level_key(level): level for level in self.catalogue.levels}
         # Only the catalogue can number a level that its pack's `order` leaves out.
-        number = by_key.get(self.key, self.level).number
-        by_key[self.key] = self.level if number == self.level.number else replace(self.level, number=number)
+        level, key = self._initial_level, level_key(self._initial_level)
+        number = by_key.get(key, level).number
+        by_key[key] = level if number == level.number else replace(level, number=number)
         return tuple(by_key.values())
 
     @property
