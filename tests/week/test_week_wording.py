@@ -90,6 +90,17 @@ def test_the_runbook_and_the_preview_use_the_same_price_for_a_lost_order():
     assert quote("preview.stake", count=int(week.session.tally.truth.left) // price) in preview_text(week, "promote n2")
 
 
+def test_each_products_correctness_meter_counts_the_whole_weeks_cost():
+    week = monday()
+    week.play(week.tonight.runbook_scripts[1])
+    spent = week.end_night().cost.truth
+    assert all(service.judge.charges for service in week.session.services)
+    week.begin_night()
+    for product in (weeks.ORDERS, weeks.PROFILES):
+        week.session.shown = product
+        assert build_shift_view(week.session).truth.usage.texts[-1] == f"{spent}/59"
+
+
 def test_dawn_names_the_limit_that_a_night_over_par_exceeded():
     week = after_failover()
     night = week.results[0]._replace(par=((200, 4), (100, 30)))

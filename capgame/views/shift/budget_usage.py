@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
+from heapq import merge
 from math import ceil
 
 from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.service import Service
+from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage
@@ -28,7 +30,7 @@ def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
     return BudgetUsage(wordings, _describe_allowance(service, budget))
 
 
-def correctness_usage(service: Service, tally: Tally, projected: Tally, *, itemized: bool) -> BudgetUsage:
+def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemized: bool) -> BudgetUsage:
     """Return the usage as a count of the level's one harm, or else as points with their sum.
 
     `tally` is what has been charged, and `projected` what would be if the shift ended now. Don't set `itemized` if
@@ -40,8 +42,8 @@ def correctness_usage(service: Service, tally: Tally, projected: Tally, *, itemi
         return BudgetUsage(texts, "", broken=True)
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
         return BudgetUsage((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
-    budget = tally.truth
-    usage = measure_correctness(service.level, _charges_up_to(service, budget.spent), budget.size)
+    service, budget = session.service, tally.truth
+    usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     unit, name = usage.unit, usage.unit_name
     counts = _usage_wordings(usage.used, usage.allowed, name, _unit_names("wrong" if unit else "points")[1])
     working = _describe_working(service, budget, usage) if itemized else ""
@@ -54,9 +56,11 @@ def correctness_usage(service: Service, tally: Tally, projected: Tally, *, itemi
     return BudgetUsage(_with_contracts(counts, list(contracts)) if contracts else counts, working)
 
 
-def _charges_up_to(service: Service, spent: Decimal) -> Iterator[tuple[str, Decimal]]:
+def _charges_up_to(session: Session, spent: Decimal) -> Iterator[tuple[str, Decimal]]:
     """Yield the earliest charges that add up to `spent`, which in fog is an earlier total."""
-    for charge in service.judge.charges:
+    # In a week, both products spend one budget.
+    judges = [service.judge for service in session.services if service.judge.meters.tally is session.judge.meters.tally]
+    for charge in merge(*(judge.charges for judge in judges), key=lambda charge: charge.anomaly.at):
         spent -= charge.price
         if spent < 0:
             return

@@ -90,7 +90,7 @@ def budget_views(session: Session, status: BudgetStatus) -> tuple[BudgetView, Bu
     now = session.now
     is_current = VisibilityFilter(session).shows_wrong_answers
     uptime = _budget_view(tr("common.uptime"), tally.uptime, live.uptime, uptime_usage(session.service, live))
-    usage = correctness_usage(session.service, live, tally, itemized=is_current)
+    usage = correctness_usage(session, live, tally, itemized=is_current)
     truth = _budget_view(tr("common.truth"), tally.truth, live.truth, usage)
     uptime = replace(uptime, left_count=tr("scene.uptime-left", left=max(0, int(tally.uptime.left))))
     truth = replace(truth, left_count=_describe_correctness_left(session, tally.truth, live.truth))
