@@ -17,6 +17,7 @@ from capgame.render.home.screen import draw_home
 from capgame.render.state import RenderState
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
+from capgame.tui.messages import GoHome
 from capgame.tui.progress.campaign import Campaign, find_first_level
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.web.server.access import Player
@@ -136,6 +137,6 @@ async def test_a_player_without_the_pack_takes_over_a_shared_run_and_returns_hom
         await player.press("home", "enter")
         await player.until(lambda: isinstance(app.screen, ShiftScreen))
         assert app.campaign.level.hash == level.hash
-        await app._navigation.go_home()
+        await app._navigation.go_home(GoHome())
         assert app.campaign.home().stations
         assert app.progress.played == 0

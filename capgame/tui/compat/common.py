@@ -111,7 +111,7 @@ class SafeCommandPalette(CommandPalette):
             yield _SafeCommandList() if isinstance(widget, CommandList) else widget
 
     def on_click(self, event: events.Click) -> None:
-        if event.screen_offset not in self.region:
+        if not self.region.contains_point(event.screen_offset):
             event.prevent_default()
 
     def dismiss(self, result: None = None) -> AwaitComplete:
