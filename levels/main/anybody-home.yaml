@@ -60,6 +60,7 @@ plays:
   - {name: best crdt, strategy: crdt, moves: [page 1 + 0s route us n2, page 1 + 0s route asia n2], expect: [stars is 3, uptime is 100%]}
   - {name: two replicas, strategy: crdt, moves: [page 1 + 0s route us n2], expect: [stars is 2, uptime is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost]}
+  - {name: just long enough, strategy: raft, knobs: {election-timeout: 500ms}, moves: [page 1 + 0s route us n2], expect: [stars is 3]}
 lesson: {choice: on}
 
 hints:

@@ -54,6 +54,7 @@ plays:
   - {name: too late, strategy: primary-backup, moves: [page 1 + 15s promote n3], expect: [stars is 2, correctness is 100%]}
   - {name: the other backup, strategy: primary-backup, moves: [page 1 + 7s promote n2], expect: [stars < 2, counts.lost-write >= 60]}
   - {name: best crdt, strategy: crdt, expect: [outcome is won, uptime is 100%]}
+  - {name: a little early, strategy: primary-backup, moves: [page 1 + 5s promote n3], expect: [stars is 2, counts.lost-write >= 10]}
 lesson: {choice: on}
 
 hints:

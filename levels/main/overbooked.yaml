@@ -54,6 +54,8 @@ plays:
   - {name: a little late, strategy: crdt, moves: [page 1 + 20s freeze n3], expect: [stars is 3, counts.oversold >= 5]}
   - {name: too late, strategy: crdt, moves: [page 1 + 25s freeze n3], expect: [stars < 3, counts.oversold >= 10]}
   - {name: idle crdt, strategy: crdt, expect: [stars < 3, uptime is 100%]}
+  - {name: the last safe second, strategy: crdt, moves: [page 1 + 18s freeze n3], expect: [stars is 3, correctness is 100%]}
+  - {name: a pause, strategy: crdt, moves: [page 1 + 0s freeze n3, page 1 + 14s thaw n3], expect: [stars is 3, score >= 880]}
 lesson: {choice: on}
 
 hints:

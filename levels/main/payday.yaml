@@ -78,6 +78,7 @@ plays:
     moves: [page 2 + 0s tune stand-in-limit 700]
     expect: [stars < 3, counts.overdraft >= 30]
   - {name: no response, strategy: escrow, knobs: {stand-in-limit: 250}, expect: [stars is 2]}
+  - {name: a little bolder, strategy: escrow, knobs: {stand-in-limit: 300}, moves: [page 1 + 21s tune stand-in-limit 700], expect: [stars is 3]}
 lesson: {choice: on}
 
 hints:
