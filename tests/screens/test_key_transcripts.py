@@ -17,6 +17,7 @@ from players import playing
 from capgame.records import daily
 from capgame.tui.engine import live_run
 from capgame.tui.messages import OpenBriefing, StartShift
+from capgame.tui.playground import form_screen
 from capgame.tui.progress import nights
 from tests.random_input.scenes import SCENES, open_scene
 from tests.screens.test_viewers import judged
@@ -52,6 +53,8 @@ async def transcript(folder, name):
     viewer = {"home_screen": judged()} if name == "history" else {}
     async with playing(folder, size=SIZE, won=True, **viewer) as player:
         await open_scene(player, *way)
+        if name == "puzzles":  # they load in a thread
+            await player.until(lambda: "Sold Twice" in player.text)
         lines, before = [], [""] * SIZE[1]
         for key in ("", *keys.split()):
             await (player.frames(4, 250_000) if key == "wait" else player.press(*key.split()))
@@ -68,6 +71,7 @@ def test_keys_change_the_screen_as_in_the_transcript(name, tmp_path, monkeypatch
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 29))
     monkeypatch.setattr(nights, "os", SimpleNamespace(urandom=bytes))  # accepting a golden plays twice
     monkeypatch.setattr(live_run, "SIMULATION_FRAME_SHARE", math.inf)  # or a busy machine cuts frames short
+    monkeypatch.setattr(form_screen, "VALIDATION_DELAY_S", 3600)  # it would fire between any two keys
     check_golden_with_messages(
         GOLDENS / f"{name}.txt", lambda: asyncio.run(transcript(Path(mkdtemp(dir=tmp_path)), name))
     )
