@@ -50,6 +50,14 @@ def test_full_width_prose_does_not_hide_another_mistake():
         load_text(LEVEL.replace("story", "stori"), "hall")
 
 
+@pytest.mark.parametrize(
+    "prose", ["teaches: |\n  两种。\n\n  raft：拒绝。", "hints:\n- n3：被隔离。", "debrief:\n  aha: 一种, raft：拒绝。"]
+)
+def test_prose_that_looks_like_a_key_does_not_hide_a_mistake_elsewhere(prose):
+    with pytest.raises(BadInput, match="deadlin"):
+        load_text(f"{LEVEL}{prose}\ndeadlin: 1s\n", "hall")
+
+
 @pytest.mark.parametrize("play", ["\u00a0 - {name: idle}", "  -\u00a0{name: idle}", "  - name:\u00a0idle"])
 def test_a_no_break_space_in_a_playtest_is_named_with_its_line(play, tmp_path):
     path = tmp_path / "a.playtest.yaml"

@@ -18,13 +18,20 @@ LOOKALIKE_BESIDE_KEY = re.compile(
     f"(?:^[ -]*|[{{,] *)({_KEY}:?)[：{_SPACES}](?:(?<=：)|(?<=:.)|(?=:))"  # at its colon
     f"|^[ -]*[－{_SPACES}](?=[-{{ {_SPACES}]*{_KEY}[:：]| *- )"  # in the indentation
 )
+# A key whose value is prose or a block of text, with the lines that continue it.
+_PROSE = re.compile(
+    rf"^( *)(- )?(?:(?:title|story|teaches|hints|say|aha|ask):(?= |$)|{_KEY}: +[|>]).*(?:\n+\1(?(2)  )[ -].*)*",
+    re.MULTILINE,
+)
 _ANYWHERE = re.compile(f"[\uff01-\uff5e、{_SPACES}]")
 
 
 def find_lookalikes(text: str, name: str, faulty_lines: Collection[int]) -> Iterator[Problem]:
     """Yield the first one of each line: beside a key, or in a line with another problem before any Chinese prose."""
+    without_prose = _PROSE.sub(lambda prose: "\n" * prose[0].count("\n"), text).split("\n")
     for number, line in enumerate(text.split("\n"), 1):
-        if match := LOOKALIKE_BESIDE_KEY.search(line.partition("#")[0]):
+        suspect = line if number in faulty_lines else without_prose[number - 1]
+        if match := LOOKALIKE_BESIDE_KEY.search(suspect.partition("#")[0]):
             yield describe_lookalike(match[0][-1], match[1] or "", f"{name}:{number}:{match.end()}")
         elif number in faulty_lines and (match := _ANYWHERE.search(line)) and line[: match.start()].isascii():
             yield describe_lookalike(match[0], line[: match.start()].strip(), f"{name}:{number}:{match.end()}")
