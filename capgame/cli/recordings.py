@@ -23,8 +23,8 @@ from capgame.runtime.named_files import read_text
 STDIN = "-"
 FALLBACK_ENCODING = "cp1252"  # Excel's default for CSV; share codes are ASCII in any encoding
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code
-# In a folder, a damaged file with one of these suffixes is refused. Any other is only listed as skipped.
-TEXT_SUFFIXES = (REPLAY_SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html", ".eml", ".mbox")
+# In a folder, a damaged replay file is refused, and so is a damaged code in one of these. Other damage is only listed.
+TEXT_SUFFIXES = (REPLAY_SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html")
 
 SkipHandler = Callable[[str], None]  # receives what was skipped, and why
 
@@ -90,14 +90,19 @@ def _load_folder(folder: Path, on_skip: SkipHandler) -> Iterator[Recording]:
         in_hidden_folder = any(part.startswith(".") for part in path.relative_to(folder).parent.parts)
         if (path.is_dir() and not path.is_symlink()) or (in_hidden_folder and suffix not in TEXT_SUFFIXES):
             continue  # nobody wants a list of `.git`
-        find = extract_recordings if suffix == REPLAY_SUFFIX else find_recordings
         try:
-            recordings = find(_read(name), name) if path.is_file() else []
+            text = _read(name) if path.is_file() else ""
         except BadInput as error:
-            recordings = [Recording(name, error)] if suffix in TEXT_SUFFIXES else []
+            is_strict = suffix in TEXT_SUFFIXES
+            recordings = [Recording(name, error)] if is_strict else []
+        else:
+            is_strict = path.is_file() and (
+                suffix == REPLAY_SUFFIX or (suffix in TEXT_SUFFIXES and contains_code(text))
+            )
+            recordings = extract_recordings(text, name) if is_strict else find_recordings(text, name)
         if not recordings:
             on_skip(tr("records.file-without-run", name=name))
-        yield from _skip_errors(recordings, NothingSubmitted if suffix in TEXT_SUFFIXES else CapgameError, on_skip)
+        yield from _skip_errors(recordings, NothingSubmitted if is_strict else CapgameError, on_skip)
 
 
 def _skip_errors(

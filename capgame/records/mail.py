@@ -57,7 +57,10 @@ def _read_message(message: Message) -> Iterator[Mail]:
 
 
 def _decode_header(value: object) -> str:
-    return " ".join(policy.default.header_factory("subject", " ".join(str(value).split())).split())
+    text = " ".join(str(value).split())
+    with suppress(UnicodeError):  # an encoded word may hold half of a surrogate pair
+        text = policy.default.header_factory("subject", text)
+    return " ".join(text.split())
 
 
 def _read_part(part: Message) -> str:

@@ -101,6 +101,20 @@ def test_every_file_of_a_folder_is_ranked_or_listed():
     assert rank(".", "di.capreplay") == ([("ada", "KIWI"), ("di", "KIWI")], ["bo.txt", "cy.zip", "di.capreplay"])
 
 
+@pytest.mark.parametrize("name", ["bo.eml", "bo.txt"])
+def test_damage_in_a_file_that_releases_ignored_is_listed_and_does_not_fail_the_folder(name):
+    Path("ada.txt").write_text(code())
+    Path(name).write_bytes(bytes(mail("Bo", code()[:40])) if name == "bo.eml" else replay()[:60].encode())
+    runs, skipped = rank(".")
+    assert runs == [("ada", "KIWI")]
+    assert [reason.partition(":")[0] for reason in skipped] == [name]
+
+
+def test_a_subject_that_cannot_be_decoded_does_not_lose_the_run():
+    Path("1.eml").write_text(f"From: Ada <ada@example.org>\nSubject: =?utf-7?q?+2AA-?=\n\n{code()}\n")
+    assert rank(".") == ([("Ada", "KIWI")], [])
+
+
 @pytest.mark.slow
 def test_reports_are_named_after_their_files():
     capgame("run", "first-cut", "--move=0.5s route eu n1", "--until=1s", "--save=ada.capreplay")
