@@ -33,6 +33,7 @@ class ReasonCode(StrEnum):
     ALL_DRAINED = "reasons.all-drained"
     NO_LEADER_KNOWN = "reasons.no-leader-known"
     NO_ANSWER = "reasons.no-answer"
+    CANNOT_DECLINE = "reasons.cannot-decline"
     NO_QUORUM = "no-quorum"
 
     # Locks

@@ -3,6 +3,7 @@
 import pytest
 
 import capgame
+from capgame.i18n import using_language
 from capgame.strategies import NodeStatus, Ok, Read, Refused, Strategy, Write, on
 from capgame.values.sequential import apply_operation
 from capgame.workloads import WORKLOADS
@@ -128,3 +129,10 @@ def test_lock_that_is_granted_to_everybody_loses_when_a_holder_pauses():
     result = capgame.run(level, strategy=StoresNothing)
     assert result.counts["double-execution"] > 0
     assert not result.won
+
+
+def test_a_declined_write_is_recorded_alike_in_every_language():
+    english = play(SaysNo, "register", "linearizable")
+    with using_language("zh_CN"):
+        chinese = play(SaysNo, "register", "linearizable")
+    assert chinese.refusals[0].cause == english.refusals[0].cause

@@ -26,7 +26,7 @@ from capgame.game.scoring.meters import Meters
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.history.events import History
 from capgame.history.operation import FAIL, OK, Completion, Operation
-from capgame.i18n import tr
+from capgame.i18n import Reason, ReasonCode
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
 from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, is_read_result
@@ -106,7 +106,7 @@ class Judge:
         """Record an operation's completion, and charge any anomaly that it reveals."""
         now = self.timeline.now
         if answer.no and op.f not in CONDITIONAL_UPDATES:
-            completion, why = FAIL, tr("judge.cannot-decline", f=op.f, no=answer.no)
+            completion, why = FAIL, Reason(ReasonCode.CANNOT_DECLINE, f=op.f, no=str(answer.no))
             answer = Ok(None, answer.node)
         is_read = completion is OK and op.f in READ_OPERATIONS
         value = self._read_result(op, answer.value) if is_read else answer.value
