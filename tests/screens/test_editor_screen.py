@@ -144,6 +144,17 @@ async def test_burst_of_keys_is_completed_and_indented_in_order(tmp_path: Path) 
 
 
 @pytest.mark.slow
+async def test_repeated_characters_are_kept_when_input_is_behind(tmp_path: Path) -> None:
+    async with writing(tmp_path, "x") as player:
+        for delay_s, digit in enumerate("10000000"):
+            key = events.Key(digit, digit)
+            key.time += delay_s
+            player.app.post_message(key)
+        await player.press("end")
+        assert "10000000" in editor(player).text
+
+
+@pytest.mark.slow
 async def test_editor_works_by_mouse(tmp_path: Path) -> None:
     """Clicks go to a fault's line or an error, accept a completion and press a key hint."""
     async with writing(tmp_path) as player:

@@ -19,7 +19,7 @@ from textual.app import App
 from capgame.tui.compat.common import event_clock_s, wait_for_messages
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT
 
-BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key stops repeating
+BEHIND_S = 0.5  # when input has waited this long, ctrl+c goes first and a held key repeats only as text
 MAX_REPEATS = 4
 MAX_ROUNDS = 8  # of messages that cause more messages; an animation never runs out of them
 WORKER_POLL_S = 0.005
@@ -44,7 +44,7 @@ class InputQueue:
         is_behind = bool(self._waiting) and event.time - self._waiting[0][0].time > BEHIND_S
         if not (self.is_busy or self._is_blocked) or (is_behind and key == "ctrl+c"):
             await self._deliver_unless_late(event, seen)
-        elif not (is_behind and self._is_repeating(key)):
+        elif self._keeps_screen(event) or not (is_behind and self._is_repeating(key)):
             self._waiting.append((event, seen))
         self._start()
 
