@@ -27,7 +27,7 @@ def print_error(text: str) -> None:
     print(errors.sanitize(str(text)), file=sys.stderr)
 
 
-def print_notice(text: str) -> None:
+def print_if_interactive(text: str) -> None:
     """Print a message on standard error, but only if both output streams are terminals."""
     if all(stream is not None and stream.isatty() for stream in (sys.stdout, sys.stderr)):
         print_error(text)

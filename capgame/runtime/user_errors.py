@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import linecache
+import os
 import sys
 import traceback
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from functools import lru_cache
 
 from capgame.errors import CapgameError, SimulationError, sanitize
@@ -12,6 +15,8 @@ from capgame.i18n import tr
 from capgame.runtime.user_files import LOADED_FILES
 
 STRATEGY_MODULES: set[str] = set()  # the modules that define the user's strategies and their base classes
+_HOLD_VARIABLE = "_CAPGAME_HOLDS_NOTICES"  # in the environment, because workers share the terminal
+_held_notices: list[str] = []
 
 
 def locate_user_error(error: BaseException) -> str:
@@ -36,7 +41,24 @@ def as_user_error(error: BaseException) -> SimulationError | None:
 @lru_cache(maxsize=256)
 def print_notice(text: str) -> None:
     """Print a likely mistake on standard error, once however many runs make it."""
-    print(sanitize(tr("unused.warning", problem=text)), file=sys.stderr)
+    line = sanitize(tr("unused.warning", problem=text))
+    if _HOLD_VARIABLE in os.environ:
+        _held_notices.append(line)
+    else:
+        print(line, file=sys.stderr)
+
+
+@contextmanager
+def holding_notices() -> Iterator[None]:
+    """Print notices only after the block. Workers that it starts print none."""
+    os.environ[_HOLD_VARIABLE] = "1"
+    try:
+        yield
+    finally:
+        del os.environ[_HOLD_VARIABLE]
+        with suppress(OSError):  # the terminal was closed
+            while _held_notices:
+                print(_held_notices.pop(0), file=sys.stderr)
 
 
 def _read_source(path: str) -> str:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from capgame.cli.arguments import CliArgument, CliCommand, select_one_or_all
 from capgame.cli.man_page import commands_markdown
-from capgame.cli.output import column_headings, print_notice, print_table
+from capgame.cli.output import column_headings, print_if_interactive, print_table
 from capgame.i18n import ENGLISH, current_language, tr, tr_lazy
 from capgame.levels.discovery import shipped_folder
 
@@ -49,7 +49,7 @@ def _read_page(page: Path) -> str:
     """Return the page in the current language, or else print a notice and return the English."""
     translated = _find_translation(page)
     if translated is None and current_language() != ENGLISH:
-        print_notice(tr("usage.english-only"))
+        print_if_interactive(tr("usage.english-only"))
     return (translated or page).read_text(encoding="utf-8")
 
 

@@ -17,7 +17,7 @@ from pathlib import Path
 from capgame.api.headless import play
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
-from capgame.cli.output import print_error, print_json, print_notice
+from capgame.cli.output import print_error, print_if_interactive, print_json
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.cli.run_options import FAULT, POLICY, RunRequest, resolve_run_request
 from capgame.game.expectations import ExpectationChecker
@@ -80,7 +80,7 @@ def run_headless(options: argparse.Namespace) -> int:
     else:
         print(_debrief_text(run))
         if options.save is not None:
-            print_notice(tr("cli.saved", path=Path(options.save).absolute()))
+            print_if_interactive(tr("cli.saved", path=Path(options.save).absolute()))
     for at, node in sorted(abort for service in run.session.services for abort in service.cluster.aborts):
         print_error(tr("crashes.at", at=format_seconds(at), event=tr("crashes.aborted", node=node)))
     failed = claims.failed(run.result)

@@ -18,6 +18,7 @@ from capgame.levels.level import Level
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.files import saves_folder
+from capgame.runtime.user_errors import holding_notices
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.options import default_options, external_overrides
 from capgame.tui.progress.campaign import find_first_level
@@ -113,7 +114,7 @@ async def _run_until_exit(app: CapgameApp, *, warm_up: bool) -> None:
     warm_up_timer = loop.call_later(WARM_UP_DELAY_S, app.warm_up)
     if not warm_up:
         warm_up_timer.cancel()
-    with handle_exit_signals(loop, lambda code: app.exit(code, code)):
+    with holding_notices(), handle_exit_signals(loop, lambda code: app.exit(code, code)):
         await app.run_async()
     warm_up_timer.cancel()
 
