@@ -107,20 +107,9 @@ def measure_correctness(level: Level, charges: Iterable[tuple[str, Decimal]], bu
 
 
 def result_correctness(level: Level, result: RunResult | ProductResult) -> CorrectnessUsage:
-    """Measure a result. With several products, `level` is that of the result's product.
-
-    A result without its list of anomalies (`strip_details`) is measured from its counts, and has no terms.
-    """
-    spent, budget = Decimal(str(result.truth.spent)), Decimal(str(result.truth.budget))
-    if result.anomalies or not spent:
-        return measure_correctness(
-            level, ((wrong.kind, Decimal(str(wrong.price))) for wrong in result.anomalies), budget
-        )
-    if unit := harm_unit(level):
-        count = sum(count for kind, count in result.counts.items() if unit.includes(kind))
-        if count * unit.price == spent:
-            return CorrectnessUsage(Decimal(count), budget // unit.price, unit, ())
-    return CorrectnessUsage(spent, displayed_budget(spent, budget), None, ())
+    """Measure a result. With several products, `level` is that of the result's product."""
+    charges = ((wrong.kind, Decimal(str(wrong.price))) for wrong in result.anomalies)
+    return measure_correctness(level, charges, Decimal(str(result.truth.budget)))
 
 
 def main_prices(level: Level) -> dict[str, Decimal]:
