@@ -9,10 +9,11 @@ from capgame.game.session import Session
 from capgame.sim.stepped import run_stepped
 from capgame.values.sequential import Bank, Counter
 from capgame.views.preview.claims import LaterUpdatesLost, MoveFails, Predicted, TrialPlan, UpdatesLost
-from capgame.views.preview.dispatch import preview_move, preview_now
+from capgame.views.preview.dispatch import preview_move
 from capgame.views.preview.known import KnownState
 from tests.oracle.facts import contradictions, differs
 from tests.oracle.truth import Truth
+from tests.previews import preview_now
 
 STAGE_US = 6_000_000  # for a move whose preview has no trial of its own
 PREDICTIONS = (Predicted, MoveFails, UpdatesLost, LaterUpdatesLost)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 from every_verb import WORKLOADS, edition, level, run_until
-from previews import as_move, instant_preview, known_state, tried_preview
+from previews import as_move, instant_preview, known_state, run_trial, tried_preview
 from quotes import QuotableText, quote
 
 from capgame.game.config import configure_run
@@ -26,7 +26,7 @@ from capgame.rewind.snapshots import advance_with_moves
 from capgame.strategies import STRATEGIES
 from capgame.views.preview.claims import LOSS_KINDS, Predicted, UpdatesLost
 from capgame.views.preview.dispatch import preview_move, wants_trial
-from capgame.views.preview.trial import play_out, run_trial
+from capgame.views.preview.trial import play_out
 
 S = 1_000_000
 ROW = 78  # cells that a sentence has in an 80x24 terminal
@@ -86,7 +86,7 @@ def test_a_replayed_trial_equals_a_forked_one(monkeypatch):
     session, move = Session(configure_run(edition("two-rooms"), offer="pb-async")), as_move("promote n2")
     advance_with_moves(session, ((19 * S, as_move("freeze n1")),), 20 * S)
     forked = run_trial(session, move)
-    monkeypatch.setattr("capgame.views.preview.trial.can_fork_now", lambda: False)
+    monkeypatch.setattr("previews.can_fork_now", lambda: False)
     assert run_trial(session, move) == forked
     keeper = ReplayKeeper(session.config)
     outcome = keeper.follow(submitted_moves(session), session.now, lambda copy: play_out(copy, forked.plan, move))

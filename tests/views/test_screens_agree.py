@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from every_verb import run_until
+from previews import preview_now
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -12,7 +13,6 @@ from capgame.moves import Move
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
-from capgame.views.preview.dispatch import preview_now
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from previews import preview_now
 from quotes import QuotableText, quote
 
 from capgame import week as weeks
@@ -12,7 +13,6 @@ from capgame.render.state import RenderState
 from capgame.render.week.between_nights import draw_dawn_page
 from capgame.render.week.reference import draw_runbook_page
 from capgame.values.units import SECOND_US
-from capgame.views.preview.dispatch import preview_now
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import NightCost, Week, WeekRecord
 from capgame.week.troubles import NIGHT_US

@@ -12,7 +12,6 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from capgame.game.operator.rules import supports_verb
-from capgame.game.session import Session
 from capgame.i18n import join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.moves.verbs import MoveArgument, RepeatEffect
@@ -43,9 +42,8 @@ from capgame.views.preview.maintenance import (
 )
 from capgame.views.preview.risks import describe_risk, describe_split_risk, describe_stake
 from capgame.views.preview.routing import preview_drain, preview_route, preview_shed, preview_undrain
-from capgame.views.preview.trial import Trial, can_copy, run_trial
+from capgame.views.preview.trial import Trial, can_copy
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.builder import build_shift_view
 from capgame.views.wording.regions import capitalize_regions
 
 MAX_CONSEQUENCES = 4
@@ -63,16 +61,6 @@ EVIDENCE_VERBS = (
     MoveKind.FENCE,
     MoveKind.FREEZE,
 )
-
-
-def preview_now(session: Session, move: Move) -> MovePreview | None:
-    """Return the preview that confirming the move would show, after waiting for its trial if it gets one.
-
-    The session is left as it is. Screens must not wait, and use `preview_move`.
-    """
-    known = KnownState(session, build_shift_view(session).nodes)
-    trial = run_trial(session, move) if wants_trial(known, move) else None
-    return preview_move(known, move, trial, confirming=True)
 
 
 def wants_trial(known: KnownState, move: Move) -> bool:

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
-from functools import partial
 from typing import NamedTuple
 
 from capgame.game.scoring.refusals import REFUSED, response_status
@@ -17,9 +16,6 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import Move, MoveStatus
-from capgame.runtime import gc
-from capgame.runtime.pools.fork import can_fork_now, run_in_fork
-from capgame.sim.stepped import SteppedTimeline, run_stepped
 from capgame.values.units import SECOND_US
 from capgame.views.preview.claims import LOSS_KINDS, TrialPlan
 
@@ -114,31 +110,6 @@ async def play_out(session: Session, plan: TrialPlan, move: Move | None) -> Outc
     await session.settle()
     products = zip(session.services, with_faults, healed, strict=True)
     return Outcome(tuple(_product_outcome(*product, plan.due) for product in products))
-
-
-def run_trial(session: Session, move: Move) -> Trial:
-    """Try a move and wait for the result, leaving the session as it is. It must satisfy `can_copy`."""
-    plan = plan_trial(session, move)
-    return Trial(plan, move, _play_copy(session, plan, move), _play_copy(session, plan, None))
-
-
-def _play_copy(session: Session, plan: TrialPlan, move: Move | None) -> Outcome:
-    if isinstance(session.timeline, SteppedTimeline) and not session.timeline.closed and can_fork_now():
-        return run_in_fork(partial(_play_stepped, session, plan, move))
-    copy = Session(session.config, traced=False)
-    try:
-        for record in session.operator.records:
-            run_stepped(copy.advance(record.at))
-            copy.operator.submit(record.move)
-        run_stepped(copy.advance(plan.at))
-        return _play_stepped(copy, plan, move)
-    finally:
-        copy.close()
-
-
-def _play_stepped(session: Session, plan: TrialPlan, move: Move | None) -> Outcome:
-    with gc.gc_paused():
-        return run_stepped(play_out(session, plan, move))
 
 
 def _observe(service: Service, since: int) -> Observation | None:
