@@ -3,8 +3,7 @@
 1. Where the trials' moves diverge, each branch runs in a forked process, because a running session cannot be copied any
    other way. Without `os.fork`, each trial runs from the start.
 2. Moves that are refused immediately change nothing, so such a trial rejoins those that made no move.
-3. For most trials only a win matters. A spent error budget or a broken contract never recovers, so those trials stop as
-   soon as they are lost.
+3. For most trials only a win matters. Those stop as soon as they are certain to lose.
 4. Messages are not traced unless a play claims a digest, since no run here is compared with another.
 5. An exception ends only the trials that shared the session at that moment; each gets it as its outcome.
 """
@@ -108,7 +107,7 @@ def _is_lost(session: Session) -> bool:
     """Return whether the run can no longer be won."""
     for service in session.services:
         service.judge.meters.update(session.now)
-    return not all(service.judge.meters.tally.holds for service in session.services)
+    return any(service.judge.is_lost for service in session.services)
 
 
 def _run_due_hooks(session: Session, run: ActiveTrial) -> None:

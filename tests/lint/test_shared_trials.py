@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from capgame.game.headless import run_level
-from capgame.levels.loader import load_file
+from capgame.levels.loader import load_file, load_text
 from capgame.lint import runner
 from capgame.lint.trials import LintTrial, make_trial
 from capgame.runtime.pools import fork
@@ -67,3 +67,21 @@ def test_trial_is_traced_only_if_a_claim_needs_its_digest() -> None:
     assert (claimed.result.digest, claimed.failed) == (digest, ())
     (unclaimed,) = runner.run_trials(LEVEL, {one: True}, {}).values()
     assert unclaimed.result.digest != digest
+
+
+def test_a_trial_that_wins_through_the_final_refund_is_not_stopped_early():
+    level = load_text("""
+capgame: 1
+id: reread
+cluster: {regions: {us: {nodes: n1, clients: 10/s}}}
+strategies: [crdt]
+workload: {kind: counter, keys: 1, add: 50%, read: 50%}
+duration: 20s
+faults: [{at: 1s, for: 100ms, crash: n1, disk: wipe}]
+score: {uptime: 50%, correctness: 80%, model: linearizable}
+""")
+    trial = make_trial(level)
+    result = trial.run(level).result
+    assert result.won
+    assert result.counts["stale-read"] > result.truth.budget
+    assert runner.run_trials(level, {trial: False}, {})[trial].won

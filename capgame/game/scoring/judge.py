@@ -90,6 +90,15 @@ class Judge:
         """The customers who were turned away on stale data, where the model allows it and the level sets no price."""
         return getattr(self._checker, "stale_declines", [])
 
+    @property
+    def is_lost(self) -> bool:
+        """Whether the run is lost even if the final check refunds every outdated read."""
+        tally = self.meters.tally
+        if not (tally.uptime.kept and all(tally.contracts.values())):
+            return True
+        final = (charge.price for charge in self.charges if charge.anomaly.kind not in OUTDATED_READ_KINDS)
+        return not tally.truth.kept and sum(final) > tally.truth.size
+
     def replace_checker(self, checker: OnlineChecker) -> None:
         """Use another checker for the same model. Call this before the first operation."""
         assert not self.history.operations, "the new checker would miss operations"
