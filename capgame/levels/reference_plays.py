@@ -38,3 +38,7 @@ def _claims_a_win(play: Play) -> bool:
 
 def offer_of_play(level: Level, play: Play) -> str:
     return play.strategy or level.offers[0].name
+
+
+def best_play_name(offer: str) -> str:
+    return f"best {offer}"

@@ -15,6 +15,7 @@ from capgame.game.operator.rules import check_move, offered_moves, supports_verb
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
+from capgame.levels.reference_plays import best_play_name
 from capgame.levels.sections.plays import Play
 from capgame.lint.findings import LintFinding, finding_for_run
 from capgame.lint.trials import LintTrial, TrialOutcomes, make_trial, trial_of_play
@@ -25,7 +26,9 @@ from capgame.moves.parser import parse_timed_move
 
 def best_plays(level: Level) -> dict[str, Play]:
     """Return the best known play of each offer that has one: `best OFFER`, or else the reference for its own offer."""
-    candidates = [(offer.name, play) for offer in level.offers for play in level.plays if _is_best(play, offer.name)]
+    candidates = [
+        (offer.name, play) for offer in level.offers for play in level.plays if play.name == best_play_name(offer.name)
+    ]
     if (reference := reference_play(level)) is not None:
         candidates.insert(0, (find_offer(level, reference.strategy).name, reference))
     plays = {name: play for name, play in candidates if find_offer(level, play.strategy).name == name}
@@ -76,10 +79,6 @@ def judge_choice(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
                 "choice", level.path, _format_moves(trials[0]), tr("lint.choice-same"), unwanted_win=weakest
             )
             return
-
-
-def _is_best(play: Play, offer: str) -> bool:
-    return play.name == f"best {offer}"
 
 
 def _best_trials(level: Level) -> list[LintTrial]:

@@ -280,7 +280,7 @@ def test_an_exception_in_a_strategy_is_a_simulation_error():
         capgame.run(LEVEL, strategy=dict)
 
 
-def test_a_strategy_that_answers_with_another_data_type_is_a_simulation_error():
+def test_a_strategy_that_answers_with_another_data_type_is_charged():
     class Zero(STRATEGIES["majority"]):
         @on(Read)
         def read(self, client, read):
@@ -288,8 +288,7 @@ def test_a_strategy_that_answers_with_another_data_type_is_a_simulation_error():
 
     level = LEVEL.replace("register, keys: 2", "cart, carts: 2, add: 100%")
     try:
-        with pytest.raises(capgame.SimulationError, match=r"^zero: .*cart"):
-            capgame.run(level, strategy=Zero, until="1s")
+        assert capgame.run(level.replace("add: 100%", "add: 50%, view: 50%"), strategy=Zero).had("phantom-read")
     finally:
         del STRATEGIES["zero"]
 

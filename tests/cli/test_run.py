@@ -152,7 +152,7 @@ def test_frontier_shows_every_offer(capsys: pytest.CaptureFixture[str], monkeypa
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     assert run(["frontier", "first-cut"]) == 0
     picture = capsys.readouterr().out.removeprefix(table)
-    assert "● raft" in picture
+    assert "1 raft" in picture
     assert tr("screens.uptime") + " →" in picture
     found = document(["frontier", "first-cut", "--json"], capsys)
     assert [point["offer"] for point in found["offers"]] == ["raft", "pb-async"]

@@ -43,7 +43,7 @@ LIMITS = [  # words of the row, and the limit that it must state
     ("`causes`", causes.CAUSES_MAX),
     ("`value`", requests.NUMBER_MAX),
     ("whole run", run_size.EVENTS_MAX),
-    ("cart would grow", run_size.LARGE_CART_ITEMS),
+    ("gets a notice above", run_size.LARGE_CART_ITEMS),
 ]
 CART = """
 capgame: 1

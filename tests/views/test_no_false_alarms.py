@@ -268,7 +268,10 @@ def test_third_star_range_narrows_only_by_what_the_player_has_seen(faults, more,
 def test_a_repair_onto_a_full_disk_is_not_called_done() -> None:
     session = run_until(small("{at: 1s, disk-full: n2}"), 12 * S, moves=["2s repair n2", "7s repair n3"])
     lines = [line.text for line in session.log.lines if line.kind == "you"]
-    begun, ended = tr("console.repair-begun", text="repair n3"), quote("console.repair-caught-up", node="n3")
+    begun, ended = (
+        tr("console.repair-begun", text="repair n3"),
+        tr("console.repair-caught-up", text="repair n3", node="n3") + ".",
+    )
     assert lines == [tr("strategies.pb-repair-full", node="n2"), begun, ended]
 
 

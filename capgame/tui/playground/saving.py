@@ -174,6 +174,8 @@ class SaveForm:
         except BadInput:
             return tr("sandbox.bad-id", stem=path.stem)
         try:
+            with suppress(FileNotFoundError, NotADirectoryError):
+                path.stat()  # from Python 3.14 on, `exists` hides every error
             if path.exists() and not self._may_overwrite(path):
                 return tr("sandbox.exists", path=path)
             return "" if path.absolute().parent.is_dir() else tr("sandbox.no-folder", parent=path.parent)

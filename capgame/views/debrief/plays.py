@@ -18,7 +18,7 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
-from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
+from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move
 from capgame.moves.parser import parse_timed_move
@@ -111,7 +111,7 @@ def best_known_play(level: Level, seed: str, product: str, offer: str) -> RunCho
     def pick(name: str) -> str:
         return offer_names_by_product(find_offer(level, name))[product]
 
-    named = [play for play in level.plays if play.name in (REFERENCE_PLAY, f"best {offer_of_play(level, play)}")]
+    named = [play for play in level.plays if play.name in (REFERENCE_PLAY, best_play_name(offer_of_play(level, play)))]
     plays = [play for play in (*named, *winning_plays(level)) if pick(offer_of_play(level, play)) == pick(offer)]
     plays.sort(key=lambda play: (play.name != REFERENCE_PLAY, play not in named, offer_of_play(level, play) != offer))
     return next(plays_on_night(level, plays, seed), RunChoices(offer, seed))
