@@ -69,6 +69,9 @@ def find_recordings(text: str, name: str) -> list[Recording]:
     for number, mail in enumerate(mails, 1):
         label = name if len(mails) == 1 else f"{name}:{number}"
         sender = mail.sender[:NAME_LENGTH_MAX]
+        if listed := _find_labelled_runs(mail.texts, label):
+            recordings += (replace(run, sender=f"{run.sender} ({sender})"[:NAME_LENGTH_MAX]) for run in listed)
+            continue
         found = _find_in_mail(mail.texts, label, sender)
         recordings += (replace(recording, sender=sender, address=mail.address) for recording in found)
     return recordings
@@ -103,12 +106,24 @@ def assign_unique_names(found: Sequence[Recording]) -> list[Recording]:
     return [replace(recording, sender=recording.sender or chosen[recording.name]) for recording in found]
 
 
+def _find_labelled_runs(texts: Sequence[str], name: str) -> list[Recording]:
+    """Return the runs of a mail that lists several under different names, as a tutor's does; otherwise []."""
+    body, *others = [_find_in_text(text, name) for text in texts] or [[]]
+    is_list = len({run.sender for run in body if run.sender and not _is_quoted(run)}) == len(body) > 1
+    listed = set(map(run_identity, body))
+    return body if is_list and all(run_identity(run) in listed for runs in others for run in runs) else []
+
+
+def _is_quoted(run: Recording) -> bool:
+    return run.before.rpartition("\n")[2].startswith(">")
+
+
 def _find_in_mail(texts: Sequence[str], name: str, sender: str) -> list[Recording]:
     """Return each run once, though a mail repeats it as HTML or attaches it. A reply may quote another's run."""
     runs: dict[object, Recording] = {}
     for recording in (recording for text in texts for recording in _find_in_text(text, name, numbered=False)):
         runs.setdefault(run_identity(recording), recording)
-    own = [run for run in runs.values() if not run.before.rpartition("\n")[2].startswith(">")] or list(runs.values())
+    own = [run for run in runs.values() if not _is_quoted(run)] or list(runs.values())
     if own and len(own) == len(runs):
         return own
     reason = tr("records.quoted-run", sender=sender) if own else tr("records.mail-without-run", sender=sender)

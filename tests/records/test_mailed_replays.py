@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 
 import capgame
+from capgame import run as run_game
+from capgame.records.extraction import extract_recordings
 
 LEVEL = """\
 capgame: 1
@@ -52,3 +54,9 @@ def test_a_changed_level_is_still_refused(tmp_path: Path) -> None:
     text = capgame.run(LEVEL).save_replay(tmp_path / "run.capreplay").read_text("utf-8")
     with pytest.raises(capgame.NotVerified):
         capgame.verify(text.replace("crash: n1", "crash: n2").replace("\n", "\r"))
+
+
+def test_a_mail_that_lists_equal_runs_of_two_players_keeps_both():
+    code = run_game("sold-out", until="1s").share_code()
+    mail = f"From: Tutor <tutor@example.org>\nTo: lab@example.org\nSubject: runs\n\nana: {code}\n\nbo: {code}\n"
+    assert [run.who for run in extract_recordings(mail, "runs.eml")] == ["ana (Tutor)", "bo (Tutor)"]
