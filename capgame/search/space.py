@@ -140,22 +140,22 @@ class PlaySpace:
     def new_moves(self, candidate: Candidate) -> list[Move]:
         """Return each move that the candidate doesn't make yet, at each page."""
         made = [move.text for move in candidate.moves]
-        others = [move for move in self._first_moves(candidate.offer) if move.text not in made]
+        others = [move for move in self._first_moves(candidate.offer, candidate.knobs) if move.text not in made]
         return [replace(move, at=at) for at in self.pages or (0,) for move in others]
 
     def with_one_move_less(self, candidate: Candidate) -> Iterator[Candidate]:
         for index in range(len(candidate.moves)):
             yield candidate.with_moves([*candidate.moves[:index], *candidate.moves[index + 1 :]])
 
-    def _list_first_moves(self, offer: str) -> list[Move]:
+    def _list_first_moves(self, offer: str, knobs: tuple[tuple[str, str], ...] = ()) -> list[Move]:
         """Return the moves worth adding. One with an amount starts in the middle of its range, for its dial to vary."""
         config = self._configs[offer]
-        legal = offered_moves(config)
+        legal, planned = offered_moves(config), config.knob_texts | dict(knobs)
         tunes = [Move(MoveKind.TUNE, (knob, "")) for knob in legal.examples if MoveKind.TUNE in legal.allow]
         moves = []
         for move in [*useful_first_moves(self.level, offer), *tunes]:
             if amounts := self.amounts(offer, move):
-                others = [amount for amount in amounts if amount != config.knob_texts.get(move.args[0])] or amounts
+                others = [amount for amount in amounts if amount != planned.get(move.args[0])] or amounts
                 move = replace(move, args=(*move.args[:-1], others[(len(others) - 1) // 2]))
             moves.append(move)
         return list(dict.fromkeys(moves))

@@ -98,3 +98,16 @@ async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_pla
         await player.press("p")
         await player.until(lambda: getattr(player.app.screen.run_config, "knob_texts", {}).get(knob) == value)
         assert player.shift.config.offer.strategy == row.candidate.setting.strategy
+
+
+async def test_playing_on_says_which_moves_are_made_and_which_are_left(tmp_path, monkeypatch):
+    async with playing(tmp_path, level=OVERBOOKED) as player:
+        await player.end_with(idle_result("overbooked", strategy="crdt", moves=("5s freeze n3", "9s thaw n3")))
+        notices = []
+        monkeypatch.setattr(player.app, "notify", lambda text, **_: notices.append(text))
+        await player.press("i", "p")
+        await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
+        assert notices == [
+            tr("whatif.moves-made", moves="freeze n3 at 0:05"),
+            tr("whatif.moves-to-make", moves="thaw n3 at 0:09"),
+        ]

@@ -73,7 +73,7 @@ def test_a_move_can_be_left_out_put_back_and_aimed_elsewhere():
 
 def test_only_affordable_moves_can_be_added():
     what_if = what_if_of("overbooked", "crdt")
-    assert turn(what_if, DecisionKind.NEW_MOVE, "freeze", "n3").moves == ("4s freeze n3",)
+    assert turn(what_if, DecisionKind.NEW_MOVE, "freeze", "n3", "0:04").moves == ("4s freeze n3",)
     turn(what_if, DecisionKind.NEW_MOVE, tr("whatif.none"))
     assert [stop.label[0] for stop in what_if.stops[1:]] == ["thaw"]
 
@@ -156,3 +156,28 @@ def test_the_playgrounds_what_if_offers_each_strategy_as_its_comparison_runs_it(
         compared = PlaygroundState(with_setting(state.text, candidate.setting)).config
         offered = RunChoices(candidate.name).config(level)
         assert (offered.strategy, offered.knobs) == (compared.strategy, compared.knobs)
+
+
+@pytest.mark.slow
+def test_the_first_move_to_add_is_the_known_plays_and_none_repeats_the_setting():
+    what_if = what_if_of("payday", "escrow", seed="BIJI4", **{"stand-in-limit": "300"})
+    added = turn(what_if, DecisionKind.NEW_MOVE, "tune")
+    assert added.run(what_if.level).result.stars == 3
+    assert not any("stand-in-limit 300" in stop.label for stop in what_if.stops)
+
+
+@pytest.mark.slow
+def test_a_strategys_known_play_is_its_best_on_this_night():
+    known = measure_play(OVERBOOKED, best_known_play(OVERBOOKED, "FARE", "", "crdt"), "")
+    better = replace(frozen_at(28), score=known.score + 1)
+    measured = {point.choices: point for point in (known, better, frozen_at(4))}
+    what_if = WhatIf(OVERBOOKED, RunChoices("raft", "FARE"), ["raft", "crdt"], "", measured)
+    assert turn(what_if, DecisionKind.STRATEGY, "crdt", tr("whatif.known-play")) == better.choices
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("second", "all_lose"), [(28, True), (22, False)])
+def test_a_dial_says_when_all_of_its_plays_lose(second, all_lose):
+    what_if = what_if_of("overbooked", "crdt", "28s freeze n3")
+    measured = dict.fromkeys(what_if.wanted(), frozen_at(28)) | {what_if.wanted()[-1]: frozen_at(second)}
+    assert (tr("whatif.all-lose") in draw_what_if((80, 24), what_if, measured, RenderState()).text()) == all_lose

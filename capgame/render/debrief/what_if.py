@@ -47,7 +47,7 @@ def draw_what_if(size: tuple[int, int], what_if: WhatIf, measured: Measurements,
         _draw_chart(canvas, Rect(x + half + 2, upper.y, width - half - 2, upper.height), what_if, measured, axes)
         y = upper.bottom + gap
         note, best = _dial_note(what_if, measured), what_if.best_position(measured)
-        canvas.heading(x, y, width, clip(_question(what_if), width - 2), note)
+        canvas.heading(x, y, width, clip(_question(what_if), width - text_width(note) - 2), note)
         canvas.set_click_target(Rect(x + width - text_width(note), y, text_width(note), 1), ("stop", str(best)))
         result_y = canvas.height - 3 - gap
         _draw_dial(canvas, Rect(x, y + 1 + gap, width, result_y - y - 1 - 2 * gap), what_if, points, axes)
@@ -78,7 +78,9 @@ def _dial_note(what_if: WhatIf, measured: Measurements) -> str:
         return tr("whatif.progress", done=sum(choices in measured for choices in plays), total=len(plays))
     best = what_if.best_position(measured)
     point, label = measured.get(plays[best]), " ".join(what_if.stops[best].label)
-    return tr("whatif.best", stop=label, score=point.score) if point and point.stars else ""
+    if point and point.stars:
+        return tr("whatif.best", stop=label, score=point.score)
+    return tr("whatif.all-lose") if len(plays) > 1 and all(map(measured.get, plays)) else ""
 
 
 def _draw_decisions(canvas: Canvas, rect: Rect, what_if: WhatIf) -> None:

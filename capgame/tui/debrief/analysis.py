@@ -96,7 +96,7 @@ class DebriefAnalysis:
     def open_what_if(self) -> WhatIf:
         """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
         self._view = replace(self._view, reveals_plays=True)
-        return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product)
+        return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
 
     async def load_trade_off(self, on_update: Callable[[], None]) -> None:
         """Fill in the first page, one run at a time. A night's frontier takes the place of the theorem."""

@@ -9,8 +9,9 @@ from contextlib import suppress
 from textual import events
 from textual.binding import Binding
 
+from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import join_names, tr, tr_lazy
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.debrief.what_if import draw_what_if
 from capgame.rewind.jobs import play_point_job
@@ -121,9 +122,14 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         watch_run(self, self._selected_run(), self.what_if.decided_us - LEAD_IN_US, self._play_on)
 
     def action_play_on(self) -> None:
-        """Take over just after the selected decision."""
+        """Take over just after the selected decision, and say which moves that leaves to the player."""
         past, at = self._selected_run(), self.what_if.decided_us
         moment = Moment(at, sum(made_us <= at for made_us, _ in past.moves))
+        moves = [describe_timed_move(move.text, made_us) for made_us, move in past.moves]
+        if made := moves[: moment.move_count]:
+            self.app.notify(tr("whatif.moves-made", moves=join_names(made)), markup=False)
+        if left := moves[moment.move_count :]:
+            self.app.notify(tr("whatif.moves-to-make", moves=join_names(left)), markup=False)
         self._play_on(PlayedRun.of_script(past, self.game.options), Takeover(moment))
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)

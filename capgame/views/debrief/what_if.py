@@ -58,7 +58,15 @@ class Stop:
 class WhatIf:
     """The selected decision and its dial. `own` is the player's run, and `offers` are those that they may choose."""
 
-    def __init__(self, level: Level, own: RunChoices, offers: Collection[str], product: str = "") -> None:
+    def __init__(
+        self,
+        level: Level,
+        own: RunChoices,
+        offers: Collection[str],
+        product: str = "",
+        measured: Measurements | None = None,
+    ) -> None:
+        self._measured = {} if measured is None else measured
         self.level, self.own, self.product = level, own, product
         self._offers = [offer.name for offer in display_order(level.offers) if offer.name in offers]
         self._space = PlaySpace(level, own.seed)
@@ -181,7 +189,7 @@ class WhatIf:
         return offer_names_by_product(find_offer(self.level, offer))
 
     def _strategy_stops(self, play: Candidate, product: str) -> Iterator[Stop]:
-        """Yield each offer with the moves that it supports, and then with the level's best play for it."""
+        """Yield each offer with the moves that it supports, and then with its best known play."""
         for offer in dict.fromkeys([*self._offers, play.offer]):
             name = self._picks(offer)[product]
             if self._picks(offer) != self._picks(play.offer) | {product: name}:
@@ -189,9 +197,17 @@ class WhatIf:
             same = play if offer == play.offer else self._space.with_offer(_as_played(play), offer)
             count = len(_as_played(same).moves)
             yield Stop((name, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same)
-            known = best_known_play(self.level, self.own.seed, product, offer)
+            known = self._best_play(offer, product)
             if known.offer == offer and (known.moves or known.knobs) and known != self.choices(same):
                 yield Stop((name, tr("whatif.known-play")), _candidate(known))
+
+    def _best_play(self, offer: str, product: str) -> RunChoices:
+        """Return the level's best play for an offer, unless another has scored more on this night."""
+        known = best_known_play(self.level, self.own.seed, product, offer)
+        if (point := self._measured.get(known)) is None:
+            return known
+        others = (other for other in self._measured.values() if other and other.choices.offer == offer)
+        return max([point, *others], key=lambda other: other.score).choices
 
     def _target_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
         """Yield the move left out, and each move that could be made in its place; those of its own verb first."""
@@ -220,12 +236,15 @@ class WhatIf:
             yield Stop((amount,), _with_move(play, slot, replace(move, args=(*move.args[:-1], amount))))
 
     def _new_move_stops(self, play: Candidate) -> Iterator[Stop]:
+        """Yield the best known play's moves first: the others are tried with only one amount, and only at pages."""
         yield Stop((tr("whatif.none"),), play)
+        best, made = self._best_play(play.offer, self.product), [move.text for move in play.moves]
+        known = (move for move in timed_moves(best) if best.offer == play.offer and move.text not in made)
         played = _as_played(play)
         is_overspent = not self._space.is_affordable(played)  # one of its moves is refused, which may leave enough
         # Reads are strong to begin with, so that move is worth making only to undo another.
         new = (move for move in self._space.new_moves(played) if move.args[-1:] != (STRONG_READS,))
-        for move in dict.fromkeys([*self._space.undoing_moves(played), *new]):
+        for move in dict.fromkeys([*known, *self._space.undoing_moves(played), *new]):
             longer = replace(play, moves=(*play.moves, move))
             if is_overspent or self._space.is_affordable(_as_played(longer)):
                 yield Stop((move.verb, " ".join(move.args), _format_time(move.at)), longer)
