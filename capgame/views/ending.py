@@ -27,7 +27,7 @@ class LevelChoice:
     label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products
     takeaway: str = ""  # empty until the level is won
     stars: int = 0
-    score: int = 0
+    hollow_stars: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +75,9 @@ def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) ->
     try:
         config = (run or RunChoices(record.offer)).config(level)
     except BadInput:  # the save file may hold anything
-        return LevelChoice(level.number, title, record.offer, takeaway=takeaway, stars=record.stars, score=record.score)
+        return LevelChoice(
+            level.number, title, record.offer, CapLabel.UNKNOWN, takeaway, record.stars, record.hollow_stars
+        )
     label = CapLabel.UNKNOWN if level.products else offer_label(config)
     offer = "/".join(part.offer.name for part in config.parts)
-    return LevelChoice(level.number, title, offer, label, takeaway, record.stars, record.score)
+    return LevelChoice(level.number, title, offer, label, takeaway, record.stars, record.hollow_stars)

@@ -48,9 +48,12 @@ async def test_a_second_act_that_was_finished_with_six_levels_keeps_its_ending(t
     progress = Progress(tmp_path)
     for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)[:18]:
         progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
+    rewound = make_result(level={"id": "payday", "hash": "", "title": ""}, offer="escrow", stars=3, score=990)
+    progress.record(rewound, went_back=True)
     async with playing(tmp_path, home=True) as player:
         await open_briefing(player, "read-the-room")
         await player.press("escape")
         assert (player.app.campaign.level.id, player.app.campaign.home().finished) == ("read-the-room", True)
         await player.press("e")
         assert isinstance(player.app.screen, EndingScreen)
+        assert player.text.count("★★✧") == 1

@@ -47,6 +47,7 @@ def _choice_rows(canvas: Canvas, choice: LevelChoice, width: int, widths: tuple[
         return [(*row, Span(tr("ending.not-played"), palette.muted))]
     label = cap_label_spans(canvas, choice.label)
     offer = Span(pad(clip(choice.offer, offer_width - 1), offer_width), palette.text, bold=True)
-    row += (*star_spans(canvas, choice.stars), Span(" "), *label, Span(" " * (label_width - spans_width(label))), offer)
+    stars = star_spans(canvas, choice.stars, hollow=choice.hollow_stars)
+    row += (*stars, Span(" "), *label, Span(" " * (label_width - spans_width(label))), offer)
     lines = wrap(choice.takeaway, width - TAKEAWAY_INDENT)
     return [row, *((Span(" " * TAKEAWAY_INDENT + line, palette.data),) for line in lines)]
