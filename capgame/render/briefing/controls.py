@@ -35,12 +35,12 @@ class ChooserControls:
 
     @property
     def describes_moves(self) -> bool:
-        return self.spacious and len(self.view.moves) <= DESCRIBED_MOVES_MAX
+        return self.spacious and 0 < len(self.view.moves) <= DESCRIBED_MOVES_MAX
 
     @property
     def height(self) -> int:
         moves = len(self.view.moves)
-        return self.knob_rows + (moves if self.describes_moves else min(1, moves))
+        return self.knob_rows + (moves + 1 if self.describes_moves else min(1, moves))
 
 
 def draw_controls(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None:
@@ -98,6 +98,8 @@ def _draw_moves(canvas: Canvas, rect: Rect, controls: ChooserControls) -> None:
             about = first_sentences(about, rect.width - name_width - text_width(note)) + note
             name = Span(pad(move.verb, name_width), palette.text if move.available else palette.muted, move.available)
             canvas.put_spans(rect.x, row, name, Span(about, palette.muted))
+        if any(move.available for move in moves):
+            canvas.put(rect.x, rect.y + len(moves), clip(controls.view.attention, rect.width), palette.text)
         return
     labels = join_names([move.label for move in moves if move.available], "")
     verbs = join_names([move.verb for move in moves if move.available], "")
