@@ -383,7 +383,7 @@ def test_one_reservation_too_many_is_oversold():
     assert shift.kinds == ["oversold"]
     assert shift.charges[0].operations == (1, 0)
     assert shift.findings == (
-        tr("judge.reserved", who="eu1", ticket=2, key="e1", when=answer_time("0.3 s", by="n3"))
+        tr("judge.reserved", who="customer eu1", ticket=2, key="event e1", when=answer_time("0.3 s", by="n3"))
         + ", "
         + tr("judge.no-seat", seats=1)
         + ": "
@@ -430,7 +430,7 @@ def test_a_seat_that_was_sold_before_its_cancellation_failed_is_oversold():
     shift.fail(cancel)
     assert shift.kinds == ["oversold"]
     assert shift.findings == (
-        tr("judge.reserved", who="eu2", ticket=2, key="e1", when=answer_time("0.4 s", by="n1"))
+        tr("judge.reserved", who="customer eu2", ticket=2, key="event e1", when=answer_time("0.4 s", by="n1"))
         + ", "
         + tr("judge.cancellation-refused", ticket=1, when=answer_time("0.5 s", by="n1"))
     )
@@ -442,7 +442,7 @@ def test_reserving_one_ticket_twice_is_oversold():
     shift.did("reserve", 12, node="n2")
     assert shift.kinds == ["oversold"]
     assert shift.findings == tr(
-        "judge.reserved", who="eu1", ticket=12, key="e1", when=answer_time("0.3 s", by="n2")
+        "judge.reserved", who="customer eu1", ticket=12, key="event e1", when=answer_time("0.3 s", by="n2")
     ) + ", " + tr("judge.ticket-given", who="eu0", when=answer_time("0.1 s", by="n1"))
 
 

@@ -38,7 +38,9 @@ def test_a_resold_ticket_must_be_listed_and_cannot_be_sold_twice():
         quote("judge.its-was-acknowledged", when=answer_time("0.5 s", by="n1")),
     )
     assert judged(missing) == ("invalid", [quote("judge.although", answer=answer, proof=why)])
-    answer = quote("judge.reserved", who="eu3", ticket="A1", key="hall", when=answer_time("0.7 s", by="n1"))
+    answer = quote(
+        "judge.reserved", who="customer eu3", ticket="A1", key="event hall", when=answer_time("0.7 s", by="n1")
+    )
     assert judged(twice) == (
         "invalid",
         [answer + ", " + quote("judge.ticket-given", who="eu2", when=answer_time("0.5 s", by="n1"))],

@@ -287,8 +287,9 @@ def format_seats(number: int) -> str:
 
 
 def _describe_reservation(op: Operation) -> str:
-    key = op.key or tr("judge.the-event")
-    return tr("judge.reserved", who=phrases.session_name(op), ticket=op.value, key=key, when=phrases.by_node(op))
+    key = tr("judge.named-event", key=op.key) if op.key else tr("judge.the-event")
+    who = tr("judge.customer", name=phrases.session_name(op)) if op.group else phrases.session_name(op)
+    return tr("judge.reserved", who=who, ticket=op.value, key=key, when=phrases.by_node(op))
 
 
 def _describe_listing(op: Operation) -> str:
