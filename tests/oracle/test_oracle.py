@@ -286,3 +286,18 @@ def test_a_case_that_takes_a_neighbour_for_an_isolated_node_is_caught(monkeypatc
 
     monkeypatch.setattr(ClusterLayout, "side_of", with_n2_as_n1)
     assert check_case("through", check_cases) == {"case: messages"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "choices"),
+    [
+        ("man-overboard", RunChoices("quorum", "NIJI5")),
+        ("man-overboard", RunChoices("crdt", "NIJI5")),
+        ("keep-the-receipt", RunChoices("semi-sync", "MIRE2", (), ("7.5s promote n2",))),
+    ],
+)
+def test_a_case_after_a_crash_has_the_right_time_and_totals(name, choices):
+    level, report = find_level(name), Report()
+    check_cases(level, choices.run(level), report)
+    assert_all_true(report)
