@@ -26,8 +26,10 @@ from capgame.strategies.cap import CapLabel
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import WHOLE_PPM
 from capgame.views.debrief.cap_labels import run_label
+from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.plays import canonical_choices
 from capgame.views.debrief.what_if import WhatIf
+from capgame.views.wording.correctness import CorrectnessUsage
 
 
 class CandidateSource(Enum):
@@ -63,6 +65,8 @@ class Measurement:
     label: CapLabel
     uptime_ppm: int
     correctness_ppm: int
+    harm: CorrectnessUsage
+    penalty: float  # the price of all wrong answers
     offered: int
     failed: int  # refused, unanswered or late
     wrong_by_kind: tuple[tuple[str, int], ...]  # most frequent first
@@ -187,6 +191,8 @@ def _measurement(run: HeadlessRun) -> Measurement:
         label=run_label(run.service.config, result),
         uptime_ppm=round(result.uptime.value * WHOLE_PPM),
         correctness_ppm=round(result.truth.value * WHOLE_PPM),
+        harm=correctness_usage(run.config.level, result),
+        penalty=result.truth.spent,
         offered=result.uptime.offered,
         failed=result.uptime.offered - result.uptime.in_time,
         wrong_by_kind=tuple(

@@ -9,13 +9,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from itertools import starmap
 
 from capgame.checkers.budget import CheckBudget
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command_for_run
-from capgame.game.results.schema import MoveResult, RunResult, SloResult
+from capgame.game.results.schema import MoveResult, RunResult
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Judge
@@ -32,6 +31,7 @@ from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import DebriefSummary
+from capgame.views.wording.correctness import format_cost
 
 PROMISE_COLUMN_WIDTH = 11  # fits "correctness"
 PAGE_WIDTH = 80
@@ -78,7 +78,7 @@ def _build_page(
     parts = (
         _outcome_lines(result, level),
         _summary_lines(lines) if lines is not None else [],
-        [*_budget_table(result), *_harm_lines(result, level), *_count_lines(result)],
+        [*_budget_table(result, level, with_sum=causes > 1), *_count_lines(result)],
         _refusal_lines(result, causes),
         _anomaly_lines(result, fewest, wrongs),
         [*_move_lines(result), *lesson],
@@ -117,25 +117,27 @@ def _summary_lines(lines: DebriefSummary) -> list[str]:
     return [line for head, text in lines.labelled_lines for line in _list_item(pad(head, 15), text, lines=9)]
 
 
-def _budget_table(result: RunResult) -> list[str]:
+def _budget_table(result: RunResult, level: Level, *, with_sum: bool) -> list[str]:
     widths = {"is": 9, "promised": 10, "spent": 10, "budget": 11, "points": 8}
     head = " " * PROMISE_COLUMN_WIDTH + "".join(
         pad(tr(f"pages.head-{name}"), width, str.rjust) for name, width in widths.items()
     )
-    return [head, *starmap(_budget_row, result.halves.items())]
+    uptime, usage = result.uptime, correctness_usage(level, result)
+    shares = f"{format_fraction(uptime.value):>9}{format_fraction(uptime.slo):>10}"
+    label = pad(tr("cli.head-uptime"), PROMISE_COLUMN_WIDTH) + shares
+    harm_label = tr("cli.head-truth") + punctuate(" ({})", usage.unit_name)
+    rows = [
+        head,
+        _budget_row(label, format_amount(uptime.spent), format_amount(uptime.budget), uptime.points),
+        _budget_row(harm_label, format_cost(usage.used), format_cost(usage.allowed), result.truth.points),
+    ]
+    if with_sum and usage.used and not usage.unit:
+        rows += wrap_document(tr("causes.cost", usage=usage.text), PAGE_WIDTH, 3)
+    return rows
 
 
-def _budget_row(name: str, budget: SloResult) -> str:
-    shares = (
-        pad(tr(f"cli.head-{name}"), PROMISE_COLUMN_WIDTH)
-        + f"{format_fraction(budget.value):>9}{format_fraction(budget.slo):>10}"
-    )
-    return f"{shares}{format_amount(budget.spent):>10}{format_amount(budget.budget):>11}{budget.points:>8}"
-
-
-def _harm_lines(result: RunResult, level: Level) -> list[str]:
-    text = tr("causes.cost", usage=correctness_usage(level, result).text)
-    return wrap_document(text, PAGE_WIDTH, 3) if result.truth.spent else []
+def _budget_row(label: str, spent: str, budget: str, points: int) -> str:
+    return f"{pad(label, PROMISE_COLUMN_WIDTH + 22)}{spent:>7}{budget:>11}{points:>8}"
 
 
 def _count_lines(result: RunResult) -> list[str]:
@@ -173,7 +175,8 @@ def _anomaly_lines(result: RunResult, fewest: str, max_count: int) -> list[str]:
         return []
     lines = [tr("pages.wrong", count=len(anomalies))]
     for anomaly, *_ in sorted(result.by_kind.values(), key=total_price, reverse=True)[:max_count]:
-        lines += _list_item(f"{result.counts[anomaly.kind]:>6,}  ", punctuate("{}: {}", anomaly.kind, anomaly.sentence))
+        example = punctuate("{}: {}", anomaly.kind, anomaly.sentence)
+        lines += _list_item(f"{result.counts[anomaly.kind]:>6,}  ", example, lines=3 if max_count > 1 else 2)
     lines += _overflow_line(len(result.counts) - max_count, "pages.more-kinds")
     return [*lines, *_list_item(f"{'':8}", fewest)] if fewest else lines
 

@@ -70,7 +70,7 @@ def test_unserved_requests_are_grouped_by_what_could_have_served_them(level: Lev
 
 def test_percentages_are_rounded_down(level: Level) -> None:
     """Only a perfect result shows 100%."""
-    assert "99.99%" in debrief_text(result(truth={"value": 0.99999}), level)
+    assert "99.99%" in debrief_text(result(uptime={"value": 0.99999}), level)
 
 
 def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:

@@ -144,7 +144,7 @@ def _draw_table(
     canvas: Canvas, rect: Rect, view: TradeOffView, runs: list[tuple[str, PlayPoint]], selected: PlayPoint | None
 ) -> None:
     """Give each run a second row for its decisions, unless that would hide an offer. The selection scrolls the rest."""
-    palette, axes, scale = canvas.palette, view.axes, harm_scale(view.points)
+    palette, axes, scale = canvas.palette, view.axes, harm_scale([point.harm for point in view.points])
     step = 2 if 2 * sum(marker != OTHER_MARKER for marker, _ in runs) < rect.height else 1
     count = (rect.height - 1) // step
     first = max(0, next((index + 1 - count for index, run in enumerate(runs) if run[1] is selected), 0))

@@ -17,9 +17,9 @@ from capgame.render.palette import Palette
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, pad, text_width, wrap
 from capgame.strategies import STRATEGIES
-from capgame.values.units import MILLISECOND_US, format_clock
+from capgame.values.units import MILLISECOND_US, format_amount, format_clock
 from capgame.views.debrief.cap_labels import STRICT_MODELS
-from capgame.views.debrief.trade_off import ChartAxes
+from capgame.views.debrief.trade_off import ChartAxes, HarmScale, harm_scale
 
 MARKERS = PLAYER_MARKER + NUMBERS
 NAME_X = 4
@@ -94,15 +94,18 @@ def draw_comparison_chart(
         if isinstance(row.result, Measurement)
     ]
     area = Rect(0, 0, canvas.width, canvas.height)
-    draw_promise_chart(canvas, area, points, ChartAxes(*promised_ppm, stale_allowed=model not in STRICT_MODELS))
+    draw_promise_chart(canvas, area, points, ChartAxes(*promised_ppm, model not in STRICT_MODELS, _scale(rows)))
 
 
 def draw_table_heading(canvas: Canvas, rows: Sequence[ComparisonRow]) -> None:
-    columns = _Columns.fitting(canvas.width, rows)
+    columns, scale = _Columns.fitting(canvas.width, rows), _scale(rows)
+    correctness = (
+        tr("compare.head-allowed", allowed=format_amount(scale.allowed)) if scale else tr("compare.head-correct")
+    )
     cells = (
         pad(tr("compare.head-strategy"), columns.name + columns.label),
         pad(tr("compare.head-uptime"), columns.share, str.rjust),
-        pad(tr("compare.head-correct"), columns.share, str.rjust),
+        pad(correctness, columns.share, str.rjust),
         "  "
         + pad(
             first_that_fits(columns.wrong - 4, tr("compare.head-wrong"), tr("compare.head-wrong-brief")),
@@ -112,6 +115,9 @@ def draw_table_heading(canvas: Canvas, rows: Sequence[ComparisonRow]) -> None:
     )
     end = canvas.put(NAME_X, 1, "".join(cells), canvas.palette.muted)
     canvas.put_right(end - 1, 0, Span(tr("compare.head-answered"), canvas.palette.muted))
+    if scale:
+        right = NAME_X + columns.name + columns.label + 2 * columns.share
+        canvas.put_right(right - 1, 0, Span(scale.name, canvas.palette.muted))
 
 
 def draw_table_row(canvas: Canvas, rows: Sequence[ComparisonRow], index: int, width: int) -> None:
@@ -128,14 +134,14 @@ def draw_table_row(canvas: Canvas, rows: Sequence[ComparisonRow], index: int, wi
         return
     canvas.put_spans(x, 0, *cap_label_spans(canvas, result.label))
     wrong = _describe_wrong_answers(result, columns.wrong) if result.wrong else tr("compare.none")
+    scale = _scale(rows)
+    correctness = format_amount(result.penalty / scale.price) if scale else format_percent(result.correctness_ppm)
     latencies = "/".join(_mean_ms(latency) for latency in (result.read_latency, result.write_latency))
     canvas.put_spans(
         x + columns.label,
         0,
         Span(pad(format_percent(result.uptime_ppm), columns.share, str.rjust), _uptime_colour(palette, result), True),
-        Span(
-            pad(format_percent(result.correctness_ppm), columns.share, str.rjust), _wrong_colour(palette, result), True
-        ),
+        Span(pad(correctness, columns.share, str.rjust), _wrong_colour(palette, result), True),
         Span("  " + pad(wrong, columns.wrong), palette.wrong if result.wrong else palette.muted),
         Span(pad(latencies, columns.latency, str.rjust), palette.data),
     )
@@ -155,6 +161,12 @@ def draw_run_details(
     for y, (indent, line) in enumerate(lines):
         canvas.put_spans(indent, y, line)
     return canvas
+
+
+def _scale(rows: Sequence[ComparisonRow]) -> HarmScale | None:
+    """Return the unit of harm, or None if correctness is a plain share of the answers."""
+    usages = [row.result.harm for row in rows if isinstance(row.result, Measurement)]
+    return harm_scale(usages) if any(usage.is_priced for usage in usages) else None
 
 
 def _list_runs(rows: Sequence[ComparisonRow]) -> str:
@@ -189,6 +201,8 @@ def _detail_paragraphs(
         return
     yield 0, Span(tr("compare.failed", failed=result.failed, offered=result.offered), _uptime_colour(palette, result))
     yield 0, Span(_wrong_kinds(result) or tr("compare.no-wrong-answers"), _wrong_colour(palette, result))
+    if result.penalty and result.harm.is_priced:
+        yield 0, Span(tr("causes.cost", usage=result.harm.text), palette.wrong)
     if result.broken_contracts:
         contracts = join_names([tr(f"briefing.never.{name}") for name in result.broken_contracts], "")
         yield 0, Span(f"✕ {contracts}", palette.wrong)

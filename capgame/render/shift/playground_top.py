@@ -41,7 +41,8 @@ def draw_playground_budget(canvas: Canvas, area: Rect, budget: BudgetView, colou
     """Draw a budget's share and bar, and below them its `model`, if it has one, and how much of it is used."""
     palette = canvas.palette
     broken = budget.usage.broken
-    share = Span(f" {format_percent(budget.value_ppm):<6}", colour if budget.left_ppm < 0 else palette.text, bold=True)
+    figure = budget.usage.harm or format_percent(budget.value_ppm)
+    share = Span(f" {figure:<5} ", colour if budget.left_ppm < 0 else palette.text, bold=True)
     x = canvas.put_spans(area.x, area.y, Span(budget.name, palette.text, bold=True), share)
     left, at_risk = (0, 0) if broken else (budget.left_ppm, budget.at_risk_ppm)
     draw_budget_bar(canvas, x, area.y, area.right - x, left, colour, at_risk)

@@ -13,6 +13,7 @@ from capgame.records.share_text import format_outcome
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.plays import PlayPoint, describe_play, hint_at_difference, unbeaten_plays
+from capgame.views.wording.correctness import CorrectnessUsage
 
 MAX_LISTED = 8
 
@@ -110,12 +111,13 @@ class TradeOffView:
 def chart_axes(config: RunConfig, points: Sequence[PlayPoint]) -> ChartAxes:
     rules = config.level.score
     stale_allowed = build_workload(config.level).checked_as(rules.model) not in STRICT_MODELS
-    return ChartAxes(rules.uptime_ppm, rules.truth_ppm, stale_allowed, harm_scale(points) if points else None)
+    scale = harm_scale([point.harm for point in points]) if points else None
+    return ChartAxes(rules.uptime_ppm, rules.truth_ppm, stale_allowed, scale)
 
 
-def harm_scale(points: Sequence[PlayPoint]) -> HarmScale:
+def harm_scale(usages: Sequence[CorrectnessUsage]) -> HarmScale:
     """Return the level's unit, or penalty points if some run did other harm too."""
-    usage = next((point.harm for point in points if point.harm.unit is None), points[0].harm)
+    usage = next((usage for usage in usages if usage.unit is None), usages[0])
     return HarmScale(usage.unit_name, float(usage.unit.price) if usage.unit else 1, float(usage.allowed))
 
 

@@ -13,6 +13,7 @@ from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
 from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage
+from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     CorrectnessUsage,
     describe_prices,
@@ -36,14 +37,23 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     `tally` is what has been charged, and `projected` what would be if the shift ended now. Don't set `itemized` if
     `tally` is delayed: listing the charges would reveal the current one.
     """
+    service, budget = session.service, tally.truth
+    usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
+    name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
+    harm = tr("harm.count", used=format_cost(usage.used), unit=name) if usage.is_priced else ""
+    return _describe_correctness(service, usage, tally, projected, itemized=itemized)._replace(harm=harm)
+
+
+def _describe_correctness(
+    service: Service, usage: CorrectnessUsage, tally: Tally, projected: Tally, *, itemized: bool
+) -> BudgetUsage:
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
         return BudgetUsage(texts, "", broken=True)
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
         return BudgetUsage((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
-    service, budget = session.service, tally.truth
-    usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
+    budget = tally.truth
     unit, name = usage.unit, usage.unit_name
     counts = _usage_wordings(usage.used, usage.allowed, name, _unit_names("wrong" if unit else "points")[1])
     working = _describe_working(service, budget, usage) if itemized else ""

@@ -52,6 +52,11 @@ class CorrectnessUsage:
         return anomaly_name(self.unit.kind, int(self.allowed)) if self.unit else tr("display.unit-points")
 
     @property
+    def is_priced(self) -> bool:
+        """Whether prices make the correctness percentage differ from the share of right answers."""
+        return self.unit is None or self.unit.kind != ANY_KIND
+
+    @property
     def brief(self) -> str:
         """`42 of 59 oversold seats`, or `41 of 60 penalty points`."""
         return tr("harm.count-of", used=format_cost(self.used), allowed=format_cost(self.allowed), unit=self.unit_name)
