@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
@@ -24,10 +24,10 @@ class LevelChoice:
     number: int
     title: str
     offer: str = ""
-    label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products
     takeaway: str = ""  # empty until the level is won
     stars: int = 0
     hollow_stars: int = 0
+    label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,12 +72,11 @@ def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) ->
     if record is None:
         return LevelChoice(level.number, title)
     takeaway = " ".join(tr_prose(level.teaches).split()) if record.stars else ""
+    choice = LevelChoice(level.number, title, record.offer, takeaway, record.stars, record.hollow_stars)
     try:
         config = (run or RunChoices(record.offer)).config(level)
     except BadInput:  # the save file may hold anything
-        return LevelChoice(
-            level.number, title, record.offer, CapLabel.UNKNOWN, takeaway, record.stars, record.hollow_stars
-        )
+        return choice
     label = CapLabel.UNKNOWN if level.products else offer_label(config)
     offer = "/".join(part.offer.name for part in config.parts)
-    return LevelChoice(level.number, title, offer, label, takeaway, record.stars, record.hollow_stars)
+    return replace(choice, offer=offer, label=label)

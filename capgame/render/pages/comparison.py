@@ -99,13 +99,11 @@ def draw_comparison_chart(
 
 def draw_table_heading(canvas: Canvas, rows: Sequence[ComparisonRow]) -> None:
     columns, scale = _Columns.fitting(canvas.width, rows), _scale(rows)
-    correctness = (
-        tr("compare.head-allowed", allowed=format_amount(scale.allowed)) if scale else tr("compare.head-correct")
-    )
+    truth = tr("compare.head-allowed", allowed=format_amount(scale.allowed)) if scale else tr("compare.head-correct")
     cells = (
         pad(tr("compare.head-strategy"), columns.name + columns.label),
         pad(tr("compare.head-uptime"), columns.share, str.rjust),
-        pad(correctness, columns.share, str.rjust),
+        pad(truth, columns.share, str.rjust),
         "  "
         + pad(
             first_that_fits(columns.wrong - 4, tr("compare.head-wrong"), tr("compare.head-wrong-brief")),
@@ -201,8 +199,6 @@ def _detail_paragraphs(
         return
     yield 0, Span(tr("compare.failed", failed=result.failed, offered=result.offered), _uptime_colour(palette, result))
     yield 0, Span(_wrong_kinds(result) or tr("compare.no-wrong-answers"), _wrong_colour(palette, result))
-    if result.penalty and result.harm.is_priced:
-        yield 0, Span(tr("causes.cost", usage=result.harm.text), palette.wrong)
     if result.broken_contracts:
         contracts = join_names([tr(f"briefing.never.{name}") for name in result.broken_contracts], "")
         yield 0, Span(f"✕ {contracts}", palette.wrong)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
+from functools import partial
 from heapq import merge
 from math import ceil
 
@@ -41,29 +42,23 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
     harm = tr("harm.count", used=format_cost(usage.used), unit=name) if usage.is_priced else ""
-    return _describe_correctness(service, usage, tally, projected, itemized=itemized)._replace(harm=harm)
-
-
-def _describe_correctness(
-    service: Service, usage: CorrectnessUsage, tally: Tally, projected: Tally, *, itemized: bool
-) -> BudgetUsage:
+    described = partial(BudgetUsage, harm=harm)
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
-        return BudgetUsage(texts, "", broken=True)
+        return described(texts, "", broken=True)
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
-        return BudgetUsage((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
-    budget = tally.truth
+        return described((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
     unit, name = usage.unit, usage.unit_name
     counts = _usage_wordings(usage.used, usage.allowed, name, _unit_names("wrong" if unit else "points")[1])
     working = _describe_working(service, budget, usage) if itemized else ""
     if (at_stake := projected.truth.spent - budget.spent) > 0 and budget.kept and not projected.truth.kept:
         more = tr("display.more-at-risk", count=ceil(at_stake / unit.price) if unit else format_cost(at_stake))
-        return BudgetUsage((*(tr("display.both", first=text, second=more) for text in counts), counts[-1]), working)
+        return described((*(tr("display.both", first=text, second=more) for text in counts), counts[-1]), working)
     if contracts and not budget.spent:  # "0 of 5 allowed" would suggest that the contract may be broken five times
         texts = (tr("display.contract-kept", contracts=join_names(list(contracts))), tr("display.kept"))
-        return BudgetUsage(texts, tr("display.other-answers", unit=name, allowed=int(usage.allowed)))
-    return BudgetUsage(_with_contracts(counts, list(contracts)) if contracts else counts, working)
+        return described(texts, tr("display.other-answers", unit=name, allowed=int(usage.allowed)))
+    return described(_with_contracts(counts, list(contracts)) if contracts else counts, working)
 
 
 def _charges_up_to(session: Session, spent: Decimal) -> Iterator[tuple[str, Decimal]]:
