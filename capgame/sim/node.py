@@ -91,6 +91,8 @@ class Node:
         self._links: dict[str, Link] = cluster.links[machine.name]
         self._calls: dict[int, PendingCall] = {}
         self._timeouts = TimeoutQueue(self._timeline, self.owner, self._expire)
+        # Extends the next `quorum` if it times out. It is no parameter, because users override that method.
+        self._grace_us = 0
         self._wait_queue = WaitQueue()
         self._outbox_flush_at = 0  # when the sync that `_outbox` waits for completes
         self._outbox: list[OutgoingMessage] = []  # messages held back until then
@@ -239,18 +241,17 @@ class Node:
         within: int,
         accept: Callable[[Any], bool] | None = None,
         to: Iterable[str] | None = None,
-        grace_us: int = 0,
     ) -> dict[str, Any]:
         """Send a request to `to` (default: all members) and return the first `need` replies that `accept` approves.
 
         The replies are keyed by node, in arrival order. If this node is a target, its own handler answers immediately.
-        Raise NoQuorum after `within` + `grace_us` microseconds, or as soon as `need` replies have become impossible.
+        Raise NoQuorum after `within` microseconds, or as soon as `need` replies have become impossible.
         """
         targets = self.members if to is None else tuple(to)
         timeline = self._timeline
         assert timeline.current is not None, "only a task may ask"
         call = PendingCall(timeline.current, need, len(targets), accept)
-        call.grace_us = grace_us
+        call.grace_us, self._grace_us = self._grace_us, 0
         asks_itself = self.name in targets and not (self.disk.full and self.weighs(body))
         if asks_itself and call.hear(self.name, self._handle_locally(body)):
             return call.verdict(body, within)

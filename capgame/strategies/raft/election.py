@@ -75,13 +75,9 @@ class Candidate(RaftRole):
         try:
             for voters in self.log.membership.quorums:
                 within = max(1, server.election_timer.left)
+                self.node._grace_us = self._pre_vote_us
                 await self.node.quorum(
-                    request,
-                    need=len(voters) // 2 + 1,
-                    within=within,
-                    accept=self.count_vote,
-                    to=voters,
-                    grace_us=self._pre_vote_us,
+                    request, need=len(voters) // 2 + 1, within=within, accept=self.count_vote, to=voters
                 )
         except NoQuorum:
             return False

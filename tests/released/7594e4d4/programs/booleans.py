@@ -4,6 +4,7 @@ import pytest
 
 import capgame
 from capgame.strategies.primary_backup import PrimaryBackup
+from capgame.strategies.raft import Raft
 
 
 @pytest.mark.filterwarnings("error::capgame.UnknownNameWarning")
@@ -28,3 +29,15 @@ def test_a_subclass_reads_the_replica():
 
     capgame.run("first-cut", strategy="watched", until="1s")
     assert primaries == {"n1"}
+
+
+def test_a_subclass_overrides_quorum():
+    needs = set()
+
+    class Counting(Raft):
+        async def quorum(self, body, *, need, within, accept=None, to=None):
+            needs.add(need)
+            return await super().quorum(body, need=need, within=within, accept=accept, to=to)
+
+    capgame.run("sold-out", strategy=Counting, faults=["2s crash: leader"], until="8s")
+    assert needs == {2}
