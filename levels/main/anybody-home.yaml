@@ -54,19 +54,19 @@ show:
 plays:
   - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: too short, strategy: raft, knobs: {election-timeout: 200ms}, moves: [page 1 + 0s route us n2], expect: [outcome is lost]}
-  - {name: reference, strategy: raft, knobs: {election-timeout: 1s}, moves: [page 1 + 0s route us n2], expect: [stars is 3, correctness is 100%]}
+  - {name: reference, strategy: raft, knobs: {election-timeout: 500ms}, moves: [page 1 + 0s route us n2], expect: [stars is 3, correctness is 100%]}
   - {name: too long, strategy: raft, moves: [page 1 + 0s route us n2], expect: [outcome is won, stars < 3]}
   - {name: best primary-backup, strategy: primary-backup, expect: [outcome is lost]}
   - {name: best crdt, strategy: crdt, moves: [page 1 + 0s route us n2, page 1 + 0s route asia n2], expect: [stars is 3, uptime is 100%]}
   - {name: two replicas, strategy: crdt, moves: [page 1 + 0s route us n2], expect: [stars is 2, uptime is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost]}
-  - {name: just long enough, strategy: raft, knobs: {election-timeout: 500ms}, moves: [page 1 + 0s route us n2], expect: [stars is 3]}
+  - {name: a whole second, strategy: raft, knobs: {election-timeout: 1s}, moves: [page 1 + 0s route us n2], expect: [stars is 3]}
 lesson: {choice: on}
 
 hints:
   - An election takes round trips too. What happens if the candidates give up before the votes arrive?
   - Allow a few round trips and no more. And a new leader doesn't help the bidders who still ask n1.
-  - "Pick raft with a timeout of 1s. At the page, `route us n2`."
+  - "Pick raft with a timeout of 500ms. At the page, `route us n2`."
 
 debrief:
   frontier: on
