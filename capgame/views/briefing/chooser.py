@@ -258,6 +258,7 @@ def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
         *(tr(f"chooser.contract.{name}") for name in level.score.contracts),
         tr("chooser.none-at-all", kinds=join_names(forbidden, "or")) if forbidden else "",
         tr(room_id, amounts=_describe_room(level, promised.correctness_budget)) if has_room else "",
+        tr("chooser.more-if-busy") if has_room and promised.max_requests > 1.2 * promised.requests else "",
         _describe_exchange_rate(level) if has_room else "",
         tr(f"chooser.model.{model}") if model in ("eventual", "sessions", "causal", "sequential") else "",
         tr("chooser.others-count") if has_room and unnamed and ANY_KIND not in prices else "",
