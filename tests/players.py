@@ -116,7 +116,7 @@ class Player:
 
     async def burst(self, text: str) -> None:
         """Send all keys at once, as a terminal does with what was typed while the game was busy."""
-        names = {":": "colon", " ": "space", "\r": "enter"}
+        names = {":": "colon", "-": "minus", " ": "space", "\r": "enter"}
         for character in text:
             self.app.post_message(events.Key(names.get(character, character), character))
         await self.pilot.pause()

@@ -123,10 +123,12 @@ def test_each_offer_has_a_best_play_that_ends_as_it_claims(name):
 
 
 @pytest.mark.slow
-def test_the_lint_reports_nothing_in_either_act():
+def test_the_lint_passes_both_acts():
     with ProcessPool(1) as pool:
         reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))
-    assert [finding for report in reports for finding in report.findings] == []
+    findings = [(report.level.id, finding.tried, finding.is_note) for report in reports for finding in report.findings]
+    # These two set no price on `diverged-write`, and a released level's prices can't change.
+    assert findings == [(name, "score.prices", True) for name in ("man-overboard", "mind-the-gap")]
     assert build_pack_report(reports).warnings == ()
 
 

@@ -185,7 +185,7 @@ def check(seed):
     for offer in level.offers:
         run = run_level(level, strategy=offer.name)
         assert run.result.outcome in ("won", "lost")
-        assert summarize_run(level, run, events=0).cost
+        assert summarize_run(level, run, advice="").cost
     return refused
 
 

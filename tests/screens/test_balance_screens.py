@@ -93,7 +93,7 @@ async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp
         assert tr("verdict.next-elsewhere", level="") not in player.text
 
 
-async def test_the_tune_prompt_shows_values_on_both_sides_of_the_current_one(tmp_path):
+async def test_the_tune_prompt_shows_the_current_value_and_the_whole_range(tmp_path):
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         await open_briefing(player, "payday")
         await select_offer(player, "escrow")
@@ -103,5 +103,4 @@ async def test_the_tune_prompt_shows_values_on_both_sides_of_the_current_one(tmp
         assert player.shift.config.knobs["stand-in-limit"] == 300
         await player.press("t", "s")
         prompt = " ".join(player.text.splitlines()[3:8])
-        assert "250" in prompt
-        assert "350" in prompt
+        assert {"0", "300:", "1000"} <= set(prompt.split())

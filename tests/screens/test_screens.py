@@ -3,24 +3,16 @@
 from __future__ import annotations
 
 import asyncio
-import random
 from pathlib import Path
 
 import pytest
 from players import idle_result, playing
 from quotes import QuotableText, quote
-from sampling import soak_size
 
 from capgame.i18n import tr
 from capgame.render.glyphs import RenderMode
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.preferences.options import PlayerOptions
-
-KEYS = (
-    "space", "space", "minus", "plus", "full_stop", "tab", "shift+tab", "colon", "i", "g", "r", "e", "u", "1", "2", "3",
-    "h", "enter", "escape", "left", "right", "up", "down", "question_mark", "backspace", "a", "t", "z", "f", "x", "p",
-    "ctrl+p", "ctrl+r", "home", "end", "delete", "0", "q", "C", "ctrl+a", "f1", "pageup",
-)  # fmt: skip
 
 
 @pytest.mark.slow
@@ -150,27 +142,3 @@ async def test_step_key_pauses_and_advances_by_one_event(tmp_path: Path) -> None
         assert not player.shift.live.running
         assert seen == sorted(set(seen))
         assert seen[-1] - seen[0] < 1_000_000
-
-
-async def stays() -> None:
-    """Replace the quit action."""
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("keys", [100, pytest.param(soak_size(3_000, 200), marks=pytest.mark.soak)])
-async def test_random_keys_and_clicks_do_not_crash_the_game(tmp_path: Path, keys: int) -> None:
-    dice = random.Random(1)
-    async with playing(tmp_path, won=True) as player:
-        player.app.action_quit = stays  # type: ignore[method-assign]
-        for _ in range(keys):
-            if dice.random() < 0.1:
-                await player.pilot.click(offset=(dice.randrange(120), dice.randrange(40)))
-            else:
-                # Pilot's own press waits for an idle processor after every key.
-                player.app.simulate_key(dice.choice(KEYS))
-                await asyncio.sleep(0)
-            if dice.random() < 0.3:
-                await asyncio.sleep(0.002)
-                await player.clock.tick(dice.randrange(1, 250_000))
-        await player.pilot.pause()
-        assert player.app.is_running

@@ -197,7 +197,7 @@ def test_summary_names_a_refusing_node_that_clients_are_stuck_on(moves: tuple[st
     text = text.replace(", a~b: 10ms", "").replace("leader: n1", "leader: n4").replace("crash: n3", "cut: n3 | *")
     text = text.replace("%s", "{0s: 1/s, 5s: 10/s}").replace("shed]", "drain]").replace("20s", "12s")
     level = load_text(text.partition("plays:")[0])
-    lines = summarize_run(level, run_level(level, moves=[f"1s {move}" for move in moves]), 0)
+    lines = summarize_run(level, run_level(level, moves=[f"1s {move}" for move in moves]), advice="")
     assert (quote("summary.stuck", node="n3") in QuotableText(lines.happened)) is is_told
 
 

@@ -120,7 +120,7 @@ score: {uptime: 50%, weights: {add: 2}}
 
 def test_cost_uses_the_terms_and_weights_of_the_workload() -> None:
     carts = load_text(CARTS)
-    cost = QuotableText(summarize_run(carts, run_level(carts), 0).cost)
+    cost = QuotableText(summarize_run(carts, run_level(carts), advice="").cost)
     assert quote("workloads.resurrected-item") in cost
     assert tr("summary.weight", what=tr_term("adds"), weight=2) in cost
 
@@ -161,7 +161,7 @@ LONELY = ("14s tune r 1", "19s tune w 1")  # what a night needs on which n4 is a
 def test_write_that_was_never_overwritten_is_not_blamed_on_timestamps() -> None:
     """Every key is written once. The advice must not change the winning knob either."""
     run = run_level(DISK, strategy="sloppy", seed="JESO4", moves=LONELY, until_us=50_000_000)
-    lines = summarize_run(DISK, run, 0)
+    lines = summarize_run(DISK, run, advice="")
     assert quote("mechanisms.lost-disk", by="n5") in QuotableText(lines.happened)
 
 
