@@ -65,6 +65,7 @@ plays:
   - {name: reference, strategy: quorum, knobs: {r: 2, w: 2}, moves: [page 1 + 0s route ferry n3], expect: [stars is 3]}
   - {name: too many copies, strategy: quorum, knobs: {r: 2, w: 3}, moves: [page 1 + 0s route ferry n3], expect: [stars < 3]}
   - {name: best crdt, strategy: crdt, moves: [page 1 + 0s route ferry n3], expect: [outcome is won, counts.lost-write >= 30]}
+  - {name: careful lookups, strategy: quorum, knobs: {w: 2}, moves: [page 1 + 0s route ferry n1], expect: [stars is 2, correctness is 100%]}
 lesson: {choice: on}
 
 hints:
