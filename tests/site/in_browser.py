@@ -66,8 +66,13 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             assert {glyph for glyph, width in widths.items() if width != 60} == set()
             player.press("w")
             player.until(tr("tutorial.do-read"))
-            player.press(*"rcwr12wh", *["Enter"] * 8)
-            player.until(next(level.title for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN))
+            player.press(*"rcwr12wh")
+            first_title = next(level.title for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN)
+            for _ in range(30):  # a busy game takes a run of one key for a held key, and drops some
+                if first_title not in player.text:
+                    player.press("Enter")
+                    player.page.wait_for_timeout(1_000)
+            player.until(first_title)
             player.page.goto(f"{address}#level=first-cut&seed={find_level('first-cut').seed}&strategy=raft")
             player.until("The First Cut")
             while tr("screens.attention-head") not in player.text:
