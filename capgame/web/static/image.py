@@ -46,7 +46,7 @@ EXCLUDED_MODULES = (
 LEVEL_PARSER_MODULES = ("pydantic", "pydantic_core")
 # Modules that libraries import on first use.
 LAZY_IMPORTS = (
-    "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig", "gzip", "importlib.metadata._adapters",
+    "email.parser", "encodings.idna", "encodings.utf_16", "encodings.utf_8_sig", "gzip", "importlib.metadata._adapters",
     "importlib.resources._adapters", "importlib.resources.readers", "platform", "rich.traceback",
     "textual.layouts.factory", "textual.pilot", "textual.scrollbar", "textual.widgets._toast",
     "textual.widgets._tooltip",
