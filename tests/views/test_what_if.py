@@ -71,6 +71,13 @@ def test_a_move_can_be_left_out_put_back_and_aimed_elsewhere():
     assert turn(what_if, DecisionKind.MOVE, "freeze", "n1").moves == ("28s freeze n1",)
 
 
+def test_a_moves_amount_is_a_decision_until_the_move_is_left_out():
+    what_if = what_if_of("payday", "escrow", "20s tune stand-in-limit 300")
+    assert turn(what_if, DecisionKind.AMOUNT, "700").moves == ("20s tune stand-in-limit 700",)
+    turn(what_if, DecisionKind.MOVE, tr("whatif.none"))
+    assert DecisionKind.AMOUNT not in [decision.kind for decision in what_if.decisions]
+
+
 def test_only_affordable_moves_can_be_added():
     what_if = what_if_of("overbooked", "crdt")
     assert turn(what_if, DecisionKind.NEW_MOVE, "freeze", "n3", "0:04").moves == ("4s freeze n3",)
