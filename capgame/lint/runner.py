@@ -56,13 +56,15 @@ def run_trials(
     traced = any("digest" in claim for trial in trials for claim in claimed.get(trial, ()))
     outcomes: OutcomeDict = {}
     for group in [started] if CAN_FORK else [[run] for run in started]:
-        with (
-            _recording_crash(level, group, outcomes),
-            closing(Session(config, traced=traced)) as session,
-            gc.gc_paused(),
-        ):
-            _run_to_end(session, group, outcomes)
+        with _recording_crash(level, group, outcomes):
+            _run_in_new_session(config, group, outcomes, traced=traced)
     return outcomes
+
+
+@gc.gc_paused()  # until the session is garbage, so that one collection visits it instead of three
+def _run_in_new_session(config: RunConfig, runs: list[ActiveTrial], outcomes: OutcomeDict, *, traced: bool) -> None:
+    with closing(Session(config, traced=traced)) as session:
+        _run_to_end(session, runs, outcomes)
 
 
 @contextmanager

@@ -19,7 +19,7 @@ SECOND_ACT = ("overbooked", "payday", "anybody-home", "man-overboard", "mind-the
 MANY_TICKETS = str(Path(__file__).with_name("many-tickets.yaml"))
 CASES = {
     "full": "for level, offer in offers: capgame.run(level.id, strategy=offer)",
-    "background": "for level, offer in offers: run_level(level, strategy=offer, traced=False)",
+    "background": "for level, offer in offers: run_trials(level, {make_trial(level, offer=offer): True}, {})",
     "many-tickets": f"capgame.run({MANY_TICKETS!r}, strategy='crdt')",
     "summary": f"""
 for level, offer in offers:
@@ -31,7 +31,8 @@ for level, offer in offers:
 PROGRAM = """
 import gc, os, resource, subprocess, sys
 import capgame
-from capgame.game.headless import run_level
+from capgame.lint.runner import run_trials
+from capgame.lint.trials import make_trial
 offers = [(level, offer.name) for level in map(capgame.load_level, {ids}) for offer in level.offers]
 capgame.load_level({tickets!r})
 for level, offer in offers:

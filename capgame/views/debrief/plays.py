@@ -22,6 +22,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name, offer
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move
 from capgame.moves.parser import parse_timed_move
+from capgame.runtime.gc import gc_paused
 from capgame.strategies.cap import CapLabel
 from capgame.values.pareto import pareto_frontier
 from capgame.values.units import WHOLE_PPM
@@ -66,6 +67,7 @@ def canonical_choices(level: Level, choices: RunChoices) -> RunChoices:
     return RunChoices(config.offer.name, choices.seed, tuple(knobs), tuple(moves))
 
 
+@gc_paused()
 def measure_play(level: Level, choices: RunChoices, product: str) -> PlayPoint:
     return play_point(level, choices.run(level, traced=False).result, product)
 

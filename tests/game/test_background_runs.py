@@ -1,0 +1,17 @@
+"""A run without a trace has the same result as a full one."""
+
+from dataclasses import replace
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import find_level
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["overbooked", "payday", "keep-the-receipt", "opening-bell"])
+def test_only_the_digests_of_messages_differ(name):
+    level = find_level(name)
+    for offer in level.offers:
+        full, background = (run_level(level, strategy=offer.name, traced=traced).result for traced in (True, False))
+        assert replace(background, digest=full.digest, digests=full.digests) == full
