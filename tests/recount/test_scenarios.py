@@ -138,7 +138,7 @@ def test_lint_notes_lost_writes_that_the_score_would_miss():
 def test_meter_counts_overdrafts_and_shows_the_free_declines():
     session = run_level(find_level("payday"), strategy="crdt").session
     tally = session.judge.meters.tally
-    wordings, working, _ = correctness_usage(session, tally, tally, itemized=True)
+    wordings, working, *_ = correctness_usage(session, tally, tally, itemized=True)
     assert "51 of 103 allowed overdrafts" in wordings[0]
     assert "156 customers" in working
 

@@ -148,20 +148,23 @@ async def test_the_arrows_reach_every_level_and_button_at_home(tmp_path, size):
 
 
 async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
-    async def play_and_count(rounds):
+    async def play(rounds):
         for _ in range(rounds):
             await open_scene(player, "PlaygroundScreen", "b", 2, "H", 2, "H", 2, "F", "escape", "3", "escape")
             await open_scene(
                 player, "HomeScreen", OpenBriefing("first-cut"), StartShift(), "space", 2, idle_result, "escape"
             )
+
+    def count():
         gc.collect()
         return [sum(issubclass(type(item), kind) for item in gc.get_objects()) for kind in (GameScreen, Session)]
 
     async with playing(tmp_path, size=(80, 24), won=True) as player:
-        screens, sessions = await play_and_count(1)
-        later_screens, later_sessions = await play_and_count(2)
-        assert later_screens <= screens
-        assert later_sessions <= sessions
+        await play(1)
+        before = count()
+        await play(2)
+        # A pending timer or background job may hold the last screens a little longer.
+        await player.until(lambda: all(now <= then for now, then in zip(count(), before, strict=True)))
 
 
 async def test_a_playground_that_cannot_be_kept_is_not_left_unasked(tmp_path):
