@@ -155,16 +155,15 @@ async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
                 player, "HomeScreen", OpenBriefing("first-cut"), StartShift(), "space", 2, idle_result, "escape"
             )
 
-    def count():
+    def alive():
         gc.collect()
-        return [sum(issubclass(type(item), kind) for item in gc.get_objects()) for kind in (GameScreen, Session)]
+        return [item for item in gc.get_objects() if issubclass(type(item), GameScreen | Session)]
 
+    from_other_tests = set(alive())
     async with playing(tmp_path, size=(80, 24), won=True) as player:
-        await play(1)
-        before = count()
-        await play(2)
-        # A pending timer or background job may hold the last screens a little longer.
-        await player.until(lambda: all(now <= then for now, then in zip(count(), before, strict=True)))
+        await play(3)
+        # Home remains, and one shift screen in trio's context. Timers and background jobs hold others for a moment.
+        await player.until(lambda: len(set(alive()) - from_other_tests) <= 2)
 
 
 async def test_a_playground_that_cannot_be_kept_is_not_left_unasked(tmp_path):
