@@ -36,6 +36,7 @@ from capgame.tui.home.screen import HomeScreen, SplashScreen
 from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.tui.widgets.text import Text
 
 FRAME_US = 66_667
 SECOND_US = 1_000_000  # the frame length while waiting
@@ -103,9 +104,9 @@ class Player:
             waits = (
                 self.app.input.is_busy
                 or self.app.message_queue_size
-                or any(part.message_queue_size or part._layout_required for part in parts)
+                or any(part.message_queue_size or part._layout_required or part._recompose_required for part in parts)
             )
-            if not (waits or screen._scroll_required or screen._recompose_required or screen._callbacks):
+            if not (waits or screen._scroll_required or screen._callbacks):
                 return
             screen._on_timer_update()
 
@@ -181,6 +182,13 @@ class Player:
         """The text on the screen."""
         strips = self.app.screen._compositor.render_strips()
         return QuotableText("\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips))
+
+    @property
+    def page_text(self) -> QuotableText:
+        """The whole text of a page of widgets, unwrapped and including what is scrolled out of sight."""
+        widgets = self.app.screen.query(Text)
+        shown = (text for text in widgets if all(node.display for node in text.ancestors_with_self))
+        return QuotableText("\n".join(text.plain.replace("\t", "  ") for text in shown))
 
     def where(self, words: Quote | str) -> tuple[int, int]:
         """Return the column and row where the words start."""

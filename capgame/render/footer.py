@@ -22,7 +22,7 @@ def draw_key_hints(canvas: Canvas, keys: Iterable[tuple[str, str]]) -> None:
     """Draw as many (key, label) hints as fit, in order. The spacing is reduced if that makes all of them fit."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.panel)
-    hints = [_hint_spans(palette, split_keys(key_label, canvas.key_labels), label) for key_label, label in keys]
+    hints = [hint_spans(palette, split_keys(key_label, canvas.key_labels), label) for key_label, label in keys]
     needed = sum(map(spans_width, hints)) + 1
     gaps = len(hints) - 1
     default_gap = 3 if canvas.width >= 100 else 2
@@ -38,10 +38,10 @@ def draw_key_hints(canvas: Canvas, keys: Iterable[tuple[str, str]]) -> None:
 
 def key_hint_spans(canvas: Canvas, key_label: str, label: str) -> list[Span]:
     """Return the spans of one hint: the key, then its label."""
-    return _hint_spans(canvas.palette, split_keys(key_label, canvas.key_labels), label)
+    return hint_spans(canvas.palette, split_keys(key_label, canvas.key_labels), label)
 
 
-def _hint_spans(palette: Palette, keys: Iterable[str], label: str) -> list[Span]:
+def hint_spans(palette: Palette, keys: Iterable[str], label: str) -> list[Span]:
     parts = [Span(key, palette.you, bold=True, meta=None if key in _KEY_SEPARATORS else ("key", key)) for key in keys]
     return [*parts, Span(f" {label}", palette.muted, meta=parts[-1].meta)]
 

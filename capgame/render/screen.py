@@ -35,12 +35,16 @@ def is_too_small(width: int, height: int) -> bool:
     return width < MIN_WIDTH or height < MIN_HEIGHT
 
 
-def draw_too_small_notice(canvas: Canvas) -> None:
-    lines = [
+def too_small_notice(width: int, height: int) -> list[str]:
+    return [
         tr("screens.needs-size", least_width=MIN_WIDTH, least_height=MIN_HEIGHT),
-        tr("screens.this-size", width=canvas.width, height=canvas.height),
+        tr("screens.this-size", width=width, height=height),
         tr("screens.enlarge"),
     ]
+
+
+def draw_too_small_notice(canvas: Canvas) -> None:
+    lines = too_small_notice(canvas.width, canvas.height)
     top = max(0, (canvas.height - len(lines)) // 2)
     for index, line in enumerate(lines):
         x = max(0, (canvas.width - text_width(line)) // 2)

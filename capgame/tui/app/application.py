@@ -89,11 +89,11 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     """
 
     COMMANDS = {PaletteProvider}
-    # Textual's text selection crashes on a click at a widget that was just removed. Inputs select their own text.
-    ALLOW_SELECT = False
+    CSS_PATH = [*sorted((Path(__file__).parents[1] / "styles").glob("*.tcss"))]
     BINDINGS = [
         Binding("ctrl+p", "command_palette", tr_lazy("keys.palette"), show=False, priority=True, id="app.palette"),
         Binding("ctrl+q", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.quit"),
+        Binding("ctrl+c", "copy_selection", tr_lazy("keys.copy-selection"), priority=True, id="app.copy"),
         Binding("ctrl+c", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.interrupt"),
         Binding("ctrl+v", "paste", tr_lazy("keys.paste-a-code"), show=False, id="app.paste"),
         Binding("ctrl+o", "settings", tr_lazy("keys.settings"), show=False, priority=True, id="app.settings"),
@@ -352,6 +352,13 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
         self.run_worker(copy_and_notify(self, self._navigation.current_link.at(self.platform.site)))
 
+    def action_copy_selection(self) -> None:
+        from capgame.tui.widgets.clipboard import copy_and_notify
+
+        if text := self.screen.get_selected_text():
+            self.run_worker(copy_and_notify(self, text))
+        self.screen.clear_selection()
+
     def action_paste(self) -> None:
         """Paste from the clipboard, for terminals that pass ctrl+v through."""
         from capgame.tui.widgets.clipboard import paste
@@ -371,6 +378,8 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
         """Leave ctrl+c and ctrl+q to a screen that binds them itself; the editor copies with ctrl+c."""
+        if action == "copy_selection":
+            return bool(self.screen.selections)
         if action != "interrupt":
             return True
         bindings = Binding.make_bindings(self.screen.BINDINGS)

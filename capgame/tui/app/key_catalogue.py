@@ -13,10 +13,12 @@ from capgame.i18n import catalogue, current_language, join_names, tr
 from capgame.tui.preferences.keys import is_rebindable
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.tui.widgets.page_screen import PageScreen
+from capgame.tui.widgets.widget_screen import WidgetScreen
 
 # The modules whose screens are listed, in display order. A test checks that none is missing.
 SCREEN_MODULES = (
     "shift.screen",
+    "widgets.widget_screen",
     "widgets.scrolling_page",
     "widgets.list_screen",
     "lookback.screen",
@@ -101,4 +103,4 @@ def _listed_screens() -> Iterator[type[GameScreen]]:
         ]
     shift, *others = screens
     yield shift
-    yield from sorted(others, key=lambda screen: not issubclass(screen, PageScreen))
+    yield from sorted(others, key=lambda screen: not issubclass(screen, PageScreen | WidgetScreen))

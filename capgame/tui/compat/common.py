@@ -104,6 +104,8 @@ class SafeCommandPalette(CommandPalette):
     shrinks. Dismissed twice, as by a double click beside it, it also closes the screen below.
     """
 
+    ALLOW_SELECT = False
+
     def compose(self) -> ComposeResult:
         for widget in super().compose():
             if isinstance(widget, SearchIcon):

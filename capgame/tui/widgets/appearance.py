@@ -110,5 +110,7 @@ class Appearance:
     reduced_motion: bool = False
     key_labels: Mapping[str, str] = field(default_factory=dict)  # default key label -> label to show instead
 
-    def canvas(self, width: int, height: int) -> Canvas:
-        return Canvas(width, height, self.palette, self.ink)
+    def canvas(self, width: int, height: int, background: str | None = None) -> Canvas:
+        canvas = Canvas(width, height, self.palette, self.ink, background)
+        canvas.key_labels = self.key_labels
+        return canvas

@@ -26,7 +26,7 @@ class CanvasWidget(Widget):
     DEFAULT_CSS = "CanvasWidget { position: absolute; }"
     ALLOW_SELECT = False
 
-    def __init__(self, id: str) -> None:  # noqa: A002 (Textual's own name)
+    def __init__(self, id: str | None) -> None:  # noqa: A002 (Textual's own name)
         super().__init__(id=id)
         self._shown: Canvas | None = None
         self._lines: list[list[StyledRun]] = []

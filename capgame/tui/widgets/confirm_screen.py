@@ -19,7 +19,7 @@ from capgame.tui.widgets.game_screen import GameScreen
 class ConfirmScreen(GameScreen, ModalScreen[None], inherit_bindings=False):
     """Enter or `y` calls `on_confirm`, which `label` describes."""
 
-    CSS = """
+    DEFAULT_CSS = """
     ConfirmScreen { background: transparent; align: center middle; }
     ConfirmScreen Paragraph { margin: 1 0; }
     """

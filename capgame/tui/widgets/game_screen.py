@@ -68,7 +68,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
     """A game screen. Subclasses override `handle_click` for clicks on anything but key hints."""
 
     AUTO_FOCUS = ""
-    CSS = "GameScreen { background: $background; overflow: hidden; }"
+    ALLOW_SELECT = False
     help_keys: KeyHints = ()  # replaces the game's keys on the help screen
     _explained_until_s = 0.0  # an input method sends a whole phrase at once
     _was_clicked = False
@@ -77,11 +77,16 @@ class GameScreen(Screen[None], inherit_bindings=False):
     def game(self) -> GameContext:
         return cast("GameContext", self.app)
 
+    @property
+    def is_typing(self) -> bool:
+        """Whether letters are text for the widget that has the focus."""
+        return self.focused is not None
+
     async def on_key(self, event: events.Key) -> None:
         """Run the binding of the game key that the pressed key stands for."""
         key = self.resolve_key(event.key)
         bound = self.active_bindings.get(key)
-        if bound is None and key == event.key != "escape" and self.focused is not None:
+        if bound is None and key == event.key != "escape" and self.is_typing:
             return
         event.stop()
         event.prevent_default()  # otherwise Textual would run the pressed key's default binding
@@ -107,7 +112,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
     def resolve_key(self, key: str) -> str:
         """Return the game key that a pressed key stands for."""
         to_game_key = self.game.options.keymap.to_game_key
-        if self.focused is None:  # otherwise letters are text
+        if not self.is_typing:
             for meant in map(to_game_key, (key, key.swapcase()) if _is_letter(key) else (key,)):
                 if self.uses_key(meant):
                     return meant

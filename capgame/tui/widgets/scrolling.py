@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from textual.containers import VerticalScroll
+from textual.message import Message
 from textual.scrollbar import ScrollBarRender
 
 SCROLLBAR_CSS = """
@@ -27,8 +28,13 @@ class ScrollArea(VerticalScroll, can_focus=False, inherit_bindings=False):
 
     DEFAULT_CSS = f"ScrollArea {{ {SCROLLBAR_CSS} }}"
 
-    def on_mount(self) -> None:
-        self.vertical_scrollbar.renderer = BlankScrollBarRender  # type: ignore[misc]
+    class OverflowChanged(Message):
+        """The contents have become too tall for the area, or fit again."""
+
+    def watch_show_vertical_scrollbar(self, shown: bool) -> None:
+        if shown:  # the scrollbar is a widget that Textual creates on first use
+            self.vertical_scrollbar.renderer = BlankScrollBarRender  # type: ignore[misc]
+        self.post_message(self.OverflowChanged())
 
     def scroll_lines(self, count: int) -> None:
         self.scroll_relative(y=count, animate=False, immediate=True)

@@ -1,0 +1,55 @@
+"""A drawing on a canvas, placed by Textual's layout."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, cast
+
+from textual.geometry import Region, Size
+from textual.strip import Strip
+
+from capgame.render.canvas import Canvas
+from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.widgets.canvas_widget import CanvasWidget
+
+if TYPE_CHECKING:
+    from capgame.tui.widgets.game_screen import GameContext
+
+Draw = Callable[[Canvas], int | None]
+
+
+class Drawing(CanvasWidget):
+    """Calls `draw` with an empty canvas of the widget's size. It has margins, but no padding or border.
+
+    Unless the stylesheet sets a height, `draw` first gets a canvas without rows, and returns how many it needs.
+    """
+
+    def __init__(self, draw: Draw, *, id: str | None = None, classes: str = "") -> None:  # noqa: A002
+        super().__init__(id)
+        self.set_classes(classes)
+        self._draw = draw
+        self._drawn_size: Size | None = None
+
+    def update(self, draw: Draw | None = None) -> None:
+        """Draw again before the next frame, with another function if one is given."""
+        self._draw, self._drawn_size = draw or self._draw, None
+        self.refresh(layout=True)
+
+    def get_content_height(self, container: Size, viewport: Size, width: int) -> int:  # noqa: ARG002 (Textual's)
+        return self._draw_on(self._blank(width, 0))
+
+    def render_lines(self, crop: Region) -> list[Strip]:
+        if self._drawn_size != self.size:
+            self._drawn_size, canvas = self.size, self._blank(*self.size)
+            self._draw_on(canvas)
+            self.invalidate()
+            self.show(canvas)
+        return super().render_lines(crop)
+
+    def _blank(self, width: int, height: int) -> Canvas:
+        return cast("GameContext", self.app).appearance.canvas(max(1, width), height, self.background_colors[1].hex6)
+
+    def _draw_on(self, canvas: Canvas) -> int:
+        with contain_errors(Extra.PAGE):
+            return self._draw(canvas) or 0
+        return 0

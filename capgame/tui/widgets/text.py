@@ -1,0 +1,143 @@
+"""Styled text that wraps and can be selected.
+
+Textual's `Static` breaks Chinese at the wrong places, passes control characters on to the terminal, and cannot indent
+what wraps beside a label. `render/flow.py` does the wrapping instead.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
+from typing import TYPE_CHECKING, cast
+
+from rich.segment import Segment
+from rich.style import Style as RichStyle
+from textual import events
+from textual.css.styles import RulesMap
+from textual.selection import Selection
+from textual.strip import Strip
+from textual.style import Style
+from textual.visual import RenderOptions, Visual
+from textual.widget import Widget
+
+from capgame.render.canvas import ClickTarget, Span
+from capgame.render.flow import RULE, Flow, Line, Piece, StyledText, flatten, join_styled
+from capgame.render.glyphs import RenderMode, to_ascii
+from capgame.tui.widgets.appearance import Appearance
+from capgame.tui.widgets.canvas_widget import click_target
+
+if TYPE_CHECKING:
+    from capgame.tui.widgets.game_screen import GameContext
+
+
+class Text(Widget):
+    """Strings and spans, as wide as the layout allows and as tall as they need. Empty text takes no rows.
+
+    A span's colours are names of `Palette` fields, such as `"muted"`, or else `#rrggbb`. What a span leaves open comes
+    from the stylesheet.
+    """
+
+    def __init__(self, *text: StyledText, id: str | None = None, classes: str | None = None) -> None:  # noqa: A002
+        super().__init__(id=id, classes=classes)
+        self.set_reactive(Widget.auto_links, False)
+        self._spans = [*flatten(text)]
+        self._wrapped = WrappedText(self._spans, self)
+
+    @property
+    def plain(self) -> str:
+        return self._wrapped.flow.plain
+
+    def update(self, *text: StyledText) -> None:
+        spans = [span._replace(text=str(span.text)) for span in flatten(text)]
+        if spans != self._spans:
+            self._spans, self._wrapped = spans, WrappedText(spans, self)
+            self.refresh(layout=True)
+
+    def render(self) -> Visual:
+        return self._wrapped
+
+    def get_selection(self, selection: Selection) -> tuple[str, str]:
+        return selection.extract(self.plain), "\n"
+
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        self._hover(click_target(event.style))
+
+    def on_leave(self) -> None:
+        self._hover(None)
+
+    def _hover(self, target: ClickTarget | None) -> None:
+        if target != self._wrapped.hovered:
+            self._wrapped.hovered = target
+            self.refresh()
+
+
+class WrappedText(Visual):
+    """What a `Text` shows. It can also be an option of an `OptionList`, which is then the `owner`."""
+
+    def __init__(self, text: StyledText, owner: Widget) -> None:
+        self.flow, self._owner = Flow(text), owner
+        self.hovered: ClickTarget | None = None  # is underlined
+
+    def get_optimal_width(self, rules: RulesMap, container_width: int) -> int:  # noqa: ARG002 (Textual's)
+        return self.flow.width
+
+    def get_height(self, rules: RulesMap, width: int) -> int:  # noqa: ARG002 (Textual's)
+        return len(self.flow.lines(width))
+
+    def render_strips(self, width: int, height: int | None, style: Style, options: RenderOptions) -> list[Strip]:
+        appearance = cast("GameContext", self._owner.app).appearance
+        lines = self.flow.lines(width)[:height]
+        return [Strip(self._segments(line, style.rich_style, options.selection, appearance)) for line in lines]
+
+    def _segments(
+        self, line: Line, base: RichStyle, selection: Selection | None, appearance: Appearance
+    ) -> Iterator[Segment]:
+        selected = None if selection is None else selection.get_span(line.paragraph)
+        for piece in line.pieces:
+            for span, offset in _highlight(piece, *selected) if selected else (piece,):
+                fg, bg = (getattr(appearance.palette, colour or "", colour) for colour in (span.fg, span.bg))
+                position = None if offset is None else (offset, line.paragraph)
+                is_hovered = span.meta is not None and span.meta == self.hovered
+                text = to_ascii(span.text) if appearance.ink is RenderMode.ASCII else span.text
+                yield Segment(text, _style(base, fg, bg, span.bold, is_hovered, span.meta, position))
+
+
+def heading(title: StyledText, note: StyledText = "") -> StyledText:
+    """Return `TITLE ──────── note`. A plain title is bold, and a plain note muted."""
+    return [_styled(title, "text", bold=True), RULE, _styled(note, "muted")]
+
+
+def facts(rows: Iterable[tuple[StyledText, StyledText]]) -> StyledText:
+    """Return a line for each (label, text) whose text is not empty. Plain labels are muted."""
+    return join_styled("\n", ([_styled(label, "muted"), "\t", text] for label, text in rows if text))
+
+
+def key_cap(key: str, meta: ClickTarget | None = None) -> Span:
+    """Return a key in reverse video. Clicking it presses the key, unless it has another target."""
+    return Span(f" {key} ", "background", True, "you", meta or ("key", key))
+
+
+def _styled(text: StyledText, colour: str, *, bold: bool = False) -> StyledText:
+    return text if isinstance(text, list | tuple) else Span(str(text), colour, bold)
+
+
+def _highlight(piece: Piece, start: int, end: int) -> Iterator[Piece]:
+    """Split a piece where the selection starts and ends. An `end` of -1 is the end of the paragraph."""
+    span, offset = piece
+    if offset is None:
+        yield piece
+        return
+    first, last = max(0, start - offset), len(span.text) if end < 0 else max(0, end - offset)
+    selected = span._replace(fg="background", bg="data")
+    for part, begin, stop in ((span, 0, first), (selected, first, last), (span, last, None)):
+        if text := span.text[begin:stop]:
+            yield Piece(part._replace(text=text), offset + begin)
+
+
+@lru_cache(4096)
+def _style(
+    base: RichStyle, fg: str | None, bg: str | None, bold: bool, underline: bool, target: ClickTarget | None,
+    position: tuple[int, int] | None,
+) -> RichStyle:  # fmt: skip
+    meta = {name: value for name, value in (("hit", target), ("offset", position)) if value is not None}
+    return base + RichStyle(color=fg, bgcolor=bg, bold=bold or None, underline=underline or None, meta=meta or None)

@@ -1,0 +1,170 @@
+"""The base class of pages that are made of widgets: a title row, a scrolling body and a row of key hints."""
+
+from __future__ import annotations
+
+from textual import events
+from textual.app import ComposeResult
+from textual.binding import Binding
+from textual.geometry import Offset
+from textual.widget import Widget
+from textual.widgets import Input
+
+from capgame.i18n import tr, tr_lazy
+from capgame.render.canvas import Span
+from capgame.render.flow import NO_BREAK_SPACE, SPACER, StyledText, join_styled
+from capgame.render.footer import hint_spans, split_keys
+from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH, TALL_ROWS, WIDE_COLUMNS, is_too_small, too_small_notice
+from capgame.render.state import RenderState
+from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.preferences.keys import KeyHints, key_label
+from capgame.tui.widgets.game_screen import GameScreen
+from capgame.tui.widgets.scrolling import ScrollArea
+from capgame.tui.widgets.text import Text
+
+WIDTH_CLASSES = [(0, "-too-narrow"), (MIN_WIDTH, "-narrow"), (WIDE_COLUMNS, "-wide")]
+HEIGHT_CLASSES = [(0, "-too-short"), (MIN_HEIGHT, "-short"), (TALL_ROWS, "-tall")]
+_LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
+
+
+class WidgetScreen(GameScreen, inherit_bindings=False):
+    """Subclasses implement `page_title` and `compose_body`. Sizes and colours are in `tui/styles/`.
+
+    Every active binding has a key hint, unless it has `show=False`. Of two bindings of one key, the first that
+    `check_action` allows is active.
+    """
+
+    ALLOW_SELECT = True
+    HORIZONTAL_BREAKPOINTS, VERTICAL_BREAKPOINTS = WIDTH_CLASSES, HEIGHT_CLASSES
+    WIDE_HINTS: frozenset[str] = frozenset()  # the ids of bindings whose hints a narrow screen leaves to the help
+    BINDINGS = [
+        Binding("up,k", "scroll_lines(-1)", tr_lazy("keys.up"), show=False, id="page.up"),
+        Binding("down,j", "scroll_lines(1)", tr_lazy("keys.down"), id="page.down"),
+        Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="page.page_up"),
+        Binding("pagedown", "scroll_pages(1)", tr_lazy("keys.page-down"), id="page.page_down"),
+        Binding("home", "scroll_pages(-1000)", tr_lazy("keys.to-the-top"), show=False, id="page.top"),
+        Binding("end", "scroll_pages(1000)", tr_lazy("keys.to-the-end"), show=False, id="page.end"),
+    ]
+
+    def __init__(self, name: str = "") -> None:
+        super().__init__(name)
+        self._title_row, self._hint_row = Text(id="title"), Text(id="keys")
+        self.body = _Body(id="body")
+
+    def page_title(self) -> StyledText:
+        raise NotImplementedError
+
+    def title_note(self) -> StyledText:
+        """Return what is shown at the right end of the title row."""
+        return ""
+
+    def compose_body(self) -> ComposeResult:
+        raise NotImplementedError
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        """Return the key and the label of a binding's hint, or None to show none."""
+        if binding.id in ("page.down", "page.page_down"):
+            arrows_scroll = any(active.binding.id == "page.down" for active in self.active_bindings.values())
+            if not self.scroll_area.show_vertical_scrollbar or arrows_scroll != (binding.id == "page.down"):
+                return None
+            return "↑↓" if arrows_scroll else "pagedown", tr("keys.scroll")
+        if binding.id in self.WIDE_HINTS and self.app.size.width < WIDE_COLUMNS:
+            return None
+        return binding.key_display or key_label(binding.key), binding.description
+
+    def footer_keys(self) -> KeyHints:
+        shown: dict[object, Binding] = {}
+        for active in self.active_bindings.values():
+            if active.enabled and active.binding.show:
+                shown.setdefault(active.binding.id or active.binding.action, active.binding)  # the others are aliases
+        return tuple(filter(None, map(self.key_hint, sorted(shown.values(), key=self._hint_order))))
+
+    @property
+    def scroll_area(self) -> ScrollArea:
+        """What the scrolling keys move."""
+        return self.body
+
+    @property
+    def is_typing(self) -> bool:
+        return isinstance(self.focused, Input)
+
+    def render_state(self) -> RenderState:
+        """Return what the functions in `capgame.render` need to draw for this player."""
+        appearance = self.game.appearance
+        return RenderState(
+            appearance.palette, appearance.ink, appearance.key_labels, desktop=self.game.platform.desktop
+        )
+
+    def compose(self) -> ComposeResult:
+        for size, breakpoints in zip(self.app.size, (WIDTH_CLASSES, HEIGHT_CLASSES), strict=True):
+            self.add_class(max(entry for entry in breakpoints if entry[0] <= size)[1])  # Textual would lay out twice
+        self.repaint_frame()
+        yield self._title_row
+        yield self.body
+        yield self._hint_row
+
+    def on_mount(self) -> None:
+        self.bindings_updated_signal.subscribe(self._hint_row, lambda _: self.repaint_frame())
+        self.watch(self, "selections", self.repaint_frame, init=False)
+
+    def on_resize(self, _: events.Resize) -> None:
+        self.repaint_frame()
+
+    def on_scroll_area_overflow_changed(self) -> None:
+        self.repaint_frame()
+
+    def repaint_frame(self) -> None:
+        """Update the title row and the key hints."""
+        if is_too_small(*self.app.size):
+            self._title_row.update(join_styled("\n", too_small_notice(*self.app.size)))
+            return
+        with contain_errors(Extra.PAGE):
+            title = self.page_title()
+            if title and not isinstance(title, list | tuple):
+                title = Span(str(title), bold=True)
+            self._title_row.update(join_styled(SPACER, (title, self.title_note())))
+            self._hint_row.update(self._hints())
+
+    def repaint(self) -> None:
+        """Compose the body again. To change a part of a page, update its widgets instead, which is much faster."""
+        self.repaint_frame()
+        self._title_row.refresh()
+        self._hint_row.refresh()
+        self.body.refresh(recompose=True)
+
+    def retranslate(self) -> None:
+        self.repaint()
+
+    def action_scroll_lines(self, count: int) -> None:
+        self.scroll_area.scroll_lines(count)
+
+    def action_scroll_pages(self, count: int) -> None:
+        self.scroll_area.scroll_pages(count)
+
+    def get_widget_and_offset_at(self, x: int, y: int) -> tuple[Widget | None, Offset | None]:
+        """Skip a widget that was removed since the last layout. Textual would crash on selecting its text."""
+        widget = next((widget for widget, _ in self.get_widgets_at(x, y)), None)
+        return super().get_widget_and_offset_at(x, y) if widget is not None and widget.is_attached else (None, None)
+
+    def _hints(self) -> StyledText:
+        appearance = self.game.appearance
+        hints = (
+            hint_spans(appearance.palette, split_keys(key, appearance.key_labels), label)
+            for key, label in self.footer_keys()
+        )
+        unbroken = ([span._replace(text=span.text.replace(" ", NO_BREAK_SPACE)) for span in hint] for hint in hints)
+        return join_styled("   " if self.app.size.width >= WIDE_COLUMNS else "  ", unbroken)
+
+    def _hint_order(self, binding: Binding) -> tuple[int, int]:
+        """Order hints as the screen's class lists its bindings, but end with scrolling, leaving and help."""
+        last = next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
+        own_ids = [own.id for own in Binding.make_bindings(self.BINDINGS)]
+        return last, own_ids.index(binding.id) if binding.id in own_ids else len(own_ids)
+
+
+class _Body(ScrollArea):
+    def compose(self) -> ComposeResult:
+        assert isinstance(self.screen, WidgetScreen)
+        with contain_errors(Extra.PAGE):
+            yield from self.screen.compose_body()
+            return
+        yield Text(tr(Extra.PAGE.value))
