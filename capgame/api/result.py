@@ -37,11 +37,12 @@ class Result(RunResult):
 
     _level: Level = field(compare=False)
     _histories: tuple[ProductHistory, ...] = field(compare=False)
+    _went_back: bool | None = field(default=None, compare=False)  # as the verified recording said
 
     @classmethod
-    def of(cls, result: RunResult, session: Session) -> Self:
+    def of(cls, result: RunResult, session: Session, went_back: bool | None = None) -> Self:
         values = {declared.name: getattr(result, declared.name) for declared in fields(RunResult)}
-        return cls(**values, _level=session.level, _histories=product_histories(session))
+        return cls(**values, _level=session.level, _histories=product_histories(session), _went_back=went_back)
 
     def __repr__(self) -> str:
         """Stay on one line, because pytest prints this in a failed assertion."""
@@ -84,14 +85,14 @@ class Result(RunResult):
         """Write a `.capreplay` file and return its path. It includes injected faults and requests."""
         from capgame.records.replay_file import format_replay
 
-        write_text(fspath(path), "path", [format_replay(self, self._level)])
+        write_text(fspath(path), "path", [format_replay(self, self._level, self._went_back)])
         return Path(path)
 
     def share_code(self) -> str:
         """Return the replay as one line. Raises BadInput if the level is too large for a code."""
         from capgame.records.share_code import encode_run
 
-        return encode_run(self, self._level)
+        return encode_run(self, self._level, self._went_back)
 
     def save_history(self, path: str | PathLike[str]) -> list[Path]:
         """Write the history as `.edn` or `.jsonl`, one file per product, and return the paths."""

@@ -104,8 +104,9 @@ def verify(replay: str | PathLike[str]) -> Result:
         name = fspath(replay)
         text = read_text(name, "replay", BYTES_MAX)
     sessions: list[Session] = []
-    verified = verification.verify(read_first_recording(text, name), sessions.append)
-    return Result.of(verified.result, sessions[0])
+    recorded = read_first_recording(text, name)
+    verified = verification.verify(recorded, sessions.append)
+    return Result.of(verified.result, sessions[0], recorded.went_back)
 
 
 @gc_paused()  # until the session is garbage, so that one collection visits it instead of three

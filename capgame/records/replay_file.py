@@ -45,6 +45,8 @@ BYTES_TO_RECOGNIZE = 10_000
 MOVES_MAX = 10_000
 PROBLEMS_MAX = 10
 EMBEDDED_LEVEL_KEY = "level_below"
+ASSISTED_KEY = "assisted"
+ASSISTED_VALUES = {True: "yes", False: "no", None: ""}  # by `Replay.went_back`, in replays and tables
 # Mail, chats and word processors put these in place of spaces, or add them.
 PLAIN_SPACES = str.maketrans("\u00a0\u2007\u2009\u202f\u3000", " " * 5, "\u200b")
 
@@ -63,6 +65,7 @@ DIGEST_FORMAT = ValueFormat(re.compile(r"[0-9a-f]{16}"), tr_lazy("records.a-dige
 OUTCOME_FORMAT = ValueFormat(re.compile("won|lost|pending"), tr_lazy("records.an-ending"))
 LEVEL_ID_FORMAT = ValueFormat(re.compile("[a-z0-9]{1,60}(-[a-z0-9]{1,60}){0,9}"), tr_lazy("records.a-level-id"))
 CONTRACT_FORMAT = ValueFormat(re.compile("kept|broken"), tr_lazy("records.a-contract"))
+YES_OR_NO_FORMAT = ValueFormat(re.compile("yes|no"), tr_lazy("records.yes-or-no"))
 
 # The keys that identify a run, and the dotted result keys that a replay claims.
 INPUT_KEYS = ("rules", "level", "level_hash", "offer", "seed")
@@ -82,6 +85,7 @@ VALUE_FORMATS = {
     **CLAIM_FORMATS,
     **{f"contracts.{name}": CONTRACT_FORMAT for name in CONTRACT_NAMES},
     **{f"counts.{name}": NUMBER_FORMAT for name in ANOMALY_NAMES},
+    ASSISTED_KEY: YES_OR_NO_FORMAT,
 }
 KNOWN_KEYS = tuple(dict.fromkeys((*INPUT_KEYS, "knob", "move", "until", *VALUE_FORMATS, "second")))
 
@@ -110,14 +114,15 @@ class Replay:
     source: str | None  # the level's text if it is not shipped
     whole: bool = True  # False for a share code, which has only a few claims and the final digest
     rules: int = RULES_VERSION  # the rules version that produced the result
-    went_back: bool | None = None  # whether the player rewound, according to a code; cannot be verified
+    went_back: bool | None = None  # whether the player rewound or played on from a what-if; cannot be verified
 
     @property
     def choices(self) -> RunChoices:
         return RunChoices(self.offer, self.seed, tuple(self.knobs.items()), self.moves)
 
 
-def format_replay(result: RunResult, level: Level) -> str:
+def format_replay(result: RunResult, level: Level, went_back: bool | None = None) -> str:
+    """`went_back` is None if nobody knows, as for a script's run."""
     lines = [f"{MAGIC} {REPLAY_FORMAT}", f"rules: {result.rules}", f"level: {level.id}", f"level_hash: {level.hash}"]
     lines += [f"offer: {result.offer}", f"seed: {result.seed.strip()}"]
     lines += [f"knob: {name}={value}" for name, value in plan_knob_values(result, level).items()]
@@ -126,6 +131,8 @@ def format_replay(result: RunResult, level: Level) -> str:
         lines.append(f"until: {format_duration(stop)}")
     lines += [f"{key}: {value}" for key, value in claims_of_result(result).items()]
     lines += [f"second: {second} {digest}" for second, digest in enumerate(result.digests, 1)]
+    if went_back is not None:
+        lines.append(f"{ASSISTED_KEY}: {ASSISTED_VALUES[went_back]}")
     if not level.shipped:
         lines += [f"{EMBEDDED_LEVEL_KEY}:", *(f"|{line}" for line in level.source.replace("\r\n", "\n").split("\n"))]
     return "\n".join(lines) + "\n"
@@ -302,7 +309,7 @@ class _ReplayParser:
         ]
         if problems := self.problems or missing_problems:  # do not also report an invalid line's key as missing
             raise BadInput(*problems[:PROBLEMS_MAX])
-        until = self.values.get("until")
+        until, assisted = self.values.pop("until", None), self.values.pop(ASSISTED_KEY, None)
         return Replay(
             name=self.name,
             level=self.values["level"],
@@ -312,10 +319,11 @@ class _ReplayParser:
             knobs=self.knobs,
             moves=tuple(self.moves),
             until_us=None if until is None else parse_instant(until, "until"),
-            claims={key: value for key, value in self.values.items() if key not in (*INPUT_KEYS, "until")},
+            claims={key: value for key, value in self.values.items() if key not in INPUT_KEYS},
             digests=tuple(self.digests),
             source=self.source,
             rules=self.rules,
+            went_back=None if assisted is None else assisted == ASSISTED_VALUES[True],
         )
 
     def _fail(self, subject: str, value: str, expected: str, advice: str) -> NoReturn:

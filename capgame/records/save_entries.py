@@ -113,7 +113,13 @@ def record_result(document: SaveDocument, result: RunResult, *, went_back: bool,
         level[NO_REWIND_KEY] = best_entry(
             best_without_rewind(level), (0, 0) if went_back else (result.stars, result.score)
         )
-    if (result.stars, result.score) >= (previous := stars_and_score(level.get("best", {}))):
+    previous = stars_and_score(level.get("best", {}))
+    # A rewound run that only equals the best one would replace it, and then be shared with solid stars.
+    if (
+        (result.stars, result.score) > previous
+        or "best" not in level
+        or ((result.stars, result.score) == previous and not went_back)
+    ):
         # older saves may mix the stars and score of two runs
         if previous[0] < result.stars and previous[1] == level.get("score"):
             level["score"] = result.score

@@ -89,12 +89,13 @@ def format_outcome(
     outcome: str, won: int, score: object, *, went_back: bool = False, endings: dict[str, str] = OUTCOME_LABELS
 ) -> str:
     """Format `won ★★★ 861` for `won` stars. A stopped run shows no stars, and a rewound run shows hollow ones."""
-    shown = format_stars(won).replace("★", "✧") if went_back else format_stars(won)
+    shown = format_stars(won, hollow=won * went_back)
     return f"{endings[outcome]} {score}" if outcome == RunOutcome.PENDING else f"{endings[outcome]} {shown} {score}"
 
 
-def format_stars(won: int) -> str:
-    return "★" * won + "☆" * (STARS_MAX - won)
+def format_stars(won: int, hollow: int = 0) -> str:
+    """Draw `won` stars, of which `hollow` were won with a rewind or the what-if."""
+    return "★" * (won - hollow) + "✧" * hollow + "☆" * (STARS_MAX - won)
 
 
 def _budget_sparkline(spent: Sequence[float]) -> str:
@@ -117,4 +118,4 @@ def add_header_claims(replay: Replay, text: str) -> Replay:
     claims = {"outcome": OUTCOME_BY_SHARED_WORD[ending], "score": score} | (
         {"stars": str(len(shown) - shown.count("☆"))} if shown else {}
     )
-    return replace(replay, claims=replay.claims | claims)
+    return replace(replay, claims=replay.claims | claims, went_back="✧" in shown or replay.went_back)

@@ -25,7 +25,7 @@ from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.records.replay_file import PLAIN_SPACES, Replay, claims_of_result
+from capgame.records.replay_file import ASSISTED_KEY, PLAIN_SPACES, Replay, claims_of_result
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.runtime import shell
 from capgame.values.units import format_duration
@@ -205,6 +205,7 @@ class Unverified(Undecided):
             "score": _parse_number(claims["score"]),
             "today": self.today and {name: getattr(self.today, name) for name in ("outcome", "stars", "score")},
             "command": self.command,
+            **({ASSISTED_KEY: True} if replay.went_back else {}),
         }
 
 
@@ -230,7 +231,8 @@ def _summarize_replay(replay: Replay) -> str:
         if stop is None
         else tr("records.stopped-at", stop=format_duration(stop))
     )
-    return f"{inputs}: {_describe_outcome(ended, claims['score'], claims['stars'])}"
+    outcome = _describe_outcome(ended, claims["score"], claims["stars"])
+    return f"{inputs}: {join_names([outcome, tr('records.assisted')], '') if replay.went_back else outcome}"
 
 
 def _describe_outcome(ended: str, score: object, stars: object) -> str:

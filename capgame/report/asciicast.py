@@ -18,7 +18,6 @@ from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.report.capture import CapturedRun
-from capgame.report.text import text_report
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView
 
@@ -64,7 +63,7 @@ def _output_events(captured: CapturedRun, size: tuple[int, int]) -> Iterator[tup
             yield round(at, 3), "o", output if previous.height else CLEAR + output
         previous = canvas
     end = captured.result.virtual_s
-    lines, rows = text_report(captured.run, captured.summary).rstrip().split("\n"), size[1] - 1
+    lines, rows = captured.text.rstrip().split("\n"), size[1] - 1
     for first in range(0, len(lines), rows):  # the last page is filled up with lines of the one before
         yield end, "o", f"{RESET}{CLEAR}\x1b[H" + "\r\n".join(lines[: first + rows][-rows:])
         end += DEBRIEF_HOLD_S

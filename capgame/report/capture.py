@@ -11,8 +11,10 @@ from capgame.game.headless import HeadlessRun, SessionHook
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run
+from capgame.report.text import text_report
 from capgame.views.debrief.plays import known_plays, measure_play, play_point
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.trade_off import TradeOffView
@@ -30,6 +32,7 @@ class CapturedRun:
 
     run: HeadlessRun
     views: tuple[tuple[ShiftView, ...], ...]  # frames per product
+    went_back: bool | None = None  # as in `Replay`
 
     @property
     def result(self) -> RunResult:
@@ -56,11 +59,17 @@ class CapturedRun:
                     others.append(measure_play(level, choices, config.product))
         return TradeOffView(level, config, yours, tuple(others))
 
+    @property
+    def text(self) -> str:
+        """The report that `capgame run` prints, with any help marked."""
+        text = text_report(self.run, self.summary)
+        return f"{text.replace('★', '✧')}\n\n{tr('overview.assisted')}" if self.went_back else text
+
     @cached_property
     def code(self) -> str:
         """The share code, or "" if the level is too large to encode."""
         try:
-            return encode_run(self.result, self.level)
+            return encode_run(self.result, self.level, self.went_back)
         except BadInput:
             return ""
 
@@ -98,11 +107,11 @@ class FrameRecorder:
             self._views.setdefault(index, []).append(build_shift_view(session))
         session.shown = 0
 
-    def finish(self, result: RunResult) -> CapturedRun:
+    def finish(self, result: RunResult, went_back: bool | None = None) -> CapturedRun:
         """Return the recorded run with its `result`."""
         first = self._sessions[0]
         judged = self._sessions[-1]
         moves = tuple(record.move for record in first.operator.records)
         return CapturedRun(
-            HeadlessRun(first.config, moves, first, result, judged), tuple(map(tuple, self._views.values()))
+            HeadlessRun(first.config, moves, first, result, judged), tuple(map(tuple, self._views.values())), went_back
         )

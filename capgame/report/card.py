@@ -33,7 +33,7 @@ def social_card(captured: CapturedRun) -> str:
     background = f'<rect width="{WIDTH}" height="{HEIGHT}" fill="{DARK_PALETTE.background}"/>'
     parts = [
         *_heading_elements(captured),
-        *_star_elements(captured.result),
+        *_star_elements(captured.result, is_hollow=bool(captured.went_back)),
         *_budget_elements(captured),
         *_served_bars(captured.result.timeline),
         *_footer_elements(captured),
@@ -62,13 +62,16 @@ def _heading_elements(captured: CapturedRun) -> Iterator[str]:
     yield _svg_text(right, 220, OUTCOME_LABELS[result.outcome], 27, DARK_PALETTE.muted, text_anchor="end")
 
 
-def _star_elements(result: RunResult) -> Iterator[str]:
-    """Yield the stars, or nothing for a shift that was stopped early."""
+def _star_elements(result: RunResult, *, is_hollow: bool) -> Iterator[str]:
+    """Yield the stars, of which a shift that was stopped early has none, and say why they are hollow."""
+    if is_hollow:
+        yield _svg_text(WIDTH - MARGIN - 164, 80, tr("records.assisted"), 21, DARK_PALETTE.muted, text_anchor="end")
     earned = result.stars
     for index in range(0 if result.outcome is RunOutcome.PENDING else STARS_MAX):
         x = WIDTH - MARGIN - 20 - 52 * (STARS_MAX - 1 - index)
         fill = DARK_PALETTE.unanswered if index < earned else DARK_PALETTE.chip
-        yield f'<path d="{STAR_PATH}" transform="translate({x} 72)" fill="{fill}"/>'
+        paint = f'fill="none" stroke="{fill}" stroke-width="3"' if is_hollow and index < earned else f'fill="{fill}"'
+        yield f'<path d="{STAR_PATH}" transform="translate({x} 72)" {paint}/>'
 
 
 def _budget_elements(captured: CapturedRun) -> Iterator[str]:

@@ -53,9 +53,10 @@ class Invitation:
 
 
 def introduction(captured: CapturedRun) -> str:
-    """Return what the report is about, and whether the level is somebody's own."""
+    """Return what the report is about, whether the level is somebody's own, and whether the player had help."""
     own = "" if captured.level.shipped else tr("overview.own-level")
-    return join_sentences(tr("overview.about", night=captured.result.seed.strip()), own)
+    assisted = tr("overview.assisted") if captured.went_back else ""
+    return join_sentences(tr("overview.about", night=captured.result.seed.strip()), own, assisted)
 
 
 def opening_sections(captured: CapturedRun) -> tuple[Section, ...]:
@@ -146,7 +147,8 @@ def _actions(captured: CapturedRun) -> Iterator[str]:
 
 def _outcome(captured: CapturedRun) -> tuple[str, ...]:
     result, summary = captured.result, captured.summary
-    ending = tr("pages.of-1000", score=format_outcome(result.outcome, result.stars, result.score))
+    outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(captured.went_back))
+    ending = tr("pages.of-1000", score=outcome)
     uptime, correctness = format_fraction(result.uptime.value), correctness_usage(captured.level, result).text
     measured = tr("overview.measured", ending=capitalize(ending), uptime=uptime, correctness=correctness)
     return measured, summary.happened, summary.cost

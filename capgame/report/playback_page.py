@@ -24,7 +24,7 @@ from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.html import interactive_page
-from capgame.report.text import format_fraction, text_report
+from capgame.report.text import format_fraction
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
@@ -117,7 +117,7 @@ def page_of_replay(replay: str, file_name: str, site: str) -> str:
     parsed = parse_replay(replay, file_name)
     recorder = FrameRecorder(load_replay_level(parsed))
     result = verify(parsed, recorder.on_session_start, recorder.hooks).result
-    return playback_page(recorder.finish(result), file_name, site)
+    return playback_page(recorder.finish(result, parsed.went_back), file_name, site)
 
 
 def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") -> str:
@@ -136,7 +136,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         "chart_and_lesson": overview_html.chart_and_lesson(captured),
         "fog": tr("pages.fog") if level.cluster.fog else "",
         "score": str(result.score),
-        "stars": format_stars(result.stars) if counted else "",
+        "stars": format_stars(result.stars, result.stars if captured.went_back else 0) if counted else "",
         "stars_label": tr("pages.stars", count=result.stars) if counted else tr("pages.no-stars-yet"),
         "came": tr(
             "pages.came",
@@ -151,7 +151,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
         "truth_slo": f"{format_cost(usage.allowed)} {usage.unit_name}",
         "duration": format_clock(data["until"], tenths=False),
         "closing": overview_html.closing(captured, file_name or f"{overview.default_file_stem(result)}.html", site),
-        "text": text_report(captured.run, captured.summary),
+        "text": captured.text,
     }
     title = f"{fields['title']}: {OUTCOME_LABELS[result.outcome]} {fields['stars']} {result.score} · capgame"
     return interactive_page(title, "shift.html", fields, SCRIPTS, data)

@@ -82,9 +82,8 @@ def pending_code_view(replay: Replay) -> CodeView:
     """Return the view shown while a code is being replayed, which presents its claims as unverified."""
     claims = replay.claims
     what = tr("shared.run", level=replay.level, offer=replay.offer, seed=replay.seed)
-    claim = tr(
-        "shared.claim", what=what, claims=format_outcome(claims["outcome"], int(claims["stars"]), claims["score"])
-    )
+    outcome = format_outcome(claims["outcome"], int(claims["stars"]), claims["score"], went_back=bool(replay.went_back))
+    claim = tr("shared.claim", what=what, claims=outcome)
     return CodeView(tr("shared.pasted"), CodeState.PLAYING, (tr("shared.claims", says=claim),))
 
 
@@ -151,7 +150,7 @@ def _attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...
 
 
 def result_facts(result: RunResult, level: Level, went_back: bool | None) -> tuple[tuple[str, str], ...]:
-    how = tr("verdict.went-back") if went_back else tr("verdict.in-one-go")
+    how = tr("records.assisted") if went_back else tr("verdict.in-one-go")
     done = [move.display_text for move in result.moves_done]
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (

@@ -177,7 +177,7 @@ def test_hollow_stars_are_filled_by_a_win_without_rewind_or_an_older_save(tmp_pa
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("went_back", "expected"), [(True, quote("verdict.went-back")), (False, quote("verdict.in-one-go")), (None, None)]
+    ("went_back", "expected"), [(True, quote("records.assisted")), (False, quote("verdict.in-one-go")), (None, None)]
 )
 def test_share_text_says_whether_rewind_was_used(went_back, expected):
     result = run_level(LEVEL, moves=LEVEL.plays[-1].moves).result

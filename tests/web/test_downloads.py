@@ -26,7 +26,7 @@ def rows(tmp_path: Path):
 def test_the_percentages_follow_the_released_columns(rows) -> None:
     text = results_csv(rows)
     (row,) = csv.DictReader(text.splitlines())
-    assert text.startswith(f"{RELEASED_COLUMNS},uptime_percent,truth_percent\n")
+    assert text.startswith(f"{RELEASED_COLUMNS},uptime_percent,truth_percent,assisted\n")
     assert (row["uptime"], row["uptime_percent"]) == ("246", "81.8")
 
 

@@ -17,10 +17,10 @@ from capgame.cli.terminal import run_on_terminal
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.records.extraction import Recording
-from capgame.records.replay_file import Replay, format_replay
+from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.verification import Unverified
 from capgame.runtime.named_files import write_text
@@ -70,19 +70,19 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
             print_json(unverified.document)
         raise
     if options.save:
-        write_text(options.save, "--save", [format_replay(run.result, run.level)])
+        write_text(options.save, "--save", [format_replay(run.result, run.level, recording.replay.went_back)])
         print_error(sanitize(tr("saving.saved", path=options.save)))
     if options.look:
         return _open_replay_screen(recording.replay, run.result)
     if options.json:
-        print_json(as_json(run.result))
+        print_json(as_json(run.result) | _assisted_json(recording.replay))
     else:
-        print(_verified_line(run.result))
+        print(_verified_line(run.result, recording.replay))
         if run.level.is_attack:
             print(*map(sanitize, describe_attack(run.level, run.result)), tr("chair.attack-try"), sep="\n")
         print(tr("cli.digest", digest=run.result.digest))
-        if isinstance(recording.found, Replay) and recording.found.whole:
-            _print_code(run.result, run.level)
+        if recording.replay.whole:
+            _print_code(run.result, run.level, recording.replay.went_back)
     return 0
 
 
@@ -108,9 +108,10 @@ def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -
             codes.append(error.exit_code)
             documents.append(_refusal_json(recording, error))
             continue
-        documents.append({"name": recording.name, "verified": True, "result": as_json(result)})
+        document = {"name": recording.name, "verified": True, "result": as_json(result)}
+        documents.append(document | _assisted_json(recording.replay))
         if not options.json:
-            print(f"{recording.name}: {_verified_line(result)}", flush=True)
+            print(f"{recording.name}: {_verified_line(result, recording.replay)}", flush=True)
     if options.json:
         print_json({"format": FORMAT, "replays": documents})
     else:
@@ -123,15 +124,22 @@ def _refusal_json(recording: Recording, error: CapgameError) -> dict[str, Any]:
     return {"name": recording.name, "verified": False, "why": str(error), **claimed}
 
 
-def _verified_line(result: RunResult) -> str:
+def _assisted_json(replay: Replay) -> dict[str, Any]:
+    """Return no key for other runs, so that their document equals that of `capgame run --json`."""
+    return {ASSISTED_KEY: True} if replay.went_back else {}
+
+
+def _verified_line(result: RunResult, replay: Replay) -> str:
     outcome = tr("cli.outcome", outcome=tr(f"records.ended-{result.outcome}"), score=result.score)
+    if replay.went_back:
+        outcome = join_names([outcome, tr("records.assisted")], "")
     return tr("cli.verified", id=result.level.id, offer=result.offer, seed=result.seed, how=outcome)
 
 
-def _print_code(result: RunResult, level: Level) -> None:
+def _print_code(result: RunResult, level: Level, went_back: bool | None) -> None:
     """Print the run's share code, unless its level is too large for one."""
     with suppress(BadInput):
-        print(tr("cli.as-code", code=encode_run(result, level)))
+        print(tr("cli.as-code", code=encode_run(result, level, went_back)))
 
 
 REPLAY_COMMAND = CliCommand(REPLAY_ARGUMENTS, REPLAY_EXAMPLES, run_replay)

@@ -78,7 +78,7 @@ def run_report(options: argparse.Namespace) -> int:
         print_error(str(unverified))
         result, code = unverified.today, unverified.exit_code
     with DelayedProgressBar(tr("cli.tracing"), lambda: None):
-        captured = recorder.finish(result)
+        captured = recorder.finish(result, replay.went_back)
         _write_files(
             {
                 path: REPORT_FORMATS[format_](captured, ReportFile(path.name, site, size))

@@ -369,7 +369,8 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         """Show the run's share code."""
         from capgame.tui.sharing.screens import share_screen
 
-        self.app.push_screen(share_screen(self._findings.level, self._result, self.report.rewound))
+        went_back = None if self.report.watched else self.report.rewound  # nobody played a watched run
+        self.app.push_screen(share_screen(self._findings.level, self._result, went_back))
 
     def action_back(self) -> None:
         """Go back one page, and from the first page leave."""

@@ -297,7 +297,7 @@ class Campaign:
     ) -> tuple[Achievement, ...]:
         """Record a finished run and return the achievements that it newly earned."""
         self.progress.record(result, went_back=went_back, key=self.key)
-        if course is not None:
+        if course is not None and (not went_back or self.progress.best_went_back(self.key)):
             self.save_course(result, course)
         return () if self.level.is_attack else self.award_achievements(result)
 

@@ -61,7 +61,7 @@ async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_
     platform = screen.game.platform
     page = partial(own_code_view, result, level, site=platform.site, bare=not platform.desktop, went_back=went_back)
     view = page(SENDING_TEXT)
-    screen.offer_files(level, result)
+    screen.offer_files(level, result, went_back)
     screen.show_view(view)
     if view.line:
         copied = await copy(screen.app, view.line)
@@ -164,7 +164,8 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> ScrollingPageScreen:
         if autoplay and view.result is not None and not view.is_attack and screen.is_active:
             open_replay(screen, read_first_recording(text, CODE_SOURCE_NAME), view, autoplay=True)
             if view.state is CodeState.VERIFIED:
-                ended = format_outcome(view.result.outcome, view.result.stars, view.result.score)
+                went_back = bool(read_first_recording(text, CODE_SOURCE_NAME).went_back)
+                ended = format_outcome(view.result.outcome, view.result.stars, view.result.score, went_back=went_back)
                 message = tr("site.link-plays", ended=ended)
                 screen.notify(message, title=tr("shared.tag-verified"), timeout=VERDICT_NOTIFICATION_S, markup=False)
 

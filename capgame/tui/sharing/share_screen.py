@@ -45,9 +45,9 @@ class ShareScreen(ScrollingPageScreen):
         self._view = view
         self.show(view.title, self._paint)
 
-    def offer_files(self, level: Level, result: RunResult) -> None:
+    def offer_files(self, level: Level, result: RunResult, went_back: bool | None) -> None:
         self._stem = f"{level.id}-{result.seed.strip()}-{result.score}"
-        self._replay = format_replay(result, level)
+        self._replay = format_replay(result, level, went_back)
 
     def footer_keys(self) -> KeyHints:
         file_keys = (("s", tr("saving.replay-key")), ("w", tr("saving.page-key")))

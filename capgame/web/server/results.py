@@ -6,13 +6,15 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from capgame.records.progress import BestRun, LevelStats, Progress
+from capgame.records.replay_file import ASSISTED_VALUES
+from capgame.records.share_text import format_stars
 from capgame.report.spreadsheet import csv_line
 from capgame.web.server.access import Player
 from capgame.week import WON_MARK, WeekRecord, load_records
 
 COLUMNS = (
     "player", "level", "stars", "score", "played", "won", "night", "strategy", "moves", "uptime", "truth",
-    "uptime_percent", "truth_percent",
+    "uptime_percent", "truth_percent", "assisted",
 )  # fmt: skip
 
 
@@ -23,6 +25,12 @@ class LevelStanding:
     level: str
     best: LevelStats
     run: BestRun | None
+    hollow_stars: int
+    is_assisted: bool  # the best run used a rewind or the what-if
+
+    @property
+    def drawn_stars(self) -> str:
+        return format_stars(self.best.stars, self.hollow_stars)
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +43,10 @@ class PlayerResults:
     @property
     def stars(self) -> int:
         return sum(standing.best.stars for standing in self.standings)
+
+    @property
+    def hollow_stars(self) -> int:
+        return sum(standing.hollow_stars for standing in self.standings)
 
     def standing_in(self, level: str) -> LevelStanding | None:
         return next((standing for standing in self.standings if standing.level == level), None)
@@ -53,7 +65,9 @@ def _standings(progress: Progress, levels: Sequence[str]) -> Iterable[LevelStand
     for level in levels:
         best = progress.best(level)
         if best.played:
-            yield LevelStanding(level, best, progress.best_run(level))
+            yield LevelStanding(
+                level, best, progress.best_run(level), progress.hollow(level), progress.best_went_back(level)
+            )
 
 
 def played_levels(rows: Sequence[PlayerResults], levels: Sequence[str]) -> list[str]:
@@ -67,7 +81,7 @@ def results_csv(rows: Sequence[PlayerResults]) -> str:
         for standing in row.standings:
             best, run = standing.best, standing.run
             totals = (standing.level, best.stars, best.score, best.played, best.won)
-            lines.append((row.name, *totals, *(_best_run_cells(run) if run else ())))
+            lines.append((row.name, *totals, *_best_run_cells(run), ASSISTED_VALUES[standing.is_assisted]))
         lines += [
             (row.name, "week", "", week.score, len(week.nights), week.marks.count(WON_MARK), week.name)
             for week in row.weeks
@@ -80,6 +94,8 @@ def results_csv_for_excel(rows: Sequence[PlayerResults]) -> str:
     return "\ufeff" + results_csv(rows).replace("\n", "\r\n")
 
 
-def _best_run_cells(run: BestRun) -> tuple[str | float, ...]:
+def _best_run_cells(run: BestRun | None) -> tuple[str | float, ...]:
+    if run is None:
+        return ("",) * (COLUMNS.index("assisted") - COLUMNS.index("night"))
     percentages = ("" if ppm is None else ppm // 100 / 100 for ppm in (run.uptime_ppm, run.truth_ppm))
     return (run.night, run.offer, run.moves, run.uptime, run.truth, *percentages)
