@@ -188,3 +188,22 @@ async def test_pages_can_be_read_again_while_a_move_is_entered(tmp_path):
         await player.press("tab")
         assert "Europe is cut off" not in player.text
         assert shift.move_input.state.draft is not None
+
+
+@pytest.mark.slow
+async def test_enter_leads_to_the_debrief_only_once_the_shift_cannot_be_won(tmp_path):
+    async with playing(tmp_path, size=(80, 24), level=find_level("opening-bell"), home=True) as player:
+        shift = await begin(player, "opening-bell", "crdt")
+        while tr("whatif.to-debrief") not in player.text:
+            await player.frames(4, FRAME_US)  # long enough to read the page
+            if shift.live.session.now:
+                await player.press("enter")
+                assert shift.live.paused
+            await player.press("space")
+            await run_until_paused(player)
+        assert shift.live.session.now < shift.live.session.duration
+        await player.frames(4, FRAME_US)
+        await player.press("enter")
+        await player.frames(8, FRAME_US)
+        await player.until(lambda: isinstance(player.app.screen, DebriefScreen))
+        assert (player.app.screen.report.outcome, player.app.screen.report.left_at) == ("lost", None)

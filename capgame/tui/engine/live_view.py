@@ -38,6 +38,10 @@ def describe_loss(view: ShiftView) -> str:
     return tr("game.budget-gone", name=exceeded) if exceeded else tr("game.contract-broken")
 
 
+def cannot_be_won(view: ShiftView) -> bool:
+    return not (view.stars or view.savable)
+
+
 STALE_AFTER_US = 400_000  # real time to wait for a projection before marking the figures as stale
 
 

@@ -265,10 +265,9 @@ def loss_headline(view: ShiftView) -> Headline:
         outlook = view.missing or tr("game.would-lose")
         suggestions = (KeySuggestion("space", tr("keys.resume")), BACK_SUGGESTION, HINT_SUGGESTION)
     else:
-        outlook, suggestions = (
-            tr("game.cannot-win"),
-            (BACK_SUGGESTION, AGAIN_SUGGESTION, HINT_SUGGESTION, KeySuggestion("space", tr("game.watch-on"))),
-        )
+        outlook = tr("game.cannot-win")
+        debrief, watch = KeySuggestion("↵", tr("whatif.to-debrief")), KeySuggestion("space", tr("game.watch-on"))
+        suggestions = (debrief, BACK_SUGGESTION, AGAIN_SUGGESTION, watch)
     return Headline(describe_loss(view).upper(), "trouble", outlook, suggestions)
 
 

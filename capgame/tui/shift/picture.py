@@ -28,9 +28,10 @@ from capgame.render.text import first_sentences, pad
 from capgame.tui.compat.common import begin_direct_update
 from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun
-from capgame.tui.engine.live_view import LiveView, describe_loss
+from capgame.tui.engine.live_view import LiveView, cannot_be_won, describe_loss
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.footer_keys import (
+    DEBRIEF_KEY,
     IDLE_KEYS,
     LEAVING_KEYS,
     LOST_KEYS,
@@ -219,6 +220,8 @@ class ShiftPicture:
                     narrow=self.is_narrow,
                 ),
             )
+        if cannot_be_won(view):
+            keys = (DEBRIEF_KEY, *keys)
         keys = tuple(key for key in keys if key != SHOW_HINT_KEY and (view.verbs or key[0] != ":"))
         if not live.session.level.hints:
             return keys

@@ -16,7 +16,7 @@ from capgame.records.progress import Progress
 from capgame.rewind.past import Moment
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ShiftAttempt
-from capgame.tui.engine.live_view import LiveView
+from capgame.tui.engine.live_view import LiveView, cannot_be_won
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US, format_clock
@@ -63,9 +63,15 @@ class PlaybackControls:
         self._set_speed()
 
     async def start(self) -> str:
-        """Start the clock, but only at 0:00: later, Enter also confirms moves and is easily pressed once too often."""
-        if not self._attempt.live.session.now and self._attempt.live.paused:
+        """Start the clock, but only at 0:00: later, Enter also confirms moves and is easily pressed once too often.
+
+        In a shift that can no longer be won, play the rest at once, which leads to the debrief.
+        """
+        live = self._attempt.live
+        if not live.session.now and live.paused:
             await self.toggle_pause()
+        elif self._state.offers_help and cannot_be_won(self._live_view.view) and not live.has_unread_message:
+            self._skip_to(None)
         return ""
 
     async def toggle_pause(self) -> str:
@@ -95,11 +101,14 @@ class PlaybackControls:
         await live.wait_idle()
         if not may_skip(live.session, self._live_view.view):
             return tr("display.no-skipping")
+        self._skip_to(None if no_decision_left(live.session) else next_decision_time(live.session))
+        return ""
+
+    def _skip_to(self, until_us: int | None) -> None:
         self._attempt.set_running(True)
-        live.skip(None if no_decision_left(live.session) else next_decision_time(live.session))
+        self._attempt.live.skip(until_us)
         self._state.banner, self._state.stepping = None, False
         self._set_speed()
-        return ""
 
     async def step(self) -> str:
         """Pause, advance to the next visible event and describe it."""
