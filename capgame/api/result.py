@@ -37,7 +37,7 @@ class Result(RunResult):
 
     _level: Level = field(compare=False)
     _histories: tuple[ProductHistory, ...] = field(compare=False)
-    _went_back: bool | None = field(default=None, compare=False)  # as the verified recording said
+    _went_back: bool | None = field(default=None, compare=False, kw_only=True)  # as the verified recording said
 
     @classmethod
     def of(cls, result: RunResult, session: Session, went_back: bool | None = None) -> Self:
