@@ -34,6 +34,11 @@ def superseding_promotion(write: Operation, promotions: Promotions) -> tuple[int
     return promotions[index - 1]
 
 
+def is_disagreement(anomaly: Anomaly) -> bool:
+    """Return whether this is about replicas that differ, and not about a write that a replaced leader lost."""
+    return anomaly.kind is AnomalyKind.DIVERGED_WRITE and len(anomaly.nodes) > 1
+
+
 def divergence_anomaly(key: str, shown: Mapping[str, Any], updates: Sequence[Operation], at: int) -> Anomaly:
     """Build the anomaly for a key whose replicas differ at the end. It names the update that was invoked last."""
     last = sorted(updates, key=lambda op: op.called)[-1:]

@@ -57,6 +57,6 @@ def _report(run: RealRun) -> str:
     """Return the debrief without its analysis of causes, which would need simulated reruns."""
     assert run.result is not None
     session = run.session
-    fewest = min_wrong_answers_line(len(session.judge.charges), min_wrong_answers(session.judge))
+    fewest = min_wrong_answers_line(len(session.judge.standing_charges), min_wrong_answers(session.judge))
     played_on = tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000)
     return "\n".join([debrief_text(run.result, session.level, fewest), "", *wrap_document(played_on, PAGE_WIDTH, 2)])

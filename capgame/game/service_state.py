@@ -23,11 +23,14 @@ class ServiceState(Protocol):
     cluster: Cluster
     judge: Judge
     final_values: FinalValues
+    is_forked: bool
     reported_links: set[tuple[int, str]]
 
     @property
     def worker_groups(self) -> tuple[LockWorkers, ...]: ...
 
     def statuses(self) -> dict[str, NodeStatus]: ...
+
+    def removed_nodes(self) -> list[str]: ...
 
     def notify(self, text: str) -> str: ...

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from capgame.errors import sanitize
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import RunResult, standing_by_kind
 from capgame.i18n import tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
@@ -163,9 +163,8 @@ def _cause_lines(result: RunResult) -> Iterable[str]:
 
 def _wrong_answer_lines(result: RunResult) -> Iterable[str]:
     """Describe the first wrong answer of each kind."""
-    kinds = result.by_kind
     lines = [
-        tr("pages.first-wrong", count=count, sentence=kinds[kind][0].sentence, kind=kind)
-        for kind, count in result.counts.items()
+        tr("pages.first-wrong", count=len(anomalies), sentence=anomalies[0].sentence, kind=kind)
+        for kind, anomalies in sorted(standing_by_kind(result).items())
     ]
     return _bullets(lines) if lines else [tr("pages.none-wrong")]

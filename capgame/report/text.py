@@ -11,13 +11,14 @@ from collections import Counter
 from collections.abc import Iterable
 
 from capgame.checkers.budget import CheckBudget
+from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command_for_run
-from capgame.game.results.schema import MoveResult, RunResult
+from capgame.game.results.schema import MoveResult, RunResult, standing_by_kind
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.game.scoring.judge import Judge
+from capgame.game.scoring.judge import LASTING_KINDS, Judge
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.history.recorded import RecordedHistory
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
@@ -52,7 +53,7 @@ def text_report(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
     """Return the full report. `lines` is the run's summary; it is computed if not given."""
     judge = run.service.judge
     level = run.config.level
-    fewest = min_wrong_answers_line(len(judge.charges), min_wrong_answers(judge))
+    fewest = min_wrong_answers_line(len(judge.standing_charges), min_wrong_answers(judge))
     text = debrief_text(run.result, level, fewest, lines or summarize_run(level, run))
     return f"{text}\n{sanitize(rerun_command_for_run(run))}"
 
@@ -170,14 +171,14 @@ def _who_could_serve_lines(causes: Iterable[RefusalCause]) -> list[str]:
 
 
 def _anomaly_lines(result: RunResult, fewest: str, max_count: int) -> list[str]:
-    anomalies = result.anomalies
-    if not anomalies:
+    kinds = sorted(standing_by_kind(result).values(), key=total_price, reverse=True)
+    if not kinds:
         return []
-    lines = [tr("pages.wrong", count=len(anomalies))]
-    for anomaly, *_ in sorted(result.by_kind.values(), key=total_price, reverse=True)[:max_count]:
-        example = punctuate("{}: {}", anomaly.kind, anomaly.sentence)
-        lines += _list_item(f"{result.counts[anomaly.kind]:>6,}  ", example, lines=3 if max_count > 1 else 2)
-    lines += _overflow_line(len(result.counts) - max_count, "pages.more-kinds")
+    lines = [tr("pages.wrong", count=sum(map(len, kinds)))]
+    for anomalies in kinds[:max_count]:
+        example = punctuate("{}: {}", anomalies[0].kind, anomalies[0].sentence)
+        lines += _list_item(f"{len(anomalies):>6,}  ", example, lines=3 if max_count > 1 else 2)
+    lines += _overflow_line(len(kinds) - max_count, "pages.more-kinds")
     return [*lines, *_list_item(f"{'':8}", fewest)] if fewest else lines
 
 
@@ -231,7 +232,9 @@ def min_wrong_answers(judge: Judge) -> int | None:
         _REGISTER_CHECKERS.get(judge.model) if workload in ("register", "config") else _WORKLOAD_CHECKERS.get(workload)
     )
     weaker = workload in _WORKLOAD_CHECKERS and judge.model in ("sessions", "eventual")  # than `checker`
-    if checker is None or weaker or not judge.charges:
+    # The minimum counts responses, refunded or not, so it cannot be compared with a count that includes lost data.
+    only_responses = not any(charge.anomaly.kind in (*LASTING_KINDS, *DATA_LOSS_KINDS) for charge in judge.charges)
+    if checker is None or weaker or not judge.charges or not only_responses:
         return None
     from capgame.checkers.explanation.minimum_anomalies import minimum_anomaly_count
     from capgame.checkers.models import MODELS  # deferred: this imports every checker

@@ -104,11 +104,14 @@ def worst_hit_group(claim, night):
 
 
 def charged_total(claim, night):
+    results = (part for part in night.result.products if part.name == claim.product)
+    times = {wrong.operations[0]: wrong.at_us for wrong in next(results, night.result).anomalies}
     prices = [
         charge.price
         for charge in Truth(night.run.judged).service(claim.product).judge.charges
-        if (not claim.kinds or charge.anomaly.kind in claim.kinds)
-        and (claim.seconds is None or charge.anomaly.at // SECOND_US in claim.seconds)
+        if not charge.refunded
+        and (not claim.kinds or charge.anomaly.kind in claim.kinds)
+        and (claim.seconds is None or times[charge.anomaly.operations[0]] // SECOND_US in claim.seconds)
     ]
     yield from differs("the count", claim.count, len(prices))
     if claim.cost is not None and not isclose(claim.cost, sum(prices), abs_tol=0.05):

@@ -114,7 +114,7 @@ def test_reading_a_lost_update_for_longer_costs_no_more(workload, key, update, r
         )
         return run_level(level, moves=["2s promote n2"]).result.truth.spent
 
-    assert 1 <= cost(2) == cost(20) <= 2
+    assert cost(2) == cost(20) == 1
 
 
 @pytest.mark.parametrize("model", ["linearizable", "eventual"])

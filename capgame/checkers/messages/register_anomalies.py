@@ -11,6 +11,7 @@ from capgame.checkers.messages.phrases import (
     although,
     by_node,
     describe_action_and_time,
+    describe_outcome,
     format_instant,
     format_key,
     format_key_value,
@@ -24,7 +25,7 @@ from capgame.checkers.messages.phrases import (
     was_acknowledged,
     with_node_context,
 )
-from capgame.checkers.messages.timed_text import join_names, tr
+from capgame.checkers.messages.timed_text import join_names, punctuate, tr
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr_term
 from capgame.values.sequential import CAS
@@ -119,6 +120,10 @@ def conflicting_order_message(read: Operation, rivals: Sequence[Operation], cont
 def no_interleaving_message(op: Operation, context: NodeContext) -> AnomalyMessage:
     """Describe an operation that fits no sequentially consistent order."""
     return with_node_context(although(describe_action_and_time(op), tr("judge.no-interleaving")), op, context)
+
+
+def describe_acknowledged_write(write: Operation) -> str:
+    return punctuate("{}, {}", _describe_write(write), describe_outcome(write))
 
 
 def lost_write_message(write: Operation, finals: Mapping[str, Any], context: NodeContext) -> AnomalyMessage:

@@ -81,11 +81,12 @@ def _covered_until_by_key(operations: Iterable[Operation], finals: FinalValues) 
     covered_until = {key: COVERS_NOTHING for key, replicas in finals.items() if replicas}
     for op in operations:
         if op.f in REGISTER_UPDATES and op.key in covered_until and stored_value(op) in finals[op.key].values():
-            covered_until[op.key] = max(covered_until[op.key], _covers_until(op))
+            covered_until[op.key] = max(covered_until[op.key], covers_until(op))
     return covered_until
 
 
-def _covers_until(write: Operation) -> int:
+def covers_until(write: Operation) -> int:
+    """Return the event before which the writes were invoked that this one may have overwritten."""
     if write.completion is FAIL or write.no:
         return COVERS_NOTHING
     if write.completion is OK:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.schema import (
     RESULT_FORMAT,
@@ -23,7 +24,7 @@ from capgame.game.results.schema import (
 )
 from capgame.game.scoring.bounds import AvailabilityBounds, OfferedOperation, compute_bounds
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, ErrorBudget, to_json_number
-from capgame.game.scoring.judge import Charge
+from capgame.game.scoring.judge import MISSING_DATA_KINDS, Charge
 from capgame.game.scoring.meters import OperationCounts
 from capgame.game.scoring.reachability import NetworkSegment
 from capgame.game.scoring.refusals import group_refusals
@@ -92,7 +93,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         truth=_truth_result(tally.truth, judge.answered),
         contracts={name: "kept" if kept else "broken" for name, kept in tally.contracts.items()},
         counts=dict(sorted(Counter(str(charge.anomaly.kind) for charge in judge.charges).items())),
-        anomalies=tuple(_wrong_answer(charge) for charge in sorted(judge.charges, key=_charge_sort_key)),
+        anomalies=_wrong_answers(session, service),
         refusals=group_refusals(judge.offered, bounds.lowest, service.workload.plural),
         timeline=tuple(_timeline_row(second) for second in judge.meters.seconds()),
         uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
@@ -144,20 +145,40 @@ def _truth_result(budget: ErrorBudget, answered: int) -> TruthResult:
     )
 
 
-def _wrong_answer(charge: Charge) -> WrongAnswer:
+def _wrong_answers(session: Session, service: Service) -> tuple[WrongAnswer, ...]:
+    disks = disk_losses(session.nemesis)
+    answers = (_wrong_answer(charge, _harm_time_us(service, charge.anomaly, disks)) for charge in service.judge.charges)
+    return tuple(sorted(answers, key=lambda answer: (answer.at_us, answer.operations[0])))
+
+
+def _wrong_answer(charge: Charge, at_us: int) -> WrongAnswer:
     anomaly = charge.anomaly
     return WrongAnswer(
         anomaly.kind,
-        anomaly.at,
+        at_us,
         to_json_number(charge.price),
         tuple(anomaly.operations),
         tuple(anomaly.nodes),
         anomaly.sentence,
+        refunded=charge.refunded,
     )
 
 
-def _charge_sort_key(charge: Charge) -> tuple[int, int]:
-    return charge.anomaly.at, charge.anomaly.operations[0]
+def _harm_time_us(service: Service, anomaly: Anomaly, disks: Sequence[DiskLoss]) -> int:
+    """Return when the harm happened.
+
+    What the final check found is dated by its update. A lost update is dated by the first failover or loss of a disk
+    that can have discarded it, if there was one.
+    """
+    if anomaly.at < service.timeline.recorded[0]:
+        return anomaly.at
+    op = service.judge.history.operations[anomaly.operations[0] - 1]
+    answered = op.at if op.ended is None else op.ended
+    if anomaly.kind not in MISSING_DATA_KINDS:
+        return answered
+    failovers = [change.at for change in service.cluster.takeovers if change.node != op.node]
+    wipes = [loss.at for loss in disks if loss.node == op.node and loss.since <= answered]
+    return min((at for at in (*failovers, *wipes) if at >= answered), default=answered)
 
 
 def _timeline_row(row: OperationCounts) -> TimelineRow:

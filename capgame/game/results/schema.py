@@ -21,7 +21,7 @@ from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import wire
 
 RESULT_FORMAT = "capgame-result-1"
-RULES_VERSION = 14  # covers everything that decides a score; older replays cannot be verified after a change
+RULES_VERSION = 15  # covers everything that decides a score; older replays cannot be verified after a change
 
 Number: TypeAlias = int | float  # an int if the value is integral
 
@@ -115,17 +115,18 @@ class TruthResult(SloResult):
     charged: Number  # equal to `spent`; replays also store it under this name
 
 
-@wire("WrongAnswer", "kind at_us price operations nodes sentence")
+@wire("WrongAnswer", "kind at_us price operations nodes sentence refunded")
 @dataclass(frozen=True, slots=True)
 class WrongAnswer:
     """An anomaly and its price. `operations` are ids in the history; the first is the one that was charged."""
 
     kind: AnomalyKind
-    at_us: int
+    at_us: int  # when the harm happened, even if only the final check found it
     price: Number
     operations: tuple[int, ...]
     nodes: tuple[str, ...]
     sentence: str
+    refunded: bool = field(default=False, kw_only=True)  # a read that only showed a lost or doubled update
 
 
 @wire("OneSecond", "second offered in_time late refused unanswered wrong")
@@ -237,6 +238,16 @@ class RunResult:
     def stopped_us(self) -> int | None:
         """When the run was stopped early, or None if it finished."""
         return round(self.virtual_s * SECOND_US) if self.outcome == RunOutcome.PENDING else None
+
+
+def standing_anomalies(result: RunResult | ProductResult) -> list[WrongAnswer]:
+    """Return the anomalies that were not refunded. Every count of wrong answers that a player sees is of these."""
+    return [anomaly for anomaly in result.anomalies if not anomaly.refunded]
+
+
+def standing_by_kind(result: RunResult) -> dict[str, list[WrongAnswer]]:
+    """Like `RunResult.by_kind`, but without the refunded reads."""
+    return replace(result, anomalies=tuple(standing_anomalies(result))).by_kind
 
 
 def strip_details(result: RunResult) -> RunResult:

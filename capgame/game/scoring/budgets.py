@@ -2,7 +2,8 @@
 
 1. Each budget is fixed at the start: (1 - SLO) x V, where V is the total weight of the operations that the seed offers.
 2. With s = spent / budget, each SLO earns 1000 x 2^-s points. The score is their harmonic mean, 2000 / (2^s_uptime +
-   2^s_truth). Budgets only drain, so the score never rises during a shift. (For the final check, see `judge.py`.)
+   2^s_truth). During a shift both budgets only drain. The final check then adds its own charges, and refunds the reads
+   that only showed a lost or doubled update (`judge.py`), so the final score can be above or below the last live one.
 3. A run is won if it exceeds neither budget and breaks no contract. A lost run scores at most 499.
 
 Two budgets that are exactly used up give 500, so the cap only affects runs in which one good SLO would hide a bad one.
@@ -93,8 +94,12 @@ class ErrorBudget:
 
     def spend(self, amount: Decimal) -> None:
         """Add a non-negative amount to `spent`."""
-        assert amount >= 0, f"a budget only drains, and {amount} would refill it"
+        assert amount >= 0, f"spending {amount} would refill the budget"
         self.spent = DECIMAL_CONTEXT.add(self.spent, amount)
+
+    def refund(self, amount: Decimal) -> None:
+        """Take back an amount that was spent."""
+        self.spent = DECIMAL_CONTEXT.subtract(self.spent, amount)
 
 
 @dataclass(slots=True)
@@ -204,7 +209,7 @@ def offered_value(asked: Iterable[str], weights: Mapping[str, Decimal]) -> Decim
 
 
 def lost_write_price(price: Decimal, charged: Decimal) -> Decimal:
-    """Return the price of a lost write, less what was already `charged` for the stale reads that it caused."""
+    """Return the price of a lost write, less what was `charged` for its stale reads. Released for scripts."""
     return max(ZERO, DECIMAL_CONTEXT.subtract(price, charged))
 
 

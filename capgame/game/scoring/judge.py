@@ -3,8 +3,8 @@
 1. An invocation is added to the history before any checker sees it.
 2. An operation is charged at most once, at the price of the anomaly's kind (1 if the level lists none).
 3. Verdicts depend only on the history. The state of the nemesis and the nodes is used only to explain them.
-4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end, and the reads that
-   only repeat a lost or doubled update are refunded at the end, once they have cost as much as the update itself.
+4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. A lost or doubled
+   update costs its full price, and the final check refunds the reads that only showed it.
 """
 
 from __future__ import annotations
@@ -16,12 +16,12 @@ from decimal import Decimal
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS
-from capgame.checkers.final_state import FinalState, FinalValues, Promotions
+from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import CombinedChecker, OnlineChecker
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
-from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount, lost_write_price
+from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount
 from capgame.game.scoring.meters import Meters
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.history.events import History
@@ -53,6 +53,7 @@ class Charge:
 
     anomaly: Anomaly
     price: Decimal
+    refunded: bool = False  # a read that only showed a lost or doubled update; its price is 0
 
 
 @dataclass(slots=True)
@@ -72,8 +73,6 @@ class Judge:
     served_by: dict[tuple[str, int], int] = field(default_factory=dict)  # (node, second) -> answers served
     split_brain: SplitBrainChecker | None = None  # only in a level that forbids or prices split brain
     _checker: OnlineChecker = field(init=False)
-    # by write id: the price of the wrong answers that it caused
-    _charged_by_cause: dict[int, Decimal] = field(default_factory=dict)
     # by open operation id: a charge for one of its steps
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
@@ -89,6 +88,11 @@ class Judge:
     def free_declines(self) -> list[Anomaly]:
         """The customers who were turned away on stale data, where the model allows it and the level sets no price."""
         return getattr(self._checker, "stale_declines", [])
+
+    @property
+    def standing_charges(self) -> list[Charge]:
+        """The charges that were not refunded. Every count of wrong answers that a player sees is of these."""
+        return [charge for charge in self.charges if not charge.refunded]
 
     @property
     def is_lost(self) -> bool:
@@ -180,8 +184,6 @@ class Judge:
             self._deferred_charges.setdefault(op.id, (anomaly, price))  # charged when the operation completes
             return
         self.charges.append(Charge(anomaly, price))
-        for cause in dict.fromkeys(anomaly.operations[1:]):
-            self._charged_by_cause[cause] = self._charged_by_cause.get(cause, Decimal(0)) + price
         self._break_contracts(anomaly)
         self.meters.charged(op, price)
         if self.log.is_first(f"{op.group} {anomaly.kind}"):
@@ -205,15 +207,23 @@ class Judge:
     def audit(self, finals: FinalValues, promotions: Promotions) -> None:
         """Charge for acknowledged data that is missing from `finals`, without ending the run."""
         final_state = FinalState(self.history.operations, finals, promotions, self.timeline.now, self.explain)
-        for anomaly in self.workload.finish(final_state):
-            if anomaly.kind in DATA_LOSS_KINDS:
-                self._charge(anomaly, self._price(anomaly))
+        losses = [anomaly for anomaly in self.workload.finish(final_state) if anomaly.kind in DATA_LOSS_KINDS]
+        self._charge_final(final_state, losses, is_fork=True)
 
-    def settle(self, finals: FinalValues, promotions: Promotions, silent: Container[str] = ()) -> None:
+    def settle(
+        self,
+        finals: FinalValues,
+        promotions: Promotions,
+        silent: Container[str] = (),
+        copies: FinalValues | None = None,
+    ) -> None:
         """Run the final checks: charge for lost data and for replicas that disagree.
 
         For the `silent` keys too few replicas answered, and `finals` has the contents of their disks instead. Data that
-        no disk holds is lost, but differences between disks are not charged, because no client could see them.
+        no disk holds is lost, but only the values in `copies` have to agree.
+
+        `copies` has the values of the healthy replicas of one cluster, and each update that they disagree about is
+        charged. Without it, the answers are those of a fork, which is charged once for each key that differs.
         """
         self.meters.close()
         for op_id in list(self._deferred_charges):
@@ -225,6 +235,20 @@ class Judge:
             for anomaly in self.workload.finish(final_state)
             if anomaly.key not in silent or anomaly.kind in MISSING_DATA_KINDS
         ]
+        if copies is not None:
+            anomalies = [anomaly for anomaly in anomalies if not is_disagreement(anomaly)]
+            anomalies += self._find_divergences(final_state._replace(finals=copies), anomalies)
+        self._charge_final(final_state, anomalies, is_fork=copies is None)
+
+    def _find_divergences(self, final_state: FinalState, found: Sequence[Anomaly]) -> list[Anomaly]:
+        if all(len(set(replicas.values())) < 2 for replicas in final_state.finals.values()):
+            return []
+        from capgame.game.scoring.divergence import find_divergences  # imported late: few runs need it
+
+        return find_divergences(self.workload.sequential, final_state, (anomaly.operations[0] for anomaly in found))
+
+    def _charge_final(self, final_state: FinalState, anomalies: Sequence[Anomaly], *, is_fork: bool) -> None:
+        earlier = len(self.charges)
         revealed = Counter(
             (charge.anomaly.key, charge.anomaly.kind)
             for charge in self.charges
@@ -236,41 +260,48 @@ class Judge:
                 revealed[anomaly.key, anomaly.kind] -= 1
             else:
                 self._charge(anomaly, self._price(anomaly))
-        self._refund_aftereffects(final_state, anomalies)
+        lasting = LASTING_KINDS if is_fork else (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE)
+        losses = [anomaly for anomaly in anomalies if anomaly.kind in lasting and not is_disagreement(anomaly)]
+        self._refund_aftereffects(final_state, losses)
+        self._refund_reads_of_diverged_writes(self.charges[earlier:])
 
     def _refund_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
+        """Refund the reads that were wrong only because an update was lost or doubled."""
         losses: dict[str, list[Anomaly]] = {}
         for anomaly in anomalies:
-            if anomaly.kind in LASTING_KINDS:
-                losses.setdefault(anomaly.key, []).append(anomaly)
-        reads: dict[str, dict[int, Charge]] = {}  # by key, then by index in `charges`
+            losses.setdefault(anomaly.key, []).append(anomaly)
+        reads: dict[str, dict[int, Anomaly]] = {}  # by key, then by index in `charges`
         for index, charge in enumerate(self.charges):
-            if charge.anomaly.key in losses and charge.anomaly.kind in OUTDATED_READ_KINDS:
-                reads.setdefault(charge.anomaly.key, {})[index] = charge
-        budget = self.meters.tally.truth
-        for key, charges in reads.items():
-            unpaid = sum(lookup_amount(self.prices, loss.kind) for loss in losses[key])
-            if sum(charge.price for charge in charges.values()) <= unpaid:
-                continue
+            if charge.anomaly.key in losses and charge.anomaly.kind in OUTDATED_READ_KINDS and not charge.refunded:
+                reads.setdefault(charge.anomaly.key, {})[index] = charge.anomaly
+        for key, stale in reads.items():
             from capgame.game.scoring.aftereffects import explained_reads  # imported late: few runs need it
 
-            stale = [charge.anomaly for charge in charges.values()]
-            explained = explained_reads(self.workload, self.model, final_state, losses[key], stale)
-            for index, charge in charges.items():
-                if charge.anomaly.operations[0] not in explained:
-                    continue
-                if unpaid <= 0:
-                    self.charges[index] = Charge(charge.anomaly, ZERO)
-                    budget.spent = DECIMAL_CONTEXT.subtract(budget.spent, charge.price)
-                unpaid -= charge.price
+            explained = explained_reads(self.workload, self.model, final_state, losses[key], list(stale.values()))
+            for index, anomaly in stale.items():
+                if anomaly.operations[0] in explained:
+                    self._refund(index)
+
+    def _refund_reads_of_diverged_writes(self, final_charges: Sequence[Charge]) -> None:
+        """Refund the reads that missed a diverged write, up to its price. A replica had it: the rest were stale."""
+        diverged = (charge for charge in final_charges if charge.anomaly.kind is AnomalyKind.DIVERGED_WRITE)
+        credit = {charge.anomaly.operations[0]: charge.price for charge in diverged}
+        for index, charge in enumerate(self.charges if credit else ()):
+            if charge.anomaly.kind not in (*OUTDATED_READ_KINDS, AnomalyKind.NEW_OLD_INVERSION):
+                continue
+            for write in charge.anomaly.operations[1:]:
+                if ZERO < charge.price <= credit.get(write, ZERO):
+                    credit[write] = DECIMAL_CONTEXT.subtract(credit[write], charge.price)
+                    self._refund(index)
+                    break
+
+    def _refund(self, index: int) -> None:
+        charge = self.charges[index]
+        self.charges[index] = Charge(charge.anomaly, ZERO, refunded=True)
+        self.meters.tally.truth.refund(charge.price)
 
     def _price(self, anomaly: Anomaly) -> Decimal:
-        """Return an anomaly's price. A data loss is discounted by the wrong answers that it has already caused."""
         price = lookup_amount(self.prices, anomaly.kind)
         if anomaly.kind is AnomalyKind.OVERDRAFT:
             price *= -(-anomaly.amount // OVERDRAFT_UNIT)
-        return lost_write_price(price, self._already_paid(anomaly)) if anomaly.kind in DATA_LOSS_KINDS else price
-
-    def _already_paid(self, loss: Anomaly) -> Decimal:
-        """Return what was charged for the stale reads that this loss caused."""
-        return self._charged_by_cause.get(loss.operations[0], Decimal(0))
+        return price

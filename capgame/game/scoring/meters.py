@@ -3,7 +3,7 @@
 1. An operation counts in the second in which it was first sent, however late it completes.
 2. In every row, offered = in time + late + refused + unanswered. An operation in flight counts as unanswered, but
    drains the uptime budget only once it is missed: refused, or past its deadline.
-3. An operation is missed at most once and charged at most once, so the budgets only drain.
+3. An operation is missed at most once and charged at most once.
 4. Updates and queries must come in order of time.
 """
 
@@ -99,7 +99,7 @@ class Meters:
             self._record_miss(op, op.ended, status)
 
     def charged(self, op: Operation, price: Decimal) -> None:
-        """Charge a completed operation to the truth budget. The price may be 0 for a loss that is already paid for."""
+        """Charge a completed operation to the truth budget."""
         assert op.id not in self._open, f"operation {op.id} is charged before it completed"
         assert op.id not in self._charged, f"operation {op.id} is charged twice"
         self._charged.add(op.id)

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import took_effect
-from capgame.checkers.final_state import superseding_promotion
+from capgame.checkers.final_state import is_disagreement, superseding_promotion
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.headless import HeadlessRun
 from capgame.history.operation import Operation
@@ -38,7 +38,7 @@ class RunEvidence:
 
     def explain(self, anomaly: Anomaly) -> tuple[Mechanism, Sighting] | None:
         """Return the first of the strategy's mechanisms that applies to the anomaly, with its evidence."""
-        if not anomaly.operations or (anomaly.kind is AnomalyKind.DIVERGED_WRITE and len(anomaly.nodes) > 1):
+        if not anomaly.operations or is_disagreement(anomaly):
             return None  # no request is to blame for replicas that differ
         for mechanism in mechanisms_of(self.service.config.strategy):
             if anomaly.kind not in mechanism.kinds:

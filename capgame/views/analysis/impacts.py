@@ -16,6 +16,7 @@ from itertools import accumulate
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
+from capgame.checkers.final_state import is_disagreement
 from capgame.game.headless import HeadlessRun
 from capgame.game.scoring.budgets import ErrorBudget, lookup_amount, parse_amounts
 from capgame.game.scoring.judge import Charge, Judge
@@ -29,8 +30,7 @@ from capgame.views.analysis.intervals import costliest_interval
 from capgame.views.claims import Failure
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES, name_operations
 
-# For replicas that still disagree at the end, which is charged to no single operation.
-DIVERGED_OUTCOME_ID = "harm.apart.became"
+DIVERGED_OUTCOME_ID = "harm.apart.became"  # for replicas that still disagree at the end
 DOMINANT_INTERVAL_ONE_IN = 3  # an interval dominates if it accounts for at least 1/3 of the cost
 NEGLIGIBLE_ANOMALIES_PER_REQUEST = 10  # wrong answers are negligible if this many cost at most one request
 STATUS_MESSAGE_IDS = {
@@ -157,15 +157,14 @@ def broken_contracts(run: HeadlessRun) -> tuple[str, ...]:
 
 def _wrong_answer_impacts(service: Service) -> list[Impact]:
     families: dict[str, list[Charge]] = {}
-    for charge in service.judge.charges:
+    for charge in service.judge.standing_charges:
         families.setdefault(_anomaly_family(charge.anomaly), []).append(charge)
     return [_impact_of_family(service, family, charges) for family, charges in families.items()]
 
 
 def _anomaly_family(anomaly: Anomaly) -> str:
     """Return the message id of the anomaly's effect on customers. Kinds that share an id form a family."""
-    apart = anomaly.kind is AnomalyKind.DIVERGED_WRITE and len(anomaly.nodes) > 1
-    return DIVERGED_OUTCOME_ID if apart else ANOMALY_MESSAGES[anomaly.kind].outcome
+    return DIVERGED_OUTCOME_ID if is_disagreement(anomaly) else ANOMALY_MESSAGES[anomaly.kind].outcome
 
 
 def _impact_of_family(service: Service, family: str, charges: Sequence[Charge]) -> Impact:
@@ -177,7 +176,7 @@ def _impact_of_family(service: Service, family: str, charges: Sequence[Charge]) 
         (charged_operation(service.judge, anomaly) for anomaly in anomalies if anomaly.operations),
         key=lambda op: op.called,
     )
-    if message_id := workload.words.harms.get(kind):
+    if family != DIVERGED_OUTCOME_ID and (message_id := workload.words.harms.get(kind)):
         description = tr(message_id, count=count)
     else:
         description = tr(

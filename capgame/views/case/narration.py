@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.request_path import RequestHop
+from capgame.game.results.schema import standing_anomalies
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
@@ -372,6 +373,6 @@ class CaseNarrator:
     def _tally(self) -> str:
         """Count both costs, so that one request does not stand for the whole run."""
         result = self._finder.result
-        wrong = tr("case.wrong-answers", count=len(result.anomalies))
+        wrong = tr("case.wrong-answers", count=len(standing_anomalies(result)))
         unserved = tr("case.unserved-requests", count=result.uptime.offered - result.uptime.in_time)
         return tr("case.tally", wrong=wrong, unserved=unserved)

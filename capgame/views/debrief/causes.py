@@ -11,10 +11,11 @@ Known limitation: unserved requests share their points by count, because causes 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from capgame.game.results.schema import RunResult, WrongAnswer
+from capgame.game.results.schema import RunResult, WrongAnswer, standing_by_kind
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_term
@@ -59,7 +60,8 @@ class CauseView:
 
 def wrong_answer_causes(result: RunResult, *, quotes_checker: bool = True) -> tuple[CauseView, ...]:
     """Return one cause per anomaly kind, most expensive first. The checker's words name sessions and keys."""
-    groups = sorted(result.by_kind.items(), key=lambda kind: (-total_price(kind[1]), kind[1][0].at_us, kind[0]))
+    kinds = standing_by_kind(result)
+    groups = sorted(kinds.items(), key=lambda kind: (-total_price(kind[1]), kind[1][0].at_us, kind[0]))
     lost = apportion(1000 - result.truth.points, [total_price(anomalies) for _, anomalies in groups])
     return tuple(
         _wrong_answer_cause(kind, anomalies, points, quotes_checker)
@@ -114,10 +116,13 @@ def _wrong_answer_cause(kind: str, anomalies: list[WrongAnswer], points: int, qu
 
 
 def _describe_prices(anomalies: Sequence[WrongAnswer]) -> str:
-    """State the anomalies' part of the correctness cost. Prices differ by amount, or by what was already charged."""
-    prices = [float(anomaly.price) for anomaly in anomalies]
-    message_id = "causes.price-each" if min(prices) == max(prices) else "causes.price-up-to"
-    return tr(message_id, count=len(prices), cost=format_amount(sum(prices)), price=format_amount(max(prices)))
+    """State the anomalies' part of the correctness cost. An overdraft's price depends on its size."""
+    counts = Counter(float(anomaly.price) for anomaly in anomalies)
+    cost = format_amount(total_price(anomalies))
+    if len(counts) == 1:
+        return tr("causes.price-each", count=len(anomalies), cost=cost, price=format_amount(max(counts)))
+    terms = " + ".join(f"{count:,} × {format_amount(price)}" for price, count in sorted(counts.items()))
+    return tr("causes.price-sum", terms=terms, cost=cost)
 
 
 def _unserved_cause(parts: Sequence[tuple[int, RefusalCause]], points: int) -> CauseView:

@@ -29,7 +29,7 @@ def describe_cost(run: HeadlessRun, impacts: Sequence[Impact]) -> Statement:
         join_statements(*harms) or tr("summary.no-cost"),
         punctuate("{}.", stranded) if unserved and (stranded := describe_stranded_stock(run.judged)) else "",
         _describe_weights(run, unserved),
-        describe_free_harm(sum(run.result.uncharged.values())),
+        describe_free_harm(run.result),
         tr("summary.makes", worth=format_score(run.result)),
     )
 

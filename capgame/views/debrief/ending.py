@@ -10,7 +10,13 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from capgame.game.config import product_level
-from capgame.game.results.schema import RunResult, UptimeResult, worst_product_index
+from capgame.game.results.schema import (
+    RunResult,
+    UptimeResult,
+    standing_anomalies,
+    standing_by_kind,
+    worst_product_index,
+)
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.i18n import capitalize, join_sentences, punctuate, region_name, tr
@@ -128,7 +134,7 @@ def _describe_worst_anomalies(result: RunResult) -> str:
     first, last = costliest_interval(prices)
     in_interval = {
         kind: [answer for answer in answers if first <= answer.at_us // SECOND_US <= last]
-        for kind, answers in result.by_kind.items()
+        for kind, answers in standing_by_kind(result).items()
     }
     kind = max(in_interval, key=lambda kind: total_price(in_interval[kind]), default=None)
     if kind is None:
@@ -136,7 +142,7 @@ def _describe_worst_anomalies(result: RunResult) -> str:
     count = len(in_interval[kind])
     claim = ChargedTotal(weakest_product(result), (kind,), count, seconds=range(first, last + 1))
     end = max((row.second for row in result.timeline), default=last)
-    if first > end:  # found by the final read of the replicas, which does not show when the loss happened
+    if first > end:  # such as a failover that only the final healing brought about
         return Statement(tr("causes.most-at-the-end", count=count, kind=anomaly_name(kind, count)), claim)
     when = describe_interval(first, min(last, end))
     return Statement(tr("causes.most-charged", when=when, count=count, kind=anomaly_name(kind, count)), claim)
@@ -167,7 +173,7 @@ def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
 
 
 def _describe_correctness_spent(level: Level, result: RunResult) -> str:
-    claim = ChargedTotal(weakest_product(result), (), len(result.anomalies), result.truth.spent)
+    claim = ChargedTotal(weakest_product(result), (), len(standing_anomalies(result)), result.truth.spent)
     return Statement(tr("causes.cost", usage=correctness_usage(level, result).text), claim)
 
 

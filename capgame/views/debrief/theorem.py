@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from itertools import permutations
 
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
@@ -87,7 +87,7 @@ def _describe_partitioned_run(
     run: HeadlessRun, periods: Sequence[_StablePeriod], partitions: Sequence[_StablePeriod]
 ) -> str:
     service = run.service
-    anomalies = run.result.anomalies
+    anomalies = standing_anomalies(run.result)
     operations = service.judge.history.operations
     requests = [op for op in service.judge.offered if _overlaps_any(partitions, op)]
     failed = [op for op in requests if op.completion is not OK]
@@ -168,7 +168,7 @@ def _describe_unpartitioned_run(run: HeadlessRun, periods: Sequence[_StablePerio
     service = run.service
     unanswered = result.uptime.refused + result.uptime.unanswered
     late = result.uptime.late
-    costs = {"unanswered": unanswered, "late": late, "wrong": len(result.anomalies)}
+    costs = {"unanswered": unanswered, "late": late, "wrong": len(standing_anomalies(result))}
     wrong_cost_most = result.truth.points < result.uptime.points
     order = sorted(costs, key=lambda name: ((name == "wrong") != wrong_cost_most, -costs[name]))
     cost = join_clauses([tr(f"tradeoff.{name}", count=costs[name]) for name in order if costs[name]])
@@ -181,7 +181,7 @@ def _describe_unpartitioned_run(run: HeadlessRun, periods: Sequence[_StablePerio
         if late and _is_late_by_distance(service):
             return tr("tradeoff.paid-in-latency", late=tr("tradeoff.late", count=late))
         if result.anomalies and service.config.strategy.model(service.config.knobs) != "linearizable":
-            return tr("tradeoff.paid-in-consistency", wrong=tr("tradeoff.wrong", count=len(result.anomalies)))
+            return tr("tradeoff.paid-in-consistency", wrong=tr("tradeoff.wrong", count=len(standing_anomalies(result))))
     return tr("tradeoff.no-partition-and-cost", cost=cost) if cost else tr("tradeoff.no-partition")
 
 

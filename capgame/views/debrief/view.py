@@ -220,7 +220,7 @@ def debrief_view(
         achievements=deeds,
         cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
-        free_harm=describe_free_harm(sum(result.uncharged.values())),
+        free_harm=describe_free_harm(result),
         rewound=went_back,
     )
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import IntEnum
 
 from capgame.checkers.contracts import NO_LOST_WRITES
+from capgame.game.scoring.budgets import ZERO
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, punctuate, tr, tr_reason, tr_term
@@ -25,6 +27,7 @@ from capgame.views.preview.claims import (
 from capgame.views.preview.common import format_groups
 from capgame.views.preview.known import updates_noun
 from capgame.views.preview.trial import Observation, ProductOutcome, RequestCount, Trial
+from capgame.views.wording.correctness import displayed_budget, format_cost
 
 # A move also perturbs message timing, so small differences from the baseline mean nothing.
 MIN_SHARE_CHANGE = 0.2
@@ -122,7 +125,7 @@ def _lost_updates(comparison: Comparison) -> Iterator[Consequence]:
     if not (prices := _discarded(comparison)):
         return
     claim = _loss_claim(comparison)
-    sentence = _describe_loss(comparison.service, len(prices), sum(prices, Decimal(0)))
+    sentence = _describe_loss(comparison.service, prices)
     yield Consequence(sentence, comparison.claims(claim), Severity.HARM, tr("preview.tag-loses", count=len(prices)))
     if claim.saved:
         yield Consequence(tr("preview.saves", count=claim.saved), comparison.claims(claim), Severity.HARM)
@@ -243,16 +246,17 @@ def _nothing_discarded(comparisons: Sequence[Comparison]) -> Consequence:
     return Consequence(tr("preview.discards-nothing", updates=updates_noun(comparisons[0].service)), claims)
 
 
-def _describe_loss(service: Service, count: int, price: Decimal) -> str:
+def _describe_loss(service: Service, prices: Sequence[Decimal]) -> str:
     """Describe a loss relative to the remaining correctness budget."""
-    left = service.judge.meters.tally.truth.left
+    count, price, left = len(prices), sum(prices, ZERO), service.judge.meters.tally.truth.left
     if NO_LOST_WRITES in service.level.score.contracts:
         return tr("preview.loses-contract", count=count)
-    if price > left:
-        return tr("preview.loses-budget", count=count)
     if price <= 0:
         return tr("preview.loses", count=count)
-    return tr("preview.loses-share", count=count, percent=max(1, round(100 * price / left)))
+    terms = " + ".join(f"{times} × {format_cost(each)}" for each, times in Counter(prices).items())
+    cost = format_cost(price) if price == count else f"{terms} = {format_cost(price)}"
+    message_id = "preview.loses-budget" if price > left else "preview.loses-share"
+    return tr(message_id, count=count, cost=cost, left=format_cost(max(ZERO, displayed_budget(price, left))))
 
 
 def _describe_service(comparison: Comparison, seen: Observation, counts: Sequence[RequestCount]) -> Consequence:

@@ -6,6 +6,7 @@ cost first: `12 lost writes × 3 + 5 stale reads = 41 of 60`.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 from decimal import Decimal
@@ -14,7 +15,7 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import ONE, ZERO, parse_amounts
-from capgame.i18n import join_names, tr
+from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.wording.anomalies import anomaly_name
@@ -93,20 +94,20 @@ def charges_stale_reads(level: Level) -> bool:
 def harm_unit(level: Level) -> HarmUnit | None:
     """Return the one kind of harm that a level is about, or None if there are several."""
     unit = HarmUnit(*next(iter(main_prices(level).items())))
+    if unit.kind == ANY_KIND and ZERO in parse_amounts(level.score.prices).values():
+        return None  # free answers are wrong too, so the budget is not a count of wrong answers
     is_alone = all(unit.includes(kind) and price == unit.price for kind, price in expected_prices(level).items())
     return unit if is_alone else None
 
 
 def measure_correctness(level: Level, charges: Iterable[tuple[str, Decimal]], budget: Decimal) -> CorrectnessUsage:
     """Add up (kind, price) pairs. A charge that is not exactly one of the level's unit turns the count into points."""
-    by_kind: dict[str, list[Decimal]] = {}
-    for kind, price in charges:
-        by_kind.setdefault(kind, []).append(price)
-    ranked = sorted((item for item in by_kind.items() if any(item[1])), key=lambda item: -sum(item[1]))
-    terms = tuple(_describe_term(kind, prices) for kind, prices in ranked)
-    spent = sum((sum(prices, ZERO) for _, prices in ranked), ZERO)
+    counts = Counter((kind, price) for kind, price in charges if price)  # an overdraft's price depends on its size
+    ranked = sorted(counts.items(), key=lambda item: -item[0][1] * item[1])
+    terms = tuple(_describe_term(kind, price, count) for (kind, price), count in ranked)
+    spent = sum((price * count for (_, price), count in ranked), ZERO)
     unit = harm_unit(level)
-    if unit and all(unit.includes(kind) and {*prices} <= {unit.price, ZERO} for kind, prices in ranked):
+    if unit and all(unit.includes(kind) and price == unit.price for kind, price in counts):
         return CorrectnessUsage(spent / unit.price, budget // unit.price, unit, terms)
     return CorrectnessUsage(spent, displayed_budget(spent, budget), None, terms)
 
@@ -132,9 +133,13 @@ def describe_prices(level: Level) -> str:
     )
 
 
-def describe_free_harm(declines: int) -> str:
-    """Describe `sum(result.uncharged.values())`; empty if it is 0."""
-    return tr("harm.free-declines", count=declines) if declines else ""
+def describe_free_harm(result: RunResult) -> str:
+    """Describe the harm that was not charged; empty if there is none."""
+    refunded, declines = sum(wrong.refunded for wrong in result.anomalies), sum(result.uncharged.values())
+    return join_sentences(
+        tr("harm.refunded", count=refunded) if refunded else "",
+        tr("harm.free-declines", count=declines) if declines else "",
+    )
 
 
 def displayed_budget(spent: Decimal, budget: Decimal) -> Decimal:
@@ -146,8 +151,6 @@ def format_cost(amount: Decimal) -> str:
     return f"{amount.normalize():,f}"
 
 
-def _describe_term(kind: str, prices: list[Decimal]) -> str:
-    counted = tr("briefing.so-many", number=len(prices), kind=anomaly_name(kind, len(prices)))
-    if min(prices) != max(prices):  # a large overdraft costs more, and a loss shares its price with its stale reads
-        return tr("harm.costing", counted=counted, cost=format_cost(sum(prices, ZERO)))
-    return counted if prices[0] == ONE else f"{counted} × {format_cost(prices[0])}"
+def _describe_term(kind: str, price: Decimal, count: int) -> str:
+    counted = tr("briefing.so-many", number=count, kind=anomaly_name(kind, count))
+    return counted if price == ONE else f"{counted} × {format_cost(price)}"
