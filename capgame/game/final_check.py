@@ -26,7 +26,8 @@ def check_final_state(service: ServiceState) -> None:
     """
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
     # Without a leader, a replica answers only for its own copy, so every replica must have answered.
-    lacks_leader = not service.config.strategy.leaderless and not _has_leader(service)
+    has_leader = any(status.leads for status in service.statuses().values())
+    lacks_leader = not service.config.strategy.leaderless and not has_leader
     answers_needed = len(service.cluster.copies) if lacks_leader else 1
     sequential, f = service.workload.sequential, service.workload.final
     finals = {
@@ -69,14 +70,12 @@ def find_losses(service: ServiceState, keys: Iterable[str]) -> list[Anomaly]:
     ]
 
 
-def _has_leader(service: ServiceState) -> bool:
-    return any(status.leads for status in service.statuses().values())
-
-
 def _healthy_copies(service: ServiceState, finals: FinalValues) -> FinalValues:
     """Return the values that have to agree: the answers, and the copies of the healthy members that gave none."""
     cluster = service.cluster
-    if cluster.reigns and not _has_leader(service):  # nothing brings the copies together until a node leads again
+    leaders = sum(status.leads for status in service.statuses().values())
+    # A cluster that has lost its leader or its quorum is down. Its copies differ until it commits again.
+    if cluster.reigns and (leaders == 0 or (leaders == 1 and not any(finals.values()))):
         return {key: answers for key, answers in finals.items() if len(answers) == len(cluster.copies)}
     copies = {key: dict(answers) for key, answers in finals.items()}
     removed = service.removed_nodes()

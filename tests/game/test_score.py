@@ -151,7 +151,7 @@ def test_shift_without_requests_has_a_perfect_score() -> None:
 
 
 def test_negative_spending_is_rejected() -> None:
-    with pytest.raises(AssertionError, match="only drains"):
+    with pytest.raises(AssertionError, match="would refill"):
         tally().uptime.spend(Decimal(-1))
 
 

@@ -14,7 +14,7 @@ from capgame.views.wording.correctness import measure_correctness
         ("overbooked", [], "179.46", "0 of 59 oversold seats"),
         ("overbooked", [("oversold", "3")] * 42, "179.46", "42 of 59 oversold seats"),
         ("overbooked", [("lost-seat", "1"), ("oversold", "3")], "179", "1 oversold seat × 3 + 1 lost seat = 4 of 179"),
-        ("payday", [("overdraft", "3"), ("overdraft", "6")], "30", "2 overdrafts costing 9 = 9 of 30"),
+        ("payday", [("overdraft", "3"), ("overdraft", "6")], "30", "1 overdraft × 6 + 1 overdraft × 3 = 9 of 30"),
         ("go-on-without-me", [("stale-read", "1"), ("lost-write", "1")], "9.5", "2 of 9 wrong answers"),
         ("man-overboard", [], "60.5", "0 of 60 penalty points"),
         (
@@ -23,7 +23,7 @@ from capgame.views.wording.correctness import measure_correctness
             "60.5",
             "12 lost writes × 3 + 5 stale reads = 41 of 60",
         ),
-        ("mind-the-gap", [("lost-write", "3"), ("lost-write", "0")], "9", "2 lost writes costing 3 = 3 of 9"),
+        ("mind-the-gap", [("lost-write", "3"), ("stale-read", "0")], "9", "1 lost write × 3 = 3 of 9"),
         ("opening-bell", [("stale-read", "2"), ("new-old-inversion", "2")], "9", "2 of 4 stale reads"),
         ("two-rooms", [("stale-read", "0.1")] * 52, "5.3", "52 stale reads × 0.1 = 5.2 of 5.3"),
     ],

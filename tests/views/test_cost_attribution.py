@@ -122,9 +122,9 @@ def test_a_win_mentions_a_failed_move():
     assert quote("summary.move-failed", move=at("transfer n3", 3)) in QuotableText(lines.happened)
 
 
-def test_anomalies_found_at_settle_have_no_interval():
+def test_anomalies_found_at_settle_are_dated_within_the_shift():
     result = run_level(load_text(LIKES)).result
-    assert describe_costliest_interval(result) == quote("causes.most-at-the-end", count=result.counts["lost-add"])
+    assert describe_costliest_interval(result) == quote("causes.most-charged", count=result.counts["lost-add"])
 
 
 @pytest.mark.parametrize(("price", "little"), [("0.001", True), ("0.2", False)])
