@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from capgame.attack.defence import original_puzzle
@@ -14,17 +14,16 @@ from capgame.errors import BadInput, CapgameError, Problem
 from capgame.game.headless import SessionHook, no_hook
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.records.extraction import NothingSubmitted, Recording, extract_recordings, find_recordings, run_identity
-from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX
-from capgame.records.share_code import contains_code
+from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, merge_copies, without_suffix
+from capgame.records.extraction import Submission, Unreadable, extract_recordings, failed_submission, read_submissions
+from capgame.records.recording import NothingSubmitted, Recording
+from capgame.records.replay_file import REPLAY_SUFFIX, Replay
+from capgame.records.share_code import WEEK_CODE_FORMAT, code_format, contains_code
 from capgame.records.verification import VerifiedRun, verify
-from capgame.runtime.named_files import read_text
+from capgame.runtime.named_files import read_bytes
 
 STDIN = "-"
-FALLBACK_ENCODING = "cp1252"  # Excel's default for CSV; share codes are ASCII in any encoding
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code
-# In a folder, a damaged replay file is refused, and so is a damaged code in one of these. Other damage is only listed.
-TEXT_SUFFIXES = (REPLAY_SUFFIX, ".txt", ".md", ".csv", ".tsv", ".log", ".json", ".html")
 
 SkipHandler = Callable[[str], None]  # receives what was skipped, and why
 
@@ -34,21 +33,62 @@ def print_skipped(reason: str) -> None:
 
 
 def load_recordings(words: Sequence[str], on_skip: SkipHandler = print_skipped) -> list[Recording]:
-    """Return the recordings in the named files and folders, then those in the other arguments. Raises BadInput.
+    """Return every run in the named files and folders, then those in the other arguments. Raises BadInput.
 
-    The other arguments are joined into one text, because the shell splits an unquoted paste at its spaces.
+    A report in a folder is left out if another file there has its run.
     """
-    pasted = [word for word in words if not names_a_file(word)]
-    pasted_text = " ".join(pasted)
-    if not words:
-        raise BadInput(Problem("replay", "", tr("cli.given"), tr("cli.replay-advice"), missing=True))
-    if pasted and not contains_code(pasted_text):
-        read_text(pasted[0], "replay")  # raises BadInput with the reason
-    recordings = [recording for word in words if names_a_file(word) for recording in _load_path(word, on_skip)]
-    recordings += extract_recordings(pasted_text, PASTED_CODE_NAME) if pasted else []
-    if not recordings:
-        raise BadInput(Problem("replay", words[0], tr("cli.a-folder-of-replays", suffix=REPLAY_SUFFIX)))
+    recordings: list[Recording] = []
+    for submissions in _load(words, on_skip, checked_suffixes=()):
+        runs = [(run, submission.is_report) for submission in submissions for run in submission.recordings]
+        originals = {_claimed_digest(run): run for run, is_report in runs if not (is_report or run.is_optional)}
+        recordings += (run for run, is_report in runs if not is_report)
+        for run in (run for run, is_report in runs if is_report):
+            if original := originals.get(_claimed_digest(run)):
+                on_skip(tr("records.repeated", name=run.name, other=original.name))
+            else:
+                recordings.append(run)
     return recordings
+
+
+def load_class_recordings(words: Sequence[str], on_skip: SkipHandler) -> list[Recording]:
+    """Like `load_recordings`, but keep every person's copy of a run, and only one."""
+    submissions = [submission for group in _load(words, on_skip, SUBMISSION_SUFFIXES) for submission in group]
+    merged = merge_copies(
+        (submission.author or _source(submission), submission.recordings) for submission in submissions
+    )
+    for copy, first in merged.copies:
+        on_skip(tr("records.repeated", name=copy.name, other=first.name))
+    return merged.kept
+
+
+def load_one_recording(word: str | Sequence[str], argument: str) -> Recording:
+    """Return the single recording that the arguments name. Raises BadInput if there are several."""
+    recordings = load_distinct_recordings([word] if isinstance(word, str) else word)
+    if len(recordings) > 1:
+        where = word if isinstance(word, str) else recordings[0].name
+        raise BadInput(Problem(argument, where, tr("cli.one-run"), tr("cli.holds-many", count=len(recordings))))
+    if recordings[0].went_back:
+        print_error(f"{recordings[0].name}: {tr('records.assisted')}")
+    return recordings[0]
+
+
+def load_distinct_recordings(words: Sequence[str]) -> list[Recording]:
+    """Like `load_recordings`, for a command that needs one run. Copies of that run in a folder don't matter."""
+    recordings = narrow_to_one(load_recordings(words))
+    if len(words) > 1 or not os.path.isdir(words[0]):  # noqa: PTH112 (this one takes any name)
+        return recordings
+    return merge_copies((None, [replace(recording, label="")]) for recording in recordings).kept
+
+
+def narrow_to_one(recordings: list[Recording]) -> list[Recording]:
+    """Skip the optional recordings if that leaves exactly one, so that a backup beside a replay changes nothing."""
+    required = [recording for recording in recordings if not recording.is_optional]
+    if len(required) != 1:
+        return recordings
+    for recording in recordings:
+        if recording.is_optional:
+            print_skipped(tr("records.beside-one", name=recording.name, other=required[0].name))
+    return required
 
 
 def names_a_file(word: str) -> bool:
@@ -59,73 +99,113 @@ def names_a_file(word: str) -> bool:
         return False
 
 
-def drop_repeats(recordings: Sequence[Recording], on_skip: SkipHandler) -> list[Recording]:
-    """Keep one copy of a run per person. Files that differ only in their suffix are one person's.
+def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence[str]) -> list[list[Submission]]:
+    """Return the submissions of each path, and then the pasted text, which the shell has split at its spaces."""
+    pasted = [word for word in words if not names_a_file(word)]
+    pasted_text = " ".join(pasted)
+    if not words:
+        raise BadInput(Problem("replay", "", tr("cli.given"), tr("cli.replay-advice"), missing=True))
+    if pasted and not contains_code(pasted_text):
+        _read(pasted[0])  # raises BadInput with the reason
+    groups = [_load_path(word, on_skip, checked_suffixes) for word in words if names_a_file(word)]
+    if pasted:
+        groups.append([Submission(PASTED_CODE_NAME, tuple(extract_recordings(pasted_text, PASTED_CODE_NAME)))])
+    runs = [run for group in groups for submission in group for run in submission.recordings]
+    if not runs:
+        raise BadInput(Problem("replay", words[0], tr("cli.a-folder-of-replays", suffix=REPLAY_SUFFIX)))
+    # In a ranking, one such file must not keep the others from being ranked.
+    must_be_readable = [] if checked_suffixes and len(words) > 1 else words
+    for run in runs:
+        if isinstance(run.found, Unreadable) and run.name in must_be_readable:
+            raise run.found
+    return groups
 
-    A guessed sender identifies nobody outside its file, because two students may both write `My run:`.
-    """
-    kept: dict[object, Recording] = {}
-    for recording in recordings:
-        file = re.sub(r":\d+\Z", "", recording.name) if recording.sender else recording.name
-        source = recording.address or re.sub(r"\.\w+\Z", "", os.path.realpath(file))
-        first = kept.setdefault((source, recording.sender, run_identity(recording)), recording)
-        if first is not recording:
-            on_skip(tr("records.repeated", name=recording.name, other=first.name))
-    return list(kept.values())
 
-
-def _load_path(word: str, on_skip: SkipHandler) -> list[Recording]:
+def _load_path(word: str, on_skip: SkipHandler, checked_suffixes: Sequence[str]) -> list[Submission]:
     if word != STDIN and Path(word).is_dir():
-        return drop_repeats(list(_load_folder(Path(word), on_skip)), on_skip)
-    recordings = extract_recordings(_read(word), word)
-    if all(isinstance(recording.found, NothingSubmitted) for recording in recordings):
-        return recordings
-    return list(_skip_errors(recordings, NothingSubmitted, on_skip))
+        return _sort_out(list(_read_folder(Path(word))), on_skip, checked_suffixes)
+    try:
+        submissions = read_submissions(_read(word), word, expects_run=True)
+    except BadInput as error:
+        if not os.path.isfile(word):  # noqa: PTH113 (this one takes any name)
+            raise
+        return [failed_submission(word, Unreadable(*error.problems))]
+    if submissions[0].name.startswith(f"{word}/"):  # an archive is read like a folder
+        files = [(submission.recordings[0].file.suffix, submission) for submission in submissions]
+        return _sort_out(files, on_skip, checked_suffixes)
+    if all(isinstance(run.found, NothingSubmitted) for submission in submissions for run in submission.recordings):
+        return submissions
+    return [_skip_errors(submission, NothingSubmitted, on_skip) for submission in submissions]
 
 
-def _load_folder(folder: Path, on_skip: SkipHandler) -> Iterator[Recording]:
-    """Yield the recordings in a folder and its subfolders."""
+def _read_folder(folder: Path) -> Iterator[tuple[str, Submission]]:
+    """Yield the submissions in a folder and its subfolders, each with the suffix of its file."""
     for path in sorted(folder.rglob("*")):
-        name, suffix = str(path), path.suffix.lower()
         in_hidden_folder = any(part.startswith(".") for part in path.relative_to(folder).parent.parts)
-        if (path.is_dir() and not path.is_symlink()) or (in_hidden_folder and suffix not in TEXT_SUFFIXES):
+        if (path.is_dir() and not path.is_symlink()) or (in_hidden_folder and path.suffix.lower() not in TEXT_SUFFIXES):
             continue  # nobody wants a list of `.git`
+        name = str(path)
+        if not path.is_file():
+            yield "", failed_submission(name, NothingSubmitted.because(name, tr("records.not-text")))
+            continue
         try:
-            text = _read(name) if path.is_file() else ""
+            yield from ((path.suffix, submission) for submission in read_submissions(_read(name), name))
         except BadInput as error:
-            is_strict = suffix in TEXT_SUFFIXES
-            recordings = [Recording(name, error)] if is_strict else []
+            yield path.suffix, failed_submission(name, Unreadable(*error.problems))
+
+
+def _sort_out(
+    files: Sequence[tuple[str, Submission]], on_skip: SkipHandler, checked_suffixes: Sequence[str]
+) -> list[Submission]:
+    """Decide which runs of a folder must verify: those of replay files and texts with codes, if there are any.
+
+    In other files, damage is only listed. So is a run that doesn't verify, unless its file has a checked suffix.
+    """
+    sorted_out = []
+    for suffix, submission in files:
+        is_strict = _is_strict(suffix.lower(), submission)
+        readable = _skip_errors(submission, NothingSubmitted if is_strict else CapgameError, on_skip)
+        sorted_out.append((readable, is_strict or suffix.lower() in checked_suffixes))
+    has_required = any(submission.recordings and is_required for submission, is_required in sorted_out)
+    return [
+        submission if is_required or not has_required else _as_optional(submission)
+        for submission, is_required in sorted_out
+    ]
+
+
+def _as_optional(submission: Submission) -> Submission:
+    return replace(submission, recordings=tuple(replace(run, is_optional=True) for run in submission.recordings))
+
+
+def _is_strict(suffix: str, submission: Submission) -> bool:
+    has_code = any(run.code or isinstance(run.found, Unreadable) for run in submission.recordings)
+    return suffix == REPLAY_SUFFIX or (suffix in TEXT_SUFFIXES and has_code)
+
+
+def _skip_errors(submission: Submission, kind: type[CapgameError], on_skip: SkipHandler) -> Submission:
+    kept = []
+    for run in submission.recordings:
+        if isinstance(run.found, kind) and code_format(run.code) != WEEK_CODE_FORMAT:
+            on_skip(str(run.found))
         else:
-            is_strict = path.is_file() and (
-                suffix == REPLAY_SUFFIX or (suffix in TEXT_SUFFIXES and contains_code(text))
-            )
-            recordings = extract_recordings(text, name) if is_strict else find_recordings(text, name)
-        if not recordings:
-            on_skip(tr("records.file-without-run", name=name))
-        yield from _skip_errors(recordings, NothingSubmitted if is_strict else CapgameError, on_skip)
+            kept.append(run)
+    return replace(submission, recordings=tuple(kept))
 
 
-def _skip_errors(
-    recordings: Sequence[Recording], kind: type[CapgameError], on_skip: SkipHandler
-) -> Iterator[Recording]:
-    for recording in recordings:
-        if isinstance(recording.found, kind):
-            on_skip(str(recording.found))
-        else:
-            yield recording
+def _source(submission: Submission) -> str:
+    """Return the file without its suffix. A link is not followed, since it may be another person's submission."""
+    folder, file = os.path.split(submission.name)
+    return f"{os.path.realpath(folder)}/{without_suffix(file)}"
 
 
-def _read(path: str) -> str:
-    return read_text(path, "replay", BYTES_MAX, fallback_encoding=FALLBACK_ENCODING)
+def _claimed_digest(recording: Recording) -> str:
+    return recording.found.claims["digest"] if isinstance(recording.found, Replay) else recording.name
 
 
-def load_one_recording(word: str | Sequence[str], argument: str) -> Recording:
-    """Return the single recording that the arguments name. Raises BadInput if there are several."""
-    recordings = load_recordings([word] if isinstance(word, str) else word)
-    if len(recordings) > 1:
-        where = word if isinstance(word, str) else recordings[0].name
-        raise BadInput(Problem(argument, where, tr("cli.one-run"), tr("cli.holds-many", count=len(recordings))))
-    return recordings[0]
+def _read(path: str) -> bytes:
+    from capgame.records.archives import FILE_BYTES_MAX  # `zipfile` is slow to import
+
+    return read_bytes(path, "replay", FILE_BYTES_MAX)
 
 
 def verify_with_progress(

@@ -14,7 +14,7 @@ from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import allow_partial_results, make_pool
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
 from capgame.i18n import tr
-from capgame.records.extraction import Recording, assign_unique_names
+from capgame.records.recording import Recording, assign_unique_names
 from capgame.render.text import hanging_indent
 from capgame.report.html import escape_html, html_document
 from capgame.report.ranking_page import RANKING_GENERATOR
@@ -27,7 +27,12 @@ RANKING_COLUMNS = ("rank", "who", "score", "outcome", "week", "nights", "note", 
 
 
 def has_week_codes(recordings: Sequence[Recording]) -> bool:
-    return any(weeks.is_week_code(recording.code) for recording in recordings)
+    return any(weeks.is_week_code(recording.code) for recording in recordings if not recording.is_optional)
+
+
+def has_mostly_weeks(recordings: Sequence[Recording]) -> bool:
+    """One student who sends a week instead of a run must not get everybody else refused."""
+    return 2 * sum(weeks.is_week_code(recording.code) for recording in recordings) >= len(recordings)
 
 
 class CheckedWeek(NamedTuple):
@@ -73,7 +78,8 @@ def replay_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -
         ]
         single = checked[0].result if len(checked) == 1 else None
         print_json(single or {"format": "capgame-replays-1", "replays": documents})
-    return min((week.exit_code for week in checked if week.exit_code), default=0)
+    codes = (week.exit_code for recording, week in zip(recordings, checked, strict=True) if not recording.is_optional)
+    return min(filter(None, codes), default=0)
 
 
 def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options: argparse.Namespace) -> int:
@@ -106,7 +112,7 @@ def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options:
         write_text(options.csv, "--csv", map(csv_line, (RANKING_COLUMNS, *rows, *refused)))
     if options.html:
         write_text(options.html, "--html", [_ranking_page([*rows, *refused])])
-    codes = {week.exit_code for week in checked} - {0}
+    codes = {week.exit_code for recording, week in pairs if not recording.is_optional} - {0}
     if len(checked) < len(recordings):
         return EXIT_INTERRUPTED
     if not codes:

@@ -831,7 +831,8 @@ MOVED: dict[str, dict[str, str]] = {
         ),
     },
     "capgame.records.verification": {
-        "records.extraction": "Recording recordings=extract_recordings told_apart=assign_unique_names",
+        "records.extraction": "recordings=extract_recordings",
+        "records.recording": "Recording told_apart=assign_unique_names",
         "records.ranking": (
             "Attacked=AttackSummary EVENTS_MOST=JUDGED_EVENTS_MAX Judged=JudgedRecording Overdue=JudgingTimeout "
             "Place=RankingEntry SECONDS_MOST=JUDGE_TIMEOUT_S judge=judge_recording judge_all=judge_recordings "

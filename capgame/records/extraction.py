@@ -1,80 +1,61 @@
-"""Finds the replays and share codes in a text: a replay file, a chat log, a table, saved mail or a report."""
+"""Finds the runs in a submitted file: a text, saved mail with its attachments, or a zip archive of such files."""
 
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import PurePath
+from typing import TYPE_CHECKING
 
-from capgame.compat.members import aliased
-from capgame.errors import BadInput, CapgameError, Problem
+from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.records.links import strip_trailing_url
-from capgame.records.replay_file import REPLAY_SUFFIX, Replay, find_replays, is_replay, parse_replay
-from capgame.records.senders import NAME_LENGTH_MAX, guess_sender, last_author
-from capgame.records.share_code import code_format, decode_frame, decode_run, find_codes
-from capgame.records.share_text import add_header_claims
+from capgame.records.copies import TEXT_SUFFIXES, merge_copies, without_suffix
+from capgame.records.recording import NothingSubmitted, Recording, run_identity
+from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
+from capgame.records.senders import credit, forwarded_author, tidy_name
+from capgame.records.share_code import decode_run
+from capgame.records.text_search import find_lines, is_report, read_replay, search_text
+from capgame.runtime.named_files import decode_named_file
 
-_LINE_NUMBER_SUFFIX = re.compile(r":\d+\Z")
-# These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
-_REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+if TYPE_CHECKING:  # `email` and `zipfile` are slow to import
+    from capgame.records.archives import Allowance
+    from capgame.records.mail import Mail
+
+NESTING_MAX = 4  # archives and attached files inside each other
+FALLBACK_ENCODING = "cp1252"  # Excel's default for CSV; share codes are ASCII in any encoding
+ZIP_STARTS = (b"PK\3\4", b"PK\5\6")
+SPREADSHEET_SUFFIXES = (".xlsx", ".ods")
+
+_LINK_TARGET = re.compile(r"<(?:https?://[^\s<]*)?\Z")  # a mail's plain text has a link as `TEXT<ADDRESS>`
 
 
-class NothingSubmitted(BadInput):
-    """A mail has no run, or only quotes this one. Among other submissions that is a notice, not a failure."""
+class Unreadable(BadInput):
+    """A file is not text, or is too large."""
 
 
-@aliased
+class _Unrelated(NothingSubmitted):
+    """A file has nothing like a run. As a mail's attachment it is not worth a notice."""
+
+
 @dataclass(frozen=True, slots=True)
-class Recording:
-    """A recording found in a text. `found` is the parsed replay, or the error that parsing raised."""
+class Submission:
+    """One file, or one mail of a file. If it has no run, its only recording says why."""
 
-    name: str  # the file, or file:line, for messages
-    found: Replay | CapgameError
-    sender: str = ""  # the sender's name, guessed from the text before it
-    code: str = ""  # the code and the text after it, from which a week's code is read
-    before: str = ""  # the text between the previous code and this one
-    address: str = ""  # the sender's, if it came by mail
-
-    @property
-    def who(self) -> str:
-        """The sender's name, or else the recording's."""
-        return self.sender or self.name
-
-    @property
-    def replay(self) -> Replay:
-        """The parsed replay. Raises the parse error if there was one."""
-        if isinstance(self.found, CapgameError):
-            raise self.found
-        return self.found
+    name: str
+    recordings: tuple[Recording, ...]
+    author: tuple[str, str] | None = None  # the address and name, if it is a mail that has a full address
+    is_report: bool = False
 
 
 def extract_recordings(text: str, name: str) -> list[Recording]:
     """Return at least one recording. `name` stands for the text in messages; several also get line or mail numbers."""
-    return find_recordings(text, name) or [_try_read_recording(name, lambda: parse_replay(text, name))]
+    return find_recordings(text, name) or [read_replay(text, name)]
 
 
 def find_recordings(text: str, name: str) -> list[Recording]:
     """Like `extract_recordings`, but return [] for a text that is no mail and has nothing like a recording."""
-    from capgame.records.mail import markup_to_text, read_mails  # `email` is slow to import
-
-    mails = read_mails(text)
-    if not mails:
-        return _find_in_text(markup_to_text(text) if text.startswith("<svg") else text, name)
-    recordings: list[Recording] = []
-    for number, mail in enumerate(mails, 1):
-        label = name if len(mails) == 1 else f"{name}:{number}"
-        sender = mail.sender[:NAME_LENGTH_MAX]
-        if listed := _find_labelled_runs(mail.texts, label):
-            recordings += (replace(run, sender=f"{run.sender} ({sender})"[:NAME_LENGTH_MAX]) for run in listed)
-            continue
-        found = _find_in_mail(mail.texts, label, sender)
-        recordings += (replace(recording, sender=sender, address=mail.address) for recording in found)
-    return recordings
+    return [recording for submission in _Reader().read_text(text, name) for recording in submission.recordings]
 
 
 def read_first_recording(text: str, name: str) -> Replay:
@@ -83,95 +64,144 @@ def read_first_recording(text: str, name: str) -> Replay:
     return decode_run(first.code, name) if first.code else first.replay
 
 
-def run_identity(recording: Recording) -> tuple[object, ...]:
-    """Return a key that is equal for the code and the replay of one run, if they claim the same result."""
-    if isinstance(replay := recording.found, Replay):
-        claims = (replay.claims[key] for key in ("digest", "outcome", "stars", "score"))
-        return replay.level_hash, replay.choices, *claims
-    with suppress(CapgameError):
-        return decode_frame(recording.code, "", code_format(recording.code))  # a week
-    return (str(replay),)
+def read_submissions(data: bytes, name: str, *, expects_run: bool = False) -> list[Submission]:
+    """Return at least one submission. With `expects_run`, a text without a run is reported as a damaged replay."""
+    return _Reader().read_file(data, name, expects_run=expects_run)
 
 
-def assign_unique_names(found: Sequence[Recording]) -> list[Recording]:
-    """Give each recording without a sender the shortest form of its file name that is unique."""
-    candidates = {
-        recording.name: list(dict.fromkeys(_candidate_names(recording.name)))
-        for recording in found
-        if not recording.sender
-    }
-    uses = Counter(name for names in candidates.values() for name in names)
-    uses.update({recording.sender for recording in found if recording.sender})
-    chosen = {file: next((name for name in names if uses[name] == 1), file) for file, names in candidates.items()}
-    return [replace(recording, sender=recording.sender or chosen[recording.name]) for recording in found]
+def failed_submission(name: str, error: BadInput) -> Submission:
+    return Submission(name, (Recording(name, error),))
 
 
-def _find_labelled_runs(texts: Sequence[str], name: str) -> list[Recording]:
-    """Return the runs of a mail that lists several under different names, as a tutor's does; otherwise []."""
-    body, *others = [_find_in_text(text, name) for text in texts] or [[]]
-    is_list = len({run.sender for run in body if run.sender and not _is_quoted(run)}) == len(body) > 1
-    listed = set(map(run_identity, body))
-    return body if is_list and all(run_identity(run) in listed for runs in others for run in runs) else []
+class _Reader:
+    """Reads a file at some depth inside others, which share one allowance."""
+
+    def __init__(self, depth: int = 0, allowance: Allowance | None = None) -> None:
+        self._depth, self._allowance = depth, allowance
+
+    def read_file(self, content: bytes | str, name: str, *, expects_run: bool = False) -> list[Submission]:
+        if self._depth > NESTING_MAX:
+            return [_without_run(name, tr("records.too-deep", most=NESTING_MAX))]
+        suffix = PurePath(name).suffix.lower()
+        if isinstance(content, bytes):
+            if content.startswith(ZIP_STARTS) and suffix not in SPREADSHEET_SUFFIXES:
+                return self._read_archive(content, name)
+            try:
+                content = decode_named_file(content, name, "replay", FALLBACK_ENCODING)
+            except BadInput as error:
+                if expects_run or suffix in (*TEXT_SUFFIXES, *SPREADSHEET_SUFFIXES):
+                    return [failed_submission(name, Unreadable(*error.problems))]
+                return [failed_submission(name, _Unrelated.because(name, tr("records.not-text")))]
+        if submissions := self.read_text(content, name):
+            return submissions
+        if expects_run or suffix == REPLAY_SUFFIX:
+            return [Submission(name, (read_replay(content, name),))]
+        return [failed_submission(name, _Unrelated.because(name, tr("records.no-run")))]
+
+    def read_text(self, text: str, name: str) -> list[Submission]:
+        from capgame.records.mail import MailError, read_mails, split_mailbox
+
+        sources = split_mailbox(text)
+        if not sources:
+            recordings = _search_within_limit(text, name)
+            return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
+        mails: list[Mail | MailError] = []
+        for source in sources:
+            try:
+                mails += read_mails(source)
+            except MailError as error:
+                mails.append(error)
+        lines = find_lines(text) if len(mails) == 1 and len(text) <= BYTES_MAX else []
+        submissions = []
+        for number, mail in enumerate(mails, 1):
+            place = name if len(mails) == 1 else f"{name}:{number}"
+            if isinstance(mail, MailError):
+                submissions.append(_without_run(place, str(mail)))
+            else:
+                submissions += self._read_mail(mail, place, lines)
+        return submissions
+
+    def _inner_reader(self) -> tuple[_Reader, Allowance]:
+        from capgame.records.archives import Allowance
+
+        self._allowance = self._allowance or Allowance()
+        return _Reader(self._depth + 1, self._allowance), self._allowance
+
+    def _read_archive(self, data: bytes, name: str) -> list[Submission]:
+        from capgame.records.archives import ArchiveError, read_archive
+
+        reader, allowance = self._inner_reader()
+        submissions = []
+        try:
+            for path, content in read_archive(data, allowance):
+                if isinstance(content, ArchiveError):
+                    submissions.append(_without_run(f"{name}/{path}", str(content)))
+                else:
+                    submissions += reader.read_file(content, f"{name}/{path}")
+        except ArchiveError as error:
+            return [_without_run(name, str(error))]
+        return submissions or [_without_run(name, tr("records.no-run"))]
+
+    def _read_mail(self, mail: Mail, name: str, lines: Sequence[int]) -> list[Submission]:
+        """Return the mail, after any mails among its files. Its text, HTML and files may all repeat one run."""
+        reader, _ = self._inner_reader()
+        files = [
+            submission
+            for file, content in mail.attachments
+            for submission in reader.read_file(content, f"{name}/{file or '-'}")
+        ]
+        own_files = [file for file in files if not file.author]
+        attached = merge_copies((without_suffix(file.name), [*_attached_runs(file, mail)]) for file in own_files).kept
+        texts = [_without_link_targets(_search_within_limit(text, name, lines)) for text in mail.texts]
+        found = merge_copies((name, recordings) for recordings in (*texts, attached)).kept
+        runs = [run for run in found if not isinstance(run.found, NothingSubmitted | Unreadable)]
+        notices = [
+            Recording(run.name, NothingSubmitted(*run.found.problems))
+            for run in found
+            if isinstance(run.found, NothingSubmitted | Unreadable)
+        ]
+        if not found:
+            reason = tr("records.mail-without-run", sender=mail.sender)
+            notices.append(Recording(name, NothingSubmitted.because(name, reason)))
+        named = [replace(run, sender=_name_in_mail(run, mail, is_alone=len(runs) == 1)) for run in runs]
+        if len(named) == 1:
+            named[0] = replace(named[0], name=name)
+        author = (mail.address, mail.sender) if mail.address else None
+        return [*(file for file in files if file.author), Submission(name, (*named, *notices), author)]
 
 
-def _is_quoted(run: Recording) -> bool:
-    return run.before.rpartition("\n")[2].startswith(">")
+def _without_run(name: str, reason: str) -> Submission:
+    return failed_submission(name, NothingSubmitted.because(name, reason))
 
 
-def _find_in_mail(texts: Sequence[str], name: str, sender: str) -> list[Recording]:
-    """Return each run once, though a mail repeats it as HTML or attaches it. A reply may quote another's run."""
-    runs: dict[object, Recording] = {}
-    for recording in (recording for text in texts for recording in _find_in_text(text, name, numbered=False)):
-        runs.setdefault(run_identity(recording), recording)
-    own = [run for run in runs.values() if not _is_quoted(run)] or list(runs.values())
-    if own and len(own) == len(runs):
-        return own
-    reason = tr("records.quoted-run", sender=sender) if own else tr("records.mail-without-run", sender=sender)
-    return [*own, Recording(name, NothingSubmitted(Problem(name, "", reason, missing=True)))]
+def _search_within_limit(text: str, name: str, lines: Sequence[int] = ()) -> list[Recording]:
+    if len(text) > BYTES_MAX:
+        return [Recording(name, Unreadable(Problem("replay", name, tr("errors.a-file-within", most=BYTES_MAX))))]
+    return search_text(text, name, lines=lines)
 
 
-def _find_in_text(text: str, name: str, *, numbered: bool = True) -> list[Recording]:
-    replays = list(find_replays(text))
-    codes = [code for code in find_codes(text) if not any(start <= code[0] < end for start, end, _ in replays)]
-    if not replays and is_replay(text):  # a damaged one
-        return [_try_read_recording(name, lambda: parse_replay(text, name))]
-    spans = sorted([*replays, *((start, start, code) for start, code in codes)])
-    is_named_by_file = len(spans) == 1 and (
-        name.endswith(REPLAY_SUFFIX) or any(mark in text for mark in _REPORT_MARKERS)
-    )
-    recordings = []
-    previous_start, previous_end, line, author = 0, 0, 1, ""
-    for start, end, content in spans:
-        before = strip_trailing_url(text[previous_end:start])
-        author = last_author(before) or author
-        line += text.count("\n", previous_start, start)
-        label = f"{name}:{line}" if numbered and len(spans) > 1 else name
-        code = content if start == end else ""
-        read = (
-            partial(_read_code, code, label, before)
-            if code
-            else partial(parse_replay, "\n" * (line - 1) + content, name)
-        )
-        sender = "" if is_named_by_file else guess_sender(re.sub(r"```\w*\s*\Z", "", before), author)
-        recordings.append(replace(_try_read_recording(label, read), sender=sender, code=code, before=before))
-        previous_start, previous_end = start, end
-    return recordings
+def _attached_runs(file: Submission, mail: Mail) -> Iterator[Recording]:
+    """Label each run with its file's name, unless that only repeats the sender's or is the one that the game gave."""
+    stem = tidy_name(PurePath(without_suffix(file.name)).name)
+    for run in file.recordings:
+        is_default = isinstance(run.found, Replay) and stem.startswith(f"{run.found.level}-")
+        label = run.label or ("" if is_default or stem.casefold() in mail.sender.casefold() else stem)
+        if not isinstance(run.found, _Unrelated):
+            yield replace(run, sender=run.sender or label, label=label)
 
 
-def _read_code(code: str, name: str, before: str) -> Replay:
-    return add_header_claims(decode_run(code, name), before)
+def _without_link_targets(recordings: Sequence[Recording]) -> list[Recording]:
+    return [
+        run
+        for previous, run in zip([None, *recordings], recordings, strict=False)
+        if not (previous and _LINK_TARGET.search(run.before) and run_identity(run) == run_identity(previous))
+    ]
 
 
-def _candidate_names(file: str) -> Iterator[str]:
-    """Yield names from the shortest: `anna`, `class/anna`, `anna.txt`, `class/anna.txt`, each with any line number."""
-    bare = _LINE_NUMBER_SUFFIX.sub("", file)
-    path, line = PurePath(bare), file[len(bare) :]
-    for parts in ((*path.parts[:-1], path.stem), path.parts):
-        yield from (f"{PurePath(*parts[-count:])}{line}" for count in range(1, len(parts) + 1))
-
-
-def _try_read_recording(name: str, read: Callable[[], Replay]) -> Recording:
-    try:
-        return Recording(name, read())
-    except CapgameError as error:
-        return Recording(name, error)
+def _name_in_mail(run: Recording, mail: Mail, *, is_alone: bool) -> str:
+    """Return the sender's name, after any that the mail gives the run, as a tutor's list does."""
+    if is_alone:
+        return credit(forwarded_author(run.before), mail.sender)
+    if run.before.rpartition("\n")[2].startswith(">"):
+        return credit(run.label, tr("records.quoted-by", sender=mail.sender))
+    return credit(run.sender, mail.sender)

@@ -1,4 +1,7 @@
-"""Reads saved e-mail, one message or an mbox, as plain texts with their senders."""
+"""Reads saved e-mail, one message or an mbox.
+
+The standard parser recurses into nested parts, and takes quadratic time on a long header. The limits here bound both.
+"""
 
 from __future__ import annotations
 
@@ -6,74 +9,131 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
-from email import message_from_string, policy
+from email import message_from_string
+from email.errors import HeaderParseError
+from email.header import decode_header, make_header
 from email.message import Message
-from email.utils import parseaddr
-from html import unescape
+from email.policy import Compat32
+from itertools import count
+from typing import Any
 
-from capgame.runtime.files import decode_text
+from capgame.i18n import tr
+from capgame.records.senders import split_address, tidy_name
+from capgame.records.share_code import contains_code
 
-_MBOX_SEPARATOR = re.compile(r"^From \S+ .*\d\d:\d\d.*\n(?=[\w-]+:)", re.MULTILINE)
-_MAIL_HEADERS = ("to", "subject", "date", "content-type")  # `From:` alone may be a line of a chat
-_LINE_BREAK_TAG = re.compile(r"<(?:br|/?(?:div|p|pre|tr|li))\b[^<>]*>", re.IGNORECASE)
-_TAG = re.compile(r'<(?:a\s[^<>]*?href="([^"<>]*)")?[^<>]*>')
+PARTS_MAX, DEPTH_MAX = 1_000, 20  # in one message
+HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in characters; a subject may hold a code
+
+_MBOX_SEPARATOR = re.compile(r"^From \S{1,300} .{0,100}?\d\d:\d\d.{0,100}\n(?=[\w-]{1,100}:)", re.MULTILINE)
+_SUBJECT_HEADERS = ("subject", "thread-topic")
+_HEADER_BLOCK = re.compile(r"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
+_HEADER_NAME = re.compile(r"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
+
+
+class MailError(Exception):
+    """The message says which limit a mail exceeds."""
 
 
 @dataclass(frozen=True, slots=True)
 class Mail:
     sender: str
-    address: str
-    texts: tuple[str, ...]  # each form of the body, the attachments that are text, and the subject
+    address: str  # empty unless the mail has a full one
+    texts: tuple[str, ...]  # each form of the body, and the subject
+    attachments: tuple[tuple[str, str | bytes], ...]  # each file's name, which may be empty, and its content
 
 
-def read_mails(text: str) -> list[Mail]:
-    """Return the messages, also those that are attached to others, or [] if the text is not mail."""
+def split_mailbox(text: str) -> list[str]:
+    """Return the source of each message, or [] if the text is not mail."""
     text = text.lstrip()
     sources = _MBOX_SEPARATOR.split(text)[1:] if _MBOX_SEPARATOR.match(text) else [text]
-    messages = [message_from_string(source) for source in sources]
-    if "from" not in messages[0] or not any(header in messages[0] for header in _MAIL_HEADERS):
-        return []
-    return [mail for message in messages for mail in _read_message(message)]
+    block = _HEADER_BLOCK.match(sources[0])
+    names = {name.lower() for name in _HEADER_NAME.findall(block[0] if block else "")}
+    return sources if "from" in names and len(names) > 1 else []  # `From:` alone may be a line of a chat
 
 
-def markup_to_text(markup: str) -> str:
-    """Return the text of HTML or SVG. A link's address stays, since it may hold a code."""
-    return unescape(_TAG.sub(lambda tag: f"{tag[1]} " if tag[1] else "", _LINE_BREAK_TAG.sub("\n", markup)))
+def read_mails(source: str) -> list[Mail]:
+    """Return the messages that are attached to a message, and then that one. Raises MailError."""
+    parts = count(1)
+
+    def new_part(policy: Any) -> Message:
+        if next(parts) > PARTS_MAX:
+            raise MailError(tr("records.too-many-parts", most=PARTS_MAX))
+        return _Part(policy)
+
+    return list(_read_message(message_from_string(source, policy=_LimitedHeaders(message_factory=new_part))))
+
+
+class _LimitedHeaders(Compat32):
+    def header_source_parse(self, sourcelines: list[str]) -> tuple[str, str]:
+        name, value = super().header_source_parse(sourcelines)
+        most = HEADER_LENGTHS_MAX.get(name.lower().partition("-")[0], len(value))
+        if len(value) > most:
+            raise MailError(tr("records.long-header", header=name, most=most))
+        return name, value
+
+
+class _Part(Message):
+    depth = 0
+
+    def attach(self, payload: Any) -> None:
+        """The parser attaches a part before it reads it."""
+        payload.depth = self.depth + 1
+        if payload.depth > DEPTH_MAX:
+            raise MailError(tr("records.too-deep", most=DEPTH_MAX))
+        super().attach(payload)
 
 
 def _read_message(message: Message) -> Iterator[Mail]:
-    texts, parts = [], [message]
+    bodies: list[str] = []
+    attachments: list[tuple[str, str | bytes]] = []
+    parts = [message]
     while parts:
-        part = parts.pop(0)
+        part = parts.pop()
         children = [child for child in part.get_payload() if isinstance(child, Message)] if part.is_multipart() else []
         if part.get_content_type() == "message/rfc822":
             yield from (mail for child in children for mail in _read_message(child))
-        elif children:
-            parts[:0] = children
+        elif part.is_multipart():
+            parts += reversed(children)
+            bodies += filter(None, (part.preamble, part.epilogue))
         else:
-            texts.append(_read_part(part))
-    name, address = parseaddr(str(message.get("from", "")))
-    yield Mail(_decode_header(name) or address, address.lower(), (*texts, _decode_header(message.get("subject", ""))))
+            content, file = _read_content(part), _file_name(part)
+            if isinstance(content, str) and not file:
+                bodies.append(f"<html>{content}" if part.get_content_subtype() == "html" else content)
+            else:
+                attachments.append((file, content))
+    name, address = split_address(str(message.get("from", "")))
+    sender, subject = tidy_name(_decode_header(name)) or address, _decode_header(message.get("subject", ""))
+    # In a pasted mail without an empty line after its headers, `Ada: CODE` and `cap1:...` look like headers too.
+    lines = (f"{key}: {value}\n" for key, value in message.items() if key.lower() not in _SUBJECT_HEADERS)
+    first_body = "".join([*filter(contains_code, lines), *bodies[:1]])
+    yield Mail(sender, address, (first_body, *bodies[1:], subject), tuple(attachments))
+
+
+def _file_name(part: Message) -> str:
+    with suppress(TypeError, ValueError):  # the parser fails on some malformed parameters
+        return _decode_header(part.get_filename(""))
+    return ""
 
 
 def _decode_header(value: object) -> str:
     text = " ".join(str(value).split())
-    with suppress(UnicodeError):  # an encoded word may hold half of a surrogate pair
-        text = policy.default.header_factory("subject", text)
-    return " ".join(text.split())
+    with suppress(HeaderParseError, LookupError, ValueError):
+        text = str(make_header(decode_header(text)))
+    return " ".join(text.encode(errors="replace").decode().split())  # an encoded word may hold half a surrogate pair
 
 
-def _read_part(part: Message) -> str:
+def _read_content(part: Message) -> str | bytes:
+    """Return the text, or the bytes of a part that names no character set and isn't text."""
     text = str(part.get_payload())
     is_encoded = str(part["content-transfer-encoding"]).strip().lower() in ("base64", "quoted-printable")
     if is_encoded and isinstance(data := part.get_payload(decode=True), bytes):
-        text = _decode(data, part.get_content_charset(""))
+        is_body = part.get_content_maintype() == "text" and not _file_name(part)
+        try:
+            text = data.decode(part.get_content_charset(""))
+        except (LookupError, ValueError):
+            if not is_body:
+                return data
+            text = data.decode("utf-8", "replace")
     if part.get_param("format") == "flowed":  # RFC 3676: a space before a line's end continues the line
         text = re.sub(r"(?<!\n--) \r?\n ?", "" if part.get_param("delsp") == "yes" else " ", text)
-    return markup_to_text(text) if part.get_content_subtype() in ("html", "svg+xml") else text
-
-
-def _decode(data: bytes, charset: str) -> str:
-    with suppress(LookupError, ValueError):
-        return data.decode(charset) if charset else decode_text(data)
-    return "" if b"\0" in data else data.decode("utf-8", "replace")
+    return text

@@ -1,6 +1,7 @@
 """Verify many recordings and rank them, best first and rejected ones last.
 
-A run that was sent twice, or that copies someone else's moves, gets a note. It keeps its rank; people can judge that.
+Only runs of one edition of a level share places. A run that was sent twice, or that copies someone else's moves, gets a
+note. It keeps its rank; people can judge that.
 """
 
 from __future__ import annotations
@@ -9,11 +10,12 @@ import re
 import signal
 import sys
 from bisect import bisect_left
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
-from pathlib import PurePath
+from typing import NamedTuple
 
 from capgame.attack import defence as attack_defence
 from capgame.errors import CapgameError, Undecided
@@ -21,11 +23,12 @@ from capgame.game.decisions import describe_decisions, unoffered_knobs
 from capgame.game.headless import plan_knob_values
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import tr
+from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import is_earlier_edition
 from capgame.levels.level import Level
-from capgame.records.extraction import Recording, assign_unique_names
+from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
+from capgame.records.senders import NAME_WORDS_MAX
 from capgame.records.verification import VerifiedRun, load_replay_level, verify
 from capgame.runtime import gc
 from capgame.runtime.pools.base import Pool, WorkerLost, submit_in_order
@@ -53,7 +56,7 @@ class AttackSummary:
 
 @dataclass(frozen=True, slots=True)
 class JudgedRecording:
-    """A recording with its verified result, or with the reason (`why`) and exit code if it has none."""
+    """A recording with its verified result, or the reason (`why`) and exit code if it has none."""
 
     recording: Recording
     result: RunResult | None
@@ -64,6 +67,8 @@ class JudgedRecording:
     decisions: str = ""  # the settings and moves, in the level's words
     knobs: tuple[tuple[str, str], ...] = ()  # of the plan
     unoffered: tuple[str, ...] = ()  # the knobs whose values the choice page doesn't offer
+    is_current: bool = True  # on a shipped level's current edition
+    is_set_apart: bool = False  # it verified, but has no result because it is not what was assigned
 
     @property
     def attack(self) -> AttackSummary | None:
@@ -75,7 +80,7 @@ class JudgedRecording:
 class RankingEntry:
     """One row of a ranking. Ties share a `rank`, and rejected recordings have rank 0.
 
-    `note` names whose run or moves this one repeats, or why it was rejected. `night_of` is the person in the list whose
+    `note` says what makes the run hard to compare, or why it has no rank. `night_of` is the person in the list whose
     name yields this seed with `--seed-per`, or "".
     """
 
@@ -83,6 +88,16 @@ class RankingEntry:
     judged: JudgedRecording
     note: str
     night_of: str = ""
+    is_copy: bool = False  # it repeats an earlier entry's run or moves
+
+
+@dataclass(frozen=True, slots=True)
+class Assignment:
+    """Which runs count. The default accepts all."""
+
+    level: Level | None = None
+    seed: str = ""
+    seed_per_player: bool = False
 
 
 @gc.gc_paused()  # collect a run's garbage once, after it is unreferenced
@@ -106,6 +121,7 @@ def judge_recording(recording: Recording) -> JudgedRecording:
         decisions=" · ".join(describe_decisions(level, result)[1:]),
         knobs=tuple(knobs.items()),
         unoffered=tuple(unoffered_knobs(level, result.offer, knobs)),
+        is_current=level.shipped and not is_earlier_edition(level),
     )
 
 
@@ -174,37 +190,91 @@ def judge_recordings(found: Sequence[Recording], pool: Pool) -> Iterator[JudgedR
             yield JudgedRecording(recording, None, why=reason, exit_code=lost.exit_code)
 
 
-def rank_recordings(judged: Sequence[JudgedRecording]) -> list[RankingEntry]:
+def rank_recordings(judged: Sequence[JudgedRecording], assignment: Assignment | None = None) -> list[RankingEntry]:
     """Rank by score, then by fewest moves, with unfinished runs last. Ties keep their input order.
 
-    Attacks are ranked separately for each puzzle, after the shifts: successful ones first, cheapest first.
+    Each edition of a level has its own places, the most played first. Each puzzle's attacks follow: successful ones
+    first, cheapest first.
     """
-    names_by_seed = _names_by_seed(judged)
+    assignment = assignment or Assignment()
     named = assign_unique_names([entry.recording for entry in judged])
-    judged = [replace(entry, recording=recording) for entry, recording in zip(judged, named, strict=True)]
-    with_notes = list(_note_duplicates(list(_label_attacks_and_defences(judged))))
-    verified = sorted(
-        (_sort_key(entry, entry.result), index, canonical_seed(entry.result.seed))
-        for index, entry in enumerate(judged)
-        if entry.result
-    )
-    keys = [key for key, *_ in verified]
-    entries = [
-        RankingEntry(
-            1 + bisect_left(keys, key) - bisect_left(keys, key[:1]), *with_notes[index], names_by_seed.get(seed, "")
-        )
-        for key, index, seed in verified
+    owners = _names_by_seed([entry.recording for entry in judged], named)
+    judged = [
+        _check_assignment(replace(entry, recording=recording), assignment, owners)
+        for entry, recording in zip(judged, named, strict=True)
     ]
-    return entries + [RankingEntry(0, entry, entry.why) for entry in judged if not entry.result]
+    labelled = list(_label_attacks_and_defences(judged))
+    groups: dict[str, list[_Run]] = {}
+    for original, (entry, copy_note) in zip(judged, _note_duplicates(labelled), strict=True):
+        if entry.result:
+            key = original.level if entry.attack else entry.result.level.hash
+            groups.setdefault(key, []).append(_Run(entry, entry.result, copy_note))
+    entries: list[RankingEntry] = []
+    main_editions: dict[str, str] = {}  # the label of the first, by level id
+    for runs in sorted(groups.values(), key=_group_order):
+        first = runs[0].judged
+        level_id = runs[0].result.level.id
+        main = "" if first.attacked else main_editions.get(level_id, "")
+        main_editions.setdefault(level_id, first.level)
+        entries += _rank_group(runs, main, owners, compares_seeds=not (assignment.seed_per_player or first.attacked))
+    unranked = sorted((entry for entry in judged if not entry.result), key=lambda entry: not entry.is_set_apart)
+    return entries + [RankingEntry(0, entry, entry.why) for entry in unranked]
 
 
-def _sort_key(entry: JudgedRecording, result: RunResult) -> tuple[str, bool, int, int]:
-    """Return the sort key, which starts with the group. A stopped run has not lost yet, so it sorts after finished
-    ones.
-    """
-    if attack := entry.attack:
-        return entry.level, not attack.broke, attack.price, 0
-    return "", result.outcome == RunOutcome.PENDING, -result.score, len(result.moves_done)
+class _Run(NamedTuple):
+    judged: JudgedRecording
+    result: RunResult
+    copy_note: str
+
+
+def _group_order(runs: Sequence[_Run]) -> tuple[str, int, bool]:
+    first = runs[0].judged
+    return first.level if first.attack else "", -len(runs), not first.is_current
+
+
+def _rank_group(
+    runs: Sequence[_Run], main_edition: str, owners: dict[str, str], *, compares_seeds: bool
+) -> Iterator[RankingEntry]:
+    """`main_edition` is the label of another edition of the level that is listed before this one, or ""."""
+    seeds = Counter(canonical_seed(run.result.seed) for run in runs)
+    usual = max(runs, key=lambda run: seeds[canonical_seed(run.result.seed)]).result.seed
+    keys = sorted(map(_sort_key, runs))
+    for run in sorted(runs, key=_sort_key):
+        seed = canonical_seed(run.result.seed)
+        notes = [
+            tr("records.assisted") if run.judged.recording.went_back else "",
+            tr("records.edition-differs", other=main_edition) if main_edition else "",
+            tr("records.seed-differs", seed=usual.strip()) if compares_seeds and seed != canonical_seed(usual) else "",
+            run.copy_note,
+        ]
+        note = join_names([note for note in notes if note], "")
+        rank = 1 + bisect_left(keys, _sort_key(run))
+        yield RankingEntry(rank, run.judged, note, owners.get(seed, ""), is_copy=bool(run.copy_note))
+
+
+def _sort_key(run: _Run) -> tuple[bool, int, int]:
+    """A stopped run has not lost yet, so it sorts after finished ones."""
+    if attack := run.judged.attack:
+        return not attack.broke, attack.price, 0
+    return run.result.outcome == RunOutcome.PENDING, -run.result.score, len(run.result.moves_done)
+
+
+def _check_assignment(entry: JudgedRecording, assignment: Assignment, owners: dict[str, str]) -> JudgedRecording:
+    """Return the entry, or one without a result that says why it doesn't count."""
+    result, level = entry.result, assignment.level
+    if result is None:
+        return entry
+    seed = canonical_seed(result.seed)
+    if level and result.level.hash != level.hash and not (entry.attacked and entry.level == level.id):
+        reason = tr("records.not-assigned-level", level=entry.level, assigned=_level_label(level))
+    elif assignment.seed and seed != canonical_seed(assignment.seed):
+        reason = tr("records.not-assigned-seed", seed=result.seed.strip(), assigned=assignment.seed.strip().upper())
+    elif assignment.seed_per_player and seed not in map(seed_from_name, _spellings(entry.recording)):
+        message = "records.seed-of-another" if seed in owners else "records.seed-of-nobody"
+        reason = tr(message, seed=result.seed.strip(), other=owners.get(seed, ""))
+    else:
+        return entry
+    return JudgedRecording(entry.recording, None, why=f"{entry.recording.who}: {reason}", is_set_apart=True)
 
 
 def _label_attacks_and_defences(judged: Sequence[JudgedRecording]) -> Iterator[JudgedRecording]:
@@ -223,18 +293,26 @@ def _label_attacks_and_defences(judged: Sequence[JudgedRecording]) -> Iterator[J
             yield entry
 
 
-def _names_by_seed(judged: Sequence[JudgedRecording]) -> dict[str, str]:
-    """Map seeds to the names that yield them with `--seed-per`, trying senders, file names and parts of both."""
-    names = [entry.recording.sender or PurePath(entry.recording.name).stem for entry in judged]
-    parts = [part for name in names for part in _word_runs(name)]
-    return {seed_from_name(name): name for name in (*parts, *names) if normalize_name(name)}
+def _names_by_seed(found: Sequence[Recording], named: Sequence[Recording]) -> dict[str, str]:
+    """Map seeds to the names that yield them with `--seed-per`. A whole name comes before a part of another."""
+    whole = [recording.sender or recording.file.stem for recording in found]
+    parts = [name for recording in named for name in _spellings(recording)]
+    return {seed_from_name(name): name for name in (*parts, *whole) if normalize_name(name)}
+
+
+def _spellings(recording: Recording) -> list[str]:
+    """Return what its player may have typed for `--seed-per`, given a name like `Wang, Anna` or `4b/anna_wang:3`."""
+    who = recording.who
+    family, _, given = who.partition(", ")
+    forms = (who, f"{given} {family}", re.sub(r"[_./\\]", " ", who), re.sub(r"[-_./\\]", " ", who))
+    return [name for form in forms for name in (form, *_word_runs(form)) if normalize_name(name)]
 
 
 def _word_runs(text: str) -> Iterator[str]:
     """Yield every run of consecutive words, since chats and forms put a time, address or class next to a name."""
     words = list(_WORD.finditer(text))
     for index, first in enumerate(words):
-        yield from (text[first.start() : last.end()] for last in words[index:])
+        yield from (text[first.start() : last.end()] for last in words[index : index + NAME_WORDS_MAX])
 
 
 def _note_duplicates(judged: Sequence[JudgedRecording]) -> Iterator[tuple[JudgedRecording, str]]:

@@ -146,8 +146,8 @@ def claims_of_result(result: RunResult) -> dict[str, str]:
     }
 
 
-def parse_replay(text: str, name: str) -> Replay:
-    """Parse a replay. `name` stands for it in messages.
+def parse_replay(text: str, name: str, first_line: int = 1) -> Replay:
+    """Parse a replay. `name` stands for it in messages, which number its lines from `first_line`.
 
     Raises BadInput with the invalid lines, or Undecided if a newer capgame wrote it.
     """
@@ -156,7 +156,7 @@ def parse_replay(text: str, name: str) -> Replay:
         raise BadInput(Problem("replay", "", expected, tr("records.usual-size"), f"{name}:1"))
     text = _normalize_line_ends(text)
     stripped = strip_leading_blanks(text) or text
-    first_line = 1 + text[: len(text) - len(stripped)].count("\n")
+    first_line += text[: len(text) - len(stripped)].count("\n")
     head, *level = _EMBEDDED_LEVEL_HEADER.split(stripped.rstrip(), maxsplit=1)
     lines = [line.rstrip() for line in head.translate(PLAIN_SPACES).split("\n")]
     reader = _ReplayParser(name)

@@ -3,6 +3,8 @@
 1. A table row that starts with a time names its own sender. Otherwise the sender is the author of the chat message.
 2. Failing that, it is the text before the code (or before its share text) on the same line, or a name alone on the line
    above.
+
+A guess only labels a run. `copies.py` never removes one because of it.
 """
 
 from __future__ import annotations
@@ -15,6 +17,7 @@ from capgame.i18n import catalogue, languages, translation
 from capgame.records.share_code import contains_code
 
 NAME_LENGTH_MAX, SEARCHED_LINE_MAX = 60, 200  # in characters
+NAME_WORDS_MAX = 5
 # Stripped from around a name: e-mail quoting, and the punctuation that joins it to a code.
 LEADING_JUNK, TRAILING_JUNK = " \t\r>\"'", " \t\r,;:|\"'`“‘(["
 
@@ -27,6 +30,9 @@ _TIMESTAMPED_MESSAGE = re.compile(rf"{_TIMESTAMP}(?P<name>.*?):(?:\s|$)", re.IGN
 _MESSAGE_HEADER = re.compile(  # a line for `Mia  16:05`, `Mia — Today at 4:05 PM` or `Mia, [20.12.2026 16:05]`
     rf"{_NAME}(?:\s\s+|\s[–—-]\s|,\s(?=\[))(?:(?:yester|to)day at )?[\[(]?{_DATE}{_TIME}[\])]?", re.IGNORECASE
 )
+_DATED_HEADER = re.compile(rf"(?=\[\d+[./-]){_TIMESTAMP}{_NAME}", re.IGNORECASE)  # `[12/20/2026 4:05 PM] Mia`
+_FORWARDED_HEADER = re.compile(r"^[> \t]{0,20}From:(.{1,200})$", re.MULTILINE)
+_ADDRESS = re.compile(r"(?:mailto:)?([^\s<>()\[\]\",;:@]+@[^\s<>()\[\]\",;:@]+)")
 _CODE_LABELS = ("capgame replay", "capgame try", "as a code:")  # all that the game has ever printed before a code
 _TELEGRAM_SENDER = re.compile(r'(?:class="from_name">|"from": ")([^"<]+)')  # by Telegram, as HTML or JSON
 _NAME_PREFIX = re.compile(rf"{_NAME}:(?:\s|$)")  # `Mia: look`
@@ -52,7 +58,7 @@ def last_author(text: str) -> str:
 def _author_of_line(line: str) -> str:
     """Return the author if the line is the header of a chat message, otherwise ""."""
     line = line[:SEARCHED_LINE_MAX].strip(LEADING_JUNK)
-    match = _TIMESTAMPED_MESSAGE.match(line) or _MESSAGE_HEADER.fullmatch(line)
+    match = _TIMESTAMPED_MESSAGE.match(line) or _MESSAGE_HEADER.fullmatch(line) or _DATED_HEADER.fullmatch(line)
     return match["name"] if match else ""
 
 
@@ -69,4 +75,34 @@ def guess_sender(before: str, author: str) -> str:
         name = match["name"] if (match := _NAME_PREFIX.match(line)) else line
     else:
         name = match["name"] if (match := _NAME_PREFIX.fullmatch(above.rpartition("\n")[2].strip(LEADING_JUNK))) else ""
+    return tidy_name(name)
+
+
+def forwarded_author(text: str) -> str:
+    """Return the name in a text's last `From:` line, as a forwarded or pasted mail has, or ""."""
+    headers = _FORWARDED_HEADER.findall(text)
+    return tidy_name(next(filter(None, split_address(headers[-1])), "")) if headers else ""
+
+
+def split_address(header: str) -> tuple[str, str]:
+    """Return the name and the address in a `From:` header. Unlike `parseaddr`, this keeps `Wang, Anna` whole."""
+    matches = list(_ADDRESS.finditer(header))
+    if not matches:
+        return header.strip(' \t\r\n"'), ""
+    name = header[: matches[-1].start()].strip(" \t\r\n\"'<[(") or header[matches[-1].end() :].strip(" \t\r\n>])(")
+    return name, matches[-1][1].lower()
+
+
+def looks_like_name(text: str) -> bool:
+    """Return whether a text could be a name, as opposed to `Here is my run`."""
+    words = text.split()
+    return any(map(str.isalnum, text)) and len(words) <= NAME_WORDS_MAX and not (words[1:] and words[-1].islower())
+
+
+def credit(label: str, sender: str) -> str:
+    """Return `Ada (Tutor)` for a run that its sender labels with another name."""
+    return f"{label} ({sender})" if label and sender and label != sender else sender or label
+
+
+def tidy_name(name: str) -> str:
     return " ".join(name.split())[:NAME_LENGTH_MAX]

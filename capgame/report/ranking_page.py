@@ -27,17 +27,20 @@ def ranking_page(entries: Sequence[RankingEntry]) -> str:
     """Return the page. Duplicate entries are flagged, and rejected ones are listed with the reason."""
     verified = [(entry, result) for entry in entries if (result := entry.judged.result)]
     shifts = [(entry, result) for entry, result in verified if not entry.judged.attack]  # an attack has no score
-    refused = [entry for entry in entries if not entry.judged.result]
-    duplicates = sum(bool(entry.note) for entry, _ in verified)
+    refused = [entry for entry in entries if not entry.judged.result and not entry.judged.is_set_apart]
+    set_apart = [entry for entry in entries if entry.judged.is_set_apart]
+    duplicates = sum(entry.is_copy for entry, _ in verified)
     counts = [tr("pages.rank-names", count=len({entry.judged.recording.who for entry, _ in verified}))]
     counts += [tr("pages.rank-double", double=duplicates)] if duplicates else []
     counts += [tr("pages.rank-refused", count=len(refused))] if refused else []
+    heading = tr("pages.rank-verified", good=len(entries) - len(refused), count=len(entries))
     body = [
-        f'<header class="top"><div><h1>{tr("pages.rank-verified", good=len(verified), count=len(entries))}</h1>',
+        f'<header class="top"><div><h1>{heading}</h1>',
         f"<p>{escape_html(tr('pages.rank-about', counts=join_names(counts, '')))}</p></div></header>",
         f'<main class="charts">{_score_histogram(shifts)}{_trade_off_chart(shifts)}</main>',
         *_ranking_table(verified),
-        *_refused_list(refused),
+        *_unranked_list(tr("records.set-apart-head"), set_apart),
+        *_unranked_list(tr("pages.rank-refused-head"), refused),
     ]
     title = tr("pages.rank-title", count=len(entries))
     return html_document(f"{title} · capgame", "\n".join(body), generator=RANKING_GENERATOR)
@@ -51,7 +54,9 @@ def _chart_section(title: str, parts: Iterator[str]) -> str:
 
 def _tooltip(entry: RankingEntry, result: RunResult) -> str:
     """Return the SVG `<title>` shown on hover."""
-    ending = format_outcome(result.outcome, result.stars, result.score)
+    ending = format_outcome(
+        result.outcome, result.stars, result.score, went_back=bool(entry.judged.recording.went_back)
+    )
     return f"<title>{escape_html(f'{entry.judged.recording.who}: {ending}, {result.offer}')}</title>"
 
 
@@ -102,7 +107,8 @@ def _ranking_table(verified: Sequence[tuple[RankingEntry, RunResult]]) -> Iterat
     for entry, result in verified:
         who = shorten(entry.judged.recording.who, 60)
         moves = len(result.moves_done)
-        stars = "" if result.outcome is RunOutcome.PENDING else format_stars(result.stars)
+        hollow = result.stars if entry.judged.recording.went_back else 0
+        stars = "" if result.outcome is RunOutcome.PENDING else format_stars(result.stars, hollow)
         outcome_cells = ("", outcome_label(entry, result)) if entry.judged.attack else (result.score, stars)
         points = (result.uptime.points, result.truth.points)
         cells = (
@@ -121,8 +127,8 @@ def _ranking_table(verified: Sequence[tuple[RankingEntry, RunResult]]) -> Iterat
     yield "</tbody></table></div>"
 
 
-def _refused_list(refused: Sequence[RankingEntry]) -> Iterator[str]:
-    if refused:
-        yield f"<h2>{tr('pages.rank-refused-head')}</h2><ul>"
-        yield from (f"<li>{escape_html(join_lines(entry.note))}</li>" for entry in refused)
+def _unranked_list(heading: str, entries: Sequence[RankingEntry]) -> Iterator[str]:
+    if entries:
+        yield f"<h2>{heading}</h2><ul>"
+        yield from (f"<li>{escape_html(join_lines(entry.note))}</li>" for entry in entries)
         yield "</ul>"

@@ -14,6 +14,7 @@ from capgame.game.sweep import SweepResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
 from capgame.records.ranking import RankingEntry
+from capgame.records.replay_file import ASSISTED_VALUES
 from capgame.records.share_text import OUTCOME_LABELS
 
 # Where a formula could start. In many locales a spreadsheet splits at semicolons, and then ignores our quotes.
@@ -36,7 +37,7 @@ def _format_cell(value: str | float) -> str:
 
 RANKING_COLUMNS = (
     "rank", "who", "score", "stars", "outcome", "uptime", "truth", "level", "night", "strategy", "moves", "note",
-    "source", "night of", "price", "knobs", "not offered", "decisions",
+    "source", "night of", "price", "knobs", "not offered", "decisions", "assisted",
 )  # fmt: skip
 
 
@@ -44,8 +45,9 @@ def ranking_row(entry: RankingEntry) -> tuple[str | int, ...]:
     """Return the cells for `RANKING_COLUMNS`. A rejected entry has only its name, note and source."""
     recording = entry.judged.recording
     result = entry.judged.result
+    assisted = ASSISTED_VALUES[recording.went_back]
     if result is None:
-        return ("", recording.who, *[""] * 9, join_lines(entry.note), recording.name, *[""] * 5)
+        return ("", recording.who, *[""] * 9, join_lines(entry.note), recording.name, *[""] * 5, assisted)
     attack = entry.judged.attack
     outcome: str
     if attack is None:
@@ -68,6 +70,7 @@ def ranking_row(entry: RankingEntry) -> tuple[str | int, ...]:
         " ".join(f"{name}={value}" for name, value in entry.judged.knobs),
         " ".join(entry.judged.unoffered),
         entry.judged.decisions,
+        assisted,
     )
 
 

@@ -20,12 +20,22 @@ def read_text(path: str, argument: str, max_bytes: int = 1_000_000, fallback_enc
 
     A file that is not Unicode is decoded with `fallback_encoding`, or rejected if there is none.
     """
+    return decode_named_file(read_bytes(path, argument, max_bytes), path, argument, fallback_encoding)
+
+
+def read_bytes(path: str, argument: str, max_bytes: int) -> bytes:
+    """The first half of `read_text`."""
     try:
         content = _read_bytes(path, max_bytes + 1)
     except OSError as error:
         raise BadInput(Problem(argument, path, tr("errors.a-readable-file"), error.strerror or "")) from None
     if len(content) > max_bytes:
         raise BadInput(Problem(argument, path, tr("errors.a-file-within", most=max_bytes)))
+    return content
+
+
+def decode_named_file(content: bytes, path: str, argument: str, fallback_encoding: str = "") -> str:
+    """The second half of `read_text`."""
     try:
         return decode_text(content)
     except UnicodeDecodeError as error:

@@ -210,7 +210,7 @@ def test_rank_reports_each_run_best_first(tmp_path):
             "moves": len(PLAYERS[name][1]),
             "source": f"{name}.capreplay",
             "decisions": "freeze n3 at 0:08" if name == "ada" else "",
-            **dict.fromkeys(("note", "night of", "price", "knobs", "not offered"), ""),
+            **dict.fromkeys(("note", "night of", "price", "knobs", "not offered", "assisted"), ""),
         }
         for name, result in sorted(results.items(), key=lambda pair: -pair[1].score)
     ]

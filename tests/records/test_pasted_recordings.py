@@ -24,7 +24,8 @@ from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.records.extraction import Recording, assign_unique_names, extract_recordings
+from capgame.records.extraction import extract_recordings
+from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import claims_of_result, format_replay, parse_replay
 from capgame.records.share_code import decode_run, encode_run, find_codes
 from capgame.records.share_text import format_share_text
@@ -191,7 +192,8 @@ def test_sender_name_is_extracted_from_chat_prefixes(before: str, who: str, blin
 
 def test_recordings_get_the_shortest_unique_names() -> None:
     files = {
-        "class/anna.capreplay": "anna", "4a/ben.capreplay": "4a/ben", "4b/ben.capreplay": "4b/ben",
+        "class/anna.capreplay": "anna", "class/bo.txt": "bo", "4a/ben.capreplay": "4a/ben",
+        "4b/ben.capreplay": "4b/ben",
         "cem.txt": "cem.txt", "cem.capreplay": "cem.capreplay", "chat.txt:3": "chat:3", "x/dan": "x/dan", "-": "-",
     }  # fmt: skip
     found = [*(Recording(file, BadInput()) for file in [*files, "-"]), Recording("chat.txt:9", BadInput(), "dan")]

@@ -3,66 +3,22 @@
 import csv
 import json
 import re
-from email.message import EmailMessage
-from functools import cache
+import zipfile
+from functools import partial
 from pathlib import Path
 
 import pytest
 from command import capgame
+from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.records.replay_file import format_replay
+from capgame.records import archives
+from capgame.records.archives import Allowance
 from capgame.records.share_code import encode_run
 from capgame.views.share_code import verify_pasted_code
-
-LEVEL = load_text(
-    """
-capgame: 1
-id: homework
-cluster: {regions: {dc: {nodes: n1 n2, clients: 5/s}}}
-strategies: [crdt]
-workload: {kind: register}
-duration: 2s
-faults: [{at: 1s, crash: n1, say: Ça tombe.}]
-score: {uptime: 50%}
-""",
-    "homework.yaml",
-)
-
-
-@pytest.fixture(autouse=True)
-def in_empty_folder(tmp_path_factory, monkeypatch):
-    monkeypatch.chdir(tmp_path_factory.mktemp("inbox"))
-
-
-@cache
-def code(seed="KIWI"):
-    return encode_run(run_level(LEVEL, seed=seed).result, LEVEL)
-
-
-@cache
-def replay(seed="KIWI"):
-    return format_replay(run_level(LEVEL, seed=seed).result, LEVEL)
-
-
-def mail(sender, text, **encoding):
-    message = EmailMessage()
-    message["From"], message["Subject"] = f"{sender} <student@example.org>", "homework"
-    message.set_content(text, **encoding)
-    message.add_alternative("<div>{}</div>".format(text.replace("\n", "<br>")), subtype="html", **encoding)
-    return message
-
-
-def rank(*words):
-    """Return each run's player and seed, and the names of what was skipped."""
-    done = capgame("rank", *words, "--json", "--jobs=1")
-    assert done.returncode == 0, done.stdout + done.stderr
-    document = json.loads(done.stdout)
-    assert all(reason in done.stderr for reason in document["skipped"])
-    runs = sorted((run["who"], run["night"]) for run in document["runs"])
-    return runs, [reason.partition(": ")[0] for reason in document["skipped"]]
+from tests.records.inbox import LEVEL, code, in_empty_folder, mail, rank, replay, rows, zipped  # noqa: F401 - a fixture
 
 
 @pytest.mark.parametrize("form", [code, replay])
@@ -80,7 +36,8 @@ def test_a_mailbox_with_attachments_replies_and_forwards():
     forward.add_attachment(mail("Cy", code("FERN")))
     mails = [attached, mail("Bo", f"{code('PEAR')}\n> Beat this:\n> {code()}"), forward, mail("Ada", code())]
     Path("box").write_bytes(b"\n".join(message.as_bytes(unixfrom=True) for message in mails))
-    assert rank("box") == ([("Ada", "KIWI"), ("Bo", "PEAR"), ("Cy", "FERN")], ["box:2", "box:4", "box:5"])
+    runs = [("Ada", "KIWI"), ("Bo", "PEAR"), ("Cy", "FERN"), (tr("records.quoted-by", sender="Bo"), "KIWI")]
+    assert rank("box") == (runs, ["box:4", "box:5"])
 
 
 def test_a_chat_may_mix_replays_and_codes():
@@ -136,7 +93,187 @@ def test_a_run_is_shown_with_its_settings_in_the_levels_words(value, unoffered):
     shared = encode_run(run_level(level, knobs={"r": value}).result, level)
     words = tr("whatif.not-offered", setting="Ask 2") if unoffered else "Ask 1"
     assert words in capgame("rank", shared, "--csv=a.csv", "--html=a.html").stdout
-    assert [*csv.reader(Path("a.csv").read_text("utf-8").splitlines())][1][-3:] == [f"r={value}", unoffered, words]
+    assert [*csv.reader(Path("a.csv").read_text("utf-8").splitlines())][1][15:18] == [f"r={value}", unoffered, words]
     assert (tr("shared.settings"), words) in verify_pasted_code(shared).facts
     capgame("report", shared, "--out=a.md", "--out=a.svg")
     assert all(f"Ask {value}" in Path(f"a.{suffix}").read_text("utf-8") for suffix in ("html", "md", "svg"))
+
+
+def write(files):
+    for name, content in files.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_bytes(content.encode() if isinstance(content, str) else bytes(content))
+
+
+def names(*words):
+    return [who for who, _ in rank(*words)[0]]
+
+
+def test_a_tutors_list_keeps_repeated_names_and_unnamed_runs():
+    write({"group.txt": mail("Tutor", f"{code()}\nAda: {code('PEAR')}\nBo: {code()}\nCy: {code()}\nAda: {code()}")})
+    assert names("group.txt") == ["Ada (Tutor)", "Ada (Tutor)", "Bo (Tutor)", "Cy (Tutor)", "Tutor"]
+
+
+def test_a_tutors_equal_attachments_are_named_after_their_files():
+    message = mail("Tutor", "Attached.")
+    message.add_attachment(replay(), filename="Ada.capreplay")
+    message.add_attachment(code(), filename="Ada.txt")
+    message.add_attachment(zipped({"Bo.capreplay": replay()}), "application", "zip", filename="Bo.zip")
+    write({"group.eml": message})
+    assert rank(".") == ([("Ada (Tutor)", "KIWI"), ("Bo (Tutor)", "KIWI")], [])
+
+
+def test_outlook_senders_with_one_surname_or_first_name_stay_apart():
+    senders = ["Wang, Anna <anna@example.org>", "Wang, Ben [mailto:ben@example.org]", "Dan Kim", "Dan Lee", "Dan Lee"]
+    mails = [f"From:\t{sender}\nSent:\tMonday\nTo:\tProf\n\n{code()}\n" for sender in senders]
+    write({f"{number}.txt": text for number, text in enumerate(mails)})
+    assert names(".") == ["Dan Kim", "Dan Lee", "Dan Lee", "Wang, Anna", "Wang, Ben"]
+    write({"all.log": "\n".join(mails[2:4])})
+    assert names("all.log") == ["Dan Kim", "Dan Lee (Dan Kim)"]
+
+
+def test_a_run_counts_once_for_one_address_unless_its_labels_differ():
+    write({"1.eml": mail("Ada", f"My run: {code()}"), "2.eml": mail("Ada", f"Here it is again:\n{code()}")})
+    assert rank(".") == ([("Ada", "KIWI")], ["2.eml"])
+    write({"3.eml": mail("Ada", f"Bo: {code()}"), "4.eml": mail("Ada", f"Cy: {code()}")})
+    assert len(names(".")) == 2
+
+
+def test_codes_that_follow_the_headers_without_an_empty_line_are_found():
+    write({"1.txt": f"From: Tutor <t@example.org>\nTo: Prof\nAda: {code()}\n{code('PEAR')}\n"})
+    assert rank(".")[0] == [("Ada (Tutor)", "KIWI"), ("Tutor", "PEAR")]
+
+
+def test_a_link_in_a_mail_is_one_run_though_its_address_repeats_its_text():
+    link = f"https://example.org/#{code()}"
+    message = mail("Ada", f"{link}<{link}>")
+    message.get_body(("html",)).set_content(f'<a href="{link}">{link}</a>', subtype="html")
+    write({"1.eml": message})
+    assert rank(".") == ([("Ada", "KIWI")], [])
+
+
+def test_only_a_known_suffix_makes_two_files_one_persons():
+    write(dict.fromkeys(("anna.wang", "anna.lee", "bo.txt", "bo.md"), code()))
+    assert rank(".") == ([("anna.lee", "KIWI"), ("anna.wang", "KIWI"), ("bo", "KIWI")], ["bo.txt"])
+
+
+@pytest.mark.parametrize(
+    "export",
+    [
+        lambda sent: json.dumps([{"user": "U1", "text": run, "user_profile": {"real_name": who}} for who, run in sent]),
+        lambda sent: json.dumps(
+            {"name": "lab", "log": [{"text": [run], "author": {"name": who}} for who, run in sent]}
+        ),
+        lambda sent: "\n".join(json.dumps({"answer": run, "Student name": who}) for who, run in sent),
+        lambda sent: json.dumps(dict(sent), indent=1),
+        lambda sent: "".join(f'<div class="from_name">\n{who}\n</div><p>look: {run}</p>' for who, run in sent),
+        lambda sent: "<table>" + "".join(f"<tr>\n<td>{who}</td>\n<td>{run}</td></tr>" for who, run in sent),
+        lambda sent: "".join(f"[12/29/2026 10:00 AM] {who}\n{run}\n\n" for who, run in sent),
+    ],
+)
+def test_an_export_gives_each_run_its_authors_name(export):
+    write({"export": export([("Zoë One", code()), ("Bo Two", code("PEAR")), ("Cy Three", code())])})
+    assert rank("export") == ([("Bo Two", "PEAR"), ("Cy Three", "KIWI"), ("Zoë One", "KIWI")], [])
+
+
+def test_runs_in_json_without_names_are_named_after_their_lines():
+    write({"chat.json": json.dumps([{"text": code()}, {"text": code()}], indent=1)})
+    assert names("chat.json") == ["chat:3", "chat:6"]
+
+
+@pytest.mark.parametrize("depth", [101, 5_000])
+def test_json_that_is_nested_too_deeply_is_read_as_plain_text(depth):
+    write({"ada.json": "[" * depth + f'\n"{code()}"' + "]" * depth})
+    assert names("ada.json") == ["ada"]
+
+
+@pytest.mark.parametrize("page", ['<a href="#{}">mine</a>', "<!-- {} -->", '<input value="{}">', "<p {}", "<![x {}"])
+def test_a_code_is_found_anywhere_in_a_page(page):
+    write({"ada.html": "<html>" + page.format(code())})
+    assert names(".") == ["ada"]
+
+
+def test_a_course_export_is_named_after_its_folders_packed_or_not():
+    files = {
+        "Ada One_4100_assignsubmission_onlinetext/onlinetext.html": f"<!DOCTYPE html><p>Answer: {code()}</p>",
+        "Bo Two_4101_assignsubmission_file/homework-KIWI-1000.capreplay": replay(),
+        "cy/mine.txt": f"Here is my run: {code()}",
+    }
+    write({"course.zip": zipped(files), **{f"course/{name}": text for name, text in files.items()}})
+    assert names("course") == names("course.zip") == ["Ada One", "Bo Two", "cy/mine"]
+
+
+def test_a_label_that_several_files_use_gets_the_files_name():
+    write({"ada.txt": f"Answer: {code()}", "bo.txt": f"Answer: {code()}"})
+    assert names(".") == ["Answer (ada)", "Answer (bo)"]
+
+
+def nested_zip(depth):
+    return zipped({"a.zip": nested_zip(depth - 1)}) if depth else code()
+
+
+def multipart(number):
+    return f"Content-Type: multipart/mixed; boundary=b{number}\n\n--b{number}\n"
+
+
+HEADERS = "From: Eve <eve@example.org>\nTo: Prof\n"
+BAD_SUBMISSIONS = {
+    "comments.eml": (lambda: f"To: Prof\nFrom: Eve {'(' * 1_200}\n\n{code()}", "records.long-header"),
+    "subject.eml": (lambda: f"{HEADERS}Subject: {'a ' * 4_001}\n\nx", "records.long-header"),
+    "parameters.eml": (lambda: f'{HEADERS}Content-Type: text/plain; a="{";" * 2_000}\n\nx', "records.long-header"),
+    "deep.eml": (lambda: HEADERS + "".join(map(multipart, range(1_200))), "records.too-deep"),
+    "wide.eml": (lambda: HEADERS + multipart(0) + "\nx\n--b0\n" * 1_000, "records.too-many-parts"),
+    "deep.zip": (lambda: nested_zip(5), "records.too-deep"),
+    "cut.zip": (lambda: zipped({"a.txt": code()})[:-30], "records.damaged-zip"),
+    "bzip.zip": (lambda: zipped({"a.txt": code()}, zipfile.ZIP_BZIP2), "records.locked-zip"),
+    "essay.docx": (lambda: zipped({"[Content_Types].xml": "", "word.xml": code()}), "records.office-file"),
+    "photo.png": (lambda: b"\x89PNG\0\xff", "records.not-text"),
+}
+
+
+@pytest.mark.parametrize("name", BAD_SUBMISSIONS)
+def test_a_bad_submission_is_listed_with_its_reason_and_the_rest_rank(name):
+    content, reason = BAD_SUBMISSIONS[name]
+    write({"ada.txt": code(), name: content()})
+    assert names(".") == ["ada"]
+    assert quote(reason) in QuotableText(capgame("rank", ".", "--jobs=1").stderr)
+    assert "ada" in capgame("rank", "ada.txt", name, "--jobs=1").stdout
+
+
+def test_the_limits_of_an_archive_cover_the_archives_in_it(monkeypatch):
+    inner = zipped({"1.txt": code().ljust(5_000), "2.txt": code().ljust(5_000)})
+    write({"a.zip": zipped({"x.zip": inner, "y.zip": inner})})
+    assert len(names("a.zip")) == 4
+    for limit, kept in (({"files": 5}, 2), ({"size_bytes": 19_000}, 3)):
+        monkeypatch.setattr(archives, "Allowance", partial(Allowance, **limit))
+        runs, skipped = rank("a.zip")
+        assert (len(runs), len(skipped)) == (kept, 1)
+
+
+def test_a_code_is_read_from_a_mail_with_a_large_picture():
+    message = mail("Ada", code())
+    message.add_attachment(b"\x89PNG\0" + bytes(3_500_000), "image", "png", filename="screen.png")
+    write({"1.eml": message})
+    assert rank(".") == ([("Ada", "KIWI")], [])
+
+
+def test_a_mail_beyond_the_size_limit_is_listed_with_the_limit(monkeypatch):
+    monkeypatch.setattr(archives, "FILE_BYTES_MAX", 5_000)
+    write({"ada.txt": code(), "bo.eml": mail("Bo", code() + "\n" * 5_000)})
+    assert "5,000" in capgame("rank", ".", "--jobs=1").stderr
+
+
+def test_a_forged_run_fails_a_ranking_from_a_mail_but_not_from_a_file_that_was_put_aside():
+    forged = re.sub(r"(?m)^score: \d+", "score: 1", replay())
+    write({"ada.capreplay": replay(), "old.capreplay.disabled": forged})
+    assert rank(".") == ([("ada", "KIWI")], ["old.capreplay.disabled"])
+    write({"bo.eml": mail("Bo", forged)})
+    assert [row["rank"] for row in rows(".", exit_code=1)] == [1, ""]
+    checked = capgame("replay", ".")
+    assert (checked.returncode, checked.stderr.count(tr("records.skipped", why=""))) == (0, 2)
+
+
+def test_one_week_among_runs_is_refused_alone():
+    week = (Path(__file__).parents[1] / "released/week-2.txt").read_text("utf-8")
+    write({"ada.txt": code(), "bo.txt": code(), "cy.txt": week})
+    assert [row["rank"] for row in rows(".", exit_code=1)] == [1, 1, ""]

@@ -16,7 +16,7 @@ HERE = Path(__file__).parent
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", ["bfe882b", "3483796", "1f3bce3e", "1cb4d8e6", "7594e4d4"])
+@pytest.mark.parametrize("release", ["bfe882b", "3483796", "1f3bce3e", "1cb4d8e6", "7594e4d4", "0cbf77f6"])
 def test_programs_of_a_release_pass_under_xdist_with_warnings_as_errors(release: str, tmp_path: Path) -> None:
     folder = shutil.copytree(HERE / release / "programs", tmp_path / "programs")
     command = [sys.executable, "-m", "pytest", "-q", "-n1", "-W", "error", *folder.glob("*.py")]

@@ -23,7 +23,7 @@ from capgame.game.config import configure_run
 from capgame.game.operator.rules import offered_moves
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
-from capgame.records.extraction import Recording
+from capgame.records.recording import Recording
 from capgame.sim.machine import Machine
 from capgame.sim.requests import Ok
 from capgame.strategies.majority.strategy import Majority

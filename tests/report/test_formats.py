@@ -14,7 +14,7 @@ from command import capgame
 from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
-from capgame.cli.recordings import load_recordings
+from capgame.cli.recordings import load_one_recording, load_recordings
 from capgame.game.headless import run_level
 from capgame.game.results.schema import MoveResult, TimelineRow
 from capgame.i18n import tr
@@ -125,7 +125,8 @@ def test_reports_beside_a_replay_are_not_counted_as_recordings(tmp_path: Path) -
     """They count only if the folder has no replay."""
     (tmp_path / "best.html").write_text(playback_page(shot()), "utf-8")
     (tmp_path / "best.md").write_text(markdown_report(shot()), "utf-8")
-    assert len(load_recordings([str(tmp_path)])) == 1
+    assert len(load_recordings([str(tmp_path)])) == 2
+    assert load_one_recording(str(tmp_path), "try").name == str(tmp_path / "best.html")
     (tmp_path / "best.capreplay").write_text(format_replay(shot().result, shot().level))
     assert [one.name for one in load_recordings([str(tmp_path)])] == [str(tmp_path / "best.capreplay")]
 

@@ -24,8 +24,9 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.records import ranking
-from capgame.records.extraction import Recording, extract_recordings
+from capgame.records.extraction import extract_recordings
 from capgame.records.ranking import JudgedRecording, judge_recording, judge_recordings, rank_recordings
+from capgame.records.recording import Recording
 from capgame.records.replay_file import format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.share_text import format_share_text
@@ -66,12 +67,13 @@ def test_ranking_handles_ties_duplicates_and_forgeries(
     table, page = tmp_path / "o.csv", tmp_path / "o.html"
     assert run(["rank", str(evening), "--csv", str(table), "--html", str(page), "--json", "--jobs", "1"]) == 1
     runs = json.loads(capsys.readouterr().out)["runs"]
+    other_night = tr("records.seed-differs", seed="KIWI")
     assert [(one["rank"], one["who"], one["note"]) for one in runs[:-1]] == [
         (1, "Ann", ""),
-        (1, "Ben", ""),
+        (1, "Ben", other_night),
         (1, "Cem", tr("records.same-run", other="Ann")),
-        (1, "eve", tr("records.same-run", other="Ben")),
-        (1, "=cmd()", tr("records.same-moves", other="Ann")),
+        (1, "eve", f"{other_night}, {tr('records.same-run', other='Ben')}"),
+        (1, "=cmd()", f"{other_night}, {tr('records.same-moves', other='Ann')}"),
     ]
     assert runs[-1]["who"] == "Dan"
     assert quote("records.not-verified") + "; " + quote(
@@ -183,7 +185,7 @@ def test_custom_level_with_a_shipped_id_is_ranked_separately(
     (tmp_path / "a.txt").write_text(f"{encode_run(easy, own)} {encode_run(short(us=20_000), FIRST)}")
     assert run(["rank", str(tmp_path), "--json", "--jobs", "1"]) == 0
     levels = [one["level"] for one in json.loads(capsys.readouterr().out)["runs"]]
-    assert levels == [tr("records.their-own", id="first-cut", hash=own.hash[:4]), "first-cut"]
+    assert levels == ["first-cut", tr("records.their-own", id="first-cut", hash=own.hash[:4])]
 
 
 @pytest.mark.slow

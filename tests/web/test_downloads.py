@@ -46,3 +46,14 @@ def test_no_cell_is_a_formula_under_either_separator(name: str, separator: str) 
 
 def test_an_ordinary_name_with_separators_is_unchanged() -> None:
     assert next(csv.reader([csv_line(['Lovelace, Ada; "AL"', 2])])) == ['Lovelace, Ada; "AL"', "2"]
+
+
+def test_a_best_run_that_used_a_rewind_is_marked(tmp_path: Path) -> None:
+    player = PlayerStore(tmp_path).add("Ada")
+    marks = []
+    for stars, went_back in ((1, False), (3, True)):
+        Progress(player.folder).record(result := make_result(stars=stars), went_back=went_back)
+        (row,) = collect_results([player], (), [result.level.id])
+        (line,) = csv.DictReader(results_csv([row]).splitlines())
+        marks.append((row.standings[0].drawn_stars, line["assisted"]))
+    assert marks == [("★☆☆", "no"), ("★✧✧", "yes")]

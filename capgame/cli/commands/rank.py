@@ -12,21 +12,26 @@ from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
-from capgame.cli.recordings import drop_repeats, load_recordings, print_skipped
+from capgame.cli.recordings import load_class_recordings, print_skipped
 from capgame.cli.run_options import DASK, allow_partial_results, make_pool
 from capgame.errors import BadInput, Problem, Undecided, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
-from capgame.records.extraction import Recording
-from capgame.records.ranking import JudgedRecording, RankingEntry, judge_recordings, rank_recordings
+from capgame.levels.catalogue import find_level
+from capgame.records.ranking import Assignment, JudgedRecording, RankingEntry, judge_recordings, rank_recordings
+from capgame.records.recording import Recording
 from capgame.report.ranking_page import RANKING_GENERATOR, ranking_page
 from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
 from capgame.runtime.files import STREAM_PREFIXES, encoding_of
 from capgame.runtime.named_files import write_text
+from capgame.values.seed import canonical_seed
 
 RANK_FORMAT = "capgame-ranking-1"
 RANK_ARGUMENTS = (
     CliArgument("FILE|DIR|CODE", tr_lazy("usage.rank-files"), repeatable=True),
+    CliArgument("--level", tr_lazy("usage.rank-level"), "LEVEL"),
+    CliArgument("--seed", tr_lazy("usage.rank-seed"), "WORD"),
+    CliArgument("--seed-per", tr_lazy("usage.rank-seed-per")),
     CliArgument("--csv", tr_lazy("usage.rank-csv"), "FILE"),
     CliArgument("--html", tr_lazy("usage.rank-html"), "FILE"),
     CliArgument("--replace", tr_lazy("usage.rank-replace")),
@@ -35,7 +40,10 @@ RANK_ARGUMENTS = (
     arguments.LOAD,
     arguments.JSON,
 )
-RANK_EXAMPLES = ("capgame rank replays/ --csv evening.csv", "capgame rank chat.txt --html evening.html")
+RANK_EXAMPLES = (
+    "capgame rank replays/ --level first-cut --seed KIWI --csv evening.csv",
+    "capgame rank chat.txt --html evening.html",
+)
 RANKING_FILE_PATTERNS = {
     "--csv": re.compile(r"\W*rank\W+who\W"),
     # Pages from earlier releases have no generator tag, but always an English title.
@@ -53,16 +61,29 @@ def run_rank(options: argparse.Namespace) -> int:
         skipped.append(reason)
         print_skipped(reason)
 
-    recordings = drop_repeats(load_recordings(options.file_or_dir_or_code, skip), skip)
+    assignment = _read_assignment(options)
+    recordings = load_class_recordings(options.file_or_dir_or_code, skip)
     for option, path in (("--csv", options.csv), ("--html", options.html)):
         if path and not options.replace:
             _refuse_to_overwrite(option, Path(path))
-    return (week_codes.rank_weeks if week_codes.has_week_codes(recordings) else _rank_runs)(
-        recordings, skipped, options
+    if assignment == Assignment() and week_codes.has_mostly_weeks(recordings):
+        return week_codes.rank_weeks(recordings, skipped, options)
+    return _rank_runs(recordings, assignment, skipped, options)
+
+
+def _read_assignment(options: argparse.Namespace) -> Assignment:
+    if options.seed is not None:
+        canonical_seed(options.seed, "--seed")
+        if options.seed_per:
+            raise BadInput(Problem("--seed-per", "", tr("cli.with", other="--seed"), tr("cli.leave-one-out")))
+    return Assignment(
+        None if options.level is None else find_level(options.level), options.seed or "", options.seed_per
     )
 
 
-def _rank_runs(recordings: Sequence[Recording], skipped: Sequence[str], options: argparse.Namespace) -> int:
+def _rank_runs(
+    recordings: Sequence[Recording], assignment: Assignment, skipped: list[str], options: argparse.Namespace
+) -> int:
     judged: list[JudgedRecording] = []
     with (
         allow_partial_results(),
@@ -72,24 +93,17 @@ def _rank_runs(recordings: Sequence[Recording], skipped: Sequence[str], options:
         for verified in judge_recordings(recordings, pool):
             judged.append(verified)
             bar.complete_item(Path(verified.recording.name).name)
-    entries = rank_recordings(judged)
+    counted = [verified for verified in judged if verified.result or not verified.recording.is_optional]
+    for verified in judged:
+        if verified.recording.is_optional and not verified.result:
+            skipped.append(verified.why)
+            print_skipped(verified.why)
+    entries = rank_recordings(counted, assignment)
     if options.json:
-        print_json(
-            {
-                "format": RANK_FORMAT,
-                "runs": [dict(zip(RANKING_COLUMNS, ranking_row(entry), strict=True)) for entry in entries],
-                "skipped": skipped,
-            }
-        )
+        runs = [dict(zip(RANKING_COLUMNS, ranking_row(entry), strict=True)) for entry in entries]
+        print_json({"format": RANK_FORMAT, "runs": runs, "skipped": skipped})
     else:
-        print_table(
-            ("", *column_headings(*TABLE_COLUMNS)),
-            (_ranking_table_row(entry, entry.judged.result) for entry in entries if entry.judged.result),
-            [entry.judged.decisions for entry in entries if entry.judged.result],
-        )
-        for entry in entries:
-            if not entry.judged.result:
-                print(tr("cli.refused", why=sanitize(entry.note)))
+        _print_ranking(entries)
     # Write the files last, so that the ranking is shown even if that fails.
     if options.csv:
         write_text(options.csv, "--csv", [ranking_csv(entries)])
@@ -98,10 +112,21 @@ def _rank_runs(recordings: Sequence[Recording], skipped: Sequence[str], options:
     if len(judged) < len(recordings):
         print_error(tr("cli.rank-interrupted", count=len(recordings), done=len(judged)))
         return EXIT_INTERRUPTED
-    codes = {verified.exit_code for verified in judged} - {0}
+    codes = {verified.exit_code for verified in counted} - {0}
     if not codes:
         return 0
     return Undecided.exit_code if codes == {Undecided.exit_code} else 1
+
+
+def _print_ranking(entries: Sequence[RankingEntry]) -> None:
+    print_table(
+        ("", *column_headings(*TABLE_COLUMNS)),
+        (_ranking_table_row(entry, entry.judged.result) for entry in entries if entry.judged.result),
+        [entry.judged.decisions for entry in entries if entry.judged.result],
+    )
+    for entry in entries:
+        if not entry.judged.result:
+            print(tr("records.set-apart" if entry.judged.is_set_apart else "cli.refused", why=sanitize(entry.note)))
 
 
 def _refuse_to_overwrite(option: str, path: Path) -> None:

@@ -12,14 +12,20 @@ from capgame.attack.defence import describe_attack
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json
-from capgame.cli.recordings import load_recordings, verify_with_progress
+from capgame.cli.recordings import (
+    load_distinct_recordings,
+    load_recordings,
+    narrow_to_one,
+    print_skipped,
+    verify_with_progress,
+)
 from capgame.cli.terminal import run_on_terminal
 from capgame.errors import BadInput, CapgameError, Problem, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
-from capgame.records.extraction import Recording
+from capgame.records.recording import Recording
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.verification import Unverified
@@ -47,7 +53,9 @@ def run_replay(options: argparse.Namespace) -> int:
     A run scored under older rules, or on a level that is not available, is reported with its claimed score and gives 3.
     `--look` still shows it if it can be simulated.
     """
-    recordings = load_recordings(options.file_or_code)
+    recordings = (load_distinct_recordings if options.save or options.look else load_recordings)(options.file_or_code)
+    if options.json:
+        recordings = narrow_to_one(recordings)
     if options.save and (len(recordings) > 1 or week_codes.has_week_codes(recordings)):
         raise BadInput(Problem("--save", options.save, tr("saving.one-run"), tr("cli.leave-out")))
     if week_codes.has_week_codes(recordings):
@@ -104,6 +112,9 @@ def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -
         try:
             result = verify_with_progress(recording).result
         except CapgameError as error:
+            if recording.is_optional:
+                print_skipped(str(error))
+                continue
             print_error(str(error))
             codes.append(error.exit_code)
             documents.append(_refusal_json(recording, error))
@@ -115,7 +126,7 @@ def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -
     if options.json:
         print_json({"format": FORMAT, "replays": documents})
     else:
-        print(tr("cli.verified-of", count=len(recordings), good=len(recordings) - len(codes)))
+        print(tr("cli.verified-of", count=len(documents), good=len(documents) - len(codes)))
     return min(codes, default=0)
 
 

@@ -1,0 +1,163 @@
+"""Reads JSON, HTML and SVG as passages of plain text, each with its author if the document names one."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from html import unescape
+from html.parser import HTMLParser
+from typing import NamedTuple
+
+from capgame.records.share_code import contains_code
+
+JSON_DEPTH_MAX = 100
+MARKUP_SUFFIXES = (".html", ".htm", ".svg")
+
+_MARKUP_START = re.compile(r"\s*<(?:[!?]|(?:html|head|meta|body|div|p|span|pre|table|svg)[\s>])", re.IGNORECASE)
+_LINE_BREAK_TAGS = frozenset({"br", "div", "p", "pre", "tr", "li", "h1", "h2", "h3", "h4", "blockquote", "title"})
+_AUTHOR_CLASS = re.compile(r"(?:\b|_)(?:author|sender|from.?name|user.?name)(?:.?name)?(?:\s|$)", re.IGNORECASE)
+_BLANKS = re.compile(r"\s*")
+# The keys that may name a person, best first, without their case and punctuation. The value may be another object.
+_NAME_KEYS = (
+    "realname", "fullname", "displayname", "sendername", "authorname", "studentname", "userprofile", "from", "author",
+    "sender", "student", "player", "who", "name", "nickname", "username", "user", "email",
+)  # fmt: skip
+
+
+class Passage(NamedTuple):
+    text: str
+    author: str = ""
+
+
+class _JsonObject(NamedTuple):
+    """Unlike a dict, this keeps the values of a repeated key."""
+
+    pairs: list[tuple[str, object]]
+
+
+def is_markup(text: str, name: str) -> bool:
+    return _MARKUP_START.match(text) is not None or (name.lower().endswith(MARKUP_SUFFIXES) and "</" in text)
+
+
+def read_markup(markup: str) -> list[Passage]:
+    """Return the text of HTML or SVG, with any code that is only in a link, an attribute or a comment."""
+    reader = _MarkupReader()
+    try:
+        reader.feed(markup)  # `close` is not called: it takes quadratic time on unfinished tags
+    except AssertionError:  # some versions of the parser reject `<![unknown`
+        return [Passage(markup)]
+    reader.end_link()
+    reader.passages[-1][1].append(unescape(reader.rawdata))
+    return [Passage("".join(pieces), author) for author, pieces in reader.passages]
+
+
+def read_json(text: str) -> list[Passage] | None:
+    """Return the strings of JSON or JSON Lines, or None if the text is neither or is nested too deeply."""
+    if not text.lstrip().startswith(("[", "{")):
+        return None
+    decoder = json.JSONDecoder(object_pairs_hook=_JsonObject, parse_int=float, strict=False)
+    values, position = [], _skip_blanks(text, 0)
+    with suppress(ValueError, RecursionError):
+        while position < len(text):
+            value, end = decoder.raw_decode(text, position)
+            values.append(value)
+            position = _skip_blanks(text, end)
+        return list(_json_passages(values, "", 0))
+    return None
+
+
+def _skip_blanks(text: str, position: int) -> int:
+    blanks = _BLANKS.match(text, position)
+    return blanks.end() if blanks else position
+
+
+def _json_passages(value: object, author: str, depth: int) -> Iterator[Passage]:
+    if depth > JSON_DEPTH_MAX:
+        raise RecursionError
+    if isinstance(value, str):
+        yield Passage(value, author)
+    elif isinstance(value, list):
+        for item in value:
+            yield from _json_passages(item, author, depth + 1)
+    elif isinstance(value, _JsonObject):
+        named = _json_author(value)
+        code_count = sum(isinstance(item, str) and contains_code(item) for _, item in value.pairs)
+        is_keyed_by_name = not named and code_count > 1  # {"Ada": CODE, "Ben": CODE}
+        for key, item in value.pairs:
+            yield Passage(key)
+            yield from _json_passages(item, key if is_keyed_by_name else named or author, depth + 1)
+
+
+def _json_author(record: _JsonObject, depth: int = 0) -> str:
+    values = {re.sub(r"[\W_]", "", key.lower()): value for key, value in record.pairs}
+    for value in filter(None, map(values.get, _NAME_KEYS)):
+        if isinstance(value, str) and not contains_code(value):
+            return value
+        if isinstance(value, _JsonObject) and depth < 2 and (name := _json_author(value, depth + 1)):
+            return name
+    return ""
+
+
+class _MarkupReader(HTMLParser):
+    """Starts a passage at each element whose class says that it names an author."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.passages: list[tuple[str, list[str]]] = [("", [])]  # the author, and the pieces of the text
+        self._expects_author = False
+        self._is_between_cells = False
+        self._link, self._link_text = "", list[str]()
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        self._mark_boundary(tag)
+        self._is_between_cells = tag == "tr"
+        for name, value in attrs:
+            if name == "class" and _AUTHOR_CLASS.search(value or ""):
+                self._expects_author = True
+            elif name == "href" and tag == "a":
+                self.end_link()
+                self._link = value or ""
+            elif value and not value.startswith("data:"):
+                self.handle_comment(value)
+
+    def handle_endtag(self, tag: str) -> None:
+        if tag == "a":
+            self.end_link()
+        self._mark_boundary(tag)
+        self._is_between_cells = tag in ("td", "th")
+        if self._is_between_cells:
+            self._write("\t")
+
+    def handle_data(self, data: str) -> None:
+        if data.isspace() and (self._is_between_cells or self._expects_author):
+            return
+        if self._expects_author and not contains_code(data):
+            self.passages.append((data, []))
+        else:
+            self._write(data)
+        self._expects_author = False
+        if self._link:
+            self._link_text.append(data)
+
+    def handle_comment(self, data: str) -> None:
+        if contains_code(data):
+            self._write(f"{data} ")
+
+    def unknown_decl(self, data: str) -> None:
+        self.handle_comment(data)  # CDATA
+
+    def end_link(self) -> None:
+        """Write the link's address, unless its text was the whole code, as that of a bare link is."""
+        text = "".join(self._link_text).strip()
+        if not (self._link.endswith(text) and contains_code(text)):
+            self.handle_comment(self._link)
+        self._link, self._link_text = "", []
+
+    def _mark_boundary(self, tag: str) -> None:
+        if tag in _LINE_BREAK_TAGS:
+            self._write("\n")
+
+    def _write(self, text: str) -> None:
+        self.passages[-1][1].append(text)

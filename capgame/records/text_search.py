@@ -1,0 +1,109 @@
+"""Finds the replays and share codes in one text: a replay file, a chat log, a table, JSON or a web page."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from capgame.errors import CapgameError
+from capgame.records.documents import Passage, is_markup, read_json, read_markup
+from capgame.records.links import strip_trailing_url
+from capgame.records.recording import Recording
+from capgame.records.replay_file import REPLAY_SUFFIX, Replay, find_replays, is_replay, parse_replay
+from capgame.records.senders import credit, forwarded_author, guess_sender, last_author, looks_like_name, tidy_name
+from capgame.records.share_code import decode_run, find_codes
+from capgame.records.share_text import add_header_claims
+
+# These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
+_REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+_OPENING_FENCE = re.compile(r"```\w{0,20}\s*\Z")
+
+
+class _Match(NamedTuple):
+    """A code and the text after it, or a replay, with the line on which it starts."""
+
+    line: int
+    content: str
+    is_code: bool
+    before: str
+
+
+def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Recording]:
+    """Return the recordings in a text. Several get their line numbers; `lines` are those in an enclosing file."""
+    passages = read_json(text)
+    is_page = passages is None and is_markup(text, name)
+    if is_page:
+        passages = read_markup(text)
+    matches = [list(_find_matches(passage.text)) for passage in passages or [Passage(text)]]
+    count = sum(map(len, matches))
+    if passages is None and is_replay(text) and all(match.is_code for match in matches[0]):  # a damaged one
+        return [read_replay(text, name)]
+    if passages and count > 1 and len(lines) != count:
+        lines = find_lines(text)
+    if len(lines) != count:
+        lines = range(1, count + 1) if passages else [match.line for match in matches[0]]
+    names = iter([f"{name}:{line}" for line in lines] if count > 1 else [name])
+    is_named_by_file = count == 1 and (is_page or name.endswith(REPLAY_SUFFIX) or is_report(text))
+    recordings = []
+    for passage, found in zip(passages or [Passage(text)], matches, strict=True):
+        author = tidy_name(passage.author)
+        for match, guess in zip(found, _guess_senders(found), strict=True):
+            label = guess if looks_like_name(guess) and not is_named_by_file else ""
+            if author:
+                sender = credit(label, author) if len(found) > 1 else author
+            else:
+                sender = guess if count > 1 else label  # a file's name says more than `Here is my run`
+            place = next(names)
+            replay = _read_match(match, place if match.is_code or passages else name)
+            code = match.content if match.is_code else ""
+            recordings.append(Recording(place, replay, sender, code, match.before, sender if author else label))
+    return recordings
+
+
+def find_lines(text: str) -> list[int]:
+    """Return the line on which each run starts in a plain text."""
+    return [match.line for match in _find_matches(text)]
+
+
+def is_report(text: str) -> bool:
+    return any(marker in text for marker in _REPORT_MARKERS)
+
+
+def read_replay(text: str, name: str) -> Recording:
+    """Return a text that should be a replay file as a recording, with the error if it is not."""
+    return Recording(name, _read_match(_Match(1, text, False, ""), name))
+
+
+def _find_matches(text: str) -> Iterator[_Match]:
+    replays = list(find_replays(text))
+    starts = [start for start, _, _ in replays]
+    codes = [
+        (start, start, code)
+        for start, code in find_codes(text)
+        if not (index := bisect_right(starts, start)) or start >= replays[index - 1][1]
+    ]
+    previous_start, previous_end, line = 0, 0, 1
+    for start, end, content in sorted([*replays, *codes]):
+        line += text.count("\n", previous_start, start)
+        yield _Match(line, content, start == end, strip_trailing_url(text[previous_end:start]))
+        previous_start, previous_end = start, end
+
+
+def _guess_senders(matches: Sequence[_Match]) -> Iterator[str]:
+    author = forwarded = ""
+    for match in matches:
+        author = last_author(match.before) or author
+        forwarded = forwarded_author(match.before) or forwarded
+        guess = guess_sender(_OPENING_FENCE.sub("", match.before), author)
+        yield guess if looks_like_name(guess) else forwarded or guess
+
+
+def _read_match(match: _Match, name: str) -> Replay | CapgameError:
+    try:
+        if match.is_code:
+            return add_header_claims(decode_run(match.content, name), match.before)
+        return parse_replay(match.content, name, first_line=match.line)
+    except CapgameError as error:
+        return error.with_traceback(None)  # which would keep the whole file alive

@@ -1,0 +1,76 @@
+"""A small level, its runs, and ways to send and rank them."""
+
+import io
+import json
+import zipfile
+from email.message import EmailMessage
+from functools import cache
+
+import pytest
+from command import capgame
+
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_text
+from capgame.records.replay_file import format_replay
+from capgame.records.share_code import encode_run
+
+LEVEL = load_text(
+    """
+capgame: 1
+id: homework
+cluster: {regions: {dc: {nodes: n1 n2, clients: 5/s}}}
+strategies: [crdt]
+workload: {kind: register}
+duration: 2s
+faults: [{at: 1s, crash: n1, say: Ça tombe.}]
+score: {uptime: 50%}
+""",
+    "homework.yaml",
+)
+
+
+@pytest.fixture(autouse=True)
+def in_empty_folder(tmp_path_factory, monkeypatch):
+    monkeypatch.chdir(tmp_path_factory.mktemp("inbox"))
+
+
+@cache
+def code(seed="KIWI", went_back=None):
+    return encode_run(run_level(LEVEL, seed=seed).result, LEVEL, went_back)
+
+
+@cache
+def replay(seed="KIWI"):
+    return format_replay(run_level(LEVEL, seed=seed).result, LEVEL)
+
+
+def mail(sender, text, **encoding):
+    message = EmailMessage()
+    message["From"], message["Subject"] = f"{sender} <student@example.org>", "homework"
+    message.set_content(text, **encoding)
+    message.add_alternative("<div>{}</div>".format(text.replace("\n", "<br>")), subtype="html", **encoding)
+    return message
+
+
+def rank(*words):
+    """Return each run's player and seed, and the names of what was skipped."""
+    done = capgame("rank", *words, "--json", "--jobs=1")
+    assert done.returncode == 0, done.stdout + done.stderr
+    document = json.loads(done.stdout)
+    assert all(reason in done.stderr for reason in document["skipped"])
+    runs = sorted((run["who"], run["night"]) for run in document["runs"])
+    return runs, [reason.partition(": ")[0] for reason in document["skipped"]]
+
+
+def rows(*words, exit_code=0):
+    done = capgame("rank", *words, "--json", "--jobs=1")
+    assert done.returncode == exit_code, done.stdout + done.stderr
+    return json.loads(done.stdout)["runs"]
+
+
+def zipped(files, method=zipfile.ZIP_DEFLATED):
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w", method) as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+    return data.getvalue()
