@@ -11,6 +11,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 from quotes import QuotableText, Quote
@@ -281,6 +282,20 @@ async def playing(
         yield player
     assert app.failure.error is None, app.failure.error
     assert not app.failure.contained, "\n".join(app.failure.contained.values())
+
+
+def briefing_text(
+    level: Level, *keys: str, size: tuple[int, int] = (120, 40), whole: bool = False, **how: Any
+) -> QuotableText:
+    """Return the screen after pressing keys in a level's briefing; with `whole`, its `page_text`."""
+
+    async def look(folder: Path) -> QuotableText:
+        async with playing(folder, size=size, level=level, skip_home=True, **({"chosen": False} | how)) as player:
+            await player.press(*keys)
+            return player.page_text if whole else player.text
+
+    with TemporaryDirectory() as folder:
+        return asyncio.run(look(Path(folder)))
 
 
 def winning_result() -> RunResult:

@@ -16,7 +16,7 @@ from typing import NamedTuple, TypeAlias
 from capgame.render.canvas import Span
 from capgame.render.text import text_width, to_printable, wrap_document
 
-StyledText: TypeAlias = "str | Span | Sequence[StyledText]"
+StyledText: TypeAlias = str | Span | Sequence["StyledText"]
 
 SPACER, RULE = Span("\v"), Span("\f", "faint")
 NO_BREAK_SPACE = "\u00a0"
@@ -105,6 +105,11 @@ class Flow:
 def join_styled(separator: StyledText, parts: Iterable[StyledText]) -> list[StyledText]:
     """Like `str.join`, leaving out empty parts."""
     return [item for part in parts if part for item in (separator, part)][1:]
+
+
+def unbroken(text: StyledText) -> StyledText:
+    """Return text that does not wrap at its spaces."""
+    return [span._replace(text=span.text.replace(" ", NO_BREAK_SPACE)) for span in flatten(text)]
 
 
 def flatten(text: StyledText) -> Iterator[Span]:

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Span
+from capgame.strategies.cap import CapLabel
+
+CAP_LABEL_COLOURS = {CapLabel.CP: "unanswered", CapLabel.AP: "wrong", CapLabel.NEITHER: "data"}  # what each risks
 
 
 def format_percent(ppm: int) -> str:
@@ -56,6 +60,17 @@ def allocate_cells(counts: tuple[int, ...], width: int) -> list[int]:
     while sum(cells) > width:
         cells[max(range(len(cells)), key=lambda index: cells[index])] -= 1
     return cells
+
+
+def cap_label_text(label: CapLabel, *, long: bool = False) -> str:
+    return tr("chooser.neither") if long and label is CapLabel.NEITHER else tr(f"cards.label.{label.value}")
+
+
+def cap_label_spans(canvas: Canvas, label: CapLabel, *, long: bool = False) -> tuple[Span, ...]:
+    """Return CP, AP or neither; nothing if the label is unknown."""
+    if label is CapLabel.UNKNOWN:
+        return ()
+    return (Span(cap_label_text(label, long=long), getattr(canvas.palette, CAP_LABEL_COLOURS[label]), bold=True),)
 
 
 def star_spans(canvas: Canvas, stars: int, separator: str = "", *, hollow: int = 0) -> list[Span]:

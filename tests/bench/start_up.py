@@ -60,22 +60,28 @@ CASES = {
 }
 
 
+def start(tree: Path, case: Case, cache: Path, saves: str) -> tuple[int, int]:
+    """Start the case's process, and return its id and its terminal."""
+    if case.skip_tutorial:
+        Path(saves, "progress.json").write_text(json.dumps({"capgame": 1, "player": {"tutorial": "skipped"}}))
+    environment = {
+        **{name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "CAPGAME"))},
+        "CAPGAME_SAVES": saves, "XDG_CACHE_HOME": saves if case.cold else str(cache),
+        "PYTHONPYCACHEPREFIX": str(cache / "bytecode"),
+        "TERM": "xterm-256color", "COLORTERM": "truecolor", "LANG": "C.UTF-8",
+    }  # fmt: skip
+    pid, terminal = pty.fork()
+    if pid == 0:
+        os.chdir(tree)
+        fcntl.ioctl(0, termios.TIOCSWINSZ, struct.pack("HHHH", 40, 120, 0, 0))
+        os.execve(sys.executable, [sys.executable, *case.arguments], environment)
+    return pid, terminal
+
+
 def measure(tree: Path, case: Case, cache: Path) -> Cost:
     with tempfile.TemporaryDirectory() as saves:
-        if case.skip_tutorial:
-            Path(saves, "progress.json").write_text(json.dumps({"capgame": 1, "player": {"tutorial": "skipped"}}))
-        environment = {
-            **{name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "CAPGAME"))},
-            "CAPGAME_SAVES": saves, "XDG_CACHE_HOME": saves if case.cold else str(cache),
-            "PYTHONPYCACHEPREFIX": str(cache / "bytecode"),
-            "TERM": "xterm-256color", "COLORTERM": "truecolor", "LANG": "C.UTF-8",
-        }  # fmt: skip
         started_at = time.perf_counter()
-        pid, terminal = pty.fork()
-        if pid == 0:
-            os.chdir(tree)
-            fcntl.ioctl(0, termios.TIOCSWINSZ, struct.pack("HHHH", 40, 120, 0, 0))
-            os.execve(sys.executable, [sys.executable, *case.arguments], environment)
+        pid, terminal = start(tree, case, cache, saves)
         output = read_until(terminal, case.awaited_text)
         if case.awaited_text is not None:
             os.kill(pid, signal.SIGKILL)

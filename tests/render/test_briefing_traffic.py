@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from players import briefing_text
 from quotes import QuotableText, quote
 
 from capgame.levels.features import introduced_features
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night, seeds_with_cause
 from capgame.render.glyphs import RenderMode
-from capgame.render.state import RenderState
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.briefing.details import LoadStep, briefing_view
-from tests.render.briefing_views import details
 
 S = 1_000_000
 TEXT = """
@@ -54,7 +54,7 @@ def test_traffic_and_request_counts_do_not_depend_on_the_cause():
 
 
 def test_variable_load_is_marked_without_colour():
-    text = details((120, 40), briefing_view(RUSH), RenderState(mode=RenderMode.LINE)).text()
+    text = briefing_text(RUSH, "d", options=PlayerOptions(ink=RenderMode.LINE))
     assert quote("screens.the-shift-asked") in QuotableText(text)
     rows = {row.split()[0]: row[:58] for row in text.splitlines() if "▁" in row or "▂" in row}
     assert ["?" in rows[group] for group in ("us", "eu", "ap")] == [False, True, True]

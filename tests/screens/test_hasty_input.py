@@ -10,7 +10,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.moves import parse_move
 from capgame.playground.drafts import DraftStore
-from capgame.render.briefing.screen import STORY_PAGE
+from capgame.tui.briefing.screen import Page
 from capgame.tui.messages import OpenBriefing, StartShift
 from capgame.tui.playground.start import open_new_playground
 from capgame.tui.preferences.keys import Keymap
@@ -121,7 +121,7 @@ async def test_the_command_line_takes_a_pastes_first_line_with_text_and_a_full_w
 async def test_details_open_on_the_story_in_a_level_with_settings(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         await open_scene(player, "BriefingScreen", OpenBriefing("payday"), "3", "d")
-        assert player.app.screen._state.page == STORY_PAGE
+        assert player.app.screen.page is Page.SCENARIO
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])

@@ -15,8 +15,8 @@ from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.level import Level
 from capgame.levels.nights import force_cause
-from capgame.render.briefing.contract import _correctness_allowance_text
 from capgame.strategies.knob import FailureMode
+from capgame.tui.briefing.contract import correctness_allowance
 from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.briefing.contract import round_down_to_two_digits
 from capgame.views.briefing.details import briefing_view
@@ -179,4 +179,4 @@ def test_nothing_that_depends_on_the_offer_is_shown_before_one_is_picked() -> No
 def test_anomaly_that_cannot_exhaust_the_budget_is_called_cheap() -> None:
     level = replace(FIRST, score=replace(FIRST.score, prices=(("stale-read", "0.005"),)))
     stale = tr("harm.stale-read.name", count=2)
-    assert _correctness_allowance_text(briefing_view(level).contract) == tr("briefing.cheap", kind=stale)
+    assert correctness_allowance(briefing_view(level).contract) == tr("briefing.cheap", kind=stale)

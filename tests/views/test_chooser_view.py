@@ -6,25 +6,22 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from quotes import QuotableText, quote
+from players import briefing_text
+from quotes import QuotableText, quote, verbatim
 
 import capgame
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.history.operation import OK
-from capgame.i18n import tr, using_language
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
-from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
-from capgame.render.briefing.screen import BriefingState, draw_briefing
-from capgame.render.state import RenderState
-from capgame.render.text import wrap
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.strategies.strategy import Strategy
-from capgame.views.briefing.cards import DESCRIBERS, offer_names_by_product, strategy_card
+from capgame.views.briefing.cards import DESCRIBERS, strategy_card
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.briefing.details import briefing_view
 
@@ -35,11 +32,8 @@ def cards(level, product=0, picks=None, **experience):
     return chooser_view(level, picks or {}, LevelExperience(**experience)).products[product].cards
 
 
-def page(level, size, picks=None, product=0):
-    chooser = chooser_view(level, picks or {}, LevelExperience())
-    return draw_briefing(
-        size, briefing_view(level, picked=False), chooser, RenderState(), BriefingState(product=product)
-    ).text()
+def page(level, size, picks=None):
+    return briefing_text(level, size=size, offer=(picks or {}).get("", ""))
 
 
 def test_every_shipped_strategy_has_its_own_texts():
@@ -143,30 +137,7 @@ def test_a_third_party_strategy_is_described_by_its_own_declarations(monkeypatch
     assert (card.label, card.latency, card.description.partition) == (CapLabel.UNKNOWN, "", "Writes stop.")
     assert briefing_view(level).baseline_latencies == ()
     for size in ((80, 24), (120, 40)):
-        assert "Any copy may be read." in page(level, size, {"": "mine"})
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", "zh_CN"])
-def test_on_the_smallest_screen_every_card_says_what_happens_in_a_partition(language):
-    """The selected card is whole, and in the main campaign so is the story."""
-    with using_language(language):
-        for level in LEVELS:
-            for index, product in enumerate(chooser_view(level, {}, LevelExperience()).products):
-                text = page(level, (80, 24), product=index)
-                assert text.count(tr("chooser.in-a-partition")) == len(product.cards), level.id
-                if level.campaign == MAIN_CAMPAIGN:
-                    assert wrap(briefing_view(level).story, 78)[-1] in text, level.id
-                for card in product.cards:
-                    text = page(level, (80, 24), {product.name: card.name}, index)
-                    assert not card.card.description.systems or card.card.description.systems in text, level.id
-
-
-def test_selected_card_is_visible_among_many_offers():
-    offers = tuple(Offer(f"raft{n}", "raft", (("snapshot-every", str(n)),)) for n in range(30))
-    level = replace(find_level("first-cut"), offers=offers, plays=())
-    for offer in offers:
-        assert f"[{offer.name}]" in page(level, (80, 24), offer_names_by_product(offer))
+        assert verbatim("Any copy may be read.") in page(level, size, {"": "mine"})
 
 
 def test_every_system_on_a_card_is_in_the_docs():
@@ -181,11 +152,12 @@ def test_every_system_on_a_card_is_in_the_docs():
     ("name", "offer", "expected"),
     [
         ("mind-the-gap", "primary-backup", "promote (takes 2s)"),
-        ("opening-bell", "quorum", "reads, fence, tune; you may make 2 moves, fence counts as 2"),
+        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (sets R); you may make 2 moves, fence counts as 2"),
+        ("overbooked", "crdt", "you may make 1 move, thaw is free"),
     ],
 )
 def test_moves_are_listed_with_their_delay_and_their_knobs(name, offer, expected):
-    assert expected in page(find_level(name), (80, 24), {"": offer})
+    assert verbatim(expected) in page(find_level(name), (80, 24), {"": offer})
 
 
 def test_the_promise_names_stale_reads_when_they_cost_the_default_price():
@@ -210,9 +182,15 @@ def test_the_exchange_rate_comes_from_the_budgets_and_not_from_the_story(name, r
     assert "refusals" not in view.story
 
 
-def test_the_settings_row_does_not_say_which_strategy_has_settings():
-    (row,) = (line for line in page(find_level("anybody-home"), (80, 24), {}).splitlines() if "Settings" in line)
-    assert "raft" not in row
+def test_a_price_below_one_refusal_is_given_as_a_count():
+    cart = chooser_view(find_level("the-long-night"), {}, LevelExperience()).products[0]
+    assert quote("chooser.cheap-rate", number=200, kind="stale reads") in QuotableText(cart.correctness)
+
+
+def test_quorum_and_crdt_read_differently_although_both_always_answer():
+    shown = {card.name: card.card for card in cards(find_level("opening-bell"))}
+    assert shown["quorum"].label is shown["crdt"].label is CapLabel.AP
+    assert shown["quorum"].description.partition != shown["crdt"].description.partition
 
 
 def test_the_promise_says_so_when_it_leaves_out_a_charged_kind():
@@ -223,4 +201,4 @@ def test_the_promise_says_so_when_it_leaves_out_a_charged_kind():
 
 def test_a_large_page_puts_a_moves_note_after_its_description():
     text = page(find_level("opening-bell"), (120, 40), {"": "quorum"})
-    assert all(ending in text for ending in ("(strong)", "(takes 1s)", "knobs (r)"))
+    assert all(ending in text for ending in ("(strong)", "(takes 1s)", "a read waits for (sets R)"))

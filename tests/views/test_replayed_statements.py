@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from players import briefing_text
 from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
@@ -18,7 +19,6 @@ from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
-from tests.render.briefing_views import brief, details
 
 LEVELS = Path(__file__).parents[1] / "oracle" / "levels"
 
@@ -28,7 +28,7 @@ def load(name):
 
 
 def details_text(level):
-    return QuotableText(details((120, 40), brief(level), RenderState()).text())
+    return briefing_text(level, "d")
 
 
 def test_a_briefing_that_announces_faults_does_not_call_them_unknown():

@@ -21,25 +21,25 @@ _BOX_GAP = 8  # columns between two boxes
 _MIN_BOX_WIDTH = 11  # columns
 
 
-def draw_cluster(canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool) -> int:
-    """Draw the section and return the row below it. `tight` omits the note under the boxes."""
-    palette = canvas.palette
-    canvas.heading(x, y, width, tr("screens.cluster"))
+def draw_cluster(canvas: Canvas, brief: BriefingView) -> int:
+    """Draw the section and return its height."""
+    palette, width = canvas.palette, canvas.width
+    canvas.heading(0, 0, width, tr("screens.cluster"))
     max_columns = max(1, (width + _BOX_GAP) // (_MIN_BOX_WIDTH + _BOX_GAP))
     columns = max(1, len(brief.regions) if len(brief.regions) <= max_columns else min(2, max_columns))
     box_width = (width - _BOX_GAP * (columns - 1)) // columns
-    y += 1
+    y = 1
     for first in range(0, len(brief.regions), columns):
         row = brief.regions[first : first + columns]
         rows = max(len(region.nodes) for region in row) + 2
         for index, region in enumerate(row):
-            left = x + index * (box_width + _BOX_GAP)
+            left = index * (box_width + _BOX_GAP)
             _draw_region(canvas, left, y, box_width, rows, region, brief)
             if index:
                 _draw_distance(canvas, left - _BOX_GAP, y + rows // 2, _distance_between(brief, row[index - 1], region))
         y += rows
-    for line in wrap("" if tight else _distances_note(brief), width - 1):
-        canvas.put(x + 1, y, line, palette.muted)
+    for line in wrap(_distances_note(brief), width):
+        canvas.put(0, y, line, palette.muted)
         y += 1
     return y
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.i18n import tr
-from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.footer import draw_footer
+from capgame.render.indicators import cap_label_spans
 from capgame.render.screen import TALL_ROWS, draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width, wrap

@@ -5,37 +5,31 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.i18n import tr
-from capgame.render.briefing.contract import LABEL_WIDTH
 from capgame.render.canvas import Canvas, Span
 from capgame.render.text import clip, text_width
 from capgame.values.units import SECOND_US, format_clock, format_rate
 from capgame.views.briefing.details import BriefingView, LoadStep, RegionPlan
 
+LABEL_WIDTH = 10
 _BAR_BLOCKS = "▁▂▃▄▅▆▇█"
 _TICK_INTERVAL_US = 30 * SECOND_US
 
 
-def draw_load(
-    canvas: Canvas, x: int, y: int, width: int, brief: BriefingView, *, tight: bool, bare: bool = False
-) -> int:
-    """Draw the section and return the row below it.
-
-    Where the rate depends on the seed, a grey bar shows its maximum. `tight` omits the time axis, and `bare` omits the
-    fault row too.
-    """
-    palette = canvas.palette
+def draw_load(canvas: Canvas, brief: BriefingView) -> int:
+    """Draw the section and return its height. Where the rate depends on the seed, a grey bar shows its maximum."""
+    palette, width = canvas.palette, canvas.width
     groups = [region for region in brief.regions if region.load]
     loads = [load for region in groups for load in region.load]
     peak_rate = max((load.most for load in loads), default=0)
     varying_title = tr("screens.the-shift-gray") if canvas.mode.coloured else tr("screens.the-shift-asked")
     title = varying_title if any(_varies_by_night(load, peak_rate) for load in loads) else tr("screens.the-shift")
-    canvas.heading(x, y, width, title, format_clock(brief.duration, tenths=False))
-    y += 1
+    canvas.heading(0, 0, width, title, format_clock(brief.duration, tenths=False))
+    y = 1
     rates = [format_rate_range(region.load) for region in groups]
-    left = x + LABEL_WIDTH
+    left = LABEL_WIDTH
     chart_width = max(1, width - LABEL_WIDTH - max([7, *(text_width(rate) + 1 for rate in rates)]))
     for region, rate in zip(groups, rates, strict=True):
-        canvas.put(x + 1, y, clip(region.name, LABEL_WIDTH - 2), palette.muted)
+        canvas.put(0, y, clip(region.name, LABEL_WIDTH - 1), palette.muted)
         canvas.put_spans(
             left,
             y,
@@ -44,16 +38,12 @@ def draw_load(
                 for column in range(chart_width)
             ),
         )
-        canvas.put_right(x + width - 1, y, Span(rate, palette.text, bold=True))
+        canvas.put_right(width - 1, y, Span(rate, palette.text, bold=True))
         y += 1
-    if bare:
-        return y
-    canvas.put(x + 1, y, tr("screens.faults"), palette.muted)
+    canvas.put(0, y, tr("screens.faults"), palette.muted)
     canvas.put(left, y, "·" * chart_width, palette.faint)
     canvas.put(left + 2, y, clip(" " + tr("screens.unknown-faults") + " ", chart_width - 4), palette.muted)
     y += 1
-    if tight:
-        return y
     for at in range(0, brief.duration + 1, _TICK_INTERVAL_US):
         label = format_clock(at, tenths=False)
         canvas.put(

@@ -5,14 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.i18n import join_names, punctuate, tr
-from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
 from capgame.render.debrief.choices import ChoiceKeys, draw_choices
 from capgame.render.debrief.figures import cost_colours, result_spans
 from capgame.render.debrief.header import draw_debrief_title
 from capgame.render.debrief.takeaway import draw_takeaway, insight_height
-from capgame.render.indicators import format_percent, star_spans
+from capgame.render.indicators import cap_label_spans, format_percent, star_spans
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, pad, wrap

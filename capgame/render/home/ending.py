@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from capgame.i18n import tr
-from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Span, spans_width
-from capgame.render.indicators import star_spans
+from capgame.render.indicators import cap_label_spans, star_spans
 from capgame.render.state import RenderState
 from capgame.render.text import clip, pad, text_width, wrap
 from capgame.views.ending import EndingView, LevelChoice

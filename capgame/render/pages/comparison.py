@@ -9,10 +9,9 @@ from capgame.i18n import join_names, join_sentences, tr
 from capgame.nemesis.descriptions import fault_label
 from capgame.nemesis.faults import Fault
 from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Latency, Measurement, NotMeasured
-from capgame.render.briefing.chooser import cap_label_spans
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart, marker_span
-from capgame.render.indicators import format_percent
+from capgame.render.indicators import cap_label_spans, format_percent
 from capgame.render.palette import Palette
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, pad, text_width, wrap

@@ -2,71 +2,84 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from enum import Enum, auto
 
+from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
-from capgame.render.briefing.screen import (
-    CHOOSER_PAGE,
-    PLAN_PAGE,
-    STORY_PAGE,
-    BriefingState,
-    draw_briefing,
-    is_paged,
-)
-from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.footer import draw_footer
-from capgame.render.screen import is_too_small
-from capgame.render.text import text_width
+from capgame.render.canvas import ClickTarget, Span
+from capgame.render.flow import StyledText, join_styled
+from capgame.tui.briefing.cards import StrategyCard
+from capgame.tui.briefing.choice import ChoicePage, describe_moves
+from capgame.tui.briefing.details import PlanPage, ScenarioPage
 from capgame.tui.briefing.planning import PlanEditor
 from capgame.tui.messages import GoHome, StartShift
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, KeyHints
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.help_screen import REAL_SHIFT_HELP
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
-from capgame.tui.widgets.scroll_pane import ScrollPane
-from capgame.tui.widgets.scrolling_page import SCROLL_KEY
+from capgame.tui.widgets.text import Text, stars
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
 
 
-class BriefingScreen(PageScreen, inherit_bindings=False):
+class Page(Enum):
+    CHOICE = auto()
+    SCENARIO = auto()
+    PLAN = auto()  # a wide screen shows it beside the scenario
+
+
+class BriefingScreen(WidgetScreen, inherit_bindings=False):
     """The briefing of the campaign's level. Posts `StartShift` once every product has a strategy, or `GoHome`."""
 
     BINDINGS = [
-        Binding("enter", "start", tr_lazy("keys.start"), id="plan.start"),
         *(Binding(str(n), f"offer({n})", tr_lazy("game.strategy-n", n=n), id=f"plan.offer{n}") for n in range(1, 10)),
-        Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-knob"), id="plan.up"),
-        Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-knob"), id="plan.down"),
-        Binding("pageup", "scroll_story(-1)", tr_lazy("keys.page-up"), id="plan.page_up"),
-        Binding("pagedown", "scroll_story(1)", tr_lazy("keys.page-down"), id="plan.page_down"),
-        Binding("left", "move_horizontally(-1)", tr_lazy("keys.turn-down"), id="plan.left"),
+        Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-knob"), show=False, id="plan.up"),
+        Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-knob"), show=False, id="plan.down"),
+        Binding("left", "move_horizontally(-1)", tr_lazy("keys.turn-down"), show=False, id="plan.left"),
         Binding("right,l", "move_horizontally(1)", tr_lazy("keys.turn-up"), id="plan.right"),
-        Binding("tab", "page(1)", tr_lazy("chooser.next-page"), id="plan.page"),
-        Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), id="plan.page_back"),
-        Binding("d", "details", tr_lazy("keys.details"), id="plan.details"),
-        Binding("s", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
+        Binding("enter", "start", tr_lazy("keys.start"), id="plan.start"),
         Binding("p", "demo", tr_lazy("keys.how-the-strategy-works"), id="plan.paper"),
+        Binding("d", "details", tr_lazy("keys.details"), id="plan.details"),
+        Binding("tab", "page(1)", tr_lazy("chooser.next-page"), id="plan.page"),
+        Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), show=False, id="plan.page_back"),
         Binding("i", "hint", tr_lazy("keys.hint"), id="plan.hint"),
-        Binding("h", "hint_or_left", tr_lazy("chooser.hint-or-turn"), id="plan.hint_or_left"),
+        Binding("h", "hint_or_left", tr_lazy("chooser.hint-or-turn"), show=False, id="plan.hint_or_left"),
+        Binding("s", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
         Binding("w", "watch", tr_lazy("keys.watch-it-left-alone"), id="plan.watch"),
-        Binding("y", "share", tr_lazy("keys.share-your-best-run"), id="plan.share"),
-        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="plan.help"),
+        Binding("y", "share", tr_lazy("keys.share-your-best-run"), show=False, id="plan.share"),
+        Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="plan.page_up"),
+        Binding("pagedown", "scroll_pages(1)", tr_lazy("keys.page-down"), id="plan.page_down"),
         Binding("escape", "back", tr_lazy("keys.home"), id="plan.back"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="plan.help"),
     ]
 
     def __init__(self, campaign: Campaign) -> None:
         super().__init__()
         self._campaign = campaign
         self.plan = PlanEditor(campaign)
-        self._state = BriefingState(product=self.plan.undecided_product or 0)
-        self._story_pane = ScrollPane()
+        self.page = Page.CHOICE
+        self._product_index = self.plan.undecided_product or 0
+        self._hints_asked = 0
+        self._is_hint_open = False
+        self._nudge = False  # the player tried to start without a strategy
+        self._clicked_card = False
+        self._choice: ChoicePage  # the pages and rows are created by `compose_body` and `compose_pinned`
+        self._details: tuple[ScenarioPage, PlanPage] | None = None  # None until they are first shown
+        self._moves, self._hint = Text(id="moves", classes="pinned"), Text(id="hint", classes="pinned")
 
-    def compose(self) -> ComposeResult:
-        yield from super().compose()
-        yield self._story_pane
+    def compose_body(self) -> ComposeResult:
+        self._choice, self._details = ChoicePage(self.plan.chooser.story, self._product), None
+        if self.page is not Page.CHOICE:
+            self._details = ScenarioPage(), PlanPage()
+        self._show()
+        yield self._choice
+        yield from self._details or ()
+
+    def compose_pinned(self) -> ComposeResult:
+        yield from (self._moves, self._hint)
 
     def on_mount(self) -> None:
         if self._campaign.backend:
@@ -80,68 +93,150 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
         self.plan.refresh()
         self.repaint()
 
-    def paint(self, size: ScreenSize) -> Canvas:
-        state = replace(self._state, knob=self.plan.knob_index)
-        canvas = draw_briefing(size, self.plan.briefing, self.plan.chooser, self.render_state(), state)
-        self._story_pane.show(canvas.scroll_region)
-        if not is_too_small(*size):  # the keys depend on whether the story scrolls
-            draw_footer(canvas, self.render_state(self._footer_keys(size)))
-        return canvas
+    def layout_changed(self) -> None:
+        self._show()
 
-    def _footer_keys(self, size: ScreenSize) -> KeyHints:
-        """Return the footer's keys, most important first, because a narrow footer drops the last ones."""
+    def page_title(self) -> StyledText:
         briefing = self.plan.briefing
-        count = len(self._product.cards)
-        undecided = self.plan.undecided_product
-        keys = [("1 2" if count == 2 else f"1–{count}", tr("chooser.choose-key"))] if count > 1 else []
-        if undecided is None:
-            keys.append(("↵", tr("keys.start")))
-        elif self._product.selected is not None:
-            keys.append(("↵", tr("chooser.next-product")))
-        same = [("s", tr("game.same-night"))] if briefing.last_night and undecided is None else []
-        watch = [("w", tr("keys.watch"))] if undecided is None else []
-        hint = [("i" if self._shows_knobs(size) else "h", tr("keys.hint"))] if self.plan.chooser.hints else []
-        if self._state.page != CHOOSER_PAGE:
-            knobs = [("↑↓ ←→", tr("keys.knobs"))] if self._shows_knobs(size) else []
-            page = ("tab", tr("chooser.next-page"))
-            scroll = [("pagedown" if knobs else SCROLL_KEY[0], SCROLL_KEY[1])] if self._story_pane.display else []
-            return _fit_keys((*keys, *knobs, *scroll, page, BACK_KEY, *same, *watch, *hint, HELP_KEY), size[0])
-        if briefing.knobs:
-            keys.insert(min(1, len(keys) - 1), ("↑↓ ←→" if len(briefing.knobs) > 1 else "←→", tr("chooser.set-key")))
-        details = ("d", tr("keys.details"))
-        watch = [] if is_paged(*size) else watch  # a narrow footer has it on the details pages
-        demo = ("p", tr("screens.how-key"))
-        return _fit_keys((*keys, demo, details, *hint, HOME_KEY, *same, *watch, HELP_KEY), size[0])
+        number = Span(briefing.level_number, "muted") if briefing.level_number else ""
+        return join_styled("  ", (Span(briefing.title, bold=True), number, self._tabs()))
+
+    def title_note(self) -> StyledText:
+        """Return the requested seed and the best run."""
+        night, best = self.plan.briefing.night, self.plan.briefing.best
+        parts: list[StyledText] = []
+        if night:
+            seed = tr("screens.night", night=night)
+            parts.append(Span(tr("chooser.night-explained", night=seed) if self.is_wide else seed, "muted"))
+        if best is not None:
+            score = Span(f" {best.score} ", bold=True)
+            parts.append([Span(tr("screens.best"), "muted"), score, stars(best.stars, best.hollow_stars)])
+        if best is not None and best.is_replayable:
+            parts.append(self.hint_text("y", tr("keys.share")))
+        return join_styled("  ", parts)
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        """Return a hint for the keys that matter now. A narrow screen shows the rarer ones with the details only."""
+        count, on_choice = len(self._product.cards), self.page is Page.CHOICE
+        is_complete = self.plan.undecided_product is None
+        knob_count = len(self.plan.briefing.knobs) if on_choice or self._shows_knobs else 0
+        offers_extras = is_complete and (self.is_wide or self.page is Page.SCENARIO)
+        match binding.action:
+            case "offer(1)" if count > 1 and (self.is_wide or (on_choice and not knob_count)):
+                return "1 2" if count == 2 else f"1–{count}", tr("chooser.choose-key")
+            case "move_horizontally(1)" if knob_count:
+                return "↑↓ ←→" if knob_count > 1 else "←→", tr("chooser.set-key")
+            case "start" if is_complete or self._product.selected:
+                return "↵", tr("keys.start" if is_complete else "chooser.next-product")
+            case "demo" if on_choice:
+                return "p", tr("screens.how-key")
+            case "hint" if self.plan.chooser.hints:
+                return "i" if self._shows_knobs else "h", binding.description
+            case "same_night" if offers_extras and self.plan.briefing.last_night:
+                return "s", tr("game.same-night")
+            case "watch" if offers_extras:
+                return "w", tr("keys.watch")
+            case "scroll_pages(1)" if self.body.show_vertical_scrollbar and not on_choice:
+                return "pagedown" if knob_count else "↑↓", tr("keys.scroll")
+            case "back":
+                return "esc", tr("keys.home" if on_choice else "keys.back")
+        is_plain = binding.action in ("app.help", "copy_selection", "details" if on_choice else "page(1)")
+        return super().key_hint(binding) if is_plain else None
 
     @property
     def _product(self) -> ProductChoice:
-        return self.plan.chooser.products[self._state.product]
+        return self.plan.chooser.products[self._product_index]
 
-    def _shows_story_only(self, size: ScreenSize) -> bool:
-        """Return whether the story page is shown alone, without the knobs."""
-        return is_paged(*size) and self._state.page == STORY_PAGE
+    @property
+    def _detail_pages(self) -> tuple[Page, ...]:
+        return (Page.SCENARIO,) if self.is_wide else (Page.SCENARIO, Page.PLAN)
 
-    def _shows_knobs(self, size: ScreenSize) -> bool:
-        return self._state.page != CHOOSER_PAGE and bool(self.plan.briefing.knobs) and not self._shows_story_only(size)
+    @property
+    def _open_tab(self) -> Page:
+        return Page.SCENARIO if self.is_wide and self.page is Page.PLAN else self.page
 
-    def _show_page(self, page: int, product: int | None = None) -> None:
-        product = self._state.product if product is None else product
-        self._state = replace(self._state, page=page, product=product, nudge=False, hint_open=False)
-        self.repaint()
+    @property
+    def _shows_plan(self) -> bool:
+        return self._open_tab is self._detail_pages[-1]
+
+    @property
+    def _shows_knobs(self) -> bool:
+        return self._shows_plan and bool(self.plan.briefing.knobs)
+
+    def _tabs(self) -> StyledText:
+        def tab(label: str, target: ClickTarget, is_open: bool) -> Span:
+            if is_open:
+                return Span(f" {label} ", "background", True, "you", target)
+            return Span(f" {label} ", "muted", meta=target)
+
+        tabs = []
+        for index, product in enumerate(self.plan.chooser.products):
+            label = f"{product.name}{' ✓' if product.selected else ''}" if product.name else tr("chooser.tab")
+            tabs.append(tab(label, ("product", str(index)), self.page is Page.CHOICE and index == self._product_index))
+        labels = {Page.SCENARIO: tr("keys.details"), Page.PLAN: tr("screens.plan")}
+        return [*tabs, *(tab(labels[page], ("page", page.name), page is self._open_tab) for page in self._detail_pages)]
+
+    def _show(self) -> None:
+        """Bring the widgets up to date with the plan and the page."""
+        plan, on_choice = self.plan, self.page is Page.CHOICE
+        self._choice.display = on_choice
+        self._moves.display = on_choice and bool(plan.chooser.moves)
+        if on_choice:
+            self._moves.update(describe_moves(plan.chooser, is_tall=self.is_tall))
+            self._choice.show(
+                self._product, plan.chooser.replicas, plan.briefing.knobs, plan.knob_index,
+                nudge=self._nudge, is_wide=self.is_wide, is_tall=self.is_tall,
+            )  # fmt: skip
+            self.call_after_refresh(self._choice.scroll_to_selection)
+        elif self._details is None:
+            self._details = ScenarioPage(), PlanPage()
+            self.body.mount(*self._details)
+        if self._details is not None:
+            self._show_details(*self._details)
+        self._hint.display = self._is_hint_open
+        self._hint.update(self._hint_text() if self._is_hint_open else "")
+        self.repaint_frame()
+
+    def _show_details(self, scenario: ScenarioPage, plan: PlanPage) -> None:
+        scenario.display, plan.display = self._open_tab is Page.SCENARIO, self._shows_plan
+        if scenario.display:
+            scenario.show(self.plan.briefing)
+        if plan.display:
+            plan.show(self.plan.briefing, self.plan.knob_index)
+
+    def _hint_text(self) -> StyledText:
+        hints = self.plan.chooser.hints
+        if not hints:
+            return [Span(tr("screens.hint"), bold=True), "\n", tr("screens.no-hints")]
+        number = min(self._hints_asked, len(hints))
+        title = Span(tr("screens.hint-of", number=number, most=len(hints)), bold=True)
+        return [title, "\n", " ".join(hints[number - 1].split())]
+
+    def _show_page(self, page: Page, product: int | None = None, *, nudge: bool = False) -> None:
+        if page is not self.page:
+            self.body.scroll_home(animate=False, immediate=True)
+        self.page, self._nudge, self._is_hint_open = page, nudge, False
+        if product is None or product == self._product_index:
+            self._show()
+            return
+        self._product_index = product
+        self._choice.display = False
+        self._choice.remove()
+        self._choice = ChoicePage(self.plan.chooser.story, self._product)
+        self._show()
+        self.body.mount(self._choice)
 
     def _start_shift(self, *, seed: str = "", watch: bool = False) -> None:
         """Start the shift, or show the first product that has no strategy yet."""
         undecided = self.plan.undecided_product
         if undecided is None:
             self.post_message(StartShift(self._campaign.offer, seed=seed, watch=watch))
-            return
-        nudge = self._product.selected is None
-        self._state = replace(self._state, page=CHOOSER_PAGE, product=undecided, nudge=nudge, hint_open=False)
-        self.repaint()
+        else:
+            self._show_page(Page.CHOICE, undecided, nudge=self._product.selected is None)
 
     def _select_offer(self, name: str) -> None:
         self.plan.choose(self._product.name, name)
-        self._show_page(PLAN_PAGE if self._state.page == STORY_PAGE else self._state.page)
+        self._show_page(Page.CHOICE if self.page is Page.CHOICE else Page.PLAN)
 
     def _select_next_offer(self, delta: int) -> None:
         cards, selected = self._product.cards, self._product.selected
@@ -169,88 +264,85 @@ class BriefingScreen(PageScreen, inherit_bindings=False):
             self._select_offer(self._product.cards[number - 1].name)
 
     def action_move_vertically(self, delta: int) -> None:
-        """Select another card or knob, or scroll the story. On the chooser, a card's knobs precede the next card."""
-        on_chooser = self._state.page == CHOOSER_PAGE
-        if on_chooser and not 0 <= self.plan.knob_index + delta < len(self.plan.briefing.knobs):
+        """Select another card or knob, or scroll the details. A card's knobs precede the next card."""
+        on_choice = self.page is Page.CHOICE
+        if on_choice and not 0 <= self.plan.knob_index + delta < len(self.plan.briefing.knobs):
             self._select_next_offer(delta)
-        elif on_chooser or self._shows_knobs((self.size.width, self.size.height)):
+        elif on_choice or self._shows_knobs:
             self.plan.select_knob(delta)
-            self.repaint()
+            self._show()
         else:
-            self._story_pane.scroll_lines(delta)
-
-    def action_scroll_story(self, pages: int) -> None:
-        self._story_pane.scroll_pages(pages)
+            self.body.scroll_lines(delta)
 
     def action_move_horizontally(self, delta: int) -> None:
-        """Change the selected knob. On the chooser of a level without knobs, select another card."""
-        if self._state.page == CHOOSER_PAGE and not self.plan.chooser.knob_count:
+        """Change the selected knob. On the choice page of a level without knobs, select another card."""
+        if self.page is Page.CHOICE and not self.plan.chooser.knob_count:
             self._select_next_offer(delta)
-        elif not self._shows_story_only((self.size.width, self.size.height)):
+        elif self.page is Page.CHOICE or self._shows_knobs:
             self.plan.step_knob(delta)
-            self.repaint()
+            self._show()
 
     def action_page(self, delta: int) -> None:
         """Cycle through each product's cards and the details."""
-        state, paged = self._state, is_paged(*self.size)
-        pages = [(CHOOSER_PAGE, index) for index in range(len(self.plan.chooser.products))]
-        pages += [(page, state.product) for page in ((STORY_PAGE, PLAN_PAGE) if paged else (STORY_PAGE,))]
-        current = (state.page if paged or state.page == CHOOSER_PAGE else STORY_PAGE), state.product
-        self._show_page(*pages[(pages.index(current) + delta) % len(pages)])
+        pages = [(Page.CHOICE, index) for index in range(len(self.plan.chooser.products))]
+        pages += [(page, self._product_index) for page in self._detail_pages]
+        self._show_page(*pages[(pages.index((self._open_tab, self._product_index)) + delta) % len(pages)])
 
     def action_details(self) -> None:
-        self._show_page(STORY_PAGE if self._state.page == CHOOSER_PAGE else CHOOSER_PAGE)
+        self._show_page(Page.SCENARIO if self.page is Page.CHOICE else Page.CHOICE)
 
     def action_demo(self) -> None:
         from capgame.tui.briefing.demo_screen import DemoScreen
 
         cards, selected = self._product.cards, self._product.selected
         self.app.push_screen(
-            DemoScreen(self.plan.offer_configs(self._state.product), cards.index(selected or cards[0]))
+            DemoScreen(self.plan.offer_configs(self._product_index), cards.index(selected or cards[0]))
         )
 
     def action_hint(self) -> None:
-        hint_count = min(self._state.hints + 1, max(1, len(self.plan.chooser.hints)))
-        self._state = replace(self._state, hints=hint_count, hint_open=True)
-        self.repaint()
+        self._hints_asked += 1
+        self._is_hint_open = True
+        self._show()
 
     def action_hint_or_left(self) -> None:
         """`h` is the hint key, except among the knobs, where it is vi's left."""
-        if self._shows_knobs((self.size.width, self.size.height)):
+        if self._shows_knobs:
             self.action_move_horizontally(-1)
         else:
             self.action_hint()
 
     def action_back(self) -> None:
         """Close a hint, then the details, then the briefing."""
-        if self._state.hints and self._state.hint_open:
-            self._show_page(self._state.page)
-        elif self._state.page != CHOOSER_PAGE:
-            self._show_page(CHOOSER_PAGE)
+        if self._is_hint_open:
+            self._show_page(self.page)
+        elif self.page is not Page.CHOICE:
+            self._show_page(Page.CHOICE)
         else:
             self.post_message(GoHome())
 
-    def handle_click(self, target: ClickTarget, clicks: int) -> None:
-        """Select a card (a double click starts the shift), set a knob or switch pages."""
+    def on_click(self, event: events.Click) -> None:
+        """Select a card. A double click starts the shift, wherever the first click has moved the card."""
+        widget = next((widget for widget, _ in self.get_widgets_at(*event.screen_offset)), None)
+        card = widget if isinstance(widget, StrategyCard) and click_target(event.style) is None else None
+        if event.chain > 1 and self._clicked_card:
+            event.prevent_default()
+            self.clear_selection()
+            self.action_start()
+        elif card is not None and card.is_attached and event.chain != 2 and not self.selections:
+            self._select_offer(card.offer)
+        self._clicked_card = card is not None and event.chain != 2
+
+    def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (the base class's)
+        """Set a knob or switch pages."""
         kind, name = target
-        if kind == "offer":
-            self._select_offer(name)
-            if clicks > 1:
-                self.action_start()
-        elif kind in {"knob", "step"}:
+        if kind in {"knob", "step"}:
             index, _, value = name.partition(":")
-            self.plan.knob_index = int(index)
-            if value:
-                self.plan.set_knob(self.plan.briefing.knobs[int(index)].name, value)
-            self._show_page(CHOOSER_PAGE if self._state.page == CHOOSER_PAGE else PLAN_PAGE)
+            if int(index) < len(self.plan.briefing.knobs):
+                self.plan.knob_index = int(index)
+                if value:
+                    self.plan.set_knob(self.plan.briefing.knobs[int(index)].name, value)
+            self._show_page(self.page)
         elif kind == "page":
-            self._show_page(int(name))
+            self._show_page(Page[name])
         elif kind == "product":
-            self._show_page(CHOOSER_PAGE, int(name))
-
-
-def _fit_keys(keys: KeyHints, width: int) -> KeyHints:
-    """Drop keys before the last one, help, until all fit two columns apart. Any closer, they read as one sentence."""
-    while len(keys) > 2 and sum(text_width(f"{key} {label}") + 2 for key, label in keys) > width:
-        keys = (*keys[:-2], keys[-1])
-    return keys
+            self._show_page(Page.CHOICE, int(name))

@@ -117,6 +117,11 @@ def key_cap(key: str, meta: ClickTarget | None = None) -> Span:
     return Span(f" {key} ", "background", True, "you", meta or ("key", key))
 
 
+def stars(count: int, hollow: int = 0) -> StyledText:
+    """Return three stars, `count` of them earned. Of those, `hollow` were won by rewinding."""
+    return [Span("★" * (count - hollow) + "✧" * hollow, "text", bold=True), Span("☆" * (3 - count), "dim")]
+
+
 def _styled(text: StyledText, colour: str, *, bold: bool = False) -> StyledText:
     return text if isinstance(text, list | tuple) else Span(str(text), colour, bold)
 

@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
+from itertools import starmap
+
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.geometry import Offset
+from textual.geometry import Offset, Region
+from textual.strip import Strip
 from textual.widget import Widget
 from textual.widgets import Input
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Span
-from capgame.render.flow import NO_BREAK_SPACE, SPACER, StyledText, join_styled
+from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
 from capgame.render.footer import hint_spans, split_keys
 from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH, TALL_ROWS, WIDE_COLUMNS, is_too_small, too_small_notice
 from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.preferences.keys import KeyHints, key_label
 from capgame.tui.widgets.game_screen import GameScreen
+from capgame.tui.widgets.group import background_lines
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.text import Text
 
@@ -49,6 +53,8 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         super().__init__(name)
         self._title_row, self._hint_row = Text(id="title"), Text(id="keys")
         self.body = _Body(id="body")
+        self._shape = False, False  # `is_wide` and `is_tall` at the last resize
+        self._is_new = True
 
     def page_title(self) -> StyledText:
         raise NotImplementedError
@@ -60,6 +66,13 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def compose_body(self) -> ComposeResult:
         raise NotImplementedError
 
+    def compose_pinned(self) -> ComposeResult:
+        """Yield what stays in place between the scrolling body and the key hints. `repaint` leaves it alone."""
+        yield from ()
+
+    def layout_changed(self) -> None:
+        """Called when a resize has changed `is_wide` or `is_tall`, for pages that then have other things to say."""
+
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         """Return the key and the label of a binding's hint, or None to show none."""
         if binding.id in ("page.down", "page.page_down"):
@@ -67,7 +80,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             if not self.scroll_area.show_vertical_scrollbar or arrows_scroll != (binding.id == "page.down"):
                 return None
             return "↑↓" if arrows_scroll else "pagedown", tr("keys.scroll")
-        if binding.id in self.WIDE_HINTS and self.app.size.width < WIDE_COLUMNS:
+        if binding.id in self.WIDE_HINTS and not self.is_wide:
             return None
         return binding.key_display or key_label(binding.key), binding.description
 
@@ -84,6 +97,14 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         return self.body
 
     @property
+    def is_wide(self) -> bool:
+        return self.app.size.width >= WIDE_COLUMNS
+
+    @property
+    def is_tall(self) -> bool:
+        return self.app.size.height >= TALL_ROWS
+
+    @property
     def is_typing(self) -> bool:
         return isinstance(self.focused, Input)
 
@@ -94,19 +115,35 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             appearance.palette, appearance.ink, appearance.key_labels, desktop=self.game.platform.desktop
         )
 
+    def hint_text(self, key: str, label: str) -> StyledText:
+        """Return a clickable hint, with the key that the player has bound."""
+        appearance = self.game.appearance
+        return unbroken(hint_spans(appearance.palette, split_keys(key, appearance.key_labels), label))
+
     def compose(self) -> ComposeResult:
+        # Textual would add these classes only after the first layout, and then style and lay out everything again.
         for size, breakpoints in zip(self.app.size, (WIDTH_CLASSES, HEIGHT_CLASSES), strict=True):
-            self.add_class(max(entry for entry in breakpoints if entry[0] <= size)[1])  # Textual would lay out twice
+            self.add_class(max(entry for entry in breakpoints if entry[0] <= size)[1], update=False)
+        self.app.stylesheet.apply(self)
+        self._shape = self.is_wide, self.is_tall
         self.repaint_frame()
         yield self._title_row
         yield self.body
+        yield from self.compose_pinned()
         yield self._hint_row
 
     def on_mount(self) -> None:
         self.bindings_updated_signal.subscribe(self._hint_row, lambda _: self.repaint_frame())
         self.watch(self, "selections", self.repaint_frame, init=False)
 
+    def on_screen_resume(self, event: events.ScreenResume) -> None:
+        event.refresh_styles &= not self._is_new  # the widgets have just been styled
+        self._is_new = False
+
     def on_resize(self, _: events.Resize) -> None:
+        if self._shape != (self.is_wide, self.is_tall):
+            self._shape = self.is_wide, self.is_tall
+            self.layout_changed()
         self.repaint_frame()
 
     def on_scroll_area_overflow_changed(self) -> None:
@@ -122,7 +159,9 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             if title and not isinstance(title, list | tuple):
                 title = Span(str(title), bold=True)
             self._title_row.update(join_styled(SPACER, (title, self.title_note())))
-            self._hint_row.update(self._hints())
+            self._hint_row.update(
+                join_styled("   " if self.is_wide else "  ", starmap(self.hint_text, self.footer_keys()))
+            )
 
     def repaint(self) -> None:
         """Compose the body again. To change a part of a page, update its widgets instead, which is much faster."""
@@ -140,28 +179,25 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def action_scroll_pages(self, count: int) -> None:
         self.scroll_area.scroll_pages(count)
 
+    def render_lines(self, crop: Region) -> list[Strip]:
+        return background_lines(self, crop)
+
     def get_widget_and_offset_at(self, x: int, y: int) -> tuple[Widget | None, Offset | None]:
         """Skip a widget that was removed since the last layout. Textual would crash on selecting its text."""
         widget = next((widget for widget, _ in self.get_widgets_at(x, y)), None)
         return super().get_widget_and_offset_at(x, y) if widget is not None and widget.is_attached else (None, None)
 
-    def _hints(self) -> StyledText:
-        appearance = self.game.appearance
-        hints = (
-            hint_spans(appearance.palette, split_keys(key, appearance.key_labels), label)
-            for key, label in self.footer_keys()
-        )
-        unbroken = ([span._replace(text=span.text.replace(" ", NO_BREAK_SPACE)) for span in hint] for hint in hints)
-        return join_styled("   " if self.app.size.width >= WIDE_COLUMNS else "  ", unbroken)
-
     def _hint_order(self, binding: Binding) -> tuple[int, int]:
         """Order hints as the screen's class lists its bindings, but end with scrolling, leaving and help."""
         last = next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
-        own_ids = [own.id for own in Binding.make_bindings(self.BINDINGS)]
+        own_ids = [own.id for own in self.BINDINGS if isinstance(own, Binding)]
         return last, own_ids.index(binding.id) if binding.id in own_ids else len(own_ids)
 
 
 class _Body(ScrollArea):
+    def render_lines(self, crop: Region) -> list[Strip]:
+        return background_lines(self, crop)
+
     def compose(self) -> ComposeResult:
         assert isinstance(self.screen, WidgetScreen)
         with contain_errors(Extra.PAGE):

@@ -27,7 +27,7 @@ class StrategyDescription:
     healthy: str
     systems: str  # empty if none is known
     stands_for: str = ""  # if the title is an abbreviation
-    latency_note: str = ""  # explains a latency that would surprise
+    latency_note: str = ""  # explains a latency that would surprise, where `healthy` is not shown
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,8 +57,7 @@ def strategy_card(config: RunConfig) -> StrategyCard:
     label = offer_label(config)
     describe = DESCRIBERS.get(config.strategy.id, _describe_from_declaration)
     description = describe(_OfferContext(config, geography, sequential, label))
-    latency = join_sentences(_describe_latency(config, geography), description.latency_note)
-    return StrategyCard(str(config.strategy.title), label, description, latency)
+    return StrategyCard(str(config.strategy.title), label, description, _describe_latency(config, geography))
 
 
 def offer_label(config: RunConfig) -> CapLabel:
@@ -182,7 +181,7 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
     sloppy = knobs["sloppy"] and n < nodes
     siblings = knobs["conflict"] == "siblings"
     if context.label is CapLabel.AP:
-        partition = tr("cards.every-node-answers")
+        partition = tr("cards.quorum-ap-cut", n=n, r=r, w=w)
     elif sloppy:
         partition = tr("cards.sloppy-cut", r=r, w=w)
     else:

@@ -26,6 +26,7 @@ from capgame.views.briefing.cards import (
     strategy_card,
 )
 from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
+from capgame.views.briefing.plan import knob_label
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     ANY_KIND,
@@ -113,7 +114,8 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         _product_choice(level, name, visible, picks, experience) for name in offer_names_by_product(picked)
     )
     is_complete = len(picks) == len(products)
-    offered = offered_moves(configure_run(level, offer=picked.name))
+    config = configure_run(level, offer=picked.name)
+    offered = offered_moves(config)
     verbs, knobs = (offered.allow, tuple(offered.knobs)) if is_complete else (level.moves.allow, level.moves.knobs)
     knob_counts = [len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible]
     return ChooserView(
@@ -122,7 +124,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         products,
         _hints(level, products),
         tuple(
-            AllowedMove(verb, str(VERBS[verb].help), verb in verbs, _move_note(verb, knobs))
+            AllowedMove(verb, _move_help(verb, knobs, config), verb in verbs, _move_note(verb, knobs))
             for verb in level.moves.allow
         ),
         _describe_attention(level, verbs),
@@ -166,9 +168,16 @@ def _product_choice(
     )
 
 
+def _move_help(verb: str, knobs: Sequence[str], config: RunConfig) -> str:
+    """Return what a move does. If `tune` has only one knob, say what that one is."""
+    if verb == MoveKind.TUNE and len(knobs) == 1 and (knob := config.strategy.knobs.get(knobs[0])):
+        return tr("chooser.tune-help", about=knob.help)
+    return str(VERBS[verb].help)
+
+
 def _move_note(verb: str, knobs: Sequence[str]) -> str:
     if verb == MoveKind.TUNE:
-        return join_names(knobs, "or")
+        return tr("chooser.tunes", knobs=join_names([*map(knob_label, knobs)], "or")) if knobs else ""
     takes_us = VERBS[verb].takes_us
     return tr("display.takes", seconds=takes_us / SECOND_US) if takes_us >= SLOW_MOVE_US else ""
 
@@ -179,10 +188,12 @@ def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
         "chooser.attention-for-moves" if rules.refill_us >= level.duration_us else "chooser.attention-at-a-time"
     )
     costs = {verb: VERBS[verb].cost for verb in verbs}
+    undoing = [undo.name for verb in verbs if (undo := VERBS[verb].undone_by) and not undo.cost]
+    free = [tr("chooser.free", verbs=join_names(undoing), count=len(undoing))] if undoing else []
     if len(set(costs.values())) == 1 and (cost := costs[verbs[0]]):
-        return tr(message_id, count=rules.budget // cost)
+        return join_names([tr(message_id, count=rules.budget // cost), *free], "")
     unusual = [tr("chooser.counts-as", verb=verb, cost=cost) for verb, cost in costs.items() if cost != 1]
-    return join_names([tr(message_id, count=rules.budget), *unusual], "")
+    return join_names([tr(message_id, count=rules.budget), *unusual, *free], "")
 
 
 def _card_summary(card: StrategyCard) -> str:
@@ -286,9 +297,16 @@ def _describe_exchange_rate(level: Level) -> str:
         return ""  # beside a contract, it would read as the price of breaking that
     per_point = Decimal(WHOLE_PPM - rules.uptime_ppm) / (WHOLE_PPM - rules.truth_ppm)
     two_digits = Context(prec=2, rounding=ROUND_HALF_UP)
-    (kind, rate), *cheaper = (
-        (anomaly_name(kind, 1), format_cost(two_digits.multiply(price, per_point))) for kind, price in prices.items()
-    )
-    first = tr("chooser.exchange-rate", kind=kind, rate=rate, count=1 if rate == "1" else 2)
-    others = (tr("chooser.other-rate", kind=kind, rate=other) for kind, other in cheaper if other != rate)
-    return punctuate("{}.", join_names([first, *others], ""))
+    rates = {kind: two_digits.multiply(price, per_point) for kind, price in prices.items()}
+    dear = [(anomaly_name(kind, 1), format_cost(rate)) for kind, rate in rates.items() if rate >= 1]
+    cheap = [
+        tr("chooser.cheap-rate", number=format_cost(two_digits.divide(1, rate)), kind=anomaly_name(kind, 2))
+        for kind, rate in rates.items()
+        if 0 < rate < 1
+    ]
+    if not dear:
+        return join_sentences(*cheap)
+    (name, cost), *cheaper = dear
+    first = tr("chooser.exchange-rate", kind=name, rate=cost, count=1 if cost == "1" else 2)
+    others = (tr("chooser.other-rate", kind=name, rate=other) for name, other in cheaper if other != cost)
+    return join_sentences(punctuate("{}.", join_names([first, *others], "")), *cheap)

@@ -13,6 +13,7 @@ from capgame.game.config import RunConfig, build_geography
 from capgame.game.decisions import describe_setting
 from capgame.game.settings import knob_settings
 from capgame.i18n import join_names, punctuate, region_name, tr, tr_term
+from capgame.levels.level import Level
 from capgame.sim.geography import Geography
 from capgame.strategies.knob import FailureMode, Knob, KnobValue, NodeName, Risk
 from capgame.strategies.latency import BaselineLatency
@@ -75,9 +76,20 @@ def _plan_knob(config: RunConfig, part: RunConfig, name: str, *, tried: bool) ->
         costs=_describe_latency_cost(part, knob),
         # a favourable note would give the answer away
         risk=risk if tried and risk and risk.sin is not FailureMode.NONE else None,
-        sentence=describe_setting(config.level, full_name, text)
-        or punctuate("{}: {}", f"{full_name} {text}", knob.help),
+        sentence=_describe_knob(config.level, full_name, text, knob),
     )
+
+
+def knob_label(name: str) -> str:
+    """Write N, R and W as the literature and the lessons do."""
+    return name.upper() if len(name) == 1 else name
+
+
+def _describe_knob(level: Level, name: str, value: str, knob: Knob) -> str:
+    sentence = describe_setting(level, name, value)
+    if len(name) == 1:
+        return punctuate("{}: {}", f"{knob_label(name)} = {value}", sentence or knob.help)
+    return sentence or punctuate("{}: {}", f"{name} {value}", knob.help)
 
 
 def _describe_latency_cost(config: RunConfig, knob: Knob) -> str:
