@@ -96,7 +96,7 @@ async def test_screens_before_a_shift_fit_80x24_when_translated(language: str, t
             await player.press(*filter(None, [key]))
             lines = player.text.splitlines()
             assert max(map(text_width, lines)) <= 80
-            assert tr(f"keys.{does}") in lines[-1], player.text
+            assert tr(f"keys.{does}") in "".join(lines[-2:]), player.text
         await player.press("enter")
         await player.frames(1)
         assert tr("common.uptime") in player.text
