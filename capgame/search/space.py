@@ -22,6 +22,7 @@ from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US
 
 MOVES_MAX = 4
+STRONG_READS = READ_MODES[1]
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,6 +134,13 @@ class PlaySpace:
                 later = [at for at in self.instants if at > (move.at or 0)]
                 for at in [*later[len(later) // 2 :][:1], *(page for page in self.pages if page in later)]:
                     yield replace(undo, at=at)
+
+    def undoes_nothing(self, candidate: Candidate, move: Move) -> bool:
+        """Return whether a move restores the normal state of something that no earlier move has changed."""
+        if not (move.row.undoes or move.args[-1:] in ((HOME,), (STRONG_READS,), (move.row.resets,))):
+            return False
+        earlier = (other for other in candidate.moves if (other.at or 0) <= (move.at or 0))
+        return all(undo.text != move.text for undo in filter(None, (self._undo(candidate, other) for other in earlier)))
 
     def further_moves(self, candidate: Candidate) -> list[Move]:
         return self.new_moves(candidate) if len(candidate.moves) < MOVES_MAX else []

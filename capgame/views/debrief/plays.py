@@ -13,8 +13,8 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
 from capgame.game.decisions import describe_knob, describe_timed_move
 from capgame.game.headless import RunChoices, build_move_script
-from capgame.game.results.schema import ProductResult, RunResult
-from capgame.game.scoring.budgets import RunOutcome
+from capgame.game.results.schema import ProductResult, RunResult, SloResult
+from capgame.game.scoring.budgets import MAX_LOSING_SCORE, RunOutcome
 from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
@@ -48,6 +48,15 @@ class PlayPoint:
     broken: tuple[str, ...]  # names of contracts
     other_losers: tuple[str, ...]  # the other products that lost
     refusals: tuple[tuple[str, str], ...]  # each move that was refused, with the reason
+    overspent: float  # by what share the budgets were exceeded, added up over all of them
+    broken_count: int  # of the contracts of all products
+
+    @property
+    def merit(self) -> float:
+        """The score of a win. A loss gets less the further it is from one, which its capped score doesn't show."""
+        if self.stars:
+            return self.score
+        return MAX_LOSING_SCORE / (1 + self.overspent + self.broken_count)
 
     @property
     def position(self) -> tuple[int, int]:
@@ -77,6 +86,7 @@ def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
     judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
     config = next(part for part in choices.config(level).parts if part.product == product)
     losers = (entry.name for entry in result.products if entry.outcome is RunOutcome.LOST)
+    products: Sequence[RunResult | ProductResult] = result.products or (result,)
     return PlayPoint(
         choices=choices,
         name=judged.offer,
@@ -91,6 +101,8 @@ def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
         broken=tuple(name for name, state in judged.contracts.items() if state == "broken"),
         other_losers=tuple(name for name in losers if name != product),
         refusals=tuple((move.text, move.why) for move in result.moves if move.refused),
+        overspent=sum(_overspent_share(slo) for entry in products for slo in (entry.uptime, entry.truth)),
+        broken_count=sum(state == "broken" for entry in products for state in entry.contracts.values()),
     )
 
 
@@ -149,6 +161,10 @@ def hint_at_difference(choices: RunChoices, own: RunChoices) -> list[str]:
 
 def timed_moves(choices: RunChoices) -> tuple[Move, ...]:
     return tuple(map(parse_timed_move, choices.moves))
+
+
+def _overspent_share(slo: SloResult) -> float:
+    return max(0, slo.spent - slo.budget) / (slo.budget or 1)
 
 
 def _difference_id(theirs: Sequence[Move], mine: Sequence[Move]) -> str:

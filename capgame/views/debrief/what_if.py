@@ -1,13 +1,14 @@
 """The what-if: a play's decisions, and the same night across the range of one of them.
 
 Changes add up: the dial of the next decision starts from the play as it now stands. A move that is left out keeps its
-place in the list, without a time, so that it can be put back.
+place in the list, without a time, so that it can be put back. Every dial has a stop for what the strategy's best known
+plays do instead.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from enum import Enum
 
 from capgame.game.config import RunConfig, find_offer
@@ -16,8 +17,8 @@ from capgame.game.headless import RunChoices
 from capgame.game.results.comparison import divergence_time
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
+from capgame.levels.reference_plays import offer_of_play
 from capgame.moves import Move
-from capgame.moves.verbs import READ_MODES
 from capgame.search.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
@@ -25,7 +26,6 @@ from capgame.views.debrief.plays import PlayPoint, best_known_play, timed_moves
 
 TIME_STOPS = 11  # with "none", they fill 80 columns
 MEASURED_MAX = 60  # of the stops nearest to the selected one; a dial of further moves can have hundreds
-STRONG_READS = READ_MODES[1]
 
 Measurements = Mapping[RunChoices, PlayPoint | None]  # None for a play that could not be run
 
@@ -53,6 +53,7 @@ class Stop:
 
     label: tuple[str, ...]
     play: Candidate
+    is_suggested: bool = field(default=False, compare=False)  # a best known play decides like this
 
 
 class WhatIf:
@@ -101,12 +102,12 @@ class WhatIf:
     def choices(self, play: Candidate) -> RunChoices:
         return RunChoices(play.offer, self.own.seed, play.knobs, tuple(move.line for move in _as_played(play).moves))
 
-    def start_from(self, choices: RunChoices) -> None:
-        """Show a play, with the dial on its first setting, or else its first time, or else its strategy."""
+    def start_from(self, choices: RunChoices, row: int | None = None) -> None:
+        """Show a play. Without a `row`, the dial is on its first setting, or else its first time or its strategy."""
         play = _candidate(choices)
         kinds = [decision.kind for decision in self._decisions_of(play)]
-        dials = (row for row, kind in enumerate(kinds) if kind in (DecisionKind.SETTING, DecisionKind.TIME))
-        self._open_dial(play, next(dials, 0 if len(self._offers) > 1 else len(kinds) - 1))
+        dials = (index for index, kind in enumerate(kinds) if kind in (DecisionKind.SETTING, DecisionKind.TIME))
+        self._open_dial(play, next(dials, 0 if len(self._offers) > 1 else len(kinds) - 1) if row is None else row)
 
     def select(self, row: int) -> None:
         self._open_dial(self.play, row % len(self.decisions))
@@ -133,9 +134,9 @@ class WhatIf:
         return [selected, self.own, *others]
 
     def best_position(self, measured: Measurements) -> int:
-        """Return the stop with the highest score so far. A tie goes to the selected one."""
+        """Return the stop with the best score so far, or the nearest miss. A tie goes to the selected one."""
         points = [measured.get(self.choices(stop.play)) for stop in self.stops]
-        scores = [-1 if point is None else point.score for point in points]
+        scores = [-1 if point is None else point.merit for point in points]
         return self.position if scores[self.position] == max(scores) else scores.index(max(scores))
 
     def shared_moves(self) -> list[Move]:
@@ -172,10 +173,7 @@ class WhatIf:
             case DecisionKind.STRATEGY:
                 return self._strategy_stops(play, decision.name)
             case DecisionKind.SETTING:
-                dial = self._space.knob_dial(play, decision.name)
-                return (
-                    Stop(tuple(value.split(" ", 2) if value else [tr("whatif.unset")]), dial[value]) for value in dial
-                )
+                return self._setting_stops(play, decision.name)
             case DecisionKind.MOVE:
                 return self._target_stops(play, decision.slot)
             case DecisionKind.TIME:
@@ -196,10 +194,10 @@ class WhatIf:
                 continue
             same = play if offer == play.offer else self._space.with_offer(_as_played(play), offer)
             count = len(_as_played(same).moves)
-            yield Stop((name, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same)
+            yield Stop((name, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same, True)
             known = self._best_play(offer, product)
             if known.offer == offer and (known.moves or known.knobs) and known != self.choices(same):
-                yield Stop((name, tr("whatif.known-play")), _candidate(known))
+                yield Stop((name, tr("whatif.known-play")), _candidate(known), True)
 
     def _best_play(self, offer: str, product: str) -> RunChoices:
         """Return the level's best play for an offer, unless another has scored more on this night."""
@@ -207,47 +205,96 @@ class WhatIf:
         if (point := self._measured.get(known)) is None:
             return known
         others = (other for other in self._measured.values() if other and other.choices.offer == offer)
-        return max([point, *others], key=lambda other: other.score).choices
+        return max([point, *others], key=lambda other: other.merit).choices
+
+    def _guides(self, play: Candidate) -> list[Candidate]:
+        """Return the best play of the same offer on this night and the level's own, unless it knows none."""
+        plays = (
+            self._best_play(play.offer, self.product),
+            best_known_play(self.level, self.own.seed, self.product, play.offer),
+        )
+        is_known = any(offer_of_play(self.level, known) == play.offer for known in self.level.plays)
+        guides = (_candidate(choices) for choices in dict.fromkeys(plays) if choices.offer == play.offer)
+        return [guide for guide in guides if is_known or guide.moves or guide.knobs]
+
+    def _setting_stops(self, play: Candidate, name: str) -> Iterator[Stop]:
+        known = [self._space.planned_values(guide)[name] for guide in self._guides(play)]
+        for value, other in self._space.knob_dial(play, name).items():
+            yield Stop(tuple(value.split(" ", 2) if value else [tr("whatif.unset")]), other, value in known)
 
     def _target_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
         """Yield the move left out, and each move that could be made in its place; those of its own verb first."""
-        move = play.moves[slot]
-        yield Stop((tr("whatif.none"),), _with_move(play, slot, replace(move, at=None)))
+        move, made = play.moves[slot], _as_played(play).moves
+        without = _with_move(play, slot, replace(move, at=None))
+        guides = [guide for guide in self._guides(play) if move in _unmatched(made, guide.moves)]
+        yield Stop((tr("whatif.none"),), without, bool(guides))
+        missing = [other for guide in guides for other in _unmatched(guide.moves, made)]
+        missing = [other for other in missing if other.verb == move.verb] or missing
+        if self._space.amounts(play.offer, move):  # another amount is on its own dial
+            missing = [other for other in missing if (other.verb, other.args[:-1]) != (move.verb, move.args[:-1])]
         at = self._space.instants[0] if move.at is None else move.at
-        others = (replace(other, at=at) for other in [move, *self._space.alternatives(play.offer, move)])
+        known = [replace(other, at=at) for other in missing]
+        others = (replace(other, at=at) for other in [move, *known, *self._space.alternatives(play.offer, move)])
         for other in sorted(dict.fromkeys(others), key=lambda other: (other.verb != move.verb, other.text)):
-            yield Stop((other.verb, " ".join(other.args)), _with_move(play, slot, other))
+            if other.text == move.text or not self._space.undoes_nothing(_as_played(without), other):
+                yield Stop((other.verb, " ".join(other.args)), _with_move(play, slot, other), other in known)
 
     def _time_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
-        instants, at = self._space.instants, play.moves[slot].at
-        own = [move.at for move in timed_moves(self.own) if move.text == play.moves[slot].text]
+        instants, move = self._space.instants, play.moves[slot]
+        own = [other.at for other in timed_moves(self.own) if other.text == move.text]
+        known = [other.at or 0 for other in self._counterparts(play, move)]
         step = -(-len(instants) // TIME_STOPS)
-        kept = [time for time in (*self._space.pages, *own, at) if time is not None]
+        kept = [time for time in (*self._space.pages, *known, *own, move.at) if time is not None]
         grid = (time for time in instants[::step] if all(2 * abs(time - other) >= step * SECOND_US for other in kept))
         by_second = {time // SECOND_US: time for time in (*grid, *kept)}  # so that labels differ
-        return (_stop_at(play, slot, time) for time in (*sorted(by_second.values()), None))
+        for time in (*sorted(by_second.values()), None):
+            yield replace(_stop_at(play, slot, time), is_suggested=time in known)
 
     def _amount_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
         move = play.moves[slot]
-        amounts = list(dict.fromkeys([*self._space.amounts(play.offer, move), move.args[-1]]))
+        known = [other.args[-1] for other in self._counterparts(play, move)]
+        amounts = list(dict.fromkeys([*self._space.amounts(play.offer, move), move.args[-1], *known]))
         if all(map(str.isdecimal, amounts)):
             amounts.sort(key=int)
         for amount in amounts:
-            yield Stop((amount,), _with_move(play, slot, replace(move, args=(*move.args[:-1], amount))))
+            other = replace(move, args=(*move.args[:-1], amount))
+            yield Stop((amount,), _with_move(play, slot, other), amount in known)
+
+    def _counterparts(self, play: Candidate, move: Move) -> Iterator[Move]:
+        """Yield the same move in the guides, with any amount, unless another of the play's moves stands for it."""
+        length = len(move.args) - bool(self._space.amounts(play.offer, move))
+        rest = [other for other in _as_played(play).moves if other != move]
+        for guide in self._guides(play):
+            for other in _unmatched(guide.moves, rest):
+                if (other.verb, other.args[:length]) == (move.verb, move.args[:length]):
+                    yield other
 
     def _new_move_stops(self, play: Candidate) -> Iterator[Stop]:
-        """Yield the best known play's moves first: the others are tried with only one amount, and only at pages."""
+        """Yield the guides' moves first, together and singly: the others are tried with one amount, and at pages."""
         yield Stop((tr("whatif.none"),), play)
-        best, made = self._best_play(play.offer, self.product), [move.text for move in play.moves]
-        known = (move for move in timed_moves(best) if best.offer == play.offer and move.text not in made)
         played = _as_played(play)
+        missing = [_unmatched(guide.moves, played.moves) for guide in self._guides(play)]
+        known = [*(tuple(moves) for moves in missing if moves[1:]), *((move,) for moves in missing for move in moves)]
+        others = ((move,) for move in (*self._space.undoing_moves(played), *self._space.new_moves(played)))
         is_overspent = not self._space.is_affordable(played)  # one of its moves is refused, which may leave enough
-        # Reads are strong to begin with, so that move is worth making only to undo another.
-        new = (move for move in self._space.new_moves(played) if move.args[-1:] != (STRONG_READS,))
-        for move in dict.fromkeys([*known, *self._space.undoing_moves(played), *new]):
-            longer = replace(play, moves=(*play.moves, move))
+        for moves in dict.fromkeys([*known, *others]):
+            longer, first = replace(play, moves=(*play.moves, *moves)), moves[0]
+            if self._space.undoes_nothing(played, first):
+                continue
             if is_overspent or self._space.is_affordable(_as_played(longer)):
-                yield Stop((move.verb, " ".join(move.args), _format_time(move.at)), longer)
+                what = tr("whatif.and-more", count=len(moves) - 1) if moves[1:] else _format_time(first.at)
+                yield Stop((first.verb, " ".join(first.args), what), longer, moves in known)
+
+
+def _unmatched(moves: Sequence[Move], others: Sequence[Move]) -> list[Move]:
+    """Return the moves that `others` lack. Equal moves are paired off, those nearest in time first."""
+    left, right = list(moves), list(others)
+    pairs = ((move, other) for move in moves for other in others if move.text == other.text)
+    for move, other in sorted(pairs, key=lambda pair: abs((pair[0].at or 0) - (pair[1].at or 0))):
+        if move in left and other in right:
+            left.remove(move)
+            right.remove(other)
+    return left
 
 
 def _candidate(choices: RunChoices) -> Candidate:

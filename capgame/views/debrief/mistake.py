@@ -1,0 +1,151 @@
+"""The decision of a run that had most to gain, found by playing the night again with one decision changed.
+
+1. The changes are stops of the what-if's dials, so the what-if can show the one that was found.
+2. Those that a known play suggests are tried first. The others follow only if these fall short of that play's stars.
+3. Another strategy comes with its own moves, so it gains only what it adds to the best play of the player's strategy.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import chain, zip_longest
+
+from capgame.game.decisions import describe_knob
+from capgame.game.headless import RunChoices, plan_knob_values
+from capgame.game.results.schema import RunResult
+from capgame.i18n import join_sentences, tr
+from capgame.levels.level import Level
+from capgame.values.units import format_clock
+from capgame.views.analysis.claims import RivalScore, Statement
+from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, timed_moves
+from capgame.views.debrief.what_if import Decision, DecisionKind, Measurements, WhatIf
+
+EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
+MIN_RUNS, MAX_RUNS = 12, 40
+_ORDERED_DIALS = (DecisionKind.SETTING, DecisionKind.TIME, DecisionKind.AMOUNT)
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A play that differs from the player's in the decision at `row` of the what-if."""
+
+    row: int
+    decision: Decision
+    choices: RunChoices
+    is_suggested: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Mistake:
+    """Without `better`, no single change helps, and `change` is where the run first parts from a better one."""
+
+    change: Change
+    better: PlayPoint | None
+
+
+def list_changes(
+    level: Level, own: RunChoices, offers: tuple[str, ...], product: str, known: tuple[PlayPoint, ...]
+) -> tuple[Change, ...]:
+    """Return the changes in the order in which to try them. Decisions take turns, so that a budget reaches them all."""
+    what_if = WhatIf(level, own, offers, product, {point.choices: point for point in known})
+    suggested, others = [], []
+    for row, decision in enumerate(what_if.decisions):
+        what_if.select(row)
+        stops = [stop for stop in what_if.stops if stop.play != what_if.play]
+        changes = [Change(row, decision, what_if.choices(stop.play), stop.is_suggested) for stop in stops]
+        suggested.append([change for change in changes if change.is_suggested])
+        rest = [change for change in changes if not change.is_suggested]
+        others.append(_coarse_to_fine(rest) if decision.kind in _ORDERED_DIALS else rest)
+    suggested.sort(key=lambda dial: any(change.decision.kind is DecisionKind.TIME for change in dial))
+    return tuple(filter(None, chain(*zip_longest(*suggested), *zip_longest(*others))))
+
+
+def plays_to_try(
+    changes: Sequence[Change], own: PlayPoint, measured: Measurements, events_per_run: int
+) -> Iterator[RunChoices]:
+    """Yield the plays that are still worth running. The caller adds each to `measured` before asking for the next."""
+    runs_left = min(MAX_RUNS, max(MIN_RUNS, EVENT_BUDGET // max(1, events_per_run)))
+    for change in changes:
+        if not runs_left or (not change.is_suggested and _is_explained(changes, own, measured)):
+            return
+        if change.choices not in measured:
+            runs_left -= 1
+            yield change.choices
+
+
+def find_mistake(changes: Sequence[Change], own: PlayPoint, measured: Measurements) -> Mistake | None:
+    """Return None if nothing that was measured is clearly better than the player's run."""
+    same_offer = (point for point in measured.values() if point and point.choices.offer == own.choices.offer)
+    own_best = max([own, *same_offer], key=lambda point: point.merit)
+
+    def baseline(point: PlayPoint) -> PlayPoint:
+        return own if point.choices.offer == own.choices.offer else own_best
+
+    def rank(entry: tuple[Change, PlayPoint]) -> tuple[bool, float]:
+        change, point = entry
+        # A move that only makes up for a wrong one gains as much as correcting that.
+        handicap = CLOSE_POINTS if change.decision.kind is DecisionKind.NEW_MOVE else 0
+        return point.stars > 0 or own_best.stars > 0, point.merit - baseline(point).merit - handicap
+
+    # The best known play of the player's own strategy differs in any number of decisions.
+    single = [change for change in changes if change.decision.kind is not DecisionKind.STRATEGY]
+    strategies = [change for change in changes if change.choices.offer != own.choices.offer]
+    tried = ((change, point) for change in (*single, *strategies) if (point := measured.get(change.choices)))
+    if gains := [(change, point) for change, point in tried if _is_better(point, baseline(point))]:
+        return Mistake(*max(gains, key=rank))
+    departures = [change for change in single if change.is_suggested]
+    if departures and _is_better(own_best, own):
+        return Mistake(
+            min(departures, key=lambda change: (change.decision.kind is DecisionKind.TIME, change.row)), None
+        )
+    return None
+
+
+def describe_mistake(level: Level, result: RunResult, own: PlayPoint, mistake: Mistake) -> str:
+    """Name the decision and what it can gain, but not the better value."""
+    decision, better = _name_decision(level, result, own, mistake.change), mistake.better
+    if better is None:
+        return tr("whatif.mistake-several", decision=decision)
+    stars = "★" * better.stars
+    if not better.stars:
+        gain = tr("whatif.mistake-closer")
+    elif own.stars:
+        gain = tr("whatif.mistake-scores", stars=stars, score=better.score)
+    else:
+        gain = tr("whatif.mistake-wins", stars=stars, score=better.score)
+    text = join_sentences(tr("whatif.mistake", decision=decision), gain)
+    return Statement(text, RivalScore(better.choices, better.score))
+
+
+def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Change) -> str:
+    decision = change.decision
+    match decision.kind:
+        case DecisionKind.STRATEGY if decision.name:
+            return tr("whatif.name-product", product=decision.name)
+        case DecisionKind.STRATEGY:
+            return tr("whatif.name-strategy", offer=own.name)
+        case DecisionKind.SETTING:
+            value = plan_knob_values(result, level).get(decision.name) or tr("whatif.unset")
+            return tr("whatif.name-setting", setting=describe_knob(level, decision.name, value))
+        case DecisionKind.NEW_MOVE:
+            return tr("whatif.name-new-move", count=len(change.choices.moves) - len(own.choices.moves))
+    move = timed_moves(own.choices)[decision.slot]
+    return tr(f"whatif.name-{decision.kind.value}", move=move.text, at=format_clock(move.at or 0, tenths=False))
+
+
+def _is_better(point: PlayPoint, other: PlayPoint) -> bool:
+    return point.stars > other.stars or point.merit >= other.merit + CLOSE_POINTS
+
+
+def _is_explained(changes: Sequence[Change], own: PlayPoint, measured: Measurements) -> bool:
+    """Return whether a suggested change earns as many stars as any play that was measured."""
+    mistake = find_mistake(changes, own, measured)
+    if mistake is None or mistake.better is None or not mistake.change.is_suggested:
+        return False
+    return mistake.better.stars >= max(1, *(point.stars for point in measured.values() if point))
+
+
+def _coarse_to_fine(changes: Sequence[Change]) -> list[Change]:
+    """Order a dial so that any first part of it is spread over its range: 0, 4, 2, 6, 1, 5, 3, 7."""
+    return [changes[index] for index in sorted(range(len(changes)), key=lambda index: f"{index:016b}"[::-1])]
