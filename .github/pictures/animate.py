@@ -8,7 +8,9 @@ which it is visible. With `--what-if`, the frames step along the dial of Overboo
 from __future__ import annotations
 
 import argparse
+import asyncio
 import re
+import tempfile
 from collections import defaultdict
 from collections.abc import Sequence
 from itertools import groupby
@@ -16,18 +18,21 @@ from pathlib import Path
 
 from capgame.errors import CapgameError
 from capgame.game.headless import RunChoices
-from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.records.progress import Progress
 from capgame.records.replay_file import BYTES_MAX
 from capgame.records.share_code import read_replay_or_code
 from capgame.records.verification import load_replay_level, verify
-from capgame.render.debrief.what_if import draw_what_if
+from capgame.render.canvas import Canvas
+from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_THEME
-from capgame.render.state import RenderState
 from capgame.report.asciicast import draw_frames
 from capgame.report.capture import FrameRecorder
 from capgame.report.svg import canvas_to_svg
 from capgame.runtime.named_files import read_text
+from capgame.tui.app.application import CapgameApp
+from capgame.tui.debrief.what_if_screen import WhatIfScreen
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.debrief.plays import measure_play
 from capgame.views.debrief.what_if import WhatIf
 
@@ -48,19 +53,31 @@ def draw_replay(replay_path: str) -> list[str]:
     return [canvas_to_svg(canvas, *COLOURS) for _, canvas in draw_frames(captured, SIZE)]
 
 
-def draw_dial() -> list[str]:
+async def draw_dial(saves: Path) -> list[str]:
     """Return the frames of a what-if whose selection goes from a lost run to the earliest move, and back."""
     level = find_level("overbooked")
     what_if = WhatIf(level, RunChoices("crdt", level.seed, (), ("28s freeze n3",)), ["crdt"])
     measured = {choices: measure_play(level, choices, "") for choices in what_if.wanted()}
-    state = RenderState(
-        keys=(("↑↓", tr("whatif.key-decision")), ("←→", tr("whatif.key-turn")), ("↵", tr("keys.watch")))
-    )
+    app = CapgameApp(level, Progress(saves), options=PlayerOptions(ink=RenderMode.FULL), tutorial=False, skip_home=True)
     frames = []
-    for position in (*range(what_if.position, 0, -1), *range(what_if.position)):
-        what_if.turn_to(position)
-        frames += [canvas_to_svg(draw_what_if(SIZE, what_if, measured, state), *COLOURS)] * FRAMES_PER_STOP
+    async with app.run_test(size=SIZE) as pilot:
+        await pilot.pause()
+        await app.push_screen(WhatIfScreen(what_if, measured, lambda *_: None))
+        for key in ["left"] * what_if.position + ["right"] * what_if.position:
+            await pilot.pause()
+            frames += [canvas_to_svg(screenshot(app), *COLOURS)] * FRAMES_PER_STOP
+            await pilot.press(key)
     return frames
+
+
+def screenshot(app: CapgameApp) -> Canvas:
+    canvas = app.appearance.canvas(*SIZE)
+    for y, strip in enumerate(app.screen._compositor.render_strips()):
+        x = 0
+        for text, style, _ in strip:
+            fg, bg = (colour and colour.get_truecolor().hex for colour in (style.color, style.bgcolor))
+            x = canvas.put(x, y, text, fg, bg, bold=bool(style.bold))
+    return canvas
 
 
 def combine_frames(frames: Sequence[str]) -> str:
@@ -100,7 +117,8 @@ def main() -> None:
     parser.add_argument("--what-if", action="store_true")
     options = parser.parse_args()
     try:
-        frames = draw_dial() if options.what_if else draw_replay(options.replay)
+        with tempfile.TemporaryDirectory() as saves:
+            frames = asyncio.run(draw_dial(Path(saves))) if options.what_if else draw_replay(options.replay)
     except CapgameError as error:
         parser.exit(error.exit_code, f"{error}\n")
     out = options.out or FOLDER / ("what-if.svg" if options.what_if else "play.svg")

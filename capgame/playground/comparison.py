@@ -127,9 +127,11 @@ def what_if_of(state: PlaygroundState, candidates: Sequence[Candidate], selected
         level = replace(level, offers=offers, plan_knobs=knobs)
     level = with_unlimited_moves(replace(level, plays=()))
     choices = canonical_choices(level, RunChoices(selected.name, state.config.seed, (), selected.moves))
-    return WhatIf(
+    what_if = WhatIf(
         level, choices, [offer.name for offer in level.offers], level.products[0].name if level.products else ""
     )
+    what_if.select(0)  # the strategy; most of its many knobs make no difference on a given night
+    return what_if
 
 
 def tuned_setting(state: PlaygroundState) -> StrategySetting:

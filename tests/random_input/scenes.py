@@ -41,6 +41,9 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "node menu": ("MenuScreen", "b", 8, "4"),
     "comparison": ("ComparisonScreen", "b", 8, "V"),
     "debrief": ("DebriefScreen", idle_result),
+    "summary": ("DebriefScreen", idle_result, "w"),
+    "plays": ("DebriefScreen", idle_result, "i", "escape", "down"),
+    "causes": ("CauseOutcomesScreen", OpenBriefing("read-the-room"), idle_result, "c"),
     "details": ("DebriefScreen", idle_result, "d"),
     "case": ("CaseScreen", idle_result, "o"),
     "show me": ("SequenceScreen", idle_result, "o", "m"),
@@ -72,7 +75,7 @@ def share_code():
 async def open_scene(player, screen, *steps):
     for step in steps:
         if step is idle_result:
-            await player.end_with(idle_result())
+            await player.end_with(idle_result(player.app.campaign.level.id))
         elif isinstance(step, int):
             await player.frames(step, 250_000)
         elif isinstance(step, str) and step is not CODE:

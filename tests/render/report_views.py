@@ -19,7 +19,6 @@ from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
 from capgame.nemesis.faults import Fault
 from capgame.render.canvas import Canvas
-from capgame.render.debrief.details import draw_debrief_details
 from capgame.render.glyphs import RenderMode
 from capgame.render.home.screen import draw_home
 from capgame.render.pages.help import draw_help_page
@@ -186,7 +185,6 @@ def home() -> HomeView:
     return home_view(CAMPAIGN, records, past, chosen="a-small-cut")
 
 
-DEBRIEF_KEYS = (("↑↓", "cause"), ("a", "again"), ("esc", "home"))
 HOME_KEYS = (("↵", "play"), ("↑↓ ←→", "choose"), ("?", "help"), ("q", "quit"))
 
 
@@ -200,9 +198,7 @@ def picture(name: str, size: tuple[int, int], ink: RenderMode) -> Canvas:
     """Draw the screen `name` from `SCREENS`."""
     if name in ("home", "main_home"):
         return draw_home(size, home() if name == "home" else main_home(), RenderState(mode=ink, keys=HOME_KEYS))
-    if name == "help":
-        return help_screen(size, RenderState(mode=ink, keys=(("esc", "back"),)))
-    return draw_debrief_details(size, REPORTS[name](), RenderState(mode=ink, keys=DEBRIEF_KEYS))
+    return help_screen(size, RenderState(mode=ink, keys=(("esc", "back"),)))
 
 
 REPORTS = {
@@ -210,4 +206,4 @@ REPORTS = {
     "lost_by_uptime": lambda: report(lost_by_uptime(), unlocked=("raft",)),
     "lost_by_truth": lambda: report(lost_by_truth(), best=861),
 }
-SCREENS = (*REPORTS, "home", "main_home", "help")
+SCREENS = ("home", "main_home", "help")

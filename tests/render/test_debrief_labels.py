@@ -1,23 +1,17 @@
-"""Names and sentences on a debrief are shown in full or not at all."""
+"""Names on the debrief's charts are shown in full or not at all."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from quotes import QuotableText, quote
-
 from capgame.i18n import tr
-from capgame.levels.catalogue import find_level
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.overview import draw_shift_overview
 from capgame.render.charts.space_time import draw_space_time
-from capgame.render.debrief.details import draw_debrief_details
-from capgame.render.debrief.summary import draw_summary
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import RenderState
 from capgame.rewind.space_time import SpaceTimeView
-from capgame.views.debrief.causes import CauseView
 from capgame.views.shift.view import FaultSpan, MoveMark
 from tests.render.report_views import report as view_of
 from tests.render.report_views import won
@@ -26,20 +20,8 @@ S = 1_000_000
 LOOK = RenderState(DARK_PALETTE, RenderMode.FULL)
 
 
-def won_causes() -> tuple[CauseView, ...]:
-    return view_of(won()).unanswered
-
-
 def words(canvas: Canvas) -> str:
     return "\n".join("".join(run.text for run in line) for line in canvas.lines())
-
-
-def test_takeaway_is_never_truncated() -> None:
-    """Stampede has the longest: six rows on a small terminal."""
-    aha = find_level("stampede").debrief.aha
-    report = view_of(won())
-    shown = words(draw_summary((80, 24), replace(report, lesson=report.lesson._replace(aha=aha)), LOOK))
-    assert " ".join(aha.split()) in " ".join(shown.replace("▌", " ").split())
 
 
 def test_fault_and_move_labels_are_shown_in_full_or_counted() -> None:
@@ -49,18 +31,18 @@ def test_fault_and_move_labels_are_shown_in_full_or_counted() -> None:
     )
     moves = tuple(MoveMark(at * S, f"tune replication semi{at}", True) for at in (10, 20, 30, 40))
     canvas = LOOK.canvas(60, 8)
-    draw_shift_overview(canvas, Rect(0, 0, 60, 8), replace(view_of(won()), faults=faults, moves=moves), None)
+    draw_shift_overview(canvas, replace(view_of(won()), faults=faults, moves=moves), None)
     rows = words(canvas).splitlines()
-    assert " pause ╲" in rows[1]
-    assert " crash holder " in rows[1]
-    assert "…" not in rows[1]
+    assert " pause ╲" in rows[0]
+    assert " crash holder " in rows[0]
+    assert "…" not in rows[0]
     assert rows[-1].strip() == "tune replication semi10 · tune replication semi20 · " + tr("screens.more", count=2)
 
 
 def test_moves_of_one_instant_are_all_named() -> None:
     moves = (MoveMark(10 * S, "promote n2", True), MoveMark(10 * S, "route eu n2", True))
     canvas = LOOK.canvas(60, 8)
-    draw_shift_overview(canvas, Rect(0, 0, 60, 8), replace(view_of(won()), moves=moves), None)
+    draw_shift_overview(canvas, replace(view_of(won()), moves=moves), None)
     assert words(canvas).splitlines()[-1].strip() == "promote n2 · route eu n2"
 
 
@@ -74,25 +56,9 @@ def test_space_time_keeps_many_long_node_names_distinct() -> None:
     assert [name.rpartition("-")[2] for name in names[2:]] == [str(number) for number in range(1, 13)]
 
 
-def test_long_title_leaves_room_for_the_seed() -> None:
-    shown = replace(view_of(won()), title="The King Who Did Not Know Yet", level_number="2·3", seed="SATIN")
-    title = QuotableText(words(draw_debrief_details((80, 24), shown, LOOK)).splitlines()[0])
-    assert " raft · " + quote("screens.night", night="SATIN") + " " in title
-
-
-def test_unselected_causes_show_only_whole_sentences() -> None:
-    causes = tuple(
-        replace(cause, sentence=f"Reads were refused by n{n}. A majority of the copies was within reach, as it was.")
-        for n, cause in enumerate(won_causes() * 3, 1)
-    )
-    shown = words(draw_debrief_details((120, 40), replace(view_of(won()), unanswered=causes), LOOK))
-    assert "Reads were refused by n8." in shown
-    assert "…" not in shown
-
-
 def test_simultaneous_faults_share_a_label_that_omits_a_brief_one() -> None:
     lengths = {"n2 down": S // 5, "n3 slow": 29 * S, "n1 busy": 31 * S}
     faults = tuple(FaultSpan(label, "slow", 8 * S, 8 * S + length) for label, length in lengths.items())
     canvas = LOOK.canvas(80, 8)
-    draw_shift_overview(canvas, Rect(0, 0, 80, 8), replace(view_of(won()), faults=faults), None)
-    assert "╲ n3 slow; n1 busy " in words(canvas).splitlines()[1]
+    draw_shift_overview(canvas, replace(view_of(won()), faults=faults), None)
+    assert "╲ n3 slow; n1 busy " in words(canvas).splitlines()[0]

@@ -2,26 +2,26 @@
 
 from __future__ import annotations
 
+import asyncio
 from pathlib import Path
 
 import pytest
+from debriefs import screen_text, words
 from golden import check_golden_with_messages
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from quotes import QuotableText, quote
+from quotes import quote
 
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import _STEP_GLYPHS, draw_sequence, sequence_height
-from capgame.render.debrief.explanation import draw_cause_explanation
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.state import RenderState
+from capgame.tui.debrief.detail_screens import SequenceScreen
 from capgame.views.debrief.view import DebriefView, debrief_view
-from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView
+from capgame.views.sequence.view import CauseDiagrams, Lifeline, SequenceHop, SequenceStep, SequenceView
 from tests.render.report_views import LEVEL, lost_by_truth
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
-KEYS = (("←→", "another cause"), ("esc", "back"))
 S = 1_000_000
 
 VIEW = SequenceView(
@@ -50,23 +50,26 @@ def report() -> DebriefView:
     return debrief_view(lost_by_truth(), LEVEL, None)
 
 
+def page(size: tuple[int, int], fetch=lambda: asyncio.sleep(0, CauseDiagrams({report().causes[0].kind: VIEW}, ()))):
+    return screen_text(lambda: SequenceScreen(report(), 0, fetch), size)
+
+
+@pytest.mark.slow
 def test_sequence_page_matches_its_golden() -> None:
-    check_golden_with_messages(
-        GOLDEN / "sequence.txt",
-        lambda: draw_cause_explanation((120, 40), report(), 0, VIEW, RenderState(keys=KEYS)).text() + "\n",
-    )
+    check_golden_with_messages(GOLDEN / "sequence.txt", lambda: page((120, 40)) + "\n")
 
 
-@pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-def test_no_sentence_is_cut(size: tuple[int, int]) -> None:
-    shown = " ".join(draw_cause_explanation(size, report(), 0, VIEW, RenderState()).text().split())
+@pytest.mark.slow
+def test_no_sentence_is_cut_on_a_small_screen() -> None:
+    shown = words(page((80, 24)))
     assert all(step.sentence in shown for step in VIEW.steps)
 
 
+@pytest.mark.slow
 def test_cause_sentence_is_shown_while_the_replay_is_pending() -> None:
-    text = QuotableText(draw_cause_explanation((120, 40), report(), 0, None, RenderState(), ready=False).text())
+    text = page((120, 40), lambda: asyncio.Event().wait())
     assert quote("report.sequence-waiting") in text
-    assert report().causes[0].sentence.split()[-1] in text
+    assert report().causes[0].sentence in words(text)
 
 
 NAMES = st.sampled_from(["n1", "n2", "n3", "us1", "eu2", "\x1b[31m漢"])

@@ -8,6 +8,7 @@ import pytest
 from players import idle_result, playing
 from quotes import quote
 
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.screen import DebriefScreen
@@ -51,18 +52,10 @@ async def test_winner_switches_between_the_other_choice_and_their_own_cost(tmp_p
 async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))
-        assert player.text.splitlines()[-2].split() == [
-            "↵",
-            "next",
-            "level",
-            "i",
-            "what",
-            "if",
-            "o",
-            "see",
-            "one",
-            "case",
-        ]
+        hints = " ".join(player.text.splitlines()[-2:])
+        assert f"↵ {tr('keys.next-level')}  i {tr('whatif.key')}  o {tr('case.key')}" in hints
+        assert tr("tradeoff.retry-this-night") not in hints
+        assert tr("tradeoff.another-night") not in hints
         await player.press("s")
         await player.until(lambda: not isinstance(player.app.screen, DebriefScreen))
         assert player.shift is player.app.screen

@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from debriefs import words
 from players import idle_result, playing
 from quotes import QuotableText, quote
 
@@ -151,3 +152,67 @@ async def test_stars_won_with_rewind_are_hollow_on_the_causes_page(
         await player.press("c")
         await player.until(lambda: "A cable." in player.text)
         assert player.text.count("750 ✧✧☆") == 2
+
+
+async def finish(player, name, offer, *moves):
+    """Open the debrief of a run, and wait for its analysis."""
+    player.app.campaign.select_level(name)
+    await player.end_with(run_level(find_level(name), strategy=offer, moves=moves).result)
+    await player.until(lambda: player.app.screen.report.summary)
+
+
+@pytest.mark.slow
+async def test_a_loser_sees_the_mistake_but_no_solution_until_the_what_if(tmp_path: Path) -> None:
+    level = find_level("opening-bell")
+    lesson = words(level.debrief.aha)[:40]
+    async with playing(tmp_path, level=level, home=True) as player:
+        await finish(player, level.id, "raft", "3s reads n3 stale")
+        assert quote("whatif.name-new-move", count=1) in player.text
+        for key in ("w", "d", "tab"):
+            assert not any(secret in words(player.text) for secret in ("strong", "fence", lesson))
+            await player.press(key)
+        await player.press("i")
+        assert quote("whatif.ask-new-move") in player.text
+        assert "+8%" in player.text  # 244 stale reads of 226
+        await player.press("escape")
+        assert all(secret in words(player.text) for secret in ("strong", "fence", lesson))
+
+
+@pytest.mark.slow
+async def test_a_what_if_that_opens_early_moves_to_the_mistake_once_it_is_found(tmp_path: Path, monkeypatch) -> None:
+    level = find_level("opening-bell")
+    async with playing(tmp_path, level=level, home=True) as player:
+        opened, run = asyncio.Event(), player.app.analysis.run_on_level
+
+        async def later(*given):
+            await opened.wait()
+            return await run(*given)
+
+        monkeypatch.setattr(player.app.analysis, "run_on_level", later)
+        await player.end_with(run_level(level, strategy="raft", moves=["3s reads n3 stale"]).result)
+        await player.press("i")
+        assert quote("whatif.ask-time") in player.text
+        opened.set()
+        await player.until(lambda: quote("whatif.ask-new-move") in player.text)
+
+
+@pytest.mark.slow
+async def test_a_strategy_with_settings_is_retried_by_way_of_its_sliders(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=find_level("man-overboard"), home=True) as player:
+        await player.end_with(idle_result("man-overboard", strategy="crdt", seed="MOSS"))
+        await player.press(next(offer.key for offer in player.app.screen.report.offers if offer.name == "quorum"))
+        await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+        assert "3 of 5" in player.text
+        await player.press("enter")
+        assert (player.shift.config.offer.name, player.shift.config.seed) == ("quorum", "MOSS")
+
+
+@pytest.mark.slow
+async def test_a_win_says_what_three_stars_take_on_this_kind_of_night(tmp_path: Path) -> None:
+    async with playing(tmp_path, size=(80, 24), level=find_level("read-the-room"), home=True) as player:
+        await finish(player, "read-the-room", "crdt", "6s freeze n1")
+        others = tr("tradeoff.or", first=780, last=975)
+        assert quote("tradeoff.third-star", score=825, others=others) in words(player.text)
+        assert "a " + tr("tradeoff.another-night") in player.text
+        await player.press("c")
+        await player.until(lambda: tr("screens.stars-at", stars="★★★", score=975) in words(player.text))

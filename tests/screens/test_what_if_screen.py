@@ -93,7 +93,8 @@ async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_pla
         screen, row = player.app.screen, comparison.table[1]
         await player.until(lambda: screen.what_if.own in screen.measured)
         assert screen.measured[screen.what_if.own].position == (row.result.uptime_ppm, row.result.correctness_ppm)
-        await player.press("right")
+        assert tr("whatif.ask-strategy") in player.text
+        await player.press("down", "right")
         ((knob, value),) = screen.what_if.play.knobs
         await player.press("p")
         await player.until(lambda: getattr(player.app.screen.run_config, "knob_texts", {}).get(knob) == value)

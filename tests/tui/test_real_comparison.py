@@ -4,19 +4,19 @@ from pathlib import Path
 
 from golden import check_golden_with_messages
 
-from capgame.render.state import RenderState
-from capgame.tui.real.comparison import RunColumn, draw_comparison_page, mark_if_unfinished
+from capgame.render.flow import Flow
+from capgame.tui.real.comparison import RunColumn, comparison_table, mark_if_unfinished
 from tests.render.report_views import lost_by_truth, report, won
 
 
-def test_the_page_has_a_column_for_each_run_and_a_chart_for_each_result():
+def test_the_table_has_a_column_for_each_run():
     def draw():
         columns = [
             RunColumn("redis", report(lost_by_truth())),
             RunColumn("simulator", report(won())),
-            RunColumn("a name too long for its column", placeholder="running"),
+            RunColumn("etcd", placeholder="running"),
         ]
-        return draw_comparison_page(["A note.\nIts second line."], columns, "The lesson.", 80, RenderState()).text()
+        return Flow(comparison_table(columns)).plain + "\n"
 
     check_golden_with_messages(Path(__file__).parents[1] / "golden" / "real-comparison.txt", draw)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from debriefs import debrief_text
 from players import briefing_text
 from quotes import QuotableText, quote
 
@@ -12,8 +13,6 @@ from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.render.debrief.details import draw_debrief_details
-from capgame.render.state import RenderState
 from capgame.report.text import text_report
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.debrief.ending import describe_ending
@@ -54,7 +53,7 @@ def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
     assert "= 344.6 of 55" in sentence
     assert sum(float(cost) for cost, _ in parts.values()) == pytest.approx(344.6)
     assert all(f"{count} {tr(f'harm.{kind}.name', count=count)}" in sentence for kind, (_, count) in parts.items())
-    page = " ".join(draw_debrief_details((120, 40), debrief_view(result, level, None), RenderState()).text().split())
+    page = debrief_text(debrief_view(result, level, None), (120, 40), "d")
     assert all(cost in page for cost, _ in parts.values())
 
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import asyncio
 import re
 from types import SimpleNamespace
 
 import pytest
+from debriefs import screen_text, words
 from quotes import QuotableText, quote
 
 from capgame.game.headless import RunChoices, run_level
@@ -14,9 +14,8 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.render.charts.promise_chart import PromiseAxis
-from capgame.render.debrief.trade_off import draw_trade_off
-from capgame.render.state import RenderState
 from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.screen import DebriefScreen
 from capgame.views.debrief.plays import known_plays
 from capgame.views.debrief.summary import summarize_result
 from capgame.views.debrief.theorem import explain_by_theorem
@@ -137,8 +136,8 @@ def debrief(name, offer, *moves):
     result = run_level(level, strategy=offer, moves=moves, traced=False).result
     worker, offers = SimpleNamespace(run_on_level=run_at_once), [offer.name for offer in level.offers]
     analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=offers)
-    asyncio.run(analysis.load_trade_off(lambda: None))
-    return analysis.trade_off, draw_trade_off((80, 24), analysis.report, analysis.trade_off, RenderState()).text()
+    text = screen_text(lambda: DebriefScreen(analysis), (80, 24))
+    return analysis.trade_off, text
 
 
 @pytest.mark.parametrize("promised", [0, 500_000, 999_000, 1_000_000])
@@ -172,11 +171,13 @@ def test_offer_row_explains_the_same_night_if_there_is_room():
     assert "last-write" in offer_row
 
 
+@pytest.mark.slow
 def test_runs_with_the_same_result_stand_apart_on_the_chart():
     _, text = debrief("scan-now-ask-later", "loose", "page 1 + 1s tune r 2")
     assert not re.search(r"◉\d|\d◉", text)
 
 
+@pytest.mark.slow
 def test_with_several_products_the_page_and_the_theorem_name_the_weakest():
     view, text = debrief("opening-night", "cart=crdt,seats=escrow,wallet=raft")
     assert tr("tradeoff.weakest", product="wallet") in text
@@ -188,9 +189,16 @@ def test_with_several_products_the_page_and_the_theorem_name_the_weakest():
     ("name", "offer"), [("sold-out", "raft"), ("the-like-button", "crdt"), ("nothing-is-broken", "crdt")]
 )
 def test_a_win_in_the_first_levels_shows_the_rule_and_the_example(name, offer):
-    level, text = find_level(name), " ".join(debrief(name, offer)[1].replace("▌", "").split())
+    level, text = find_level(name), words(debrief(name, offer)[1])
     assert level.teaches.strip() in text
     assert level.debrief.aha.strip() in text
+
+
+@pytest.mark.slow
+def test_a_lesson_that_restates_its_rule_is_shown_once():
+    level, text = find_level("overbooked"), words(debrief("overbooked", "crdt", "22s freeze n3")[1])
+    assert level.debrief.aha.strip() in text
+    assert level.teaches[:30] not in text
 
 
 def test_regions_are_written_as_on_the_map():
@@ -202,7 +210,8 @@ def test_regions_are_written_as_on_the_map():
 
 
 @pytest.mark.slow
-def test_a_loser_sees_the_broken_contract_but_no_other_plays_target():
+def test_a_loser_sees_the_broken_contract_but_no_other_play():
     page = debrief("keep-the-receipt", "async", "8s promote n2")[1]
     assert "✕ lost writes" in page
-    assert "n2" not in page.replace("promote n2 at 0:08", "")
+    assert page.count("promote") == 1
+    assert "semi-sync (" not in page

@@ -17,7 +17,7 @@ from capgame.playground import comparison
 from capgame.playground.settings import with_setting
 from capgame.playground.state import PlaygroundState
 from capgame.render.charts.promise_chart import ChartPoint, PromiseAxis, place_points
-from capgame.render.debrief.what_if import draw_what_if
+from capgame.render.debrief.what_if import dial_note, draw_dial
 from capgame.render.state import RenderState
 from capgame.values.pareto import pareto_frontier
 from capgame.views.debrief.plays import best_known_play, canonical_choices, measure_play
@@ -116,16 +116,15 @@ def test_random_turns_give_only_legal_plays_in_canonical_form(name):
         choices = what_if.choices(what_if.play)
         assert canonical_choices(level, choices) == choices
         assert 0 <= what_if.decided_us < level.duration_us
-        assert "▸" in draw_what_if((80, 24), what_if, {}, RenderState()).text()
+        canvas = RenderState().canvas(78, 10)
+        draw_dial(canvas, what_if, {})
+        assert what_if.stops[what_if.position].label[0][:5] in canvas.text()
 
 
 @pytest.mark.slow
-def test_advice_names_the_best_measured_play_and_hides_its_time_from_a_loser():
+def test_advice_names_the_best_measured_play_and_is_hidden_from_a_loser():
     assert "freeze n3 at 0:22" in trade_off(28, 4, 22).advice
-    hidden = trade_off(28, 4, 22, reveals_plays=False).advice
-    assert "freeze" in hidden
-    assert "0:22" not in hidden
-    assert "n3" not in hidden
+    assert trade_off(28, 4, 22, reveals_plays=False).advice == ""
     assert trade_off(22, 4, 28).advice == trade_off(28).advice == ""
 
 
@@ -176,15 +175,24 @@ def test_the_first_move_to_add_is_the_known_plays_and_none_repeats_the_setting()
 @pytest.mark.slow
 def test_a_strategys_known_play_is_its_best_on_this_night():
     known = measure_play(OVERBOOKED, best_known_play(OVERBOOKED, "FARE", "", "crdt"), "")
-    better = replace(frozen_at(28), score=known.score + 1)
+    better = replace(frozen_at(22), score=known.score + 1)
     measured = {point.choices: point for point in (known, better, frozen_at(4))}
     what_if = WhatIf(OVERBOOKED, RunChoices("raft", "FARE"), ["raft", "crdt"], "", measured)
     assert turn(what_if, DecisionKind.STRATEGY, "crdt", tr("whatif.known-play")) == better.choices
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("second", "all_lose"), [(28, True), (22, False)])
-def test_a_dial_says_when_all_of_its_plays_lose(second, all_lose):
-    what_if = what_if_of("overbooked", "crdt", "28s freeze n3")
-    measured = dict.fromkeys(what_if.wanted(), frozen_at(28)) | {what_if.wanted()[-1]: frozen_at(second)}
-    assert (tr("whatif.all-lose") in draw_what_if((80, 24), what_if, measured, RenderState()).text()) == all_lose
+@pytest.mark.parametrize(("second", "note"), [(31, "no-difference"), (28, "nearest"), (22, "best")])
+def test_a_dial_names_its_best_play_or_its_nearest_miss_or_says_that_all_are_equal(second, note):
+    what_if = what_if_of("overbooked", "crdt", "31s freeze n3")
+    measured = dict.fromkeys(what_if.wanted(), frozen_at(31)) | {what_if.wanted()[-1]: frozen_at(second)}
+    assert dial_note(what_if, measured).text == tr(f"whatif.{note}", stop="0:04", score=869)
+
+
+@pytest.mark.slow
+def test_a_thaw_is_offered_only_after_its_freeze():
+    best = measure_play(OVERBOOKED, RunChoices("crdt", "FARE", (), ("4s freeze n3", "18s thaw n3")), "")
+    measured = {point.choices: point for point in (frozen_at(19), best)}
+    what_if = WhatIf(OVERBOOKED, RunChoices("crdt", "FARE"), ["crdt"], "", measured)
+    assert turn(what_if, DecisionKind.NEW_MOVE, "freeze", "n3", tr("whatif.and-more", count=1)) == best.choices
+    assert "thaw" not in [stop.label[0] for stop in what_if.stops]

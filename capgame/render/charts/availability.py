@@ -25,16 +25,14 @@ _PART_STYLES = {  # glyph, and message id of the long label
 }
 
 
-def draw_availability_bar(
-    canvas: Canvas, x: int, y: int, width: int, parts: tuple[AvailabilitySegment, ...], rows: int = 1
-) -> None:  # fmt: skip
+def draw_availability_bar(canvas: Canvas, x: int, y: int, width: int, parts: tuple[AvailabilitySegment, ...]) -> int:
+    """Draw the bar and its legend, and return the row below."""
     cells = allocate_cells(tuple(max(0, part.share_ppm) for part in parts), width)
-    for row in range(y, y + rows):
-        column = x
-        for part, count in zip(parts, cells, strict=True):
-            fg, bg = _part_colours(canvas, part.bound)
-            column = canvas.put(column, row, _PART_STYLES[part.bound][0] * count, fg, bg)
-    _draw_legend(canvas, x, y + rows, width, parts)
+    column = x
+    for part, count in zip(parts, cells, strict=True):
+        fg, bg = _part_colours(canvas, part.bound)
+        column = canvas.put(column, y, _PART_STYLES[part.bound][0] * count, fg, bg)
+    return _draw_legend(canvas, x, y + 1, width, parts)
 
 
 def format_availability_bounds(bounds: tuple[tuple[str, int], ...]) -> str:
@@ -55,8 +53,8 @@ def _part_colours(canvas: Canvas, bound: AvailabilityBound | None) -> tuple[str,
     }.get(bound, (palette.dim, None))
 
 
-def _draw_legend(canvas: Canvas, x: int, y: int, width: int, parts: tuple[AvailabilitySegment, ...]) -> None:
-    """Draw the legend, with long labels if they fit."""
+def _draw_legend(canvas: Canvas, x: int, y: int, width: int, parts: tuple[AvailabilitySegment, ...]) -> int:
+    """Draw the legend, with long labels if they fit, and return the row below."""
     shown = [part for part in parts if part.share_ppm or part.bound is None]
     entries = [_legend_entry(canvas, part, tr(_PART_STYLES[part.bound][1])) for part in shown]
     if _legend_gap(entries, width) < 2:
@@ -69,6 +67,7 @@ def _draw_legend(canvas: Canvas, x: int, y: int, width: int, parts: tuple[Availa
         if x + spans_width(entry) > left + width:
             x, y = left, y + 1
         x = canvas.put_spans(x, y, *entry) + max(1, _legend_gap(entries, width))
+    return y + 1
 
 
 def _legend_gap(entries: list[list[Span]], width: int) -> int:

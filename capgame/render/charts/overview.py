@@ -33,25 +33,23 @@ if TYPE_CHECKING:
     from capgame.views.debrief.view import DebriefView
 
 
-MIN_OVERVIEW_HEIGHT = 5  # heading, faults, one row of bars, axis, moves
-_MAX_BAR_HEIGHT = 5
+_ROWS_BESIDE_BARS = 3  # faults, axis, moves
 
 
-def draw_shift_overview(canvas: Canvas, rect: Rect, report: DebriefView, selected: CauseView | None) -> None:
-    """Draw the overview, or nothing if `rect` is too small. `selected` is a cause to underline on the axis."""
-    if rect.height < MIN_OVERVIEW_HEIGHT or rect.width < 24 or not report.seconds:
+def draw_shift_overview(canvas: Canvas, report: DebriefView, selected: CauseView | None = None) -> None:
+    """Fill the canvas, or draw nothing if it is too small. `selected` is a cause to underline on the axis."""
+    rect, bar_height = Rect(0, 0, canvas.width, canvas.height), canvas.height - _ROWS_BESIDE_BARS
+    if bar_height < 1 or rect.width < 24 or not report.seconds:
         return
-    canvas.heading(rect.x, rect.y, rect.width, tr("screens.the-shift"), tr("screens.served-each-second"))
-    bar_height = min(_MAX_BAR_HEIGHT, rect.height - MIN_OVERVIEW_HEIGHT + 1)
-    _draw_fault_row(canvas, rect, rect.y + 1, report)
+    _draw_fault_row(canvas, rect, rect.y, report)
     for x in range(rect.width):
         counts = sum_outcomes(_seconds_in_column(report, rect.width, x))
-        bottom = rect.y + 1 + bar_height
+        bottom = rect.y + bar_height
         if any(counts):
             draw_outcome_column(canvas, rect.x + x, bottom, bar_height, counts)
         else:
             canvas.put(rect.x + x, bottom, "·", canvas.palette.faint)
-    axis_y = rect.y + 2 + bar_height
+    axis_y = rect.y + 1 + bar_height
     _draw_time_axis(canvas, rect, axis_y, report, selected)
     _draw_move_labels(canvas, rect, axis_y, report)
 

@@ -21,6 +21,14 @@ from capgame.render.text import clip, clip_middle, text_width
 from capgame.views.sequence.view import SequenceHop, SequenceStep, SequenceView, format_step_times
 
 _MAX_NAME_WIDTH = 12
+_STEP_COLOURS = {
+    "fault": "fault",
+    "move": "you",
+    "takes over": "data",
+    "missed": "unanswered",
+    "wrong": "wrong",
+    "lost": "wrong",
+}
 _STEP_GLYPHS = {"ok": "●", "wrong": "≠", "missed": "?", "lost": "✕", "fault": "✕", "move": "♛", "takes over": "♛"}
 
 
@@ -62,7 +70,11 @@ class _SequenceDiagram:
         palette = self._canvas.palette
         for index, (step, text) in enumerate(zip(self._view.steps, format_step_times(self._view.steps), strict=True)):
             x = self._canvas.put(
-                self._x(index), self._rect.y, str(index + 1), step_colour(self._canvas, step), bold=True
+                self._x(index),
+                self._rect.y,
+                str(index + 1),
+                getattr(self._canvas.palette, step_colour(step)),
+                bold=True,
             )
             if timed:
                 self._canvas.put(x + 1, self._rect.y, clip(text, max(0, self._step_width - 3)), palette.muted)
@@ -97,7 +109,7 @@ class _SequenceDiagram:
     def draw_step(self, index: int, step: SequenceStep) -> None:
         """Mark the step on each participant's lifeline, connect the marks, and put its label beside the client."""
         canvas = self._canvas
-        colour = step_colour(self._canvas, step)
+        colour = getattr(self._canvas.palette, step_colour(step))
         x = self._x(index)
         rows = [self._rows[name] for name in step.participants if name in self._rows]
         if len(rows) > 1:
@@ -127,9 +139,6 @@ class _SequenceDiagram:
         canvas.put(x, end_y, "✕" if hop.lost else arrowhead, colour, bold=True)
 
 
-def step_colour(canvas: Canvas, step: SequenceStep) -> str:
-    palette = canvas.palette
-    return {
-        "fault": palette.fault, "move": palette.you, "takes over": palette.data, "missed": palette.unanswered,
-        "wrong": palette.wrong, "lost": palette.wrong,
-    }.get(step.kind, palette.ok)  # fmt: skip
+def step_colour(step: SequenceStep) -> str:
+    """Return the name of the step's colour in the palette."""
+    return _STEP_COLOURS.get(step.kind, "ok")

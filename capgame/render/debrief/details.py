@@ -1,110 +1,105 @@
-"""The debrief's details page: score and budgets, availability bounds, causes, totals and the timeline."""
+"""The parts of the debrief's details page, apart from its causes: stars, budgets, availability and totals."""
 
 from __future__ import annotations
 
 from capgame.game.scoring.refusals import ResponseStatus
-from capgame.i18n import tr, tr_term
-from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
-from capgame.render.charts.overview import MIN_OVERVIEW_HEIGHT, draw_shift_overview
-from capgame.render.debrief.causes import causes_height, draw_causes
-from capgame.render.debrief.choices import draw_offer_row
-from capgame.render.debrief.header import (
-    LARGE_RESULT_HEIGHT,
-    SMALL_RESULT_HEIGHT,
-    draw_debrief_title,
-    draw_large_result,
-    draw_small_result,
-)
-from capgame.render.footer import draw_footer
-from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
-from capgame.render.state import RenderState
-from capgame.render.text import first_that_fits, pad, text_width
-from capgame.values.units import format_amount
+from capgame.i18n import join_sentences, tr, tr_term
+from capgame.render.canvas import Canvas, Span
+from capgame.render.debrief.figures import stars_text
+from capgame.render.flow import StyledText, join_styled
+from capgame.render.indicators import draw_budget_bar, format_percent
+from capgame.values.units import WHOLE_PPM, format_amount, format_share
 from capgame.views.debrief.view import DebriefView, FinalBudgetView
 
-_MAX_OVERVIEW_HEIGHT = 9
-_SECTION_GAP = 1
+_BUDGET_COLOURS = "unanswered", "wrong"
 
 
-def draw_debrief_details(
-    size: tuple[int, int], report: DebriefView, state: RenderState, selected: int | None = None,
-) -> Canvas:  # fmt: skip
-    """Draw the page. `selected` is an index into `report.causes`; None selects the worst cause."""
-    canvas = state.canvas(*size)
-    if is_too_small(*size):
-        draw_too_small_notice(canvas)
-        return canvas
-    cause_index = report.worst_cause_index if selected is None else max(0, min(selected, len(report.causes) - 1))
-    draw_debrief_title(canvas, report)
-    if canvas.width >= WIDE_COLUMNS and canvas.height >= TALL_ROWS:
-        draw_large_result(canvas, 2, report)
-        y = 3 + LARGE_RESULT_HEIGHT
-        canvas.heading(1, y, canvas.width - 2, tr("report.served"), format_availability_bounds(report.ceilings))
-        draw_availability_bar(canvas, 1, y + 1, canvas.width - 2, report.availability_bar, rows=2)
-        y += 5
-    else:
-        draw_small_result(canvas, 1, report)
-        draw_availability_bar(canvas, 1, 1 + SMALL_RESULT_HEIGHT, canvas.width - 2, report.availability_bar)
-        y = 4 + SMALL_RESULT_HEIGHT
-    _draw_lists(canvas, Rect(1, y, canvas.width - 2, canvas.height - 2 - y), report, cause_index)
-    draw_offer_row(canvas, 1, canvas.height - 2, tr("tradeoff.same-night-with"), report.offers)
-    draw_footer(canvas, state)
-    return canvas
+def standing_text(report: DebriefView) -> StyledText:
+    """Return the stars, the previous best and the next star's threshold, or a note for an abandoned shift."""
+    if not report.is_finished:
+        return Span(f"{tr('screens.left-so-far')}\n{tr('screens.not-counted')}", "muted")
+    stars = stars_text(report.stars, hollow=report.rewound)
+    return [stars, "\n", _best_text(report), "\n", Span(_next_star(report), "muted")]
 
 
-def _draw_lists(canvas: Canvas, rect: Rect, report: DebriefView, cause_index: int) -> None:
-    """Draw the causes and, if there is space below them, the totals and the shift overview."""
-    rows = causes_height(report, rect.width, cause_index, rect.height)
-    free_rows = rect.height - rows
-    overview_rows = min(_MAX_OVERVIEW_HEIGHT, free_rows - _SECTION_GAP)
-    if overview_rows < MIN_OVERVIEW_HEIGHT:
-        rows = rect.height
-        overview_rows = 0
-    draw_causes(canvas, Rect(rect.x, rect.y, rect.width, rows), report, cause_index)
-    selected = report.causes[cause_index] if report.causes else None
-    draw_shift_overview(canvas, Rect(rect.x, rect.bottom - overview_rows, rect.width, overview_rows), report, selected)
-    totals_rows = totals_height(report)
-    if free_rows - overview_rows - _SECTION_GAP >= totals_rows + _SECTION_GAP:
-        draw_totals(
-            canvas,
-            Rect(rect.x, rect.bottom - overview_rows - _SECTION_GAP - totals_rows, rect.width, totals_rows),
-            report,
-        )
+def budget_names(report: DebriefView) -> StyledText:
+    promised = tr("screens.promised", share=format_share(report.uptime.slo_ppm))
+    uptime = f"{report.uptime.name}\t{format_percent(report.uptime.value_ppm)}  {promised}"
+    return Span(f"{uptime}\n{report.truth.name}\t{report.harm.brief}", bold=True)
 
 
-def totals_height(report: DebriefView) -> int:
-    return 4 + bool(report.contracts)
+def draw_budgets(canvas: Canvas, report: DebriefView) -> int:
+    for y, (budget, colour) in enumerate(zip((report.uptime, report.truth), _BUDGET_COLOURS, strict=True)):
+        draw_budget_bar(canvas, 0, y, canvas.width, budget.left_ppm, getattr(canvas.palette, colour))
+    return len(_BUDGET_COLOURS)
 
 
-def draw_totals(canvas: Canvas, rect: Rect, report: DebriefView) -> None:
-    """Draw the request counts by status, the spending of both budgets, and any additional contracts."""
-    palette = canvas.palette
-    canvas.heading(rect.x, rect.y, rect.width, tr("report.counted"), tr("report.asked", offered=report.offered))
-    x = rect.x + 2
-    for status, count in report.counts:
-        if status is ResponseStatus.IN_TIME:
-            colour = palette.ok
-        else:
-            colour = palette.unanswered if count else palette.muted
-        label = Span(f"{tr_term(status.value)} ", palette.muted)
-        x = canvas.put_spans(x, rect.y + 1, label, Span(f"{count:,}", colour, bold=True)) + 3
+def budget_points(report: DebriefView) -> StyledText:
+    rows = (
+        [
+            Span(_remaining(budget), "muted" if budget.kept else colour, not budget.kept),
+            Span(f"\t{budget.points:>4} ", bold=True),
+            Span(tr("screens.points"), "muted"),
+        ]
+        for budget, colour in zip((report.uptime, report.truth), _BUDGET_COLOURS, strict=True)
+    )
+    return join_styled("\n", rows)
+
+
+def ending_text(report: DebriefView) -> StyledText:
+    """Return how the run ended, in the outcome's colour, and then why."""
+    colours = {"won": "ok", "lost": "wrong" if report.uptime.kept else "unanswered"}
+    why = join_sentences(report.lead, report.sentence).removeprefix(report.lead)
+    return [Span(report.lead, colours.get(report.outcome), True), Span(why, "data")]
+
+
+def totals_text(report: DebriefView) -> StyledText:
+    """Return the request counts by status, the spending of both budgets, and any additional contracts."""
+
+    def count_text(status: ResponseStatus, count: int) -> StyledText:
+        colour = "unanswered" if count else "muted"
+        figure = Span(f"{count:,}", "ok" if status is ResponseStatus.IN_TIME else colour, True)
+        return [Span(f"{tr_term(status.value)} ", "muted"), figure]
+
+    def contract_text(name: str, kept: bool) -> StyledText:
+        state = Span(tr("report.kept"), "ok", True) if kept else Span(tr("report.broken"), "wrong", True)
+        return [Span(f"{name} ", "muted"), state]
+
     missed = sum(count for status, count in report.counts if status is not ResponseStatus.IN_TIME)
     unserved = tr("report.unserved") if missed == report.uptime.spent else tr("report.unserved-weighted")
     allowance = tr("report.spare", what=unserved, budget=format_amount(report.uptime.budget))
-    _draw_spending(
-        canvas, rect, 2, report.uptime, f"{format_amount(report.uptime.spent)} {allowance}", palette.unanswered
+    lines = (
+        join_styled("   ", (count_text(status, count) for status, count in report.counts)),
+        _spending(report.uptime, f"{format_amount(report.uptime.spent)} {allowance}", "unanswered"),
+        _spending(report.truth, report.harm.text, "wrong"),
+        join_styled("   ", (contract_text(name, kept) for name, kept in report.contracts)),
     )
-    harm = first_that_fits(rect.width - 16, report.harm.text) or report.harm.brief
-    _draw_spending(canvas, rect, 3, report.truth, harm, palette.wrong)
-    x = rect.x + 2
-    for name, kept in report.contracts:
-        x = canvas.put_spans(
-            x, rect.y + 4, Span(f"{name} ", palette.muted),
-            Span(tr("report.kept") if kept else tr("report.broken"), palette.ok if kept else palette.wrong, bold=True),
-        ) + 3  # fmt: skip
+    return join_styled("\n", lines)
 
 
-def _draw_spending(canvas: Canvas, rect: Rect, row: int, budget: FinalBudgetView, text: str, colour: str) -> None:
-    name = Span(pad(budget.name.lower(), text_width(tr("common.truth")) + 1), canvas.palette.muted)
-    canvas.put_spans(rect.x + 2, rect.y + row, name, Span(text, canvas.palette.text if budget.kept else colour))
+def _spending(budget: FinalBudgetView, text: str, colour: str) -> StyledText:
+    return [Span(budget.name.lower(), "muted"), "\t", Span(text, None if budget.kept else colour)]
+
+
+def _best_text(report: DebriefView) -> StyledText:
+    if report.new_best:
+        return Span(tr("screens.new-best-by-stars" if report.outranked_score else "screens.new-best"), "you")
+    if report.best is None:
+        return ""
+    stars = " " + "★" * report.best.stars if report.best.score < report.score else ""  # explains its rank
+    return Span(tr("screens.best-score", best=report.best.score) + stars, "muted")
+
+
+def _next_star(report: DebriefView) -> str:
+    if report.stars >= 3:
+        return tr("screens.all-of-them")
+    if report.stars == 0:
+        return tr("screens.to-one-star")
+    return tr("screens.stars-at", stars="★" * (report.stars + 1), score=report.stars_at[report.stars - 1])
+
+
+def _remaining(budget: FinalBudgetView) -> str:
+    """Return the percentage of the budget that is left, or the percentage spent if it was exceeded."""
+    if budget.kept:
+        return tr("screens.budget-left", percent=max(budget.left_ppm // 10_000, 1 if budget.left_ppm else 0))
+    return tr("screens.budget-spent", percent=(WHOLE_PPM - budget.left_ppm) // 10_000)

@@ -1,40 +1,85 @@
-"""A measured play's outcome and its two costs, as the trade-off page and the what-if show them."""
+"""What the debrief's pages share: the title, the offers, the lesson, and a measured play's outcome and costs."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.charts.promise_chart import ChartPoint, draw_promise_chart
+from capgame.render.flow import NO_BREAK_SPACE, StyledText, join_styled
 from capgame.render.indicators import format_percent
-from capgame.render.text import clip, first_that_fits
 from capgame.values.units import format_share
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import ChartAxes
+from capgame.views.debrief.view import DebriefView, OfferView
+
+MIN_ROWS_FOR_LEGEND = 10
+
+
+def stars_text(stars: int, *, hollow: bool = False) -> StyledText:
+    return [Span(("✧" if hollow else "★") * stars, "text", True), Span("☆" * (3 - stars), "dim")]
+
+
+def title_text(report: DebriefView) -> StyledText:
+    moves = tr("screens.moves", count=len(report.moves)) if report.moves else tr("screens.no-moves")
+    run = f"{report.offer} · {moves} · {tr('screens.night', night=report.seed)}"
+    return [Span(tr("screens.debrief"), bold=True), f"  {report.title}  ", Span(run, "muted")]
+
+
+def score_text(report: DebriefView) -> StyledText:
+    """Return the level's number, the stars and the score. An abandoned shift has a note instead of stars."""
+    number = Span(f"{report.level_number}  ", "muted")
+    if not report.is_finished:
+        return [number, Span(f"{tr('screens.not-counted')} {report.score}", "muted")]
+    return [number, stars_text(report.stars, hollow=report.rewound), Span(f" {report.score}", bold=True)]
+
+
+def offers_text(offers: Sequence[OfferView], label: str) -> StyledText:
+    """Return `same night with  1  raft  2  pb-async`, or nothing if there are fewer than two offers."""
+
+    def entry(offer: OfferView) -> StyledText:
+        name = f"[{offer.name}]" if offer.chosen else offer.name
+        return [
+            Span(f" {offer.key} ", "background", True, "you", ("key", offer.key)),
+            Span(NO_BREAK_SPACE + name, "text" if offer.chosen else "data", offer.chosen, meta=("key", offer.key)),
+            Span(NO_BREAK_SPACE + tr("screens.new") if offer.newly_unlocked else "", "you", True),
+        ]
+
+    return join_styled("  ", [Span(label, "muted"), *map(entry, offers)]) if len(offers) > 1 else ""
 
 
 def outcome_label(outcome: str) -> str:
     return tr({"won": "report.won", "lost": "report.lost"}.get(outcome, "report.left-early"))
 
 
-def cost_colours(canvas: Canvas, point: PlayPoint, axes: ChartAxes) -> tuple[str, str]:
-    """Return the colours for uptime and for harm, which stand out if the promise is broken."""
-    palette = canvas.palette
-    is_up, is_correct = _kept_promises(point, axes)
-    return palette.data if is_up else palette.unanswered, palette.data if is_correct else palette.wrong
-
-
-def result_spans(canvas: Canvas, point: PlayPoint, axes: ChartAxes, width: int) -> list[Span]:
+def result_text(point: PlayPoint, axes: ChartAxes) -> StyledText:
     """Return `Lost  ✓ uptime 92.0%, promised 60%  ✕ 60 of 59 oversold seats`."""
-    palette = canvas.palette
-    uptime_colour, harm_colour = cost_colours(canvas, point, axes)
+    uptime_colour, harm_colour = cost_colours(point, axes)
     uptime_mark, harm_mark = ("✓" if kept else "✕" for kept in _kept_promises(point, axes))
     uptime = tr("whatif.uptime", share=format_percent(point.uptime_ppm), promised=format_share(axes.uptime_ppm))
-    spans = [
-        Span(outcome_label(point.outcome), {"won": palette.ok, "lost": palette.fault}.get(point.outcome), True),
-        Span(f"  {uptime_mark} {uptime}", uptime_colour),
-        Span(f"  {harm_mark} ", harm_colour),
+    return [
+        Span(outcome_label(point.outcome), {"won": "ok", "lost": "fault"}.get(point.outcome), True),
+        Span(f"  {uptime_mark}{NO_BREAK_SPACE}{uptime}", uptime_colour),
+        Span(f"  {harm_mark}{NO_BREAK_SPACE}{point.harm.text}", harm_colour),
     ]
-    room = width - spans_width(spans)
-    return [*spans, Span(first_that_fits(room, point.harm.text) or clip(point.harm.brief, room), harm_colour)]
+
+
+def cost_colours(point: PlayPoint, axes: ChartAxes) -> tuple[str, str]:
+    """Return the names of the colours for uptime and for harm, which stand out if the promise is broken."""
+    is_up, is_correct = _kept_promises(point, axes)
+    return "data" if is_up else "unanswered", "data" if is_correct else "wrong"
+
+
+def draw_runs(
+    canvas: Canvas, points: Sequence[ChartPoint], axes: ChartAxes, frontier: Sequence[tuple[int, int]] | None
+) -> None:
+    """Fill the canvas with the chart of correctness against uptime, and say below it what its line is."""
+    has_legend = bool(frontier) and canvas.height >= MIN_ROWS_FOR_LEGEND
+    draw_promise_chart(canvas, Rect(0, 0, canvas.width, canvas.height - has_legend), points, axes, frontier)
+    if has_legend:
+        legend = Span("─╮ ", canvas.palette.data), Span(tr("tradeoff.line"), canvas.palette.muted)
+        canvas.put_right(canvas.width - 1, canvas.height - 1, *legend)
 
 
 def _kept_promises(point: PlayPoint, axes: ChartAxes) -> tuple[bool, bool]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import ChainMap
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -13,6 +14,7 @@ from capgame.levels.reference_plays import winning_plays
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compare_with_rerun, rerun_with_each_cause
 from capgame.views.debrief.ending import weakest_product
+from capgame.views.debrief.mistake import Mistake, describe_mistake, find_mistake, list_changes, plays_to_try
 from capgame.views.debrief.plays import PlayPoint, known_plays, measure_play, play_point, plays_on_night
 from capgame.views.debrief.summary import summarize_result
 from capgame.views.debrief.theorem import explain_by_theorem
@@ -64,6 +66,8 @@ class DebriefAnalysis:
         self._went_back = went_back
         self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None
+        self._mistake: Mistake | None = None
+        self._changed_plays: dict[RunChoices, PlayPoint | None] = {}  # tried in the search for it, and not on the chart
         self.report: DebriefView = self._build_report()
         yours = play_point(level, result, self._product)
         self._view = TradeOffView(
@@ -71,7 +75,8 @@ class DebriefAnalysis:
             next(part for part in yours.choices.config(level).parts if part.product == self._product),
             yours,
             pending=True,
-            reveals_plays=result.won,
+            reveals_plays=result.won or best is not None,
+            has_frontier=level.debrief.frontier,
             opponent=None if opponent is None else play_point(level, opponent, self._product),
             earlier=tuple(run.position for run in earlier if run.position and level.debrief.frontier),
         )
@@ -82,7 +87,8 @@ class DebriefAnalysis:
     def trade_off(self) -> TradeOffView:
         others = (point for point in self.measured.values() if point and point is not self._view.yours)
         failed = dict.fromkeys(choices.offer for choices, point in self.measured.items() if point is None)
-        return replace(self._view, others=tuple(others), failed=tuple(failed))
+        mistake = self._mistake and describe_mistake(self.level, self.result, self._view.yours, self._mistake)
+        return replace(self._view, others=tuple(others), failed=tuple(failed), mistake=mistake or "")
 
     @cached_property
     def is_plan_sound(self) -> bool:
@@ -93,9 +99,15 @@ class DebriefAnalysis:
         winners = plays_on_night(self.level, winning_plays(self.level), own.seed)
         return any((play.offer, play.knobs) == (own.offer, own.knobs) and play != own for play in winners)
 
+    @property
+    def mistake_row(self) -> int | None:
+        """The what-if's row of the decision with most to gain; None if there is none, or until it is known."""
+        return None if self._mistake is None else self._mistake.change.row
+
     def open_what_if(self) -> WhatIf:
         """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
-        self._view = replace(self._view, reveals_plays=True)
+        self._view = replace(self._view, reveals_plays=True, has_frontier=True)
+        self.measured.update(self._changed_plays)
         return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
 
     async def load_trade_off(self, on_update: Callable[[], None]) -> None:
@@ -107,11 +119,26 @@ class DebriefAnalysis:
         for choices in known_plays(self.level, self.result.seed, self._product, offers):
             on_update()
             if choices not in self.measured:
-                self.measured[choices] = await self._worker.run_on_level(
-                    measure_play, self.level, choices, self._product
-                )
+                self.measured[choices] = await self._measure(choices)
+        on_update()
+        if self._view.pending and self.result.stars < 3 and self.result.stopped_us is None and not self.watched:
+            await self._find_mistake()
         self._view = replace(self._view, pending=False)
         on_update()
+
+    async def _find_mistake(self) -> None:
+        own, known = self._view.yours, tuple(filter(None, self.measured.values()))
+        offers = tuple(sorted(self._unlocked))
+        changes = await self._worker.run_on_level(list_changes, self.level, own.choices, offers, self._product, known)
+        measured = ChainMap(self._changed_plays, self.measured)
+        for choices in plays_to_try(changes or (), own, measured, self.result.events):
+            measured[choices] = await self._measure(choices)
+        self._mistake = find_mistake(changes or (), own, measured)
+        if self._mistake and (better := self._mistake.better):
+            self.measured[better.choices] = better
+
+    async def _measure(self, choices: RunChoices) -> PlayPoint | None:
+        return await self._worker.run_on_level(measure_play, self.level, choices, self._product)
 
     async def load_summary(self) -> None:
         summary = await self._worker.run_on_level(summarize_result, self.level, self.result)

@@ -5,51 +5,36 @@ The pages draw on other runs of the same night. Until the worker has played thos
 
 from __future__ import annotations
 
-from enum import Enum
-from functools import partial
-
 from textual.app import ComposeResult
 from textual.binding import Binding
+from textual.widgets import OptionList
 
+from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.debrief.comparison import draw_cause_outcomes_page
-from capgame.render.debrief.details import draw_debrief_details
-from capgame.render.debrief.summary import draw_summary
-from capgame.render.debrief.trade_off import draw_trade_off
+from capgame.render.canvas import ClickTarget
+from capgame.render.debrief.figures import offers_text, score_text, title_text
+from capgame.render.flow import StyledText
 from capgame.rewind.past import Moment, RewindableRun
 from capgame.rewind.race import Race
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
-from capgame.tui.debrief.detail_screens import ComparisonScreen, SequenceScreen
+from capgame.tui.debrief.detail_screens import CauseOutcomesScreen, ComparisonScreen, SequenceScreen
+from capgame.tui.debrief.pages import DebriefPage, DetailsPage, PageState, SummaryPage, TradeOffPage
 from capgame.tui.debrief.what_if_screen import WhatIfScreen, watch_run
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
-from capgame.tui.widgets.scroll_pane import ScrollPane
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.widget_screen import WidgetScreen
+from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.view import DebriefView
 
-EXAMPLE_KEY = ("o", tr_lazy("case.key"))
-COMMON_KEYS = (("d", tr_lazy("keys.details")), ("h", tr_lazy("keys.hint")), SHARE_KEY)
-TRADE_OFF_KEYS = (("w", tr_lazy("tradeoff.what-happened")), *COMMON_KEYS, HOME_KEY, HELP_KEY)
-SUMMARY_KEYS = (*COMMON_KEYS, HELP_KEY, BACK_KEY)
-PLAYGROUND_KEYS = (EXAMPLE_KEY, ("d", tr_lazy("keys.details")), HELP_KEY, ("esc", tr_lazy("keys.build-on")))
 LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_runs", "share", "what_if"})
-COMPARE_KEY = ("b", tr_lazy("keys.both-runs"))
-DETAILS_KEYS = (("↑↓", tr_lazy("keys.cause")), EXAMPLE_KEY, ("d", tr_lazy("keys.back")), SHARE_KEY, HELP_KEY)
 
 
-class DebriefPage(Enum):
-    TRADE_OFF = "trade-off"
-    SUMMARY = "summary"
-    DETAILS = "details"
-
-
-class DebriefScreen(PageScreen, inherit_bindings=False):
+class DebriefScreen(WidgetScreen):
     """The debrief of one run.
 
     `next_level` is the id of the level to continue with, if any. `planned` offers a way back to the briefing.
@@ -58,29 +43,29 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
     """
 
     BINDINGS = [
-        Binding("enter", "continue", tr_lazy("keys.resume"), id="debrief.go_on"),
-        Binding("a", "again", tr_lazy("keys.again-another-night"), id="debrief.again"),
-        Binding("s", "again(0, True)", tr_lazy("keys.the-same-night-again"), id="debrief.same_night"),
+        Binding("enter", "continue", tr_lazy("keys.resume"), key_display="↵", id="debrief.go_on"),
+        Binding("i", "what_if", tr_lazy("whatif.key"), id="debrief.what_if"),
+        Binding("o", "case", tr_lazy("case.key"), id="debrief.case"),
+        Binding("s", "again(0, True)", tr_lazy("tradeoff.retry-this-night"), id="debrief.same_night"),
+        Binding("a", "again", tr_lazy("tradeoff.another-night"), id="debrief.again"),
+        Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
+        Binding("p", "brief(False)", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
         Binding("n", "brief(True)", tr_lazy("keys.next-level"), id="debrief.next"),
-        Binding("p", "brief(False)", tr_lazy("keys.plan"), id="debrief.plan"),
-        Binding("h", "hint", tr_lazy("keys.a-hint"), id="debrief.hint"),
+        Binding("b", "compare_runs", tr_lazy("keys.both-runs"), id="debrief.both"),
+        Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="debrief.servers"),
+        Binding("c", "causes", tr_lazy("keys.other-causes"), id="debrief.causes"),
+        Binding("up,k", "select(-1)", tr_lazy("keys.previous-cause"), show=False, id="debrief.up"),
+        Binding("down,j", "select(1)", tr_lazy("keys.next-cause"), key_display="↑↓", id="debrief.down"),
+        Binding("v", "watch", tr_lazy("keys.watch"), id="debrief.watch"),
         Binding("w", "summary", tr_lazy("tradeoff.what-happened"), id="debrief.summary"),
-        Binding("tab", "next_page", tr_lazy("chooser.next-page"), id="debrief.page"),
         Binding("d", "details", tr_lazy("keys.details"), id="debrief.details"),
-        Binding("up,k", "select(-1)", tr_lazy("keys.previous-cause"), id="debrief.up"),
-        Binding("down,j", "select(1)", tr_lazy("keys.next-cause"), id="debrief.down"),
+        Binding("h", "hint", tr_lazy("keys.hint"), id="debrief.hint"),
+        Binding("y", "share", tr_lazy("keys.share"), id="debrief.share"),
+        Binding("tab", "next_page", tr_lazy("chooser.next-page"), show=False, id="debrief.page"),
         *(
-            Binding(str(n), f"again({n})", tr_lazy("game.with-strategy-n", n=n), id=f"debrief.offer{n}")
+            Binding(str(n), f"again({n})", tr_lazy("game.with-strategy-n", n=n), show=False, id=f"debrief.offer{n}")
             for n in range(1, 10)
         ),
-        Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
-        Binding("b", "compare_runs", tr_lazy("keys.compare-with-the-old-run"), id="debrief.both"),
-        Binding("i", "what_if", tr_lazy("whatif.key"), id="debrief.what_if"),
-        Binding("v", "watch", tr_lazy("keys.watch"), id="debrief.watch"),
-        Binding("o", "case", tr_lazy("case.key"), id="debrief.case"),
-        Binding("c", "causes", tr_lazy("keys.other-causes"), id="debrief.causes"),
-        Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="debrief.servers"),
-        Binding("y", "share", tr_lazy("keys.share"), id="debrief.share"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="debrief.help"),
         Binding("escape", "back", tr_lazy("keys.back"), id="debrief.back"),
     ]
@@ -104,7 +89,9 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         self._selected: int | None = None
         self._selected_play: PlayPoint | None = None
         self._hints_shown = 0
-        self._pane = ScrollPane()
+        self._shown: TradeOffPage | SummaryPage | DetailsPage | None = None
+        self._offers = Text(id="offers", classes="pinned")
+        self._what_if: WhatIfScreen | None = None
         # The playground has no promises and no offers to compare.
         self._pages = [page for page in DebriefPage if not (in_playground and page is DebriefPage.TRADE_OFF)]
         self.page = self._before_details = self._pages[0]
@@ -113,85 +100,98 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
     def report(self) -> DebriefView:
         return self._findings.report
 
-    def compose(self) -> ComposeResult:
-        yield from super().compose()
-        yield self._pane
+    def page_title(self) -> StyledText:
+        return title_text(self.report)
+
+    def title_note(self) -> StyledText:
+        return score_text(self.report)
+
+    def compose_body(self) -> ComposeResult:
+        if self.page is DebriefPage.DETAILS:
+            self._shown = DetailsPage(self.report)
+        else:
+            self._shown = TradeOffPage() if self.page is DebriefPage.TRADE_OFF else SummaryPage()
+        self._shown.show(self._page_state)
+        yield from self._shown.compose()
+
+    def compose_pinned(self) -> ComposeResult:
+        yield self._offers
+
+    def repaint_frame(self) -> None:
+        super().repaint_frame()
+        is_first_act = self._findings.level.act == 1 and len(self.report.offers) <= 3  # where "night" is a new word
+        label = tr("tradeoff.same-night-explained" if is_first_act else "tradeoff.same-night-with")
+        self._offers.update(offers_text(self.report.offers, label))
 
     def on_mount(self) -> None:
-        async def load() -> None:
-            if DebriefPage.TRADE_OFF in self._pages:
-                await self._findings.load_trade_off(self.repaint)
-            await self._findings.load_summary()
-            self.repaint()
-
-        self.run_worker(load(), exit_on_error=False)
+        self._load()
 
     def retranslate(self) -> None:
         """Rebuild the analysis in the new language. The checkers' messages keep their original language."""
         self._findings.retranslate()
-        self.on_mount()
+        self.repaint()
+        self._load()
 
-    def paint(self, size: ScreenSize) -> Canvas:
-        canvas = self._draw_page(size)
-        self._pane.show(canvas.scroll_region)
-        return canvas
+    def _load(self) -> None:
+        async def load() -> None:
+            if DebriefPage.TRADE_OFF in self._pages:
+                await self._findings.load_trade_off(self._update)
+            if self._what_if is not None and (row := self._findings.mistake_row) is not None:
+                self._what_if.suggest(row)
+            await self._findings.load_summary()
+            self._update()
 
-    def _draw_page(self, size: ScreenSize) -> Canvas:
-        if self.page is DebriefPage.DETAILS:
-            render_state = self.render_state((*self._next_step_keys()[:1], *DETAILS_KEYS))
-            return draw_debrief_details(size, self.report, render_state, self._selected)
-        page_keys: KeyHints
-        if self.page is DebriefPage.TRADE_OFF:
-            page_keys = (*self._frontier_keys(), *TRADE_OFF_KEYS)
-        else:
-            page_keys = PLAYGROUND_KEYS if self._in_playground else SUMMARY_KEYS
-        keys = tuple(key for key in page_keys if key[0] != "h" or self._hints_left)
-        if self._backend:
-            keys = (("r", tr("servers.offer", backend=self._backend)), *keys)
-        if self._race.rival_run is not None:
-            keys = (COMPARE_KEY, *keys)
-        if self.page is DebriefPage.TRADE_OFF:
-            return draw_trade_off(
-                size,
-                self.report,
-                self._findings.trade_off,
-                self.render_state(keys),
-                choices=self._next_step_keys(),
-                selected=self._selected_play,
-            )
-        if self.report.other_causes:
-            keys = (("c", tr("verdict.causes-key")), *keys)
-        return draw_summary(
-            size,
-            self.report,
-            self.render_state(keys),
-            choices=self._next_step_keys(),
-            hints=self._hints_shown,
-            advice=self._findings.trade_off.advice,
-        )
+        self.run_worker(load(), exit_on_error=False)
 
-    def _frontier_keys(self) -> KeyHints:
-        if self._selected_play is not None and self._findings.trade_off.reveals_plays:
-            return (("v", tr("keys.watch")),)
-        return (("↑↓", tr("balance.select-key")),) if self._findings.trade_off.others else ()
+    @property
+    def _page_state(self) -> PageState:
+        view = self._findings.trade_off
+        return PageState(self.report, view, self._selected_play, self._selected_cause, self._hints_shown)
 
-    def _next_step_keys(self) -> KeyHints:
-        """Return the keys for what to do next, the most likely first. The help lists the other ways to play again."""
-        if self._in_playground:
-            return (("↵", tr_lazy("keys.build-on")),)
-        keys = [("↵", self._continue_label), ("i", tr("whatif.key")), EXAMPLE_KEY]
-        if self._returns_to_move:
-            keys.append(("s", tr("tradeoff.retry-this-night")))
-        elif self._played is not None and self._findings.level.moves.allow and self._result.stars < 3:
-            keys.append(("←", tr("keys.go-back-into-it")))
-        if self._planned and self._findings.level.plan_knobs and not self._returns_to_choice:
-            keys.append(("p", tr("tradeoff.choose-again")))
-        if self._next_level and not self._result.won:
-            keys.append(("n", tr("keys.next-level")))
-        return tuple(keys)
+    def _update(self) -> None:
+        with contain_errors(Extra.PAGE):
+            if self._shown is not None:
+                self._shown.show(self._page_state)
+        self.repaint_frame()
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        """Hint at the likely next steps, and at the keys of this page. The help lists the other ways to play again."""
+        name, on_first_page = str(binding.id).removeprefix("debrief."), self.page is self._pages[0]
+        hint = super().key_hint(binding)
+        if hint is None or not self._is_worth_a_hint(name):
+            return None
+        labels = {
+            "go_on": self._continue_label,
+            "servers": tr("servers.offer", backend=self._backend),
+            "down": tr("balance.select-key" if self.page is DebriefPage.TRADE_OFF else "keys.cause"),
+        }
+        if on_first_page:
+            labels["back"] = tr("keys.build-on" if self._in_playground else "keys.home")
+        return hint[0], labels.get(name, hint[1])
+
+    def _is_worth_a_hint(self, name: str) -> bool:
+        level, page = self._findings.level, self.page
+        if page is DebriefPage.DETAILS:
+            return name in ("go_on", "down", "case", "share", "help", "back") or name.startswith("page.")
+        can_go_back = self._played is not None and bool(level.moves.allow) and self._result.stars < 3
+        return {
+            "same_night": self._returns_to_move,
+            "again": bool(level.causes),
+            "look_back": can_go_back and not self._returns_to_move,
+            "plan": self._planned and bool(level.plan_knobs) and not self._returns_to_choice,
+            "next": bool(self._next_level) and not self._result.won,
+            "both": self._race.rival_run is not None,
+            "causes": page is DebriefPage.SUMMARY and bool(self.report.other_causes),
+            "down": self._selected_play is None,
+            "watch": page is DebriefPage.TRADE_OFF and self._selected_play is not None,
+            "summary": page is DebriefPage.TRADE_OFF,
+            "hint": self._hints_left,
+        }.get(name, True)
 
     @property
     def _continue_label(self) -> str:
+        if self._in_playground:
+            return tr("keys.build-on")
         if self._returns_to_choice:
             return tr("tradeoff.choose-again")
         if self._returns_to_move:
@@ -219,6 +219,9 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         if action == "play_on_servers":
             return bool(self._backend)
+        if action == "select":  # otherwise the arrows scroll
+            has_plays = self.page is DebriefPage.TRADE_OFF and bool(self._findings.trade_off.listed)
+            return has_plays or (self.page is DebriefPage.DETAILS and bool(self.report.causes))
         return not (self._in_playground and action in LEVEL_ONLY_ACTIONS) and super().check_action(action, parameters)
 
     def action_continue(self) -> None:
@@ -250,7 +253,17 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         if not offer:
             self._retry(self._result.offer, self._result.seed if same_night else "")
         elif offer <= len(offers) > 1:
-            self._retry(offers[offer - 1], self._result.seed)
+            self._play_with(offers[offer - 1])
+
+    def _play_with(self, offer: str) -> None:
+        """Play the same night with an offer. One with settings goes to the choice page first, which shows them."""
+        level, campaign = self._findings.level, self.game.campaign
+        if self._planned and plan_knobs(configure_run(level, offer=offer)):
+            campaign.request_level(level, "", self._result.seed)
+            campaign.set_plan(offer, campaign.knobs(offer))
+            self.post_message(OpenBriefing())
+        else:
+            self._retry(offer, self._result.seed)
 
     def _retry(self, offer: str, seed: str = "") -> None:
         self.post_message(StartShift(offer, seed=seed, lesson=self._lesson))
@@ -262,15 +275,8 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         return "" if lines is None or self._result.won else self.report.cause or lines.happened
 
     def action_causes(self) -> None:
-        """Show how the same moves fare against every possible cause of the page."""
-
-        async def fill(screen: ScrollingPageScreen) -> None:
-            results = await self._findings.with_each_cause()
-            screen.show(title, partial(draw_cause_outcomes_page, results or (), rewound=self.report.rewound))
-
-        title = tr("verdict.causes-title")
         if self.report.other_causes:
-            self.app.push_screen(ScrollingPageScreen("causes", title, partial(draw_cause_outcomes_page, None), fill))
+            self.app.push_screen(CauseOutcomesScreen(self._findings.with_each_cause, rewound=self.report.rewound))
 
     def action_case(self) -> None:
         """Open the example. On the details page it starts with the messages of the selected cause."""
@@ -280,14 +286,18 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self.app.push_screen(CaseScreen(self._findings, self._show_messages))
 
     def action_what_if(self) -> None:
-        what_if = self._findings.open_what_if()
-        if self._selected_play is not None:
-            what_if.start_from(self._selected_play.choices)
+        """Open the what-if on the selected play, or else on the player's decision with most to gain."""
+        what_if, selected = self._findings.open_what_if(), self._selected_play
+        if selected is None:
+            what_if.start_from(what_if.own, self._findings.mistake_row)
+        else:
+            what_if.start_from(selected.choices)
         self._selected_play = None  # new points may push it off the list
-        self.app.push_screen(WhatIfScreen(what_if, self._findings.measured, self._play_on), lambda _: self.repaint())
+        self._what_if = WhatIfScreen(what_if, self._findings.measured, self._play_on)
+        self.app.push_screen(self._what_if, lambda _: self._update())
 
     def action_watch(self) -> None:
-        if self._selected_play is not None and self._findings.trade_off.reveals_plays:
+        if self._selected_play is not None:
             watch_run(self, RewindableRun.of(self._findings.level, self._selected_play.choices), 0, self._play_on)
         else:
             self.notify(tr("whatif.watch-needs"), markup=False)
@@ -302,7 +312,7 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self._show_page(DebriefPage.SUMMARY)
 
     def _show_page(self, page: DebriefPage) -> None:
-        self._pane.scroll_home(animate=False)
+        self.body.scroll_home(animate=False)
         self.page = page
         self.repaint()
         if page is not DebriefPage.DETAILS:
@@ -323,16 +333,26 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         return self.report.worst_cause_index if self._selected is None else self._selected
 
     def action_select(self, delta: int) -> None:
-        """Select another play or cause, or scroll the summary."""
-        if self.page is DebriefPage.SUMMARY:
-            self._pane.scroll_relative(y=3 * delta, animate=False)
-        elif self.page is DebriefPage.DETAILS:
+        """Select another play or cause."""
+        if self.page is DebriefPage.DETAILS:
             self._selected = max(0, min(len(self.report.causes) - 1, self._selected_cause + delta))
+            self._update()
         else:
-            plays = [None, *self._findings.trade_off.listed]
-            index = plays.index(self._selected_play) if self._selected_play in plays else 0
-            self._selected_play = plays[(index + delta) % len(plays)]
-        self.repaint()
+            rows = self._findings.trade_off.rows
+            self._select_play((rows.index(self._selected_play) if self._selected_play in rows else 0) + delta)
+
+    def _select_play(self, row: int) -> None:
+        """The player's own run, in the first row, stands for no selection."""
+        rows = self._findings.trade_off.rows
+        self._selected_play = rows[row % len(rows)] if row % len(rows) else None
+        self._update()
+
+    def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
+        if isinstance(self._shown, DetailsPage) and event.option_list.id == "causes":
+            self._selected = self._shown.cause_at(event.option_index)
+            self._update()
+        elif event.option_list.id == "plays":
+            self._select_play(event.option_index)
 
     def _show_messages(self) -> None:
         screen = SequenceScreen(self.report, self._selected_cause, self._findings.sequences)
@@ -340,7 +360,7 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         def on_close(_: None) -> None:
             """Select the cause that was viewed last."""
             self._selected = screen.cause_index
-            self.repaint()
+            self._update()
 
         self.app.push_screen(screen, on_close)
 
@@ -358,7 +378,6 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
         self.app.push_screen(screen, go_on)
 
     def action_compare_runs(self) -> None:
-
         if (old := self._race.rival_run) is not None:
             self.app.push_screen(ComparisonScreen(lambda: self._findings.compare_runs(old, self._race.name)))
 
@@ -382,12 +401,6 @@ class DebriefScreen(PageScreen, inherit_bindings=False):
             self.post_message(GoHome())
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
-        kind, name = target
-        if kind == "offer":
-            self._retry(name, self._result.seed)
-        elif kind == "play" and int(name) < len(self._findings.trade_off.listed):
-            self._selected_play = self._findings.trade_off.listed[int(name)]
-            self.repaint()
-        elif kind == "cause":
-            self._selected = int(name)
-            self.repaint()
+        kind, row = target
+        if kind == "play":
+            self._select_play(int(row))

@@ -3,27 +3,35 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 
 from textual import events
+from textual.app import ComposeResult
 from textual.binding import Binding
+from textual.containers import Horizontal, Vertical
+from textual.widgets import OptionList
 
 from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_names, tr, tr_lazy
-from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.debrief.what_if import draw_what_if
+from capgame.render.canvas import ClickTarget, Span
+from capgame.render.debrief import what_if as parts
+from capgame.render.flow import StyledText
 from capgame.rewind.jobs import play_point_job
 from capgame.rewind.keeper import KeeperRequest
 from capgame.rewind.past import Moment, RewindableRun
+from capgame.tui.debrief.parts import TextList
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY
+from capgame.tui.preferences.keys import BACK_KEY
 from capgame.tui.widgets.canvas_widget import click_target
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameScreen
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.text import Text, heading
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.plays import PlayPoint, measure_play
 from capgame.views.debrief.what_if import DecisionKind, WhatIf
@@ -33,22 +41,25 @@ LEAD_IN_US = 2 * SECOND_US  # how long before a decision its run starts to play
 PlayOn = Callable[[PlayedRun, Takeover], object]
 
 
-class WhatIfScreen(PageScreen, inherit_bindings=False):
-    """Adds its points to `measured`. `play_on` is called if the player takes over one of the runs."""
+class WhatIfScreen(WidgetScreen):
+    """Adds its points to `measured`. `play_on` is called if the player takes over one of the runs.
+
+    `faults` are listed below the decisions, for a player who has chosen them.
+    """
 
     BINDINGS = [
-        Binding("up,k", "select(-1)", tr_lazy("whatif.key-decision"), id="whatif.up"),
-        Binding("down,j,tab", "select(1)", tr_lazy("whatif.key-decision"), id="whatif.down"),
-        Binding("left", "turn(-1)", tr_lazy("whatif.key-turn"), id="whatif.left"),
-        Binding("right", "turn(1)", tr_lazy("whatif.key-turn"), id="whatif.right"),
-        Binding("home", "turn(-100000)", tr_lazy("keys.to-the-beginning"), id="whatif.first"),
-        Binding("end", "turn(100000)", tr_lazy("keys.to-the-end"), id="whatif.last"),
-        Binding("comma", "nudge(-1)", tr_lazy("keys.a-second-back"), id="whatif.sooner"),
+        Binding("up,k", "select(-1)", tr_lazy("whatif.key-decision"), show=False, id="whatif.up"),
+        Binding("down,j,tab", "select(1)", tr_lazy("whatif.key-decision"), key_display="↑↓", id="whatif.down"),
+        Binding("left", "turn(-1)", tr_lazy("whatif.key-turn"), show=False, id="whatif.left"),
+        Binding("right", "turn(1)", tr_lazy("whatif.key-turn"), key_display="←→", id="whatif.right"),
+        Binding("home", "turn(-100000)", tr_lazy("keys.to-the-beginning"), show=False, id="whatif.first"),
+        Binding("end", "turn(100000)", tr_lazy("keys.to-the-end"), show=False, id="whatif.last"),
+        Binding("comma", "nudge(-1)", tr_lazy("keys.a-second-back"), show=False, id="whatif.sooner"),
         Binding("full_stop", "nudge(1)", tr_lazy("keys.a-second-forward"), id="whatif.later"),
-        Binding("b", "best", tr_lazy("whatif.help-best"), id="whatif.best"),
-        Binding("r", "reset", tr_lazy("whatif.help-reset"), id="whatif.reset"),
-        Binding("enter", "watch", tr_lazy("keys.watch"), id="whatif.watch"),
-        Binding("p", "play_on", tr_lazy("keys.play-on-from-here"), id="whatif.play_on"),
+        Binding("b", "best", tr_lazy("whatif.key-best"), id="whatif.best"),
+        Binding("enter", "watch", tr_lazy("keys.watch"), key_display="↵", id="whatif.watch"),
+        Binding("p", "play_on", tr_lazy("whatif.key-play"), id="whatif.play_on"),
+        Binding("r", "reset", tr_lazy("whatif.key-reset"), id="whatif.reset"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="whatif.help"),
         Binding("escape", "dismiss", tr_lazy("keys.back"), id="whatif.close"),
     ]
@@ -63,9 +74,13 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         BACK_KEY,
     )
 
-    def __init__(self, what_if: WhatIf, measured: dict[RunChoices, PlayPoint | None], play_on: PlayOn) -> None:
+    def __init__(
+        self, what_if: WhatIf, measured: dict[RunChoices, PlayPoint | None], play_on: PlayOn, faults: Sequence[str] = ()
+    ) -> None:
         super().__init__()
+        self._faults, self._is_touched = faults, False
         self.what_if, self.measured, self._play_on = what_if, measured, play_on
+        self._first_row = what_if.row if what_if.choices(what_if.play) == what_if.own else None
         self._in_progress: set[RunChoices] = set()
         self._has_work = asyncio.Event()
         self._followed_us = -1  # how far the keeper has snapshots of what the dial's plays share
@@ -79,21 +94,35 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         self._has_work.set()
 
     def retranslate(self) -> None:
-        self.action_select(0)
+        self.what_if.select(self.what_if.row)
+        self.repaint()
 
-    def paint(self, size: ScreenSize) -> Canvas:
+    def page_title(self) -> StyledText:
+        return parts.title_text(self.what_if)
+
+    def compose_body(self) -> ComposeResult:
+        self._decisions, self._question, self._result = TextList("decisions"), Text(classes="part"), Text(id="result")
+        self._chart = Drawing(lambda canvas: parts.draw_chart(canvas, self.what_if, self.measured), id="runs")
+        self._dial = Drawing(lambda canvas: parts.draw_dial(canvas, self.what_if, self.measured), id="dial")
+        self._show()
+        choices = Vertical(Text(heading(tr("whatif.decisions"))), self._decisions, id="choices")
+        yield Horizontal(choices, self._chart, id="upper")
+        yield self._question
+        yield self._dial
+        yield self._result
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         what_if = self.what_if
-        keys = (
-            ("↑↓", tr("whatif.key-decision")),
-            ("←→", tr("whatif.key-turn")),
-            (",.", "1 s") if what_if.decision.kind is DecisionKind.TIME else ("b", tr("whatif.key-best")),
-            ("↵", tr("keys.watch")),
-            ("p", tr("whatif.key-play")),
-            *([("r", tr("whatif.key-reset"))] if what_if.choices(what_if.play) != what_if.own else []),
-            BACK_KEY,
-            HELP_KEY,
-        )
-        return draw_what_if(size, what_if, self.measured, self.render_state(keys))
+        is_time, is_changed = what_if.decision.kind is DecisionKind.TIME, what_if.choices(what_if.play) != what_if.own
+        if binding.id == "whatif.later":
+            return (",.", "1 s") if is_time else None
+        is_shown = {"whatif.best": not is_time, "whatif.reset": is_changed}.get(str(binding.id), True)
+        return super().key_hint(binding) if is_shown else None
+
+    def suggest(self, row: int) -> None:
+        """Select a decision that was found after the screen opened, unless the player has begun to look around."""
+        if self.is_active and not self._is_touched and self.what_if.choices(self.what_if.play) == self.what_if.own:
+            self.action_select(row - self.what_if.row)
 
     def action_select(self, delta: int) -> None:
         self.what_if.select(self.what_if.row + delta)
@@ -115,7 +144,7 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         self.action_turn(self.what_if.best_position(self.measured) - self.what_if.position)
 
     def action_reset(self) -> None:
-        self.what_if.start_from(self.what_if.own)
+        self.what_if.start_from(self.what_if.own, self._first_row)
         self.action_select(0)
 
     def action_watch(self) -> None:
@@ -134,10 +163,11 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
         kind, index = target
-        if kind == "decision":
-            self.action_select(int(index) - self.what_if.row)
-        elif kind == "stop":
+        if kind == "stop":
             self.action_turn(int(index) - self.what_if.position)
+
+    def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
+        self.action_select(event.option_index - self.what_if.row)
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         if event.button and (target := click_target(event.style)):
@@ -150,8 +180,23 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
         self.action_turn(1)
 
     def _update(self) -> None:
+        self._is_touched = True
         self._has_work.set()
-        self.repaint()
+        self._show()
+        self.repaint_frame()
+
+    def _show(self) -> None:
+        what_if, measured = self.what_if, self.measured
+        with contain_errors(Extra.PAGE):
+            rows = [
+                parts.decision_row(row, is_selected=index == what_if.row) for index, row in enumerate(what_if.decisions)
+            ]
+            faults = [heading(Span(tr("whatif.faults"))), *self._faults] if self._faults else []
+            self._decisions.show([*rows, *faults], what_if.row, headings=range(len(rows), len(rows) + len(faults)))
+            self._question.update(heading(parts.question(what_if), parts.dial_note(what_if, measured)))
+            self._result.update(parts.selected_result(what_if, measured))
+            self._chart.update()
+            self._dial.update()
 
     def _selected_run(self) -> RewindableRun:
         return RewindableRun.of(self.what_if.level, self.what_if.choices(self.what_if.play))
@@ -168,7 +213,7 @@ class WhatIfScreen(PageScreen, inherit_bindings=False):
             self._in_progress.add(missing[0])
             self.measured[missing[0]] = await run(missing[0])
             self._in_progress.remove(missing[0])
-            self.repaint()
+            self._show()
 
     async def _run_from_start(self, choices: RunChoices) -> PlayPoint | None:
         """Send the level itself, because a playground's has no text."""

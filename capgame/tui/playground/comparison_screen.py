@@ -11,6 +11,7 @@ from textual.binding import Binding
 from textual.containers import Horizontal
 
 from capgame.i18n import tr, tr_lazy
+from capgame.nemesis.descriptions import describe_fault
 from capgame.playground.cluster_form import form_from_level
 from capgame.playground.comparison import (
     Candidate,
@@ -53,6 +54,7 @@ from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import CanvasBlock, Paragraph
 from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.scrolling import ScrollArea
+from capgame.values.units import format_clock
 from capgame.views.wording.models import model_in_brief
 
 CHART_ROWS_MIN = 6
@@ -234,7 +236,8 @@ class ComparisonScreen(ListScreen):
             setting = make_setting(config.level, config.offer.strategy, config.knob_texts)
             self._close_and(self._actions.play_on, setting, moves[: takeover.moment.move_count], takeover.moment.at)
 
-        screen = WhatIfScreen(what_if_of(self._stage, runnable, self._selected), {}, play_on)
+        faults = [f"{format_clock(fault.at, tenths=False)}\t{describe_fault(fault)}" for fault in self._faults]
+        screen = WhatIfScreen(what_if_of(self._stage, runnable, self._selected), {}, play_on, faults)
         self.app.push_screen(screen)
 
     def action_model(self) -> None:

@@ -11,20 +11,17 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
-from capgame.render.canvas import Canvas, Rect
-from capgame.render.charts.overview import draw_shift_overview
+from capgame.render.canvas import Span
+from capgame.render.flow import StyledText, join_styled
 from capgame.render.indicators import format_percent
-from capgame.render.state import RenderState
-from capgame.render.text import clip, text_width, wrap_document
+from capgame.render.text import pad, text_width
 from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_headless
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.view import DebriefView
 from capgame.views.wording.anomalies import anomaly_name
 
-COLUMN_WIDTH = 18
-CHART_HEIGHT = 7
-MAX_NOTE_ROWS = 40
+COLUMN_GAP = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,36 +51,15 @@ def mark_if_unfinished(result: RunResult, stopped_us: int, duration_us: int) -> 
     return replace(result, outcome=RunOutcome.PENDING, virtual_s=stopped_us / SECOND_US)
 
 
-def draw_comparison_page(
-    notes: list[str], columns: list[RunColumn], lesson: str, width: int, state: RenderState
-) -> Canvas:
-    """Draw the notes, a table with a column for each run, the level's lesson, and each run's requests over time."""
-    lines = [line for note in notes for part in note.split("\n") for line in wrap_document(part, width - 4)]
-    lines = lines[:MAX_NOTE_ROWS]
-    table = _table(columns) if columns else []
-    charts = [(column.name, column.report) for column in columns if column.report is not None]
-    lesson_lines = [*wrap_document(lesson, width - 4), ""] if lesson else []
-    canvas = state.canvas(width, len(lines) + len(table) + len(lesson_lines) + 2 + len(charts) * (CHART_HEIGHT + 1))
-    palette = canvas.palette
-    for y, line in enumerate(lines, 1):
-        canvas.put(2, y, line, palette.text)
-    top = len(lines) + 2
-    left = 4 + max((text_width(row[0]) for row in table), default=0)
-    for y, (label, *cells) in enumerate(table, top):
-        canvas.put(2, y, label, palette.muted)
-        for index, cell in enumerate(cells):
-            text = clip(cell, COLUMN_WIDTH - 1)
-            canvas.put(left + (index + 1) * COLUMN_WIDTH - text_width(text), y, text, palette.text, bold=y <= top + 1)
-    y = top + len(table) + 1
-    for line in lesson_lines:
-        canvas.put(2, y, line, palette.text)
-        y += 1
-    for name, report in charts:
-        draw_shift_overview(canvas, Rect(2, y, width - 4, CHART_HEIGHT), report, None)
-        canvas.fill(2, y, width - 4, 1, palette.background)
-        canvas.heading(2, y, width - 4, name, tr("screens.served-each-second"))
-        y += CHART_HEIGHT + 1
-    return canvas
+def comparison_table(columns: list[RunColumn]) -> StyledText:
+    """Return a table with a column for each run. Its names and scores are bold."""
+    rows = _table(columns)
+    width = max(text_width(cell) for _, *cells in rows for cell in cells) + COLUMN_GAP
+    lines = (
+        [Span(f"{label}\t", "muted"), Span("".join(pad(cell, width, str.rjust) for cell in cells), bold=index <= 1)]
+        for index, (label, *cells) in enumerate(rows)
+    )
+    return join_styled("\n", lines)
 
 
 def _table(columns: list[RunColumn]) -> list[tuple[str, ...]]:

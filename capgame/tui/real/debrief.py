@@ -6,6 +6,7 @@ from collections.abc import Callable
 from itertools import count
 from pathlib import Path
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import Screen
 
@@ -13,31 +14,25 @@ from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy, tr_prose
-from capgame.render.canvas import Canvas
+from capgame.tui.debrief.parts import overview
 from capgame.tui.messages import OpenBriefing
-from capgame.tui.preferences.keys import HOME_KEY, KeyHints
-from capgame.tui.real.comparison import RunColumn, draw_comparison_page, mark_if_unfinished, simulate
-from capgame.tui.real.logs import LOG_KEY, LogScreen
+from capgame.tui.real.comparison import RunColumn, comparison_table, mark_if_unfinished, simulate
+from capgame.tui.real.logs import LogScreen
 from capgame.tui.real.run import ServerRun
-from capgame.tui.widgets.scrolling_page import ScrollScreen
+from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.text import Text, heading
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.view import debrief_view
 
-HINTS_BY_ACTION = {
-    "again": ("↵", tr_lazy("keys.again")),
-    "plan": ("p", tr_lazy("keys.plan")),
-    "save_history": ("s", tr_lazy("servers.key-save")),
-    "log": LOG_KEY,
-    "leave": HOME_KEY,
-}
 
-
-class RealDebriefScreen(ScrollScreen):
+class RealDebriefScreen(WidgetScreen):
     """Compares an ended run with its simulation, or says why it has no result. Nothing is recorded."""
 
     BINDINGS = [
-        Binding("enter,ctrl+r", "again", tr_lazy("keys.again"), id="servers.again"),
+        Binding("enter,ctrl+r", "again", tr_lazy("keys.again"), key_display="↵", id="servers.again"),
+        Binding("h", "show_lesson", tr_lazy("tradeoff.show-lesson"), id="servers.lesson"),
         Binding("p", "plan", tr_lazy("keys.plan"), id="servers.plan"),
         Binding("s,ctrl+s", "save_history", tr_lazy("servers.key-save"), id="servers.save"),
         Binding("l", "log", tr_lazy("servers.key-log"), id="servers.last_log"),
@@ -50,7 +45,7 @@ class RealDebriefScreen(ScrollScreen):
         self._server = run.backend if run.session is None else run.session.server
         self._notes: list[str] = []
         self._columns: list[RunColumn] = []
-        self._lesson = ""
+        self._lesson, self._shows_lesson = "", False  # after a loss, it would give the solution away
         self._history_file: Path | None = None
         self._save_note = ""
 
@@ -66,7 +61,7 @@ class RealDebriefScreen(ScrollScreen):
             else:
                 self._notes.append(tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000))
             if run.stopped_us >= session.duration and result is not None:
-                self._lesson = lesson_view(session.level, result).aha
+                self._lesson, self._shows_lesson = lesson_view(session.level, result).aha, result.won
             real = self._column(session.server, result, tr("servers.inconclusive"))
             self._columns = [real, RunColumn(tr("servers.simulator"), placeholder="…")]
             self.run_worker(self._simulate(run.stopped_us))
@@ -98,15 +93,20 @@ class RealDebriefScreen(ScrollScreen):
         title = tr("servers.title-on", title=tr_prose(config.level.title), server=self._server)
         return f"{title}  {config.offer.name} · {tr('screens.night', night=config.seed)}"
 
-    def footer_keys(self) -> KeyHints:
-        keys = (hint for action, hint in HINTS_BY_ACTION.items() if self.check_action(action, ()))
-        return (*keys, *self.scroll_keys)
-
-    def paint_page(self, width: int) -> Canvas:
-        notes = [self._save_note, *self._notes] if self._save_note else self._notes
-        return draw_comparison_page(notes, self._columns, self._lesson, width, self.render_state())
+    def compose_body(self) -> ComposeResult:
+        yield Text("\n".join(filter(None, (self._save_note, *self._notes))))
+        if self._columns:
+            yield Text(comparison_table(self._columns), classes="section")
+        if self._lesson and self._shows_lesson:
+            yield Text(self._lesson, classes="section")
+        for column in self._columns:
+            if column.report is not None:
+                yield Text(heading(column.name, tr("screens.served-each-second")), classes="section")
+                yield Drawing(overview(column.report), classes="overview")
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
+        if action == "show_lesson":
+            return bool(self._lesson) and not self._shows_lesson
         if action == "plan":
             return bool(self.game.campaign.backend)  # the playground has no briefing
         return action not in ("log", "save_history") or self._run.session is not None
@@ -123,6 +123,10 @@ class RealDebriefScreen(ScrollScreen):
         else:
             self._history_file, self._save_note = path, tr("servers.saved", file=path)
         self.scroll_area.scroll_home(animate=False)
+        self.repaint()
+
+    def action_show_lesson(self) -> None:
+        self._shows_lesson = True
         self.repaint()
 
     def action_log(self) -> None:

@@ -3,7 +3,7 @@
 - `view`: the debrief's view models, built from a result alone.
 - `plays`: any play of the night as a measured point.
 - `trade_off`, `theorem`: the first page, which relates the run to those points and to the CAP theorem.
-- `what_if`: the run's decisions, and the plays that differ in one of them.
+- `what_if`: the run's decisions, and the plays that differ in one of them. `mistake` finds the costliest.
 - `ending`, `causes`: how the run ended, and the list of causes with the points that each cost.
 - `summary`: the three lines on what happened, what it cost and what to try. `faults` names the faults in them.
 - `lesson`, `cap_labels`: the closing text, and whether the run was CP or AP.

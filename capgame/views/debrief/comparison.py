@@ -99,6 +99,7 @@ class CauseOutcome(NamedTuple):
     stars: int
     score: int
     cost: str
+    third_star: int = 0  # the score that it takes under this cause; 0 if that is the same under all
 
 
 def rerun_with_each_cause(level: Level, result: RunResult) -> tuple[CauseOutcome, ...]:
@@ -111,8 +112,11 @@ def rerun_with_each_cause(level: Level, result: RunResult) -> tuple[CauseOutcome
     outcomes = []
     for cause in (tonight, *(other for other in level.causes if other != tonight)):
         run = choices.run(force_cause(level, cause.name), traced=False)
+        (third_star,) = level.third_stars([cause.name]) if len(level.stars_on_any_night) > 2 else (0,)
         rerun = run.result
         worst = next(iter(ranked_impacts(run)), None)
         cost = punctuate("{}.", worst.description) if worst else ""
-        outcomes.append(CauseOutcome(tr_prose(cause.was), cause == tonight, rerun.won, rerun.stars, rerun.score, cost))
+        outcomes.append(
+            CauseOutcome(tr_prose(cause.was), cause == tonight, rerun.won, rerun.stars, rerun.score, cost, third_star)
+        )
     return tuple(outcomes)

@@ -20,13 +20,14 @@ class LessonView(NamedTuple):
     aha: str
     ask: str
     source: str
-    teaches: str = ""  # the level's rule alone, for when `aha` does not fit
-    with_rule: str = ""  # `aha` together with the rule, for when there is room
+    with_rule: str = ""  # `aha` together with the rule
 
 
 def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
     """`luck` says how a lucky win goes on other nights. It comes first in every version of the text."""
     rule, general = tr_prose(level.teaches).strip(), tr_prose(level.debrief.aha).strip()
+    if level.debrief.frontier and general:  # there the insight is the rule in other words, not an example of it
+        rule = ""
     if ending := find_ending(level, result):
         aha = tr_prose(ending.say).strip()
         with_rule = join_sentences(aha, _as_general(rule))
@@ -36,7 +37,6 @@ def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
         aha=join_sentences(luck, aha),
         ask=tr_prose(level.debrief.ask).strip(),
         source=next(iter(level.debrief.sources), "").strip(),
-        teaches=join_sentences(luck, _as_general(rule)),
         with_rule=join_sentences(luck, with_rule),
     )
 

@@ -107,13 +107,13 @@ def describe_mistake(level: Level, result: RunResult, own: PlayPoint, mistake: M
     decision, better = _name_decision(level, result, own, mistake.change), mistake.better
     if better is None:
         return tr("whatif.mistake-several", decision=decision)
-    stars = "★" * better.stars
+    worth = f"{'★' * better.stars}\N{NO-BREAK SPACE}{better.score}"
     if not better.stars:
         gain = tr("whatif.mistake-closer")
-    elif own.stars:
-        gain = tr("whatif.mistake-scores", stars=stars, score=better.score)
+    elif mistake.change.decision.kind is DecisionKind.STRATEGY:
+        gain = tr("whatif.mistake-strategy-scores" if own.stars else "whatif.mistake-strategy-wins", result=worth)
     else:
-        gain = tr("whatif.mistake-wins", stars=stars, score=better.score)
+        gain = tr("whatif.mistake-scores" if own.stars else "whatif.mistake-wins", result=worth)
     text = join_sentences(tr("whatif.mistake", decision=decision), gain)
     return Statement(text, RivalScore(better.choices, better.score))
 

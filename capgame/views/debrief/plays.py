@@ -15,7 +15,7 @@ from capgame.game.decisions import describe_knob, describe_timed_move
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.results.schema import ProductResult, RunResult, SloResult
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE, RunOutcome
-from capgame.i18n import join_names, tr
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name, offer_of_play, winning_plays
@@ -144,31 +144,9 @@ def describe_play(level: Level, choices: RunChoices, *, brief: bool = False) -> 
     return [*settings, *moves] or [tr("screens.no-moves")]
 
 
-def hint_at_difference(choices: RunChoices, own: RunChoices) -> list[str]:
-    """Say how a play differs from the player's own, without the targets, amounts and times that are theirs to find."""
-    if choices.offer != own.offer:
-        own = RunChoices()
-    moves, own_moves = timed_moves(choices), timed_moves(own)
-    verbs: dict[str, list[str]] = {}
-    for verb in dict.fromkeys(move.verb for move in (*moves, *own_moves)):
-        theirs, mine = ([move for move in script if move.verb == verb] for script in (moves, own_moves))
-        if theirs != mine:
-            verbs.setdefault(_difference_id(theirs, mine), []).append(tr("common.quoted", move=verb))
-    parts = [tr("whatif.other-settings")] if choices.knobs != own.knobs else []
-    parts += [tr(message_id, verbs=join_names(names)) for message_id, names in verbs.items()]
-    return parts or [tr("screens.no-moves")]
-
-
 def timed_moves(choices: RunChoices) -> tuple[Move, ...]:
     return tuple(map(parse_timed_move, choices.moves))
 
 
 def _overspent_share(slo: SloResult) -> float:
     return max(0, slo.spent - slo.budget) / (slo.budget or 1)
-
-
-def _difference_id(theirs: Sequence[Move], mine: Sequence[Move]) -> str:
-    if not (theirs and mine):
-        return "whatif.with" if theirs else "whatif.without"
-    is_timing = [move.text for move in theirs] == [move.text for move in mine]
-    return "whatif.other-time" if is_timing else "whatif.other-use"

@@ -33,7 +33,9 @@ from capgame.views.debrief.view import DebriefSummary
 MAX_PLAYS_TRIED = MAX_MOVES_TRIED = 2
 
 
-def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> DebriefSummary:
+def summarize_run(
+    level: Level, run: HeadlessRun, advice: str | None = None, *, tries_moves: bool = True
+) -> DebriefSummary:
     """Summarize a run. A caller that measures the known plays itself passes their `advice`."""
     result, impacts = run.result, ranked_impacts(run)
     budget = RerunBudget(level, result)
@@ -41,7 +43,7 @@ def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> 
         advice = _find_better_play(level, run, budget)
     luck = describe_luck(level, result, budget)
     worst = impacts[0] if impacts else None
-    move_effect = _describe_move_effect(level, result, worst, budget)
+    move_effect = _describe_move_effect(level, result, worst, budget) if tries_moves else ""
     cause_start_us = 0
     if result.won:
         happened: str = join_statements(
@@ -67,8 +69,8 @@ def summarize_run(level: Level, run: HeadlessRun, advice: str | None = None) -> 
 
 
 def summarize_result(level: Level, result: RunResult) -> DebriefSummary:
-    """Simulate the result's run again and summarize it, without advice."""
-    return summarize_run(level, rerun_night(level, result), "")
+    """Simulate the result's run again and summarize it, without advice. A loser isn't told which move to drop."""
+    return summarize_run(level, rerun_night(level, result), "", tries_moves=result.won)
 
 
 def warm_up() -> None:

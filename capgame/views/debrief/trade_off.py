@@ -7,12 +7,13 @@ from dataclasses import dataclass
 
 from capgame.game.config import RunConfig, build_workload
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import join_names, punctuate, tr
+from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
+from capgame.levels.nights import cause_for_seed
 from capgame.records.share_text import format_outcome
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.cap_labels import STRICT_MODELS
-from capgame.views.debrief.plays import PlayPoint, describe_play, hint_at_difference, unbeaten_plays
+from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
 from capgame.views.wording.correctness import CorrectnessUsage
 
 MAX_LISTED = 8
@@ -48,10 +49,12 @@ class TradeOffView:
     others: tuple[PlayPoint, ...] = ()
     failed: tuple[str, ...] = ()  # the offers of plays that could not be run
     pending: bool = False  # some known plays have yet to run
-    reveals_plays: bool = True  # a loser sees targets, amounts and times only after asking for the what-if
+    reveals_plays: bool = True  # they and the lesson stay hidden until the player wins, or asks for the what-if
+    has_frontier: bool = False
     opponent: PlayPoint | None = None  # the shared run that the player tried to beat
     earlier: tuple[tuple[int, int], ...] = ()  # positions of earlier attempts, on any night
     theorem: str = ""
+    mistake: str = ""  # names the decision with most to gain
 
     @property
     def points(self) -> list[PlayPoint]:
@@ -68,18 +71,24 @@ class TradeOffView:
         return [point for point in best.values() if point is not self.yours]
 
     @property
+    def rows(self) -> list[PlayPoint]:
+        """The runs of the table."""
+        return [self.yours, *([self.opponent] if self.opponent else []), *self.listed]
+
+    @property
     def listed(self) -> list[PlayPoint]:
-        """Each offer's best play and then, if plays are revealed, the rest of the frontier; each part by score."""
+        """Each offer's best play and then the rest of the frontier, each part by score, once revealed."""
+        if not self.reveals_plays:
+            return []
         best = self.best_of_each_offer
         rest = [point for point in unbeaten_plays(self.points) if point in self.others and point not in best]
-        parts = (best, rest if self.reveals_plays else [])
-        listed = [point for part in parts for point in sorted(part, key=lambda point: -point.score)]
+        listed = [point for part in (best, rest) for point in sorted(part, key=lambda point: -point.score)]
         return listed[: max(MAX_LISTED, len(best))]
 
     @property
     def advice(self) -> str:
         """The best play that was run, preferably with the player's offer, if it is clearly better than theirs."""
-        if self.pending or self.yours.outcome is RunOutcome.PENDING:
+        if self.pending or not self.reveals_plays or self.yours.outcome is RunOutcome.PENDING:
             return ""
         better = [point for point in self.others if point.clearly_outscores(self.yours)]
         if not better:
@@ -96,15 +105,22 @@ class TradeOffView:
             return tr("whatif.race-tied", score=own)
         return tr("whatif.race-won" if own > theirs else "whatif.race-lost", own=own, theirs=theirs)
 
-    def decisions(self, point: PlayPoint, *, brief: bool = False) -> list[str]:
-        if self.reveals_plays or point in (self.yours, self.opponent):
-            return describe_play(self.level, point.choices, brief=brief)
-        return hint_at_difference(point.choices, self.yours.choices)
+    @property
+    def third_star(self) -> str:
+        """After a win, why the same score may earn other stars on another night; empty if it can't."""
+        level = self.level
+        if not self.yours.stars or len(level.stars_on_any_night) <= 2:
+            return ""
+        cause = cause_for_seed(level, self.yours.choices.seed)
+        (score,) = level.third_stars([cause.name])
+        *others, last = (str(other) for other in level.stars_on_any_night[1:] if other != score)
+        needed = tr("tradeoff.or", first=join_names(others, ""), last=last) if others else last
+        return tr("tradeoff.third-star", cause=tr_prose(cause.was), score=score, others=needed)
 
     def describe(self, point: PlayPoint) -> str:
         """Return `crdt (freeze n3 at 0:22), won ★★★ 869`."""
-        name = point.choices.offer if self.reveals_plays else point.name
-        play = punctuate("{} ({})", name, tr("screens.semicolon").join(self.decisions(point)))
+        decisions = tr("screens.semicolon").join(describe_play(self.level, point.choices))
+        play = punctuate("{} ({})", point.choices.offer, decisions)
         return punctuate("{}, {}", play, format_outcome(point.outcome, point.stars, point.score))
 
 

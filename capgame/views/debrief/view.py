@@ -173,6 +173,11 @@ class DebriefView:
         better = self.best is None or WinScore(self.stars, self.score) > self.best
         return self.outcome == "won" and not self.watched and better
 
+    @property
+    def outranked_score(self) -> int:
+        """The previous best score if this run replaces it with more stars but fewer points, else 0."""
+        return self.best.score if self.best and self.new_best and self.best.score > self.score else 0
+
 
 def debrief_view(
     result: RunResult, level: Level, best: WinScore | None = None,

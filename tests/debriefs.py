@@ -1,0 +1,54 @@
+"""Shows the debrief's screens for views that a test has made up, without playing any other run."""
+
+from __future__ import annotations
+
+import asyncio
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+
+from players import FIRST_CUT, idle_result, playing
+from quotes import QuotableText
+from textual.screen import Screen
+
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.screen import DebriefScreen
+from capgame.views.debrief.view import DebriefView
+
+
+class FixedAnalysis(DebriefAnalysis):
+    def __init__(self, report: DebriefView) -> None:
+        super().__init__(None, FIRST_CUT, idle_result(), best=report.best, unlocked=())
+        self.report = report
+
+    async def load_trade_off(self, on_update) -> None:
+        """Play nothing."""
+
+    async def load_summary(self) -> None:
+        """Keep the given report."""
+
+    async def sequences(self) -> None:
+        """Have no diagrams."""
+
+
+def screen_text(make_screen: Callable[[], Screen[None]], size: tuple[int, int], *keys: str, **how) -> QuotableText:
+    """Return what a screen shows after the keys. `how` is passed to `playing`."""
+
+    async def look(folder: Path) -> QuotableText:
+        async with playing(folder, size=size, home=True, **how) as player:
+            await player.app.push_screen(make_screen())
+            await player.look()
+            await player.press(*keys)
+            return player.text
+
+    with tempfile.TemporaryDirectory() as folder:
+        return asyncio.run(look(Path(folder)))
+
+
+def debrief_text(report: DebriefView, size: tuple[int, int], *keys: str, **how) -> QuotableText:
+    return screen_text(lambda: DebriefScreen(FixedAnalysis(report)), size, *keys, **how)
+
+
+def words(text: str) -> QuotableText:
+    """Return the text without its line breaks and the bar beside a lesson."""
+    return QuotableText(" ".join(text.replace("▌", " ").split()))

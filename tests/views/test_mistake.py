@@ -1,0 +1,138 @@
+"""The debrief names the decision that was got wrong, and keeps the better value to itself."""
+
+import asyncio
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+from quotes import QuotableText, quote
+
+from capgame.game.headless import RunChoices
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.views.analysis.claims import claims_of
+from capgame.views.debrief.mistake import MAX_RUNS
+from capgame.views.debrief.plays import measure_play
+from capgame.views.debrief.what_if import DecisionKind
+
+pytestmark = pytest.mark.slow
+
+# A level without plays, so nothing suggests a change.
+CORNER_SHOP = """
+capgame: 1
+id: corner-shop
+title: Corner Shop
+act: 1
+cluster:
+  regions:
+    town: {nodes: n1 n2, clients: 4/s}
+    hill: {nodes: n3, clients: 8/s}
+  rtt: {inside: 2ms, town~hill: 40ms}
+strategies:
+  raft: {leader: n1}
+workload: {kind: register, keys: 3, reads: 70%}
+deadline: 400ms
+duration: 20s
+seed: KIWI
+faults: [{at: 2s, for: 17s, cut: n3 | n1 n2, page: 1s}]
+moves: {budget: 1, allow: [route], from: page}
+score: {uptime: 75%, correctness: 90%}
+"""
+
+
+def analyse(level, offer, *moves, **knobs):
+    """Return the finished analysis, and the plays that it ran."""
+    level, played = find_level(level) if isinstance(level, str) else level, []
+
+    async def run_at_once(job, *args):
+        played.extend(args[1:2] * (job is measure_play))
+        return job(*args)
+
+    result = RunChoices(offer, level.seed, tuple(knobs.items()), moves).run(level, traced=False).result
+    offers = [offer.name for offer in level.offers]
+    analysis = DebriefAnalysis(SimpleNamespace(run_on_level=run_at_once), level, result, best=None, unlocked=offers)
+    asyncio.run(analysis.load_trade_off(lambda: None))
+    return analysis, played
+
+
+def opened(analysis):
+    what_if = analysis.open_what_if()
+    what_if.start_from(what_if.own, analysis.mistake_row)
+    return what_if
+
+
+@pytest.mark.parametrize(
+    ("level", "play", "knobs", "kind", "named", "secret"),
+    [
+        ("opening-bell", ("raft", "3s reads n3 stale"), {}, DecisionKind.NEW_MOVE, "didn't make", "strong"),
+        ("read-the-room", ("crdt", "7s freeze n3"), {}, DecisionKind.MOVE, "“freeze n3” at 0:07", "n1"),
+        ("overbooked", ("crdt", "28s freeze n3"), {}, DecisionKind.TIME, "“freeze n3” at 0:28", "0:19"),
+        (
+            "man-overboard",
+            ("quorum", "13s route ferry n3"),
+            {"w": "1", "r": "2"},
+            DecisionKind.SETTING,
+            "1 of 5",
+            "2 of",
+        ),
+        ("home-crowd", ("escrow", "4s rebalance n1 n3 40"), {}, DecisionKind.AMOUNT, "n3 40", "180"),
+        ("sold-out", ("crdt",), {}, DecisionKind.STRATEGY, "crdt", "raft"),
+        (load_text(CORNER_SHOP, "shop.yaml"), ("raft", "4s route town n2"), {}, DecisionKind.MOVE, "town n2", "hill"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_a_deliberate_mistake_is_named_and_its_dial_has_the_fix(level, play, knobs, kind, named, secret):
+    analysis, played = analyse(level, *play, **knobs)
+    sentence = analysis.trade_off.mistake
+    assert named in sentence
+    assert secret not in sentence
+    (claim,) = claims_of(sentence)
+    assert claim.choices.run(analysis.level, traced=False).result.score == claim.score > analysis.result.score
+    what_if = opened(analysis)
+    assert what_if.decision.kind is kind
+    assert claim.choices in [what_if.choices(stop.play) for stop in what_if.stops]
+    assert len(played) <= len(analysis.level.plays) + MAX_RUNS
+
+
+LONG_PLAY = ("5.1s probe n3", "6.1s route ap n1", "6.6s repair n3", "24.5s route ap home", "24.5s repair n1")
+
+
+@pytest.mark.parametrize(
+    ("last", "kind"), [((), DecisionKind.NEW_MOVE), (("26.1s freeze n3",), DecisionKind.MOVE)], ids=["missing", "wrong"]
+)
+def test_one_mistake_among_six_moves_takes_few_runs_to_find(last, kind):
+    analysis, played = analyse("the-cart-that-came-back", "crdt", *LONG_PLAY, *last)
+    decision = opened(analysis).decision
+    assert (decision.kind, decision.slot) == (kind, 5)
+    assert len(played) <= 12
+
+
+def test_moves_that_only_help_together_are_missing_together():
+    analysis, _ = analyse("opening-bell", "raft")
+    assert quote("whatif.name-new-move", count=2) in QuotableText(analysis.trade_off.mistake)
+
+
+def test_a_sound_strategy_is_not_blamed_because_another_would_have_won_too():
+    analysis, _ = analyse("mind-the-gap", "primary-backup", "25s promote n2")
+    assert opened(analysis).decision.kind is DecisionKind.MOVE
+
+
+def test_a_strategy_that_cannot_win_is_blamed_before_its_moves():
+    analysis, _ = analyse("read-the-room", "raft")
+    assert opened(analysis).decision.kind is DecisionKind.STRATEGY
+
+
+def test_three_stars_have_no_mistake_and_cost_no_search():
+    analysis, played = analyse("just-looking", "raft", "6s reads n3 stale")
+    assert (analysis.trade_off.mistake, analysis.mistake_row) == ("", None)
+    assert len(played) < len(analysis.level.offers)
+
+
+def test_losses_with_equal_scores_are_ordered_by_how_near_they_came():
+    level = find_level("overbooked")
+    near, far = (measure_play(level, RunChoices("crdt", "FARE", (), (f"{at}s freeze n3",)), "") for at in (28, 31))
+    assert near.score == far.score == 499
+    assert 499 > near.merit > far.merit
+    assert near.overspent == pytest.approx(60 / 59 - 1, abs=0.02)  # oversold seats, and those allowed
+    assert replace(near, broken_count=1).merit < far.merit
