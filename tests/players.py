@@ -270,7 +270,7 @@ async def playing(
         while isinstance(app.screen, SplashScreen):
             await pilot.pause(0.05)
         if isinstance(app.screen, HomeScreen):
-            app.screen._select_level((level or FIRST_CUT).id)  # a win has marked the next one
+            app.screen.select_level((level or FIRST_CUT).id)  # a win has marked the next one
             await pilot.pause()  # on a busy machine it is not laid out yet
             if not (progress.won_any or home):  # most tests are about a shift, and not about the way to it
                 app.post_message(

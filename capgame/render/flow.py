@@ -20,7 +20,7 @@ StyledText: TypeAlias = str | Span | Sequence["StyledText"]
 
 SPACER, RULE = Span("\v"), Span("\f", "faint")
 NO_BREAK_SPACE = "\u00a0"
-COLUMN_GAP = 2
+COLUMN_GAP = 2  # after a label; one less after a single character, such as a bullet
 _FILL_CHARACTERS = {SPACER: " ", RULE: "─"}
 _TO_SPACES = str.maketrans(NO_BREAK_SPACE + "\t", "  ")
 
@@ -62,7 +62,9 @@ class Flow:
     def __init__(self, text: StyledText) -> None:
         self._paragraphs = _split_paragraphs(text)
         labels = ([*map(text_width, paragraph.text.split("\t")[:-1])] for paragraph in self._paragraphs)
-        self._column_widths = [max(column) + COLUMN_GAP for column in zip_longest(*labels, fillvalue=0)]
+        self._column_widths = [
+            max(column) + min(max(column), COLUMN_GAP) for column in zip_longest(*labels, fillvalue=0)
+        ]
         self._lines: dict[int, list[Line]] = {}
 
     @property

@@ -1,32 +1,26 @@
-"""Hand-made run results, and helpers that draw the debrief, home and help screens from them."""
+"""Hand-made run results, and helpers that draw the help screen."""
 
 from __future__ import annotations
 
 from collections import Counter
 from dataclasses import replace
 from decimal import Decimal
-from pathlib import Path
 from typing import Any
 
 from results import SMALL_CUT, make_result
 
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import compute_points, compute_score
-from capgame.levels.campaign import CampaignRecord
-from capgame.levels.level import MAIN_CAMPAIGN
-from capgame.levels.packs import Pack
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
 from capgame.nemesis.faults import Fault
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import RenderMode
-from capgame.render.home.screen import draw_home
 from capgame.render.pages.help import draw_help_page
 from capgame.render.screen import draw_page
 from capgame.render.state import RenderState
 from capgame.tui.widgets.help_screen import GAME_HELP as HELP_KEYS
 from capgame.views.debrief.view import DebriefView, WinScore, debrief_view
-from capgame.views.home import HomeView, LevelRecord, home_view
 
 S = 1_000_000
 OFFERED, UPTIME, TRUTH = 1_800, Decimal(126), Decimal(18)  # total requests, and the budgets for 93% and 99%
@@ -150,44 +144,6 @@ def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | N
     return debrief_view(of, LEVEL, None if best is None else WinScore(of.stars, best), unlocked)
 
 
-TITLES = (
-    ("A Small Cut", "Two Halls and a Cable", "Half Past Two", "43 Minutes", "The Other Door"),
-    ("The Odd One", "The Queen Who Had Left", "Slow Light"),
-    ("Three and One", "The Basket That Stayed Full"),
-    ("The Last Chair",),
-    ("One Bad Cable", "The Leap"),
-)
-CAMPAIGN = tuple(
-    replace(LEVEL, id=title.lower().replace(" ", "-"), title=title, act=act, number=number, shipped=True)
-    for act, titles in enumerate(TITLES, 1)
-    for number, title in enumerate(titles, 1)
-)
-
-
-def main_home() -> HomeView:
-    """Return a main campaign of twelve levels, none of them played."""
-    levels = [replace(level, act=1, number=n, campaign=MAIN_CAMPAIGN) for n, level in enumerate(CAMPAIGN[:12], 1)]
-    packs = (
-        Pack(Path(), MAIN_CAMPAIGN, "Pick a Side", "Choose a strategy, and see what a partition does to it."),
-        Pack(Path(), "on-call", "On Call", "The advanced campaign."),
-    )
-    return home_view(levels, {}, CampaignRecord(), chosen="a-small-cut", packs=packs)
-
-
-def home() -> HomeView:
-    """Return a home view with two levels won and one lost."""
-    records = {
-        "a-small-cut": LevelRecord(861, 3, "raft", 1, 4, "KIWI", fewest_moves=1),
-        "two-halls-and-a-cable": LevelRecord(317, 0, "pb-async", 2, 1),
-        "the-odd-one": LevelRecord(733, 2, "raft", 2, 2, "MOSS7"),
-    }
-    past = CampaignRecord({name: record.stars for name, record in records.items()})
-    return home_view(CAMPAIGN, records, past, chosen="a-small-cut")
-
-
-HOME_KEYS = (("↵", "play"), ("↑↓ ←→", "choose"), ("?", "help"), ("q", "quit"))
-
-
 def help_screen(size: tuple[int, int], look: RenderState) -> Canvas:
     """Return the top of the help page, in the frame that its screen puts around it."""
     page = draw_help_page(size[0], HELP_KEYS, look)
@@ -196,8 +152,6 @@ def help_screen(size: tuple[int, int], look: RenderState) -> Canvas:
 
 def picture(name: str, size: tuple[int, int], ink: RenderMode) -> Canvas:
     """Draw the screen `name` from `SCREENS`."""
-    if name in ("home", "main_home"):
-        return draw_home(size, home() if name == "home" else main_home(), RenderState(mode=ink, keys=HOME_KEYS))
     return help_screen(size, RenderState(mode=ink, keys=(("esc", "back"),)))
 
 
@@ -206,4 +160,4 @@ REPORTS = {
     "lost_by_uptime": lambda: report(lost_by_uptime(), unlocked=("raft",)),
     "lost_by_truth": lambda: report(lost_by_truth(), best=861),
 }
-SCREENS = ("home", "main_home", "help")
+SCREENS = ("help",)

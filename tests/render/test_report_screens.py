@@ -1,4 +1,4 @@
-"""Properties of the home and help screens and of the availability bar, for any result, size and mode."""
+"""Properties of the help screen and of the availability bar, for any result, size and mode."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from capgame.i18n import tr
 from capgame.render.canvas import Canvas
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
 from capgame.render.glyphs import RenderMode
-from capgame.render.home.screen import draw_home
 from capgame.render.pages.help import draw_help_page
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import RenderState
@@ -26,13 +25,10 @@ from capgame.views.debrief.view import (
 )
 from tests.render.report_views import (
     SCREENS,
-    home,
     lost_by_uptime,
     picture,
     report,
 )
-
-HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 
 
 @settings(deadline=None, max_examples=40)
@@ -42,21 +38,6 @@ def test_screen_fills_any_size(width: int, height: int, name: str, ink: RenderMo
     rows = ["".join(run.text for run in line) for line in picture(name, (width, height), ink).lines()]
     assert [cell_len(row) for row in rows] == [width] * height
     assert ink is not RenderMode.ASCII or all(row.isascii() for row in rows)
-
-
-def test_control_characters_in_level_text_are_not_drawn() -> None:
-    hosted = replace(home(), title=HOSTILE, story=HOSTILE, lesson=HOSTILE)
-    for size in ((120, 40), (80, 24)):
-        text = draw_home(size, hosted, RenderState()).text()
-        assert "[red]" in text  # shown as it is written, and never as markup
-        assert not {"\x1b", "\u202e", "\t"} & set(text)
-        assert [len(row) for row in text.split("\n") if len(row) > size[0]] == []
-
-
-def test_line_mode_has_no_colours_and_marks_the_selection() -> None:
-    page = draw_home((120, 40), home(), RenderState(mode=RenderMode.LINE))
-    assert all(run.fg is None and run.bg is None for line in page.lines() for run in line)
-    assert " ◉ " in page.text()
 
 
 @pytest.mark.parametrize("width", [79, 119])

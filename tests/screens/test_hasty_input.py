@@ -124,29 +124,6 @@ async def test_details_open_on_the_story_in_a_level_with_settings(tmp_path):
         assert player.app.screen.page is Page.SCENARIO
 
 
-@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
-async def test_the_arrows_reach_every_level_and_button_at_home(tmp_path, size):
-    async with playing(tmp_path, size=size, won=True) as player:
-        home = player.app.screen
-        home._select_level("sold-out")
-        assert ("Overbooked" in player.text) is (size == (120, 40))
-        wanted = {("level", station.id) for station in home._home.stations} | {("key", key) for key in "cbtorumd?q"}
-        reached, waiting = set(), [("sold-out", None)]
-        while waiting:
-            level, focus = waiting.pop()
-            for move in (home.action_move_vertically, home.action_move_sideways):
-                home._select_level(level)
-                home._focus = focus
-                move(1)
-                if (target := home._focus or ("level", player.app.campaign.key)) not in reached:
-                    reached.add(target)
-                    waiting.append((player.app.campaign.key, home._focus))
-        assert wanted <= reached
-        home._focus_on(("key", "c"))
-        await write(player, "right", "enter")
-        assert stack(player) == ["Playground"]
-
-
 async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
     async def play(rounds):
         for _ in range(rounds):

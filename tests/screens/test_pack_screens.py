@@ -3,7 +3,6 @@
 import pytest
 from pack_folders import write_pack
 from players import playing
-from quotes import QuotableText, quote
 from textual import events
 
 from capgame.game.headless import run_level
@@ -13,8 +12,6 @@ from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night
 from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
-from capgame.render.home.screen import draw_home
-from capgame.render.state import RenderState
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import GoHome
@@ -84,16 +81,15 @@ def test_a_recorded_level_is_recognized_by_its_hash(tmp_path):
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
-def test_many_packs_and_many_levels_fit(tmp_path, size):
+async def test_many_packs_and_many_levels_fit(tmp_path, size):
     for name in "abcdefgh":
         write_pack(tmp_path / "packs" / name, "one", title=f"{name} " + "long " * 7, description="word " * 39)
     write_pack(tmp_path / "packs" / "z", *(f"level-{number}" for number in range(1, 15)), title="Last")
-    campaign = open_campaign(tmp_path, tmp_path / "packs")
-    campaign.select_level("z/level-14")
-    text = QuotableText(draw_home(size, campaign.home(), RenderState()).text())
-    assert "[Last]" in text
-    assert "14. Level 14" in text
-    assert quote("packs.shown", first=5, last=14, total=14) in text
+    async with playing(tmp_path, size=size, home=True, folders=[tmp_path / "packs"]) as player:
+        player.app.screen.select_level("z/level-14")
+        await player.look()
+        assert "[Last]" in player.text
+        assert "◉ 14. Level 14" in player.text
 
 
 @pytest.mark.slow

@@ -11,9 +11,6 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_catalogue
 from capgame.levels.features import introduced_features, unseen_details
 from capgame.records.progress import Progress
-from capgame.render.canvas import Canvas
-from capgame.render.home.screen import draw_logo
-from capgame.render.palette import DARK_PALETTE
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
@@ -125,9 +122,3 @@ async def test_on_call_introduces_the_log_and_counts_budgets_as_the_main_campaig
         await player.look()
         assert quote("display.about-log") in player.text
         assert quote("screens.used-of-allowed", used=0) in player.text
-
-
-def test_the_crack_in_the_logo_hides_no_letter():
-    canvas = Canvas(40, 4, DARK_PALETTE)
-    draw_logo(canvas, 0, 0)
-    assert canvas.text().split("\n")[2].split()[4] == "█▄█"

@@ -108,7 +108,7 @@ def _knob_rows(knob: PlanKnob, index: int, *, is_selected: bool) -> Iterator[tup
 def _forecasts(forecasts: Sequence[FaultForecast]) -> StyledText:
     if not forecasts:
         return ""
-    rows = (
+    rows: Iterator[tuple[str, StyledText]] = (
         ("" if index else forecast.scenario, [_FAILURE_MARKS[risk.sin], risk.text])
         for forecast in forecasts
         for index, risk in enumerate(forecast.risks)

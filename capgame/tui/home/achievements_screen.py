@@ -1,19 +1,22 @@
-"""The page of achievements."""
+"""The page of achievements: those earned, and hints at the others."""
 
 from __future__ import annotations
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas
-from capgame.render.home.achievements import draw_achievements_page
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
-from capgame.tui.widgets.scrolling_page import ScrollScreen
+from capgame.render.canvas import Span
+from capgame.render.flow import SPACER, StyledText, join_styled
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.widget_screen import WidgetScreen
+from capgame.views.home import AchievementView
 
 
-class AchievementsScreen(ScrollScreen):
+class AchievementsScreen(WidgetScreen):
     BINDINGS = [
         Binding("escape,enter,d", "dismiss", tr_lazy("keys.back"), id="deeds.close"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="deeds.help"),
     ]
 
     def page_title(self) -> str:
@@ -21,9 +24,14 @@ class AchievementsScreen(ScrollScreen):
         earned = sum(achievement.done for achievement in achievements)
         return f"{tr('screens.deeds')}  {earned} {tr('screens.of-most', most=len(achievements))}"
 
-    def footer_keys(self) -> KeyHints:
-        return (*self.scroll_keys, BACK_KEY, HELP_KEY)
+    def compose_body(self) -> ComposeResult:
+        yield Text(join_styled("\n", map(_row, self.game.campaign.achievements())))
 
-    def paint_page(self, width: int) -> Canvas:
-        size = width, self.app.size.height
-        return draw_achievements_page(size, self.game.campaign.achievements(), self.render_state())
+
+def _row(achievement: AchievementView) -> StyledText:
+    if achievement.done:
+        level = Span(achievement.level_title, "muted")
+        name = [Span("★ ", "ok"), Span(achievement.name, bold=True)]
+        return [name, "\t", Span(achievement.description, "data"), SPACER, level]
+    name = [Span("☆ ", "dim"), Span(achievement.name, "muted") if achievement.name else Span("· · ·", "dim")]
+    return [name, "\t", Span(achievement.description, "muted")]

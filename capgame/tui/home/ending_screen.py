@@ -1,19 +1,22 @@
-"""The ending of an act of the main campaign."""
+"""The ending of an act of the main campaign: each level with what the player chose and what it teaches."""
 
 from __future__ import annotations
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas
-from capgame.render.home.ending import draw_ending
+from capgame.render.canvas import Span
+from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
+from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text
 from capgame.tui.messages import GoHome, OpenBriefing
-from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
 from capgame.tui.progress.campaign import Campaign
-from capgame.tui.widgets.scrolling_page import ScrollScreen
+from capgame.tui.widgets.text import Text, stars
+from capgame.tui.widgets.widget_screen import WidgetScreen
+from capgame.views.ending import LevelChoice
 
 
-class EndingScreen(ScrollScreen):
+class EndingScreen(WidgetScreen):
     """Posts `OpenBriefing` for the level to continue with, or `GoHome`."""
 
     BINDINGS = [
@@ -25,17 +28,34 @@ class EndingScreen(ScrollScreen):
     def __init__(self, campaign: Campaign) -> None:
         super().__init__()
         self._campaign = campaign
+        self._view = campaign.ending()
+
+    def retranslate(self) -> None:
+        self._view = self._campaign.ending()
+        self.repaint()
 
     def page_title(self) -> str:
-        return self._campaign.ending().title
+        return self._view.title
 
-    def footer_keys(self) -> KeyHints:
-        title = self._campaign.ending().next_title
-        return (*((("↵", tr("ending.play", level=title)),) if title else ()), *self.scroll_keys, HOME_KEY, HELP_KEY)
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.action == "continue":
+            return ("↵", tr("ending.play", level=self._view.next_title)) if self._view.next_title else None
+        return super().key_hint(binding)
 
-    def paint_page(self, width: int) -> Canvas:
-        return draw_ending(width, self._campaign.ending(), self.render_state())
+    def compose_body(self) -> ComposeResult:
+        yield Text(self._view.summary, classes="bold")
+        yield Text(join_styled("\n\n", map(_describe_choice, self._view.choices)), classes="section")
+        yield Text(Span(self._view.next_steps, "you"), classes="section")
 
     def action_continue(self) -> None:
-        level = self._campaign.ending().next_level
-        self.post_message(OpenBriefing(level) if level else GoHome())
+        self.post_message(OpenBriefing(self._view.next_level) if self._view.next_level else GoHome())
+
+
+def _describe_choice(choice: LevelChoice) -> StyledText:
+    title = [Span(f"{choice.number:>2}", "muted"), "\t", Span(choice.title, bold=True)]
+    if not choice.offer:
+        return [title, SPACER, Span(tr("ending.not-played"), "muted")]
+    colour = CAP_LABEL_COLOURS.get(choice.label)
+    label = Span(cap_label_text(choice.label), colour, bold=True) if colour else ""
+    result = unbroken(join_styled("  ", (choice.offer, label, stars(choice.stars, choice.hollow_stars))))
+    return [title, SPACER, result, Span(f"\n\t{choice.takeaway}" if choice.takeaway else "", "data")]

@@ -2,74 +2,63 @@
 
 from __future__ import annotations
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import has_acts, is_main_level
-from capgame.levels.level import ON_CALL_CAMPAIGN
-from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.home.campaign_map import campaign_columns
-from capgame.render.home.focus import Button, button_in_next_row, draw_focus, find_buttons
-from capgame.render.home.screen import draw_home, draw_splash
-from capgame.render.screen import WIDE_COLUMNS
+from capgame.render.canvas import ClickTarget
+from capgame.render.flow import StyledText, flatten, join_styled
+from capgame.tui.home.acts import ActList, group_by_act
+from capgame.tui.home.level_panel import describe_level, describe_remaining_goals, describe_unwon_strategies
+from capgame.tui.home.masthead import campaign_tabs, large_masthead, logo_rows, small_masthead
+from capgame.tui.home.modes import describe_modes, other_modes
 from capgame.tui.messages import OpenBriefing, OpenEnding
-from capgame.tui.preferences.keys import FIXED_KEYS, HELP_KEY, QUIT_KEY, SETTINGS_KEY, KeyHints, key_for_label
+from capgame.tui.preferences.keys import SETTINGS_KEY, KeyHints, key_for_label
 from capgame.tui.progress.campaign import Campaign
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
-from capgame.views.home import HomeView, StationView
+from capgame.tui.widgets.group import Group
+from capgame.tui.widgets.scrolling import ScrollArea
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.widget_screen import WidgetScreen
+from capgame.views.home import HomeView
 
-KEYS = (
-    ("↵", tr_lazy("keys.play")),
-    ("c", tr_lazy("packs.next-key")),
-    ("m", tr_lazy("keys.yours")),
-    ("d", tr_lazy("keys.deeds")),
-    SETTINGS_KEY,
-    HELP_KEY,
-    QUIT_KEY,
-)
-WIDE_KEYS = (KEYS[0], ("↑↓←→", tr_lazy("keys.choose")), *KEYS[1:])
-# columns needed to show all keys
-ALL_KEYS, ALL_KEYS_WIDTH = (*WIDE_KEYS, ("ctrl+v", tr_lazy("keys.paste-a-code"))), 115
+# How many acts stand side by side: as lists on a narrow and on a wide screen, and as paths on a large one.
+NARROW_COLUMNS, WIDE_COLUMNS, PATH_COLUMNS = 2, 3, 5
 
 
-def footer_keys(width: int, campaign: str = ON_CALL_CAMPAIGN) -> KeyHints:
-    """Return as many keys as fit. The page of a campaign without acts already lists `c`."""
-    keys: KeyHints = KEYS
-    if width >= ALL_KEYS_WIDTH:
-        keys = ALL_KEYS
-    elif width >= WIDE_COLUMNS:
-        keys = WIDE_KEYS
-    return tuple(key for key in keys if has_acts(campaign) or key[0] != "c")
-
-
-class SplashScreen(PageScreen, inherit_bindings=False):
+class SplashScreen(WidgetScreen, inherit_bindings=False):
     """Shows the game's name while the levels load."""
 
     BINDINGS = [Binding("q", "app.quit", tr_lazy("keys.quit"), id="opening.quit")]
 
-    def paint(self, size: ScreenSize) -> Canvas:
-        return draw_splash(size, self.render_state())
+    def page_title(self) -> StyledText:
+        return join_styled("\n", logo_rows(self.game.appearance.ink))
+
+    def compose_body(self) -> ComposeResult:
+        yield Text(tr("screens.reading"), classes="muted")
 
 
-class HomeScreen(PageScreen, inherit_bindings=False):
-    """The campaign map. The arrows reach whatever can be clicked. Posts `OpenBriefing` for the level to play."""
+class HomeScreen(WidgetScreen, inherit_bindings=False):
+    """The campaign's acts. The arrows also reach the modes and the key hints below them. Posts `OpenBriefing`."""
 
     BINDINGS = [
         Binding("enter,p", "play", tr_lazy("keys.play"), id="home.play"),
-        Binding("left,h", "move_sideways(-1)", tr_lazy("keys.previous-act"), id="home.previous"),
-        Binding("right,l", "move_sideways(1)", tr_lazy("keys.next-act"), id="home.next"),
-        Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-level"), id="home.up"),
+        Binding("left,h", "move_sideways(-1)", tr_lazy("keys.previous-act"), show=False, id="home.previous"),
+        Binding("right,l", "move_sideways(1)", tr_lazy("keys.next-act"), show=False, id="home.next"),
+        Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-level"), show=False, id="home.up"),
         Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-level"), id="home.down"),
-        Binding("c,tab", "other_campaign", tr_lazy("home.other-campaign"), id="home.campaign"),
-        Binding("r", "manual", tr_lazy("home.manual-name"), id="home.manual"),
-        Binding("u", "tutorial", tr_lazy("tutorial.name"), id="home.tutorial"),
-        Binding("b", "playground", tr_lazy("keys.playground"), id="home.build"),
-        Binding("o", "puzzles", tr_lazy("keys.the-other-chair"), id="home.other_chair"),
-        Binding("t", "weeks", tr_lazy("keys.a-week-on-call"), id="home.tonight"),
+        Binding("c,tab", "other_campaign", tr_lazy("home.other-campaign"), show=False, id="home.campaign"),
+        Binding("r", "manual", tr_lazy("home.manual-name"), show=False, id="home.manual"),
+        Binding("u", "tutorial", tr_lazy("tutorial.name"), show=False, id="home.tutorial"),
+        Binding("b", "playground", tr_lazy("keys.playground"), show=False, id="home.build"),
+        Binding("o", "puzzles", tr_lazy("keys.the-other-chair"), show=False, id="home.other_chair"),
+        Binding("t", "weeks", tr_lazy("keys.a-week-on-call"), show=False, id="home.tonight"),
+        Binding("e", "ending", tr_lazy("ending.key"), id="home.ending"),
         Binding("m", "my_levels", tr_lazy("keys.your-levels"), id="home.own"),
         Binding("d", "achievements", tr_lazy("keys.deeds"), id="home.deeds"),
-        Binding("e", "ending", tr_lazy("ending.key"), id="home.ending"),
-        Binding("y", "share", tr_lazy("keys.share-your-best-run"), id="home.share"),
+        Binding("y", "share", tr_lazy("keys.share-your-best-run"), show=False, id="home.share"),
+        Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="home.page_up"),
+        Binding("pagedown", "scroll_pages(1)", tr_lazy("keys.page-down"), show=False, id="home.page_down"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="home.help"),
         Binding("q", "app.quit", tr_lazy("keys.quit"), id="home.quit"),
     ]
@@ -78,39 +67,103 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         super().__init__()
         self._campaign = campaign
         self._home: HomeView = campaign.home()
-        self._buttons: dict[ClickTarget, Button] = {}  # as last painted
-        self._focus: ClickTarget | None = None  # None while it is on the selected level
+        self.focused_key = ""  # of the mode or key hint that the arrows have reached; empty while they are on a level
+        self._act_lists: list[ActList] = []
+        self._level, self._modes = Text(), Text(id="modes", classes="pinned")
 
-    def paint(self, size: ScreenSize) -> Canvas:
-        play, *others = footer_keys(size[0], self._home.campaign)
-        ending = (("e", tr("ending.key")),) if self._has_ending else ()
-        enter = play if self._focus is None else (play[0], tr("home.open-key"))
-        canvas = draw_home(size, self._home, self.render_state((enter, *ending, *others)))
-        self._buttons = {
-            (kind, name): button
-            for (kind, name), button in find_buttons(canvas).items()
-            if kind != "key" or key_for_label(name) not in FIXED_KEYS
-        }
-        if self._focus in self._buttons:
-            draw_focus(canvas, self._buttons[self._focus])
-        else:
-            self._focus = None
-        return canvas
+    def page_title(self) -> StyledText:
+        home = self._home
+        masthead = large_masthead(home, self.game.appearance.ink) if self._is_large else small_masthead(home)
+        return [masthead, "\n", campaign_tabs(home)]
+
+    def compose_body(self) -> ComposeResult:
+        self._act_lists = [ActList() for _ in group_by_act(self._home)]
+        acts = Group(*self._act_lists, id="acts", classes="" if self._act_lists[1:] else "-single")
+        acts.styles.grid_size_columns = self._columns
+        self._show()
+        yield acts
+        if self._has_won_on_call:
+            yield Text(describe_unwon_strategies(self._home), classes="section")
+
+    def compose_pinned(self) -> ComposeResult:
+        yield ScrollArea(self._level, id="level", classes="pinned")
+        yield self._modes
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.action == "play" and self.focused_key:
+            return "↵", tr("home.open-key")
+        if binding.id == "home.down":
+            return ("↑↓←→", tr("keys.choose")) if self.is_wide else None
+        return ("m", tr("keys.yours")) if binding.action == "my_levels" else super().key_hint(binding)
+
+    def footer_keys(self) -> KeyHints:
+        """Also name the app's own keys, which other screens leave to the help."""
+        keys = super().footer_keys()
+        paste = [("ctrl+v", tr("keys.paste-a-code"))] if self.is_wide and not self._has_ending else []
+        return *keys[:-2], SETTINGS_KEY, *paste, *keys[-2:]
+
+    def hint_text(self, key: str, label: str) -> StyledText:
+        hint = super().hint_text(key, label)
+        return [span._replace(fg="background", bg="you") for span in flatten(hint)] if key == self.focused_key else hint
+
+    def layout_changed(self) -> None:
+        self.repaint()
 
     def retranslate(self) -> None:
-        self._select_level(self._campaign.key)
-
-    def _select_level(self, level: str) -> None:
-        self._campaign.select_level(level)
-        self._home, self._focus = self._campaign.home(), None
+        self._home = self._campaign.home()
         self.repaint()
+
+    def repaint(self) -> None:
+        self._act_lists = []  # until the body has been composed again
+        super().repaint()
+
+    def select_level(self, level: str) -> None:
+        shown = self._home.campaign
+        self._campaign.select_level(level)
+        self._home, self.focused_key = self._campaign.home(), ""
+        if self._home.campaign == shown:
+            self._show()
+        else:
+            self.repaint()
+
+    @property
+    def _is_large(self) -> bool:
+        return self.is_wide and self.is_tall
+
+    @property
+    def _columns(self) -> int:
+        most = WIDE_COLUMNS if self.is_wide else NARROW_COLUMNS
+        return min(PATH_COLUMNS if self._is_large else most, len(group_by_act(self._home)))
+
+    @property
+    def _has_won_on_call(self) -> bool:
+        return has_acts(self._home.campaign) and self._home.finished
+
+    def _show(self) -> None:
+        """Bring the widgets up to date with the selection."""
+        home, acts = self._home, group_by_act(self._home)
+        as_path = self._is_large and len(acts) > 1
+        for act_list, act in zip(self._act_lists, acts, strict=False):
+            act_list.show(act, numbered=not has_acts(home.campaign), as_path=as_path)
+        self._level.update(self._describe_level())
+        self._modes.update(
+            describe_modes(home, self.focused_key, self.game.appearance.key_labels, in_full=self._is_large)
+        )
+        self.repaint_frame()
+
+    def _describe_level(self) -> StyledText:
+        """A player who has won knows the story, so its rows go to the lesson or to the remaining goals."""
+        home, share = self._home, self.hint_text("y", tr("keys.share"))
+        if self._has_won_on_call:
+            goals = describe_remaining_goals(home, has_shell=self.game.platform.desktop)
+            return [describe_level(home, share_hint=share), "\n", goals]
+        paragraphs = (home.story, home.lesson) if self.is_tall else (home.lesson or home.story,)
+        return describe_level(home, *paragraphs, share_hint=share)
 
     def action_play(self) -> None:
         """Open what has the focus. For a locked level, say what unlocks it."""
-        if self._focus is not None and self._focus[0] == "key":
-            self.app.simulate_key(key_for_label(self._focus[1]))
-        elif self._focus is not None:
-            self.handle_click(self._focus, 1)
+        if key := self.focused_key:
+            self.app.simulate_key(key_for_label(self.game.appearance.key_labels.get(key, key)))
         elif self._home.unlocked_by:
             self.notify(tr("game.locked", locked=self._home.unlocked_by), markup=False)
         else:
@@ -121,7 +174,7 @@ class HomeScreen(PageScreen, inherit_bindings=False):
 
     def _select_campaign(self, pack: str) -> None:
         self._campaign.select_where_left_off(pack)
-        self.retranslate()
+        self.select_level(self._campaign.key)
 
     def action_manual(self) -> None:
         from capgame.tui.home.manual_screen import ManualScreen
@@ -177,46 +230,53 @@ class HomeScreen(PageScreen, inherit_bindings=False):
         self.app.push_screen(AchievementsScreen())
 
     def action_move_vertically(self, delta: int) -> None:
-        columns, column, row = self._position()
-        if self._focus is None and 0 <= row + delta < len(columns[column]):  # it may be scrolled out of sight
-            self._select_level(columns[column][row + delta].id)
-        elif start := self._buttons.get(self._focus or ("level", self._campaign.key)):
-            self._focus_on(button_in_next_row([*self._buttons.values()], start, delta).target)
+        """Move along the act, then to the act above or below it, and then to the modes."""
+        if self.focused_key:
+            self._move_focus_by(delta)
+            return
+        acts = [act.stations for act in group_by_act(self._home)]
+        index, row = self._position()
+        neighbour = index + delta * self._columns
+        if 0 <= row + delta < len(acts[index]):
+            self.select_level(acts[index][row + delta].id)
+        elif 0 <= neighbour < len(acts):
+            self.select_level(acts[neighbour][0 if delta > 0 else -1].id)
+        else:
+            self._move_focus_by(delta)
 
     def action_move_sideways(self, delta: int) -> None:
-        if self._focus is None:
-            columns, column, row = self._position()
-            next_column = columns[(column + delta) % len(columns)]
-            self._select_level(next_column[min(row, len(next_column) - 1)].id)
-        else:
-            targets = [target for target in self._buttons if target[0] != "level"]
-            self._focus_on(targets[(targets.index(self._focus) + delta) % len(targets)])
+        if self.focused_key:
+            self._move_focus_by(delta)
+            return
+        acts = group_by_act(self._home)
+        index, row = self._position()
+        stations = acts[(index + delta) % len(acts)].stations
+        self.select_level(stations[min(row, len(stations) - 1)].id)
 
-    def _position(self) -> tuple[list[list[StationView]], int, int]:
-        """Return the map's columns, and the selected level's column and row."""
-        columns = campaign_columns(self._home)
+    def _position(self) -> tuple[int, int]:
+        """Return the index of the selected level's act, and the level's index in that act."""
         return next(
-            (columns, index, row)
-            for index, column in enumerate(columns)
-            for row, station in enumerate(column)
+            (index, row)
+            for index, act in enumerate(group_by_act(self._home))
+            for row, station in enumerate(act.stations)
             if station.is_selected
         )
 
-    def _focus_on(self, target: ClickTarget) -> None:
-        if target[0] == "level":
-            self._select_level(target[1])
-        else:
-            self._focus = target
-            self.repaint()
+    def _move_focus_by(self, delta: int) -> None:
+        """Step through the modes and the key hints, and at either end back to the selected level."""
+        hints = (key for key, _ in self.footer_keys() if key[0] not in "↵↑")
+        keys = [*dict.fromkeys(("", *(mode.key for mode in other_modes(self._home)), *hints))]
+        position = keys.index(self.focused_key) if self.focused_key in keys else 0
+        self.focused_key = keys[(position + delta) % len(keys)]
+        self._show()
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         """Select a campaign or a level. Open a level on a double click or if it was already selected."""
         kind, name = target
         if kind == "pack":
             self._select_campaign(name)
-        if kind not in ("level", "act"):
-            return
-        was_selected = name == self._campaign.key
-        self._select_level(name)
-        if was_selected or clicks > 1:
-            self.action_play()
+        elif kind == "level":
+            was_selected = name == self._campaign.key
+            self.select_level(name)
+            if was_selected or clicks > 1:
+                self.action_play()

@@ -20,7 +20,7 @@ from capgame.tui.terminal.keyboard_layouts import KEYPAD_KEYS, MODIFIER_KEYS
 
 def key_label(key: str) -> str:
     """Return the on-screen label for a Textual key name."""
-    return format_key(key)
+    return _LABELS_BY_KEY_NAME.get(key) or format_key(key)
 
 
 KeyHints = tuple[tuple[str, str], ...]
@@ -32,6 +32,7 @@ SETTINGS_KEY = ("ctrl+o", tr_lazy("keys.settings"))
 
 # Textual's names for the keys whose labels differ from them.
 KEY_NAMES_BY_LABEL = {"esc": "escape", "↵": "enter", "←": "left", "→": "right", "↑": "up", "↓": "down", "del": "delete"}
+_LABELS_BY_KEY_NAME = {name: label for label, name in KEY_NAMES_BY_LABEL.items()}
 FIXED_KEYS = frozenset(
     (
         "escape", "enter", "tab", "shift+tab", "up", "down", "left", "right", "pageup", "pagedown", "home", "end",

@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
+from itertools import takewhile
 from typing import TYPE_CHECKING, cast
 
 from rich.segment import Segment
 from rich.style import Style as RichStyle
 from textual import events
 from textual.css.styles import RulesMap
+from textual.geometry import Offset
 from textual.selection import Selection
 from textual.strip import Strip
 from textual.style import Style
@@ -25,6 +27,7 @@ from capgame.render.flow import RULE, Flow, Line, Piece, StyledText, flatten, jo
 from capgame.render.glyphs import RenderMode, to_ascii
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import click_target
+from capgame.tui.widgets.scrolling import ScrollArea
 
 if TYPE_CHECKING:
     from capgame.tui.widgets.game_screen import GameContext
@@ -52,6 +55,19 @@ class Text(Widget):
         if spans != self._spans:
             self._spans, self._wrapped = spans, WrappedText(spans, self)
             self.refresh(layout=True)
+
+    def scroll_to_target(self, target: ClickTarget) -> None:
+        """If the text has this click target, scroll to as much of the text as fits with the target in view."""
+        lines = self._wrapped.flow.lines(self.size.width)
+        rows = [y for y, line in enumerate(lines) if any(piece.span.meta == target for piece in line.pieces)]
+        area = next((node for node in self.ancestors if isinstance(node, ScrollArea)), None)
+        if rows and area is not None:
+            parents = takewhile(lambda node: node is not area, self.ancestors)
+            whole = self.virtual_region.translate(
+                sum((cast("Widget", node).virtual_region.offset for node in parents), Offset())
+            )
+            area.scroll_to_region(whole, animate=False, immediate=True)
+            area.scroll_to_region(whole._replace(y=whole.y + rows[0], height=len(rows)), animate=False, immediate=True)
 
     def render(self) -> Visual:
         return self._wrapped
