@@ -38,7 +38,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path,
         assert [each for each in played if each.teaches.strip() in player.page_text] == [
             each for each in played if each.act == level.act
         ]
-        assert tr("ending.also")[-12:] in " ".join(player.text.split())
+        assert tr("ending.also") in player.page_text
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == following

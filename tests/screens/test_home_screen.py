@@ -118,6 +118,7 @@ async def test_achievements_hide_their_text_until_they_are_earned(tmp_path, size
             assert (
                 f"{achievement.name}  {tr('home.deed-done', description=achievement.description)}" in player.page_text
             )
+        assert player.page_text.count(SOLD_OUT.title) == len(ACHIEVEMENTS)
 
 
 async def test_level_text_stays_text_and_ascii_ink_marks_the_selection(tmp_path, size):
