@@ -8,12 +8,15 @@
 from __future__ import annotations
 
 import difflib
+import re
 import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from capgame.compat.members import aliased
 from capgame.i18n import join_names, tr
+
+MARKDOWN_FENCE = re.compile(r"^ {0,3}(?:```|~~~)", re.MULTILINE)  # around a file that was copied from a chat
 
 
 @aliased
@@ -111,6 +114,11 @@ class Crashed(CapgameError):
     """A bug in capgame itself. The message has the path of the crash report."""
 
     exit_code = 70
+
+
+def fence_problem(where: str) -> Problem:
+    """Return the problem for a line that matches `MARKDOWN_FENCE`."""
+    return Problem("file", "", tr("errors.fence"), tr("errors.fence-advice"), where, missing=True)
 
 
 def suggest_name(name: str, names: Iterable[str]) -> str:

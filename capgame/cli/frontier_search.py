@@ -14,7 +14,7 @@ from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block
-from capgame.lint.promises import Measurement
+from capgame.lint.promises import THIRD_STAR_MIN, Measurement
 from capgame.render.text import to_printable, wrap
 from capgame.report.frontier_chart import searched_frontier_svg
 from capgame.report.text import format_fraction
@@ -89,6 +89,8 @@ def _print_text(level: Level, result: SearchResult) -> None:
         )
         for finding in result.unmet:
             _print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
+        if (third := result.targets.stars[1]) < THIRD_STAR_MIN:
+            _print_paragraph(f"stars: {tr('linter.cheap-stars', third=third)}")
         _print_paragraph(tr("search.paste"))
     for line in format_block(proposed_keys(level, result.targets, result.plays)):
         print(to_printable(line))

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from capgame.errors import close_matches, suggest_name
+from capgame.errors import close_matches
 from capgame.i18n import tr
 
 INVOKE = "invoke"
@@ -27,11 +27,17 @@ def find_process_field(names: Iterable[str]) -> str | None:
     return next((name for name in names if re.sub(r"[-_ ]", "", name).lower() in PROCESS_SYNONYMS), None)
 
 
+_FIELDS_WITH_A_MEANING = ("process", "type", "f", "key", "value", "time", "t", "index", "node")
+
+
 def missing_field_advice(name: str, known: Collection[str], example: str) -> str:
     """Return advice for a line that lacks the required field `name`. `known` are the fields that it has."""
     if "valid?" in known:
         return tr("formats.results")
-    return suggest_name(name, known) if close_matches(name, known) else tr("formats.operation-example", example=example)
+    # `time` resembles `type`, but has a meaning of its own.
+    if close := close_matches(name, (field for field in known if field not in _FIELDS_WITH_A_MEANING)):
+        return tr("formats.rename-field", written=close[0], name=name)
+    return tr("formats.operation-example", example=example)
 
 
 class HistoryEntry(NamedTuple):

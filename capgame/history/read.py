@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import Any, BinaryIO
 
-from capgame.errors import BadInput, Problem, suggest_name
+from capgame.errors import MARKDOWN_FENCE, BadInput, Problem, fence_problem, suggest_name
 from capgame.history.edn import WHITESPACE
 from capgame.history.entry import HistoryDialect, HistoryEntry
 from capgame.history.formats import etcd, jepsen_edn, jepsen_log, json_lines, porcupine
@@ -122,8 +122,13 @@ def read_history(
     else:
         source = HistorySource(file, name, operations)
         source.expected = expected
-        format_, renamed = format_ or detect_format(source), source.renamed
-        recorded = _read_file(source, format_, initial, keyed, differs=differs, by_lines=by_lines)
+        try:
+            format_, renamed = format_ or detect_format(source), source.renamed
+            recorded = _read_file(source, format_, initial, keyed, differs=differs, by_lines=by_lines)
+        except BadInput:
+            if fence := MARKDOWN_FENCE.search(source.text):
+                source.refuse_at(*source.locate(source.base + fence.start()), fence_problem(""))
+            raise
     if recorded.details and initial is not DEFAULT_INITIAL:
         recorded = replace(recorded, initial=initial)
     unused = unused_options(recorded, format_, keyed=keyed, differs=differs, by_lines=by_lines)

@@ -16,6 +16,7 @@ from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.products import read_products
 from capgame.levels.validation.requests import check_requests
 from capgame.levels.validation.run_size import check_run_size, size_warnings
+from capgame.levels.validation.swallowed_lines import find_swallowed_lines
 from capgame.levels.validation.unused_keys import find_unused_keys
 from capgame.levels.validation.validator import validate_level
 from capgame.levels.yaml.reader import read_yaml, reject_no_break_spaces
@@ -39,11 +40,12 @@ def parse_level_with_tree(data: bytes, name: str) -> tuple[Level, YamlMapping]:
 
 def _parse_document(document: YamlDocument, data: bytes, name: str) -> tuple[Level, YamlMapping]:
     tree = normalize_level(document)
+    swallowed = tuple(find_swallowed_lines(document, decode_text(data), name))
     try:
         level = _build_level(tree, data, name)
     except BadInput as error:
-        raise describe_as_written(error, document) from None
-    return replace(level, warnings=(*document.notices, *level.warnings)), tree
+        raise BadInput(*describe_as_written(error, document).problems, *swallowed) from None
+    return replace(level, warnings=(*document.notices, *swallowed, *level.warnings)), tree
 
 
 def _build_level(tree: YamlMapping, data: bytes, name: str) -> Level:

@@ -16,6 +16,7 @@ SHARES = (*(percent / 100 for percent in range(1, 100)), 0.995, 0.999)  # the pr
 PROMISE_NAMES = ("uptime", "correctness")
 STAR_STEP = 10  # thresholds are rounded down to a multiple of this
 LOWEST_THRESHOLD = MAX_LOSING_SCORE + 1
+THIRD_STAR_MIN = 650  # a lower one leaves little room for a win with fewer stars
 
 
 @dataclass(frozen=True, slots=True)

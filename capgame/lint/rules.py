@@ -23,7 +23,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
 from capgame.lint.choice_rule import choice_trials, judge_choice
 from capgame.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
-from capgame.lint.promises import Measurement, advise_easier, advise_harder
+from capgame.lint.promises import THIRD_STAR_MIN, Measurement, advise_easier, advise_harder
 from capgame.lint.trials import LintTrial, TrialOutcome, TrialOutcomes, trial_of_play
 from capgame.lint.variations import (
     OTHER_NIGHTS,
@@ -149,6 +149,7 @@ def _why_move_is_illegal(config: RunConfig, text: str) -> str:
 THREE_STAR_CLAIMS = ("stars is 3", "stars >= 3")
 LOSS_CLAIM = "outcome is lost"
 BLIND_WINS_MAX = 3
+THIRD_STAR_SLACK_MAX = 200  # points below the reference
 QUIET_END_MAX_US = 30 * SECOND_US
 NO_LESSON_ADVICE = tr_lazy("linter.no-lesson-advice")
 NEEDS_NO_MOVE_ADVICE = tr_lazy("linter.needs-no-move")
@@ -473,6 +474,20 @@ def _judge_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]
         if outcomes[trial_of_play(level, play)].stars == 3 and not claimed:
             tried = tr("linter.no-third-star", name=play.name)
             yield finding_for_run(level, "stars", tried, outcomes[trial_of_play(level, play)], where=play.where)
+    yield from _note_low_stars(level, outcomes)
+
+
+def _note_low_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
+    """Note a third star that runs far worse than the reference's would earn."""
+    play, third = winning_reference(level, outcomes), level.score.stars[1]
+    if play is None or third < THIRD_STAR_MIN:  # `score_notes` reports that
+        return
+    trials = _reference_trials(level, outcomes)
+    nights = [outcomes[trial] for trial in (*trials, *robustness_trials(level, outcomes))]
+    lowest = min((night.score for night in nights if night.stars == 3), default=0)
+    if lowest - third > THIRD_STAR_SLACK_MAX:
+        happened = tr("linter.low-stars", third=third, lowest=lowest)
+        yield LintFinding("stars", level.path, "score.stars", happened, is_note=True)
 
 
 def _no_trials(_level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:

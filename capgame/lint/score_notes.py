@@ -1,4 +1,4 @@
-"""Notes on a `score` that is valid, but may not charge what its author expects."""
+"""Notes on a `score` that is valid, but may not charge or reward what its author expects."""
 
 from __future__ import annotations
 
@@ -10,12 +10,15 @@ from capgame.game.scoring.budgets import ONE, parse_amounts
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.lint.findings import SCHEMA_RULE, LintFinding
+from capgame.lint.promises import THIRD_STAR_MIN
 from capgame.moves import MoveKind
 from capgame.values.sequential import BLIND_UPDATES
 from capgame.workloads import WORKLOADS
 
 
 def score_notes(level: Level) -> Iterator[LintFinding]:
+    if (third := level.score.stars[1]) < THIRD_STAR_MIN:
+        yield LintFinding("stars", level.path, "score.stars", tr("linter.cheap-stars", third=third), is_note=True)
     can_fork = bool({MoveKind.PROMOTE, MoveKind.FORCE} & {*level.moves.allow}) or level.cluster.monitor is not None
     for part in level.products or (level,):
         if AnomalyKind.LOST_WRITE not in WORKLOADS[part.workload.kind].anomalies:

@@ -101,6 +101,8 @@ class _Reader:
     def read_text(self, text: str, name: str) -> list[Submission]:
         from capgame.records.mail import MailError, read_mails, split_mailbox
 
+        if "\n" not in text.strip():
+            text = text.replace("\r", "\n")
         sources = split_mailbox(text)
         if not sources:
             recordings = _search_within_limit(text, name)

@@ -97,6 +97,8 @@ def _guess_senders(matches: Sequence[_Match]) -> Iterator[str]:
         author = last_author(match.before) or author
         forwarded = forwarded_author(match.before) or forwarded
         guess = guess_sender(_OPENING_FENCE.sub("", match.before), author)
+        if guess.endswith('"'):  # a key of JSON that could not be parsed
+            guess = ""
         yield guess if looks_like_name(guess) else forwarded or guess
 
 

@@ -22,7 +22,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
-from capgame.lint.promises import Measurement, Promises
+from capgame.lint.promises import THIRD_STAR_MIN, Measurement, Promises
 from capgame.lint.variations import OTHER_NIGHTS, reference_play
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer
@@ -194,11 +194,20 @@ def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Ob
         return Obstacle.SEVERAL_PRODUCTS
     idle = sorted(filter(_is_idle, tuner.plays), key=lambda play: tuner.plays[play].nights[0].balance)
     targets = tuner.propose(idle) if varied else Obstacle.NOTHING_TO_VARY
-    if isinstance(targets, Obstacle) and level.lesson.choice and not level.lesson.without:
-        # Choosing the right offer may be all that such a level asks.
-        proposals = (tuner.propose([loser]) for loser in idle)
-        return next((proposal for proposal in proposals if isinstance(proposal, Targets)), targets)
+    if _separates_wins(targets) or not level.lesson.choice or level.lesson.without:
+        return targets
+    # Choosing the right offer may be all that such a level asks.
+    for loser in idle:
+        proposal = tuner.propose([loser])
+        if _separates_wins(proposal):
+            return proposal
+        if isinstance(targets, Obstacle) and isinstance(proposal, Targets):
+            targets = proposal
     return targets
+
+
+def _separates_wins(targets: Targets | Obstacle) -> bool:
+    return isinstance(targets, Targets) and targets.stars[1] >= THIRD_STAR_MIN
 
 
 def _lint_with(level: Level, keys: Mapping[str, Any], pool: Pool) -> list[LintFinding]:

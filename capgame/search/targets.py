@@ -17,6 +17,7 @@ from capgame.lint.promises import LOWEST_THRESHOLD, SHARES, STAR_STEP, Measureme
 from capgame.lint.rules import GOOD_NIGHTS_MIN
 from capgame.lint.variations import OTHER_NIGHTS
 
+THIRD_STAR_WANTED = 700  # leaves a hundred points each for wins with one star and with two
 ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move further from the author's promises
 
 
@@ -67,8 +68,9 @@ class _Rating(NamedTuple):
 
     lint_findings: int
     losing_offers: int
-    lost_nights: int  # by the reference; the lint notes these
+    third_star_lacking: int  # points below `THIRD_STAR_WANTED`
     reference_is_beaten: bool
+    lost_nights: int  # by the reference; the lint notes these
     is_changed: bool
     margin_lacking: float
     distance: float  # from the level's promises
@@ -85,8 +87,7 @@ def propose_targets(
     if not rated:
         return Obstacle.IDLE_AS_GOOD
     _, promises, reference = min(rated, key=lambda entry: entry[0])
-    nights = (*reference.nights, *reference.vetting.starred, *reference.vetting.other_nights)
-    stars = promises.star_thresholds(night for night in nights if promises.load(night) <= 1)
+    stars = _stars(promises, reference)
     offers = dict.fromkeys(play.choices.offer for play in _winners(promises, plays))
     return Targets(promises, stars, tuple(offers), reference.choices)
 
@@ -97,6 +98,18 @@ def best_play(scores: Mapping[RunChoices, int]) -> RunChoices:
     enough = max(top - STAR_STEP, LOWEST_THRESHOLD if top >= LOWEST_THRESHOLD else 0)
     equals = (play for play in scores if scores[play] >= enough)
     return min(equals, key=lambda play: (len(play.moves), len(play.knobs), -scores[play]))
+
+
+def _typical_score(promises: Promises, play: ConfirmedPlay) -> int:
+    """Return the harmonic mean: a bad night weighs more than a good one, but doesn't decide alone."""
+    return round(len(play.nights) / sum(1 / promises.score(night) for night in play.nights))
+
+
+def _stars(promises: Promises, reference: ConfirmedPlay) -> tuple[int, int]:
+    """Return the highest thresholds that the lint accepts. It forgives the reference its worst other nights."""
+    others = sorted(reference.vetting.other_nights, key=promises.score, reverse=True)[:GOOD_NIGHTS_MIN]
+    nights = (*reference.nights, *reference.vetting.starred, *others)
+    return promises.star_thresholds(night for night in nights if promises.load(night) <= 1)
 
 
 def _winners(promises: Promises, plays: Sequence[ConfirmedPlay]) -> list[ConfirmedPlay]:
@@ -114,18 +127,19 @@ def _rate(
     load = promises.load
     if any(load(night) <= 1 for night in idle) or not (winners := _winners(promises, plays)):
         return None
-    scores = {play.choices: min(map(promises.score, play.nights)) for play in winners}
+    scores = {play.choices: _typical_score(promises, play) for play in winners}
     flaws = {play.choices: _flaws(promises, play.vetting) for play in winners}
-    findings, lost_nights = fewest = min(flaws.values())
-    chosen = best_play({play: score for play, score in scores.items() if flaws[play] == fewest})
+    findings = min(count for count, _ in flaws.values())
+    chosen = best_play({play: score for play, score in scores.items() if flaws[play][0] == findings})
     reference = next(play for play in winners if play.choices == chosen)
     wins = (*reference.nights, *reference.vetting.other_nights)
     margin = min(ENOUGH_MARGIN, *(load(night) - 1 for night in idle), *(1 - load(night) for night in wins))
     rating = _Rating(
         findings + sum(load(night) <= 1 for night in tricks),
         len({play.choices.offer for play in plays} - {play.offer for play in scores}),
-        lost_nights,
+        max(0, THIRD_STAR_WANTED - _stars(promises, reference)[1]),
         chosen != best_play(scores),
+        flaws[chosen][1],
         promises != current,
         round(ENOUGH_MARGIN - max(margin, 0), 2),
         abs(promises.uptime - current.uptime) + abs(promises.correctness - current.correctness),

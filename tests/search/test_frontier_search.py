@@ -267,3 +267,51 @@ def test_no_promises_are_proposed_if_idling_is_as_good_on_one_seed():
 def test_no_promises_are_proposed_if_every_play_breaks_a_contract():
     plays = [confirmed("crdt", (0.5, 1), idle=True), confirmed("crdt", (1, 0.99), keeps_contracts=False)]
     assert propose(plays, Promises(0.5, 0.9)) is Obstacle.CONTRACT_BROKEN
+
+
+ATM = """
+capgame: 1
+id: atm
+cluster:
+  regions:
+    bank: {nodes: n1 n2, clients: 5/s}
+    airport: {nodes: atm, clients: 10/s}
+  rtt: {inside: 2ms, bank~airport: 60ms}
+strategies:
+  refuse: {is: raft, leader: n1}
+  pay-all: {is: crdt}
+  stand-in: {is: escrow, shares: "bank:100 airport:0"}
+plan: {knobs: [stand-in-limit]}
+show: {settings: {stand-in-limit: {say: "Pay up to {}", values: [0, 200, 400]}}}
+workload: {kind: bank, accounts: 10, opening: 900, sums: 20..60, withdraw: 60%, deposit: 10%, balance: 30%}
+duration: 45s
+faults: [{at: 5s..8s, for: 25s, cut: bank | airport}]
+moves: {allow: []}
+score: {model: eventual, uptime: 84%, correctness: 75%, prices: {overdraft: 3}, stars: [510, 530]}
+lesson: {choice: on}
+"""
+
+
+@pytest.mark.slow
+def test_a_choice_lets_an_idle_offer_win_if_good_play_could_otherwise_only_scrape_through():
+    result = search_frontier(load_text(ATM, "atm.yaml"), InlinePool(), budget=10, seed_count=3)
+    assert result.targets.stars[1] >= 700
+    assert not result.unmet
+
+
+@pytest.mark.parametrize(("third", "notes"), [(649, ["score.stars"]), (650, [])])
+def test_the_lint_notes_a_third_star_that_nearly_every_win_earns(third, notes, tmp_path):
+    level = write_level(tmp_path, LEVEL.replace("90%}", f"90%, stars: [510, {third}]}}"))
+    (report,) = json.loads(capgame("lint", level, "--fast", "--json").stdout)["levels"]
+    assert ([note["tried"] for note in report["notes"]], report["clean"]) == (notes, True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("third", "is_noted"), [(799, True), (800, False)])
+def test_the_lint_notes_a_third_star_far_below_the_reference(third, is_noted, tmp_path):
+    text = LEVEL.replace("90%}", f"90%, stars: [510, {third}]}}").replace("14s", "3s").replace("faults:", "#")
+    text = text.replace("tickets, seats: 56, reserve: 60%, list: 40%", "counter, add: 100%").replace(", from: page", "")
+    level = write_level(tmp_path, text + "plays: [{name: reference, strategy: crdt}]\n")
+    (report,) = json.loads(capgame("lint", level, "--json", "--jobs=1", "--no-cache").stdout)["levels"]
+    expected = tr("linter.low-stars", third=third, lowest=1000)
+    assert [note["happened"] for note in report["notes"] if note["rule"] == "stars"] == [expected] * is_noted

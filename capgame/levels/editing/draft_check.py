@@ -34,6 +34,7 @@ class DraftCheck(NamedTuple):
     level: Level | None
     mistakes: tuple[DraftProblem, ...] = ()
     instants: tuple[tuple[int, int | None], ...] = ()
+    notes: tuple[DraftProblem, ...] = ()  # about a valid level: text that is misread, or has no effect
 
     def instant(self, line: int) -> int | None:
         """Return the start time of the fault written on this line, or None."""
@@ -48,7 +49,8 @@ def check_draft(data: bytes, path: str) -> DraftCheck:
     """Check the bytes of a level file. `path` matters because the id must match the file name."""
     try:
         level, tree = parse_level_with_tree(data, path)
-        return DraftCheck(check_id_matches_file(Path(path).stem, level), instants=tuple(_instants_by_line(level, tree)))
+        instants, notes = tuple(_instants_by_line(level, tree)), tuple(map(_to_draft_problem, level.warnings))
+        return DraftCheck(check_id_matches_file(Path(path).stem, level), instants=instants, notes=notes)
     except BadInput as error:
         return DraftCheck(None, tuple(map(_to_draft_problem, error.problems)))
 

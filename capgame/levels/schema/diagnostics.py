@@ -90,7 +90,7 @@ class DiagnosticCollector:
         try:
             return read(str(node))
         except BadInput as error:
-            self.blame(node, error.problems)
+            self.blame(node, error.problems if node else map(_as_missing_value, error.problems))
             return None
 
     def blame(self, node: YamlScalar, problems: Iterable[Problem]) -> None:
@@ -103,6 +103,12 @@ class DiagnosticCollector:
         """Raise a pydantic error if any problem was recorded."""
         if self.found:
             raise _pydantic_error(tuple(self.found))
+
+
+def _as_missing_value(problem: Problem) -> Problem:
+    if problem.missing:
+        return problem
+    return replace(problem, expected=tr("loader.no-value", expected=problem.expected), missing=True)
 
 
 def _offset_in_text(problem: Problem, text: str) -> int:

@@ -67,10 +67,17 @@ def _pydantic_type(annotation: Any) -> Any:
             inner = converted.kind
         return Annotated[(_pydantic_type(inner), *map(_pydantic_annotation, metadata))]
     if is_dataclass(annotation) and isinstance(annotation, type) and declared_keys(annotation):
-        return Annotated[pydantic_model_for(annotation), AfterValidator(partial(_build_dataclass, annotation))]
+        build = AfterValidator(partial(_build_dataclass, annotation))
+        return Annotated[pydantic_model_for(annotation), build, BeforeValidator(partial(_empty_as, dict))]
     if get_origin(annotation) in (tuple, dict):
-        return get_origin(annotation)[tuple(map(_pydantic_type, get_args(annotation)))]
+        container = get_origin(annotation)[tuple(map(_pydantic_type, get_args(annotation)))]
+        return Annotated[container, BeforeValidator(partial(_empty_as, get_origin(annotation)))]
     return annotation
+
+
+def _empty_as(container: type, node: object) -> object:
+    """A key whose items are all commented out has an empty value."""
+    return container() if node == "" else node
 
 
 def _pydantic_annotation(annotation: Any) -> Any:

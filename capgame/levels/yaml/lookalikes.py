@@ -1,6 +1,6 @@
-"""Finds characters that look like YAML's spaces and punctuation but are text to it.
+"""Finds what input methods, word processors and chats add: fences, invisible characters, and odd punctuation.
 
-Input methods and word processors type them. They are fine in prose, so they are looked for only in an invalid file.
+They are fine in prose, so they are looked for only in an invalid file.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ import re
 import unicodedata
 from collections.abc import Collection, Iterator
 
-from capgame.errors import Problem
+from capgame.errors import MARKDOWN_FENCE, Problem, fence_problem
 from capgame.i18n import tr
 
 _SPACES = "\u00a0\u2000-\u200a\u202f\u3000"
@@ -23,6 +23,8 @@ _PROSE = re.compile(
     rf"^( *)(- )?(?:(?:title|story|teaches|hints|say|aha|ask):(?= |$)|{_KEY}: +[|>]).*(?:\n+\1(?(2)  )[ -].*)*",
     re.MULTILINE,
 )
+# Joiners and direction marks are part of the text after an emoji or a letter of another script.
+_INVISIBLE = re.compile("[\u00ad\u200b\u2060-\u2064]|(?<![^ -~])[\u200c-\u200f\u202a-\u202e\u2066-\u2069]")
 _ANYWHERE = re.compile(f"[\uff01-\uff5e、{_SPACES}]")
 
 
@@ -31,10 +33,19 @@ def find_lookalikes(text: str, name: str, faulty_lines: Collection[int]) -> Iter
     without_prose = _PROSE.sub(lambda prose: "\n" * prose[0].count("\n"), text).split("\n")
     for number, line in enumerate(text.split("\n"), 1):
         suspect = line if number in faulty_lines else without_prose[number - 1]
-        if match := LOOKALIKE_BESIDE_KEY.search(suspect.partition("#")[0]):
+        if MARKDOWN_FENCE.match(without_prose[number - 1]):
+            yield fence_problem(f"{name}:{number}:1")
+        elif match := _INVISIBLE.search(suspect.partition("#")[0]):
+            yield describe_invisible(match[0], f"{name}:{number}:{match.end()}")
+        elif match := LOOKALIKE_BESIDE_KEY.search(suspect.partition("#")[0]):
             yield describe_lookalike(match[0][-1], match[1] or "", f"{name}:{number}:{match.end()}")
         elif number in faulty_lines and (match := _ANYWHERE.search(line)) and line[: match.start()].isascii():
             yield describe_lookalike(match[0], line[: match.start()].strip(), f"{name}:{number}:{match.end()}")
+
+
+def describe_invisible(character: str, where: str) -> Problem:
+    complaint = tr("loader.invisible", code=f"U+{ord(character):04X}", name=unicodedata.name(character).lower())
+    return Problem("character", "", complaint, tr("loader.take-out"), where, missing=True)
 
 
 def describe_lookalike(character: str, before: str, where: str) -> Problem:

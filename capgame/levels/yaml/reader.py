@@ -32,7 +32,7 @@ from ruamel.yaml.events import (
 
 from capgame.errors import BadInput, Notice, Problem, close_matches, shorten
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.yaml.lookalikes import LOOKALIKE_BESIDE_KEY, describe_lookalike, find_lookalikes
+from capgame.levels.yaml.lookalikes import LOOKALIKE_BESIDE_KEY, describe_invisible, describe_lookalike, find_lookalikes
 from capgame.levels.yaml.quoting import quoting_advice
 from capgame.levels.yaml.tree import (
     FILE_BYTES_MAX,
@@ -181,9 +181,10 @@ class YamlTreeBuilder:
         self._previous_end = end
         quotes = 1 if event.style in ("'", '"') else 0
         as_written = begin.line == end.line and end.column - begin.column == len(event.value) + 2 * quotes
-        return make_scalar(
-            event.value, FilePosition(begin.line + 1, begin.column + 1 + quotes * as_written), as_written
-        )
+        mark = FilePosition(begin.line + 1, begin.column + 1 + quotes * as_written)
+        scalar = make_scalar(event.value, mark, as_written)
+        scalar.last_line = end.line + (end.column > 0)  # a block ends at the start of the next line
+        return scalar
 
     def _notice_comment_after(self, end: StreamMark) -> None:
         if match := _ACCIDENTAL_COMMENT.match(self._lines[end.line], end.column):
@@ -209,7 +210,9 @@ class YamlTreeBuilder:
                 self._top_level_key = str(key)
             merges = merges or (key == MERGE_KEY and isinstance(event, ScalarEvent) and not event.style)
             mapping.key_marks[key] = key.mark
-            mapping[key] = self._build_node(self._next_event(), depth)
+            mapping[key] = value = self._build_node(self._next_event(), depth)
+            if value == "" and value.mark.line != key.mark.line:  # the parser puts an empty value at the next token
+                mapping[key] = make_scalar("", key.mark)
         return self._apply_merge(mapping) if merges else mapping
 
     def _apply_merge(self, mapping: YamlMapping) -> YamlMapping:
@@ -334,7 +337,7 @@ def _decode(data: bytes, name: str) -> str:
 
 
 def reject_no_break_spaces(data: bytes, name: str, error: BadInput | None = None) -> None:
-    """Raise BadInput for the no-break spaces and full-width characters that are the likely cause of `error`."""
+    """Raise BadInput for the fences and the invisible or full-width characters that are the likely cause of `error`."""
     places = (re.match(rf"{re.escape(name)}:(\d+)", problem.where) for problem in (error.problems if error else ()))
     if problems := list(find_lookalikes(_decode(data, name), name, [int(place[1]) for place in places if place])):
         raise BadInput(*problems) from None
@@ -344,6 +347,8 @@ def _forbidden_character_problem(text: str, offset: int, name: str) -> Problem:
     where = format_position(name, _position_after(text[:offset]))
     if text[offset] == "\t":
         return Problem("tab", "", tr("loader.indent"), tr("loader.tab-advice"), where)
+    if text[offset] == "\ufeff":
+        return describe_invisible(text[offset], where)
     code = f"U+{ord(text[offset]):04X}"
     return Problem("character", code, tr("loader.a-character"), tr("loader.take-out"), where)
 

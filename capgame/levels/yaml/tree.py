@@ -34,6 +34,7 @@ class YamlScalar(str):
 
     mark: FilePosition
     steady: bool  # on one line without escapes, so that offsets in the string map to columns
+    last_line = 0  # set only by the reader
 
     def mark_at(self, offset: int) -> FilePosition:
         """Return the position of the character at `offset`, or of the scalar's start if that cannot be determined."""

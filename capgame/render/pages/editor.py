@@ -39,7 +39,11 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
     width = canvas.width
     y = 0
     if view.mistakes:
-        y = _draw_mistakes(canvas, y, view.mistakes, canvas.height // (3 if view.level else 1))
+        canvas.heading(0, y, width, tr("editor.mistakes-head"), tr("editor.mistakes", count=len(view.mistakes)))
+        y = _draw_mistakes(canvas, y + 1, view.mistakes, canvas.height // (3 if view.level else 1))
+    elif view.notes:
+        canvas.heading(0, y, width, tr("editor.notes-head"))
+        y = _draw_mistakes(canvas, y + 1, view.notes, canvas.height // 4)
     if view.level is None:
         if not view.mistakes:
             canvas.put(0, 0, tr("editor.reading"), canvas.palette.muted)
@@ -69,8 +73,6 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
 
 def _draw_mistakes(canvas: Canvas, y: int, mistakes: tuple[DraftProblem, ...], max_rows: int) -> int:
     palette = canvas.palette
-    canvas.heading(0, y, canvas.width, tr("editor.mistakes-head"), tr("editor.mistakes", count=len(mistakes)))
-    y += 1
     for index, mistake in enumerate(mistakes):
         meta: ClickTarget = ("line", f"{mistake.line}:{mistake.column}")
         lines = wrap(with_advice(f"{mistake.thing} {mistake.says}", mistake.advice), canvas.width - 6, 3)
@@ -238,6 +240,7 @@ class EditorPanelView:
     final_view: ShiftView | None = None  # the unattended run at its end
     unattended: UnattendedRunView | None = None
     lint: LintView = LintView()
+    notes: tuple[DraftProblem, ...] = ()
 
 
 def unattended_run_view(result: RunResult) -> UnattendedRunView:

@@ -208,7 +208,9 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             preview, last_valid = self._preview, self._parser.last_valid.level
             offer = preview.offer(last_valid) if last_valid else ""
             previews = preview.cursor_view, preview.final_view, preview.outcome
-            view = EditorPanelView(last_valid, parsed.mistakes, self._cursor_us, offer, *previews, self._linter.view)
+            view = EditorPanelView(
+                last_valid, parsed.mistakes, self._cursor_us, offer, *previews, self._linter.view, parsed.notes
+            )
             size = int(self._preview_panel.styles.width.value), height - 1 - EDITOR_FOOTER_HEIGHT
             if self._painted != (size, appearance, view):  # most keys do not affect the preview
                 self._painted = size, appearance, view
@@ -243,7 +245,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     def _on_parsed(self) -> None:
-        self._text.show_errors(self._parser.latest.mistakes)
+        self._text.show_errors((*self._parser.latest.mistakes, *self._parser.latest.notes))
         self._linter.set_text(self._text.text)
         if self._parser.latest.level is not None:
             self._completion.level = self._parser.latest.level
