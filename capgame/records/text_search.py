@@ -18,6 +18,7 @@ from capgame.records.share_text import add_header_claims
 
 # These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
 _REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+_JSON_KEY = re.compile(r'"(\w{1,40})": ?"[^"\n]{0,200}\Z')  # in JSON that could not be parsed
 _OPENING_FENCE = re.compile(r"```\w{0,20}\s*\Z")
 
 
@@ -97,7 +98,7 @@ def _guess_senders(matches: Sequence[_Match]) -> Iterator[str]:
         author = last_author(match.before) or author
         forwarded = forwarded_author(match.before) or forwarded
         guess = guess_sender(_OPENING_FENCE.sub("", match.before), author)
-        if guess.endswith('"'):  # a key of JSON that could not be parsed
+        if (key := _JSON_KEY.search(match.before)) and guess.strip('"') == key[1]:
             guess = ""
         yield guess if looks_like_name(guess) else forwarded or guess
 

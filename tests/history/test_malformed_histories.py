@@ -225,3 +225,9 @@ def test_a_duplicate_json_key_is_rejected_with_any_spacing(twice: bytes) -> None
     assert quote("errors.is-not", expected=quote("formats.once-in-object")) in refused(
         b'{"process":1,"type":"invoke","f":"a\\":b",' + twice + b"}"
     )
+
+
+def test_a_field_with_another_name_is_to_be_renamed_unless_it_has_its_own_meaning() -> None:
+    line = b'{"proc": 1, "type": "invoke", "f": "read", "time": 1}\n'
+    assert quote("formats.rename-field", written="proc", name="process") in refused(line)
+    assert quote("formats.operation-example") in refused(line.replace(b'"proc": 1, "type": "invoke"', b'"process": 1'))

@@ -12,17 +12,21 @@ from collections.abc import Mapping
 from concurrent.futures import Executor, ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
+from subprocess import CalledProcessError
 
+from tests.mutation.changes import resolve_commit
 from tests.mutation.probes import add_probes, runs_on_import
 from tests.mutation.sample import Mutant
-from tests.mutation.scopes import SCOPES, Scope
+from tests.mutation.scopes import SCOPES, Scope, scope_around
 from tests.mutation.workspace import ROOT, Workspace
 
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.mutation", description=__doc__)
     parser.add_argument("folder", type=Path)
-    parser.add_argument("--scope", choices=SCOPES, default="core", help="which packages to sample")
+    source = parser.add_mutually_exclusive_group()
+    source.add_argument("--scope", choices=SCOPES, default="core", help="which packages to sample")
+    source.add_argument("--since", metavar="COMMIT", help="sample the lines that have changed since this commit")
     parser.add_argument("--jobs", type=int, default=1, help="how many processes run tests at once")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--size", type=int, default=60, help="how many mutants to draw")
@@ -32,14 +36,19 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"{args.folder} is inside the repository: choose a folder outside it")
     if min(args.jobs, args.size) < 1:
         parser.error("--jobs and --size must be at least 1")
+    if args.since is not None:
+        try:
+            args.since = resolve_commit(ROOT, args.since)
+        except CalledProcessError:
+            parser.error(f"--since: {args.since!r} is not a commit of this repository")
     return args
 
 
 def main() -> None:
     args = parse_arguments()
-    scope = SCOPES[args.scope]
     workspace = Workspace(args.folder.resolve(), jobs=args.jobs, size=args.size)
-    mutants = workspace.sample(args.scope, args.seed)
+    mutants = workspace.sample(args.scope, args.since, args.seed)
+    scope = scope_around(workspace.original, {mutant.path for mutant in mutants}) if args.since else SCOPES[args.scope]
     killers = []
     with ThreadPoolExecutor(args.jobs) as pool:
         tests = run_baseline(workspace, scope, mutants, pool)
@@ -66,7 +75,7 @@ def run_baseline(workspace: Workspace, scope: Scope, mutants: list[Mutant], pool
     def run(name: str) -> dict:
         marks = "not soak" if name in scope.tests else "not soak and not slow"
         job = {"select": ["-m", marks, f"tests/{name}"], "counts_goldens": scope.counts_goldens}
-        return workspace.run(f"baseline-{Path(name).stem}", job, sources)
+        return workspace.run(f"baseline-{name.removesuffix('.py').replace('/', '-')}", job, sources)
 
     tests = {}
     for baseline in pool.map(run, scope.tests + scope.quick_tests):
@@ -82,7 +91,7 @@ def run_mutant(
     """Return the test that kills the mutant, if any, and a report."""
     source, line = workspace.source(mutant.path), mutant.position[0]
     batches = choose_tests(tests, number, mutant, budget_s, is_declaration=runs_on_import(source, line))
-    job = {"batches": batches, "counts_goldens": scope.counts_goldens}
+    job = {"batches": batches, "counts_goldens": scope.counts_goldens_for(mutant.path)}
     result = workspace.run(f"mutant-{number}", job, {mutant.path: mutant.apply(source)})
     if result["killer"]:
         outcome = f"killed by {result['killer']}: {result['reason']}"

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import ast
 import re
+import sys
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Mapping
 from dataclasses import dataclass
 from difflib import ndiff
 from itertools import islice
@@ -41,12 +42,16 @@ class Mutant:
         return [f"{line[0]} {line[1:].strip()}" for line in lines if line[0] in "+-"]
 
 
-def draw(root: Path, patterns: list[str], seed: int, size: int) -> list[Mutant]:
-    """Draw places in the source with equal probability, and one mutant at each."""
-    paths = [path for pattern in patterns for path in _match(root / "capgame", pattern)]
+def all_lines(root: Path, patterns: list[str]) -> dict[str, range]:
+    paths = (path for pattern in patterns for path in _match(root / "capgame", pattern))
+    return {path.relative_to(root).as_posix(): range(sys.maxsize) for path in paths}
+
+
+def draw(root: Path, lines: Mapping[str, Container[int]], seed: int, size: int) -> list[Mutant]:
+    """Draw places in these lines of each file with equal probability, and one mutant at each."""
     places = defaultdict(list)
-    for path in sorted(paths):
-        for mutant in _mutants(root, path):
+    for path in sorted(lines):
+        for mutant in (mutant for mutant in _mutants(root, root / path) if mutant.position[0] in lines[path]):
             places[mutant.path, mutant.position].append(mutant)
     rng = Random(seed)
     drawn = (rng.choice(places[place]) for place in rng.sample(sorted(places), len(places)))

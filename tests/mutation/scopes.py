@@ -5,7 +5,10 @@ No scope includes `campaign` or `released`: they compare digests, which change w
 
 from __future__ import annotations
 
+import re
+from collections.abc import Collection
 from dataclasses import dataclass
+from pathlib import Path
 
 # The checkers that levels use. The others only check histories from other tools.
 CHECKERS = """
@@ -17,6 +20,18 @@ CHECKERS = """
     search/blame search/calls search/linearizability search/order_search search/scheduler
     sets/final_state sets/flags sets/linearizable sets/repeated_adds
 """
+SIMULATED_PACKAGES = ("sim", "strategies", "game", "checkers", "nemesis", "workloads", "values")
+# The folders that test a package, besides the one with its name.
+MORE_TESTS = {
+    "tui": ["screens"],
+    "views": ["screens"],
+    "render": ["screens"],
+    "strategies": ["broken_variants", "random_faults"],
+    "game": ["recount"],
+    "soak": ["cli"],
+    "pytest_plugin": ["api", "lint"],
+}
+UNUSED_FOLDERS = ("campaign", "released", "project")
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +40,9 @@ class Scope:
     tests: list[str]  # folders or files under tests/
     quick_tests: list[str]  # more of them, without their slow tests
     counts_goldens: bool  # a golden screen shows what broke; a golden trace changes with nearly any mutant
+
+    def counts_goldens_for(self, path: str) -> bool:
+        return self.counts_goldens and _package(path) not in SIMULATED_PACKAGES
 
 
 SCOPES = {
@@ -42,3 +60,23 @@ SCOPES = {
         counts_goldens=True,
     ),
 }
+
+
+def scope_around(root: Path, paths: Collection[str]) -> Scope:
+    """Return the scope of some source files: their packages' tests, and the other tests that import one of them."""
+    tests = root / "tests"
+    names = {name for package in map(_package, paths) for name in (package, *MORE_TESTS.get(package, ()))}
+    folders = sorted(name for name in names if any((tests / name).rglob("test_*.py")))
+    modules = (path.removesuffix(".py").removesuffix("/__init__").replace("/", ".") for path in paths)
+    imports = re.compile(f"from ({'|'.join(map(re.escape, modules))}) import")
+    files = [
+        file.relative_to(tests).as_posix()
+        for file in sorted(tests.rglob("test_*.py"))
+        if file.relative_to(tests).parts[0] not in (*folders, *UNUSED_FOLDERS)
+        and imports.search(file.read_text(encoding="utf-8"))
+    ]
+    return Scope([path.removeprefix("capgame/") for path in paths], folders + files, [], counts_goldens=True)
+
+
+def _package(path: str) -> str:
+    return path.split("/")[1].removesuffix(".py")

@@ -14,7 +14,8 @@ from dataclasses import asdict
 from pathlib import Path
 from queue import SimpleQueue
 
-from tests.mutation.sample import Mutant, draw
+from tests.mutation.changes import changed_lines
+from tests.mutation.sample import Mutant, all_lines, draw
 from tests.mutation.scopes import SCOPES
 
 ROOT = Path(__file__).parents[2]
@@ -24,8 +25,8 @@ WALL_LIMIT_S = 3600  # ends a deadlock of the unmutated code with an error
 class Workspace:
     def __init__(self, folder: Path, *, jobs: int, size: int) -> None:
         self.folder, self.original, self.size = folder, folder / "original", size
-        if not self.original.exists():
-            shutil.copytree(ROOT, self.original, ignore=shutil.ignore_patterns(".*", "__pycache__"))
+        if not any(folder.glob("sample-*.json")):  # the copy must be the tree whose lines are drawn
+            shutil.copytree(ROOT, self.original, ignore=shutil.ignore_patterns(".*", "__pycache__"), dirs_exist_ok=True)
         self._idle_checkouts: SimpleQueue[Path] = SimpleQueue()
         for index in range(jobs):
             checkout = folder / f"checkout-{index}"
@@ -37,12 +38,15 @@ class Workspace:
     def source(self, path: str) -> str:
         return (self.original / path).read_text(encoding="utf-8")
 
-    def sample(self, scope: str, seed: int) -> list[Mutant]:
-        path = self.folder / f"sample-{scope}-{seed}-{self.size}.json"
+    def sample(self, scope: str, since: str | None, seed: int) -> list[Mutant]:
+        """Draw from the lines changed since a commit if there is one, and otherwise from the scope."""
+        path = self.folder / f"sample-{since or scope}-{seed}-{self.size}.json"
         if not path.exists():
             if other := next(self.folder.glob("sample-*.json"), None):
-                sys.exit(f"{self.folder} already holds {other.name}: use a new folder for another scope, seed or size")
-            mutants = draw(self.original, SCOPES[scope].sources, seed, self.size)
+                sys.exit(f"{self.folder} already holds {other.name}: use a new folder for another sample")
+            lines = changed_lines(ROOT, since) if since else all_lines(self.original, SCOPES[scope].sources)
+            if not (mutants := draw(self.original, lines, seed, self.size)):
+                sys.exit(f"nothing that changed in capgame/ since {since} can be mutated")
             path.write_text(json.dumps([asdict(mutant) for mutant in mutants]), encoding="utf-8")
         return [Mutant(**fields) for fields in json.loads(path.read_text(encoding="utf-8"))]
 

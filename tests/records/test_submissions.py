@@ -277,3 +277,20 @@ def test_one_week_among_runs_is_refused_alone():
     week = (Path(__file__).parents[1] / "released/week-2.txt").read_text("utf-8")
     write({"ada.txt": code(), "bo.txt": code(), "cy.txt": week})
     assert [row["rank"] for row in rows(".", exit_code=1)] == [1, 1, ""]
+
+
+def test_the_case_of_an_address_does_not_make_a_second_sender():
+    addresses = ("ada@example.org", "Ada@Example.ORG")
+    write({f"{n}.eml": f"From: Ada <{address}>\nTo: Prof\n\n{code()}\n" for n, address in enumerate(addresses)})
+    assert rank(".") == ([("Ada", "KIWI")], ["1.eml"])
+
+
+@pytest.mark.parametrize("line_end", ["\r", "\r\n"])
+def test_other_line_ends_give_the_same_names(line_end):
+    write({"a.txt": f"From: Tutor <t@example.org>\nTo: Prof\n\nAda: {code()}\nBo: {code()}\n".replace("\n", line_end)})
+    assert names("a.txt") == ["Ada (Tutor)", "Bo (Tutor)"]
+
+
+def test_a_key_of_broken_json_is_not_taken_for_a_name():
+    write({"chat.json": json.dumps([{"text": code()}] * 2, indent=1)[:-2]})
+    assert names("chat.json") == ["chat:3", "chat:6"]

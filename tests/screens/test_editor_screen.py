@@ -183,3 +183,11 @@ async def test_the_keys_stay_aligned_when_the_gutter_grows(tmp_path: Path) -> No
         await player.press("enter", "k", "e", "y")
         await player.pilot.pause()
         assert len({area.render_line(row).text.index("key") for row in range(10)}) == 1
+
+
+@pytest.mark.slow
+async def test_editor_notes_a_key_that_is_indented_into_prose(tmp_path: Path) -> None:
+    async with writing(tmp_path, new_level_text("night").replace("story: >\n", "story: >\n  seed: PEAR\n")) as player:
+        await player.until(lambda: quote("editor.notes-head") in player.text)
+        assert "story 'seed: PEAR'" in player.text
+        assert quote("editor.valid") in player.text

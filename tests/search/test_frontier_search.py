@@ -2,6 +2,7 @@
 
 import json
 import re
+from dataclasses import replace
 from functools import cache
 from itertools import permutations
 from pathlib import Path
@@ -11,15 +12,17 @@ from command import capgame
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
+from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_file, load_text
 from capgame.lint.promises import Measurement, Promises
 from capgame.lint.trials import run_play
 from capgame.moves import Move
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
-from capgame.search.frontier import search_frontier
+from capgame.search.frontier import _best_by_offer, proposed_keys, search_frontier
+from capgame.search.measurements import Runner
 from capgame.search.space import Candidate, PlaySpace
-from capgame.search.targets import ConfirmedPlay, Obstacle, best_play, propose_targets
+from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play, propose_targets
 from capgame.values.units import SECOND_US
 
 SCENARIO = """
@@ -315,3 +318,38 @@ def test_the_lint_notes_a_third_star_far_below_the_reference(third, is_noted, tm
     (report,) = json.loads(capgame("lint", level, "--json", "--jobs=1", "--no-cache").stdout)["levels"]
     expected = tr("linter.low-stars", third=third, lowest=1000)
     assert [note["happened"] for note in report["notes"] if note["rule"] == "stars"] == [expected] * is_noted
+
+
+def search_with_outcomes(monkeypatch, change):
+    """Search a short level, with `change` applied to the result of each play that has a move."""
+    measure = Runner.measure
+
+    def changed(runner, wanted):
+        return {play: change(night) if play.moves else night for play, night in measure(runner, wanted).items()}
+
+    monkeypatch.setattr(Runner, "measure", changed)
+    level = load_text(LEVEL.replace("14s", "5s").replace("11s", "2s"), "seats.yaml")
+    return search_frontier(level, InlinePool(), budget=8, seed_count=1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("flaw", [{"has_refused_move": True}, {"keeps_contracts": False}])
+def test_a_play_with_a_refused_move_or_a_broken_contract_is_not_reported_however_well_it_scores(monkeypatch, flaw):
+    def perfect(night):
+        return replace(night, uptime=1, correctness=1, **flaw)
+
+    result = search_with_outcomes(monkeypatch, perfect)
+    assert result.runs > 2
+    assert not [play for play in (*result.frontier, *result.plays) if play.moves]
+
+
+def test_an_offers_best_play_keeps_its_contracts_even_if_it_then_loses_by_more():
+    safe, unsafe = confirmed("raft", (0.3, 1), idle=True), confirmed("raft", (1, 1), keeps_contracts=False)
+    results = {play.choices: play.nights[0] for play in (safe, unsafe)}
+    assert _best_by_offer(results, Promises(0.6, 0.9)) == [safe.choices]
+
+
+def test_a_proposal_for_a_level_that_says_truth_can_be_pasted():
+    level = load_text(LEVEL.replace("correctness", "truth"))
+    keys = proposed_keys(level, Targets(Promises(0.7, 0.8), (600, 700), (), RunChoices("raft")), [])
+    assert load_text(replace_keys(level.source, keys)).score.truth_ppm == 800_000

@@ -139,7 +139,9 @@ def title_from_id(level_id: str) -> str:
 
 def _read_line(text: str) -> str:
     if not text.strip() or len(text) > LINE_MAX or "\n" in text:
-        raise BadInput(Problem("", text, tr("loader.a-line", line_max=LINE_MAX), tr("loader.line-advice") if text else ""))
+        raise BadInput(
+            Problem("", text, tr("loader.a-line", line_max=LINE_MAX), tr("loader.line-advice") if text else "")
+        )
     return text.strip()
 
 
