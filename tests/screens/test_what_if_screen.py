@@ -86,7 +86,7 @@ async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_pla
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         await player.press("b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
-        await player.press("V")
+        await player.press("H", "enter", "V")
         comparison = player.app.screen
         await player.until(lambda: comparison.table[1].result)
         await player.press("1", "i")
@@ -94,6 +94,7 @@ async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_pla
         await player.until(lambda: screen.what_if.own in screen.measured)
         assert screen.measured[screen.what_if.own].position == (row.result.uptime_ppm, row.result.correctness_ppm)
         assert tr("whatif.ask-strategy") in player.text
+        assert tr("whatif.faults") in player.text
         await player.press("down", "right")
         ((knob, value),) = screen.what_if.play.knobs
         await player.press("p")

@@ -13,7 +13,6 @@ from __future__ import annotations
 import math
 
 from capgame.game.decisions import describe_setting
-from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_prose
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint
@@ -103,13 +102,14 @@ def draw_dial(canvas: Canvas, what_if: WhatIf, measured: Measurements) -> None:
     palette, stops, axes = canvas.palette, what_if.stops, _axes(what_if, measured)
     rect, points = Rect(0, 0, canvas.width, canvas.height), [measured.get(what_if.choices(stop.play)) for stop in stops]
     heads = (tr("whatif.score"), tr("tradeoff.uptime"), axes.harm.name if axes.harm else "")
-    legend = tr("whatif.over-legend") if any(point and _overspent_label(point) for point in points) else ""
+    nearest_miss = max((point.merit for point in points if point and _overspent_label(point)), default=0)
+    legend = tr("whatif.over-legend") if nearest_miss else ""
     heads_width = min(HEADS_WIDTH_MAX, max(map(text_width, (*heads, legend))))
     labels_y = rect.bottom - max(len(stop.label) for stop in stops)
     for y, head in enumerate(heads, labels_y - FIGURE_ROWS):
         canvas.put(rect.x, y, clip(head, heads_width), palette.muted)
     bar_rows = labels_y - FIGURE_ROWS - 1
-    canvas.put(rect.x, bar_rows - -(-bar_rows * MAX_LOSING_SCORE // MAX_SCORE), legend, palette.muted)
+    canvas.put(rect.x, bar_rows - math.ceil(bar_rows * nearest_miss / MAX_SCORE), legend, palette.muted)
     room = rect.width - heads_width - 1
     widths = [
         min(COLUMN_WIDTH_MAX, max(COLUMN_WIDTH_MIN, *(text_width(line) + 1 for line in stop.label))) for stop in stops

@@ -41,6 +41,8 @@ class TextList(OptionList, can_focus=False, inherit_bindings=False):
                 Option(WrappedText(row, self), disabled=index in headings) for index, row in enumerate(rows)
             )
         self.highlighted = selected
+        if selected == 1 and 0 in headings:  # the arrow keys would never bring it back into view
+            self.scroll_home(animate=False)
 
     def scroll_page_to_highlight(self) -> None:
         """Scroll the container to the highlighted row, for a list that is as tall as its rows."""

@@ -14,8 +14,8 @@ from textual.widgets import OptionList
 
 from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
-from capgame.i18n import join_names, tr, tr_lazy
-from capgame.render.canvas import ClickTarget, Span
+from capgame.i18n import join_names, join_sentences, tr, tr_lazy
+from capgame.render.canvas import ClickTarget
 from capgame.render.debrief import what_if as parts
 from capgame.render.flow import StyledText
 from capgame.rewind.jobs import play_point_job
@@ -44,7 +44,7 @@ PlayOn = Callable[[PlayedRun, Takeover], object]
 class WhatIfScreen(WidgetScreen):
     """Adds its points to `measured`. `play_on` is called if the player takes over one of the runs.
 
-    `faults` are listed below the decisions, for a player who has chosen them.
+    `faults` are listed above the decisions, for a player who has chosen them.
     """
 
     BINDINGS = [
@@ -167,7 +167,7 @@ class WhatIfScreen(WidgetScreen):
             self.action_turn(int(index) - self.what_if.position)
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
-        self.action_select(event.option_index - self.what_if.row)
+        self.action_select(event.option_index - bool(self._faults) - self.what_if.row)
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         if event.button and (target := click_target(event.style)):
@@ -191,8 +191,8 @@ class WhatIfScreen(WidgetScreen):
             rows = [
                 parts.decision_row(row, is_selected=index == what_if.row) for index, row in enumerate(what_if.decisions)
             ]
-            faults = [heading(Span(tr("whatif.faults"))), *self._faults] if self._faults else []
-            self._decisions.show([*rows, *faults], what_if.row, headings=range(len(rows), len(rows) + len(faults)))
+            faults = [f"{tr('whatif.faults')} {join_sentences(*self._faults)}"] if self._faults else []
+            self._decisions.show([*faults, *rows], len(faults) + what_if.row, headings=range(len(faults)))
             self._question.update(heading(parts.question(what_if), parts.dial_note(what_if, measured)))
             self._result.update(parts.selected_result(what_if, measured))
             self._chart.update()

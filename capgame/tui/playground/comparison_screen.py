@@ -11,7 +11,7 @@ from textual.binding import Binding
 from textual.containers import Horizontal
 
 from capgame.i18n import tr, tr_lazy
-from capgame.nemesis.descriptions import describe_fault
+from capgame.nemesis.descriptions import fault_clause
 from capgame.playground.cluster_form import form_from_level
 from capgame.playground.comparison import (
     Candidate,
@@ -236,7 +236,10 @@ class ComparisonScreen(ListScreen):
             setting = make_setting(config.level, config.offer.strategy, config.knob_texts)
             self._close_and(self._actions.play_on, setting, moves[: takeover.moment.move_count], takeover.moment.at)
 
-        faults = [f"{format_clock(fault.at, tenths=False)}\t{describe_fault(fault)}" for fault in self._faults]
+        faults = [
+            tr("summary.fault", at=format_clock(fault.at, tenths=False), fault=fault_clause(fault))
+            for fault in self._faults
+        ]
         screen = WhatIfScreen(what_if_of(self._stage, runnable, self._selected), {}, play_on, faults)
         self.app.push_screen(screen)
 

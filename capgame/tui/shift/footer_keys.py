@@ -12,7 +12,7 @@ REWIND_KEY, AGAIN_KEY, SHOW_HINT_KEY = (
     ("ctrl+r", tr_lazy("keys.again")),
     ("h", tr_lazy("keys.hint")),
 )
-DEBRIEF_KEY = ("↵", tr_lazy("whatif.to-debrief-brief"))
+DEBRIEF_KEY = ("↵", tr_lazy("whatif.to-debrief"))
 LOOK_BACK_KEY = ("←", tr_lazy("keys.go-back"))
 SKIP_KEY, RECALL_KEY = ("j", tr_lazy("display.skip")), ("!", tr_lazy("game.stop-page"))
 TRAILING_KEYS = (HELP_KEY, ("esc", tr_lazy("keys.leave")))
