@@ -115,7 +115,7 @@ def row(player, label):
     return next(line for line in str(player.text).splitlines() if line.strip().startswith(tr(label)))
 
 
-async def test_a_lost_shift_shows_the_general_lesson(tmp_path, servers, clock):
+async def test_a_lost_shift_shows_the_general_lesson_on_request(tmp_path, servers, clock):
     level = load_text(LEVEL_TEXT.replace("uptime: 50%", "uptime: 99%").replace("cut: n3 | *", "crash: n3"))
     async with opened(tmp_path, start_shift(configure_run(level, offer="raft"), "etcd")) as player:
         await wait(player, clock, 5)
@@ -123,6 +123,8 @@ async def test_a_lost_shift_shows_the_general_lesson(tmp_path, servers, clock):
         await wait(player, clock, 8.1)
         await debriefed(player, clock)
         assert "★" not in row(player, "servers.row-score")
+        assert level.debrief.aha not in player.text
+        await player.press("h")
         assert tr("lesson.general", text=level.debrief.aha) in player.text
 
 
