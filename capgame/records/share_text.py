@@ -1,7 +1,7 @@
 """The text with which a player shares a run in a chat.
 
     #capgame first-cut, night KIWI: won ★★★ 861 of 1000
-    #uptime ████▇▇▆▆▆▆ 755 #truth ██████████ 1000
+    #uptime ████▇▇▆▆▆▆ 755 #correctness ██████████ 1000
     capgame replay cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...
     #the game is at https://example.org/capgame
 
@@ -44,7 +44,8 @@ OUTCOME_BY_SHARED_WORD = {word: outcome for outcome, word in SHARED_OUTCOME_WORD
 _WRAPPING_AND_QUOTES = re.compile(r"[>\s]+")  # chats wrap and quote lines anywhere
 _SHARE_HEADER = re.compile(
     "#capgame([a-z0-9-]+),night([0-9A-Z]+):(won|lost|stopped)([★✧☆]*)([0-9]{1,4})of1000"
-    "(?:#uptime[^#]{1,30}#truth[^#]{1,30}?)?(?:capgamereplay(?:https?://[^#]*#)?)?$"  # the code follows
+    "(?:#uptime[^#]{1,30}#(?:correctness|truth)[^#]{1,30}?)?"  # `truth` up to version 0.4.0
+    "(?:capgamereplay(?:https?://[^#]*#)?)?$"  # the code follows
 )
 
 
@@ -67,7 +68,7 @@ def format_share_text(
         return "\n".join([_format_attack_challenge(level), f"capgame try {code}", *game])
     lines = [
         f"#capgame {level.id}, night {result.seed.strip()}: {ending} of 1000",
-        f"#uptime {unserved} {uptime.points} #truth {wrong} {truth.points}",
+        f"#uptime {unserved} {uptime.points} #correctness {wrong} {truth.points}",
         f"capgame replay {code}",
         *game,
     ]

@@ -6,11 +6,13 @@ animation) and a size. This package imports no terminal library and reads no clo
 Start with `canvas.py`, then `shift/screen.py`.
 
 - `canvas`, `text`, `glyphs`, `narrow_glyphs`: the cell grid, text measurement and wrapping, and substitute glyphs.
+- `flow`: wrapping of styled text, for those widgets.
 - `palette`, `palette_256`: colours.
 - `state`, `animation`: the player's view state and its changes between frames.
 - `screen`, `footer`, `indicators`: the page frame, key hints, budget bars and stars that all screens share.
 - `map`, `charts`: the cluster map and the diagrams that screens embed.
-- `shift`, `briefing`, `debrief`, `home`, `week`, `maelstrom`, `pages`: the screens.
+- `shift`, `maelstrom`, `pages`: the screens that are one drawing.
+- `briefing`, `debrief`, `week`: the drawings on pages that are made of widgets.
 
 Conventions:
 1. A part of a screen is drawn by `draw_part(canvas, view, state)`, which fills the canvas that it is given. A widget

@@ -14,7 +14,7 @@ from itertools import groupby, zip_longest
 from typing import NamedTuple, TypeAlias
 
 from capgame.render.canvas import Span
-from capgame.render.text import text_width, to_printable, wrap_document
+from capgame.render.text import hard_wrap, text_width, to_printable, wrap_document
 
 StyledText: TypeAlias = str | Span | Sequence["StyledText"]
 
@@ -37,7 +37,7 @@ class Line(NamedTuple):
     pieces: list[Piece]
 
 
-class Paragraph:
+class _Paragraph:
     """`text` has a tab after each label, and `spans` has the span that each of its characters came from."""
 
     def __init__(self) -> None:
@@ -87,7 +87,7 @@ class Flow:
             ]
         return self._lines[width]
 
-    def _wrap_row(self, paragraph: Paragraph, width: int) -> Iterator[list[Piece]]:
+    def _wrap_row(self, paragraph: _Paragraph, width: int) -> Iterator[list[Piece]]:
         *labels, rest = paragraph.text.split("\t")
         indent = sum(self._column_widths[: len(labels)])
         if indent + min(text_width(rest), width // 3) > width:  # the labels leave no room beside them
@@ -102,6 +102,17 @@ class Flow:
         for pieces in _wrap(paragraph, start, width - indent):
             yield head + pieces
             head = [Piece(Span(" " * indent))] if indent else []
+
+
+class ShellFlow(Flow):
+    """Fills each line and ends it in a backslash, so that a shell joins the lines again."""
+
+    def _wrap_row(self, paragraph: _Paragraph, width: int) -> Iterator[list[Piece]]:
+        start = 0
+        for row in hard_wrap(paragraph.text.replace("\t", " "), width - 1) or [""]:
+            end = start + len(row)
+            yield [*paragraph.pieces(range(start, end)), Piece(Span("\\" * (end < len(paragraph.text))))]
+            start = end
 
 
 def join_styled(separator: StyledText, parts: Iterable[StyledText]) -> list[StyledText]:
@@ -124,8 +135,8 @@ def flatten(text: StyledText) -> Iterator[Span]:
         yield Span(str(text))
 
 
-def _split_paragraphs(text: StyledText) -> list[Paragraph]:
-    paragraphs = [Paragraph()]
+def _split_paragraphs(text: StyledText) -> list[_Paragraph]:
+    paragraphs = [_Paragraph()]
     for span in flatten(text):
         if span in _FILL_CHARACTERS:
             paragraphs[-1].fill_at = len(paragraphs[-1].text)
@@ -133,7 +144,7 @@ def _split_paragraphs(text: StyledText) -> list[Paragraph]:
             continue
         for part in re.split(r"([\n\t])", str(span.text)):
             if part == "\n":
-                paragraphs.append(Paragraph())
+                paragraphs.append(_Paragraph())
             elif part == "\t":
                 paragraphs[-1].append(part, span)
             else:
@@ -142,7 +153,7 @@ def _split_paragraphs(text: StyledText) -> list[Paragraph]:
     return paragraphs if paragraphs[0].text or paragraphs[1:] else []
 
 
-def _wrap(paragraph: Paragraph, start: int, width: int) -> Iterator[list[Piece]]:
+def _wrap(paragraph: _Paragraph, start: int, width: int) -> Iterator[list[Piece]]:
     """Yield the lines of the paragraph from the character at `start` on."""
     text, end = paragraph.text[start:].replace("\t", " "), len(paragraph.text)
     spare = width - text_width(text)

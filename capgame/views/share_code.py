@@ -75,7 +75,8 @@ def own_code_view(
         sentences = (str(error),)
     if _is_attack(level, result):
         return CodeView(tr("chair.share-title"), CodeState.SHARED, sentences, _attack_facts(level, result), line)
-    return CodeView(tr("shared.title"), CodeState.SHARED, sentences, result_facts(result, level, went_back), line)
+    facts = result_facts(result, level, went_back, is_own=True)
+    return CodeView(tr("shared.title"), CodeState.SHARED, sentences, facts, line)
 
 
 def pending_code_view(replay: Replay) -> CodeView:
@@ -149,8 +150,12 @@ def _attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...
     )
 
 
-def result_facts(result: RunResult, level: Level, went_back: bool | None) -> tuple[tuple[str, str], ...]:
-    how = tr("records.assisted") if went_back else tr("verdict.in-one-go")
+def result_facts(
+    result: RunResult, level: Level, went_back: bool | None, *, is_own: bool = False
+) -> tuple[tuple[str, str], ...]:
+    """A replay can't show whether its player rewound, so for somebody else's run that is only their word."""
+    unassisted = tr("shared.unassisted" if is_own else "verdict.in-one-go")
+    how = tr("records.assisted") if went_back else unassisted
     done = [move.display_text for move in result.moves_done]
     more = [tr("screens.and-more", count=len(done) - MAX_MOVES_SHOWN)] if len(done) > MAX_MOVES_SHOWN else []
     return (

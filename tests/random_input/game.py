@@ -25,7 +25,12 @@ MAX_EVENTS_AWAY = 40  # since the first screen closed; otherwise most games woul
 ROAMING_STARTS = ("home", "form", "node menu", "moves", "balance")  # these games go on wherever they lead
 HANG_S = 60
 OFFER_TO_QUIT = ("HomeScreen", "SplashScreen", "EditorScreen", "SafeCommandPalette", "ConfirmScreen")
-MAY_STACK = ("ScrollingPageScreen", "ConfirmScreen")  # each class shows many different pages
+MAY_STACK = (
+    "ScrollingPageScreen",
+    "TextPageScreen",
+    "CodeScreen",
+    "ConfirmScreen",
+)  # each class shows many different pages
 
 
 class LastingPool(ProcessPool):
@@ -98,7 +103,7 @@ class RandomGame:
                 break
         app.screen_change_signal.unsubscribe(app)
         chose_quit = keys != {"escape"} and not screens.isdisjoint(OFFER_TO_QUIT)
-        closed_viewer = self.start == "replay" and "ScrollingPageScreen" in screens
+        closed_viewer = self.start == "replay" and "CodeScreen" in screens
         self._may_exit = chose_quit or not keys.isdisjoint(QUIT_KEYS) or closed_viewer
         if has_ended(app):
             handled.cancel()

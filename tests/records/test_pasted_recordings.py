@@ -105,7 +105,7 @@ def test_share_text_sparkline_drops_when_budget_is_spent() -> None:
     row = {"late": 0, "refused": 0, "unanswered": 0, "wrong": 0, "offered": 30}
     timeline = [row | {"second": second, "in_time": 20 if second == 30 else 30} for second in range(60)]
     result = make_result(uptime={"spent": 50, "budget": 100, "points": 500}, timeline=timeline)
-    assert format_share_text(result, FIRST).splitlines()[1] == "#uptime █████▅▅▅▅▅ 500 #truth ██████████ 1000"
+    assert format_share_text(result, FIRST).splitlines()[1] == "#uptime █████▅▅▅▅▅ 500 #correctness ██████████ 1000"
 
 
 def test_share_text_that_contradicts_its_code_fails_verification(blink: RunResult) -> None:

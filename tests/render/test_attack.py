@@ -9,10 +9,11 @@ import pytest
 from golden import check_golden_with_messages
 
 from capgame.i18n import tr, tr_lazy
+from capgame.render.flow import Flow
 from capgame.render.glyphs import RenderMode
 from capgame.render.pages.attack import attack_column, attack_time_at, draw_attack
-from capgame.render.pages.attack_lists import draw_survivors_page
 from capgame.render.state import RenderState
+from capgame.tui.playground.survivors import describe_trials
 from capgame.views.attack.runs import AttackTimeline, MachineLane, StrategyTrial
 from capgame.views.attack.view import AttackMessage, AttackView, FaultChoiceView, PlacedFaultView
 
@@ -85,7 +86,8 @@ def test_survivors_page_separates_surviving_and_broken_strategies() -> None:
         StrategyTrial("Raft", "reads=log"),
         StrategyTrial("CRDT", "", "a1 read v1, although " + "v2 was acknowledged " * 9),
     ]
-    text = draw_survivors_page(80, rows, RenderState(), more=False).text()
+    lines = Flow(describe_trials(rows, more=False)).lines(80)
+    text = "\n".join("".join(piece.span.text for piece in line.pieces) for line in lines)
     assert re.search(f"Raft reads=log +{tr('chair.survives')}", text)
     assert re.search(f"CRDT +{tr('chair.broke')}  a1 read v1", text)
     assert all(len(line) <= 80 for line in text.splitlines())

@@ -23,8 +23,8 @@ from capgame.errors import NotVerified
 from capgame.i18n import catalogue, tr, using_language
 from capgame.records import daily
 from capgame.records.progress import Progress
-from capgame.render.week.reference import RUNBOOKS
 from capgame.tui.terminal.crashes import replay_command
+from capgame.tui.week.reference import RUNBOOKS
 from capgame.values.seed import pronounceable_seed
 from capgame.week import Desk, Week, WeekRecord, lifecycle, load_policy, play_week
 from capgame.week.desk import run_on_copy

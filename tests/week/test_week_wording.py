@@ -9,9 +9,9 @@ from quotes import QuotableText, quote
 from capgame import week as weeks
 from capgame.i18n import tr
 from capgame.moves.parser import parse_immediate_move
-from capgame.render.state import RenderState
-from capgame.render.week.between_nights import draw_dawn_page
-from capgame.render.week.reference import draw_runbook_page
+from capgame.render.flow import Flow
+from capgame.tui.week.between_nights import describe_dawn
+from capgame.tui.week.reference import describe_runbook
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import NightCost, Week, WeekRecord
@@ -37,8 +37,7 @@ def after_failover():
 
 
 def dawn_text(week):
-    page = draw_dawn_page((200, 40), week, WeekRecord(NAME), weeks.last_night_view(week), [], RenderState())
-    return QuotableText(page.text())
+    return QuotableText(Flow(describe_dawn(week, WeekRecord(NAME), [], "\n")).plain)
 
 
 def preview_text(week, move):
@@ -79,7 +78,7 @@ def test_the_runbook_advises_a_probe_only_on_nights_that_offer_one():
         week.begin_night()
         week.advance(week.tonight.first_page_us)
         offered.append(week.submit("probe n1").accepted)
-        assert ("probe" in draw_runbook_page(week, "", 120, RenderState()).text()) == offered[-1]
+        assert ("probe" in Flow(describe_runbook(week, "")).plain) == offered[-1]
         week.end_night()
 
 

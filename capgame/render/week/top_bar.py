@@ -10,9 +10,10 @@ from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
-from capgame.render.week.page import MAX_PAGE_WIDTH, debt_text
 from capgame.views.shift.view import ShiftView
 from capgame.week import Debt, NightCost
+
+MAX_PAGE_WIDTH = 110  # that of the week's other pages
 
 _NARROW_BUDGETS_WIDTH = 26  # cells for both remaining budgets on a narrow screen
 _SCORE_WIDTH = 18  # cells that the normal top bar uses for the score
@@ -88,3 +89,7 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
             Span(clip(text, max(1, max_width - text_width(label))), palette.text),
         )
     canvas.put_right(canvas.width - 2, y, weather)
+
+
+def debt_text(debt: Debt, *, due: bool) -> str:
+    return tr("week.due", debt=debt.description) if due else debt.description

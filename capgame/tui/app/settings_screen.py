@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
@@ -14,7 +14,6 @@ from textual.containers import Container, Horizontal
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.pages.settings import SettingRow, draw_setting_row, draw_theme_preview, setting_title_lines
-from capgame.render.palette import Palette
 from capgame.tui.app.key_catalogue import key_actions
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, key_label
 from capgame.tui.preferences.store import AUTOPAUSE_PREFERENCES, DISPLAY_PREFERENCES, PreferenceSpec, PreferenceStore
@@ -114,8 +113,10 @@ class SettingsScreen(ListScreen):
     def page_title(self) -> str:
         return tr("settings.title")
 
-    def title_note(self, palette: Palette) -> Sequence[Span]:
-        return (Span(tr("settings.kept"), palette.muted),)
+    def title_note(
+        self,
+    ) -> Span:
+        return Span(tr("settings.kept"), "muted")
 
     def footer_keys(self) -> KeyHints:
         if self._capturing_key:

@@ -40,17 +40,17 @@ from capgame.records.puzzle_progress import (
 )
 from capgame.records.save_entries import WRONG_GUESS_KEY
 from capgame.render.canvas import Canvas, ClickTarget, Span
+from capgame.render.flow import StyledText
 from capgame.render.pages.attack import attack_time_at, draw_attack
-from capgame.render.pages.attack_lists import draw_puzzle_row
-from capgame.render.palette import Palette
+from capgame.render.text import pad, text_width
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.survivors import survivors_screen
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, HOME_KEY, SHOW_KEY, KeyHints
-from capgame.tui.widgets.canvas_block import Paragraph
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, SHOW_KEY, KeyHints
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.text import Text, stars
 from capgame.values.units import SECOND_US
 from capgame.views.attack.runs import record_attack_timeline, run_as_level, run_undefended
 from capgame.views.attack.view import AttemptStatus, PuzzleView, attack_view, puzzle_views
@@ -404,9 +404,6 @@ class ScriptEvaluator:
             self._screen.repaint()
 
 
-PUZZLE_LIST_KEYS: KeyHints = (("↵", tr_lazy("keys.play")), ("↑↓", tr_lazy("keys.puzzle")), HELP_KEY, HOME_KEY)
-
-
 class PuzzleListScreen(ListScreen):
     """The list of puzzles, which unlock with the campaign's acts.
 
@@ -425,8 +422,8 @@ class PuzzleListScreen(ListScreen):
         self._after, self._open_next = after, open_next
         self._levels: Sequence[Level] = ()
         self._played_acts: set[int] = set()  # acts in which a level has been played
-        self._introduction = Paragraph(id="introduction")
-        self._story = Paragraph(colour="text", id="story")
+        self._introduction = Text(classes="data")
+        self._story = Text()
 
     def on_mount(self) -> None:
         self.game.analysis.warm()
@@ -468,24 +465,27 @@ class PuzzleListScreen(ListScreen):
     def page_title(self) -> str:
         return tr("chair.title")
 
-    def title_note(self, palette: Palette) -> Sequence[Span]:
+    def title_note(self) -> StyledText:
         if not self._levels:
-            return ()
-        stars = sum(puzzle.stars for puzzle in self._puzzle_views)
-        return Span(f"★ {stars}", palette.text, True), Span(f" / {3 * len(self._levels)}", palette.muted)
+            return ""
+        earned = sum(puzzle.stars for puzzle in self._puzzle_views)
+        return [Span(f"★ {earned}", bold=True), Span(f" / {3 * len(self._levels)}", "muted")]
 
-    def footer_keys(self) -> KeyHints:
-        return PUZZLE_LIST_KEYS
-
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        draw_puzzle_row(canvas, self._puzzle_views[index])
+    def row_text(self, index: int) -> StyledText:
+        puzzles = self._puzzle_views
+        puzzle = puzzles[index]
+        if puzzle.unlock_hint:
+            return Span(f"· {puzzle.title}", "muted")
+        title = pad(puzzle.title, max(text_width(other.title) for other in puzzles) + 1)
+        mark = Span("● ", "ok") if puzzle.stars else Span("○ ", "muted")
+        return [mark, title, stars(puzzle.stars), "\t", Span(puzzle.claim, "data")]
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
         self._introduction.update(tr("chair.introduction"))
         if self._levels:
             puzzle = self._puzzle_views[self.rows.index]
-            self._story.update(puzzle.unlock_hint or puzzle.story)
+            self._story.update(" ".join((puzzle.unlock_hint or puzzle.story).split()))
         else:
             self._story.update(tr("screens.reading"))
 

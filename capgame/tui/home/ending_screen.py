@@ -52,7 +52,7 @@ class EndingScreen(WidgetScreen):
 
 
 def _describe_choice(choice: LevelChoice) -> StyledText:
-    title = [Span(f"{choice.number:>2}", "muted"), "\t", Span(choice.title, bold=True)]
+    title: StyledText = [Span(f"{choice.number:>2}", "muted"), "\t", Span(choice.title, bold=True)]
     if not choice.offer:
         return [title, SPACER, Span(tr("ending.not-played"), "muted")]
     colour = CAP_LABEL_COLOURS.get(choice.label)

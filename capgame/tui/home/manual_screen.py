@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import current_language, tr, tr_lazy
 from capgame.levels.discovery import shipped_folder
-from capgame.tui.preferences.keys import BACK_KEY, KeyHints
-from capgame.tui.widgets.scrolling_page import ScrollScreen
+from capgame.tui.widgets.widget_screen import WidgetScreen
 
 MANUAL_PAGES = ("playing", "cap")
-KEYS = (("↑↓", tr_lazy("keys.scroll")), ("tab", tr_lazy("home.other-page")), BACK_KEY)
 
 
 def page_text(name: str) -> str:
@@ -20,35 +19,23 @@ def page_text(name: str) -> str:
     return (translated if translated.is_file() else docs / f"{name}.md").read_text(encoding="utf-8")
 
 
-class ManualScreen(ScrollScreen):
-    DEFAULT_CSS = """
-    ManualScreen ScrollArea { align-horizontal: center; }
-    ManualScreen Markdown { max-width: 100; }
-    """
+class ManualScreen(WidgetScreen):
     BINDINGS = [
-        Binding("escape", "dismiss", tr_lazy("keys.close"), id="manual.close"),
         Binding("tab", "other_page", tr_lazy("home.other-page"), id="manual.other_page"),
+        Binding("escape", "dismiss", tr_lazy("keys.back"), id="manual.close"),
     ]
-
-    def __init__(self) -> None:
-        # Imported here to keep the Markdown parser out of the static site's first download.
-        from textual.widgets import Markdown
-
-        self._markdown = Markdown(page_text(MANUAL_PAGES[0]), open_links=False)
-        super().__init__(contents=self._markdown)
-        self._index = 0
+    _index = 0
 
     def page_title(self) -> str:
         return tr("home.manual-name")
 
-    def footer_keys(self) -> KeyHints:
-        return KEYS
+    def compose_body(self) -> ComposeResult:
+        # Imported here to keep the Markdown parser out of the static site's first download.
+        from textual.widgets import Markdown
 
-    def retranslate(self) -> None:
-        super().retranslate()
-        self._markdown.update(page_text(MANUAL_PAGES[self._index]))
+        yield Markdown(page_text(MANUAL_PAGES[self._index]), open_links=False)
 
     def action_other_page(self) -> None:
         self._index = (self._index + 1) % len(MANUAL_PAGES)
-        self.retranslate()
-        self.scroll_area.scroll_home(animate=False)
+        self.repaint()
+        self.body.scroll_home(animate=False)

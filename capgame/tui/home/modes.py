@@ -24,7 +24,7 @@ class Mode(NamedTuple):
 
 def other_modes(home: HomeView) -> list[Mode]:
     week = [Span(mark, "ok" if mark == WON_MARK else "unanswered", bold=True) for mark in home.week]
-    week_progress = [" ", week, Span("·" * (NIGHTS - len(week)), "dim")] if week else ""
+    week_progress: StyledText = [" ", week, Span("·" * (NIGHTS - len(week)), "dim")] if week else ""
     own = tr("screens.yours", titles=", ".join(home.own_levels[:OWN_LEVELS_NAMED]))
     return [
         Mode("c", home.next_pack.title, home.next_pack.description),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from textual import events
@@ -28,6 +28,7 @@ from capgame.playground.comparison import (
 from capgame.playground.settings import StrategySetting, make_setting, setting_fields
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import Canvas, ClickTarget, Span
+from capgame.render.flow import StyledText
 from capgame.render.glyphs import ENTER
 from capgame.render.pages.comparison import (
     MARKERS,
@@ -38,7 +39,6 @@ from capgame.render.pages.comparison import (
     draw_table_heading,
     draw_table_row,
 )
-from capgame.render.palette import Palette
 from capgame.render.shift.playground_top import MODEL_KEY
 from capgame.rewind.snapshots import TimedMoves
 from capgame.strategies import STRATEGIES
@@ -54,6 +54,7 @@ from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
 from capgame.tui.widgets.canvas_block import CanvasBlock, Paragraph
 from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.scrolling import ScrollArea
+from capgame.tui.widgets.text import key_cap
 from capgame.values.units import format_clock
 from capgame.views.wording.models import model_in_brief
 
@@ -144,18 +145,13 @@ class ComparisonScreen(ListScreen):
         yield CanvasBlock(self._paint_heading, "heading")
         yield self.rows
 
-    def on_mount(self) -> None:
-        self.watch(self._details_area, "show_vertical_scrollbar", self.repaint_frame, init=False)
-
     def page_title(self) -> str:
         return tr("compare.title" if self._actions.explain is None else "compare.title-over")
 
-    def title_note(self, palette: Palette) -> Sequence[Span]:
+    def title_note(self) -> StyledText:
         key = self.game.appearance.key_labels.get(MODEL_KEY, MODEL_KEY)
         text = tr("compare.judged-by", brief=model_in_brief(self._model))
-        return Span(f" {key} ", palette.background, True, palette.you, ("key", key)), Span(
-            f" {text} ▾", palette.you, meta=("key", key)
-        )
+        return [key_cap(key), Span(f" {text} ▾", "you", meta=("key", key))]
 
     def footer_keys(self) -> KeyHints:
         hints = (

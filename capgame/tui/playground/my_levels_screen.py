@@ -13,13 +13,14 @@ from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.own_levels import OwnLevel, list_own_levels, unregister_own_level
 from capgame.playground.state import PlaygroundState
 from capgame.records.progress import Progress
-from capgame.render.canvas import Canvas
-from capgame.render.home.my_levels import draw_own_level_row
+from capgame.render.canvas import Span
+from capgame.render.flow import StyledText
+from capgame.render.text import pad, text_width
 from capgame.tui.playground.level_files import edit_file, play_file
 from capgame.tui.playground.start import open_new_playground, open_playground
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
-from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.list_screen import ListScreen
+from capgame.tui.widgets.text import Text, stars
 
 LEVEL_KEYS: KeyHints = (
     ("↵", tr_lazy("keys.play")),
@@ -29,6 +30,7 @@ LEVEL_KEYS: KeyHints = (
     ("b", tr_lazy("keys.build-on")),
     ("del", tr_lazy("keys.unlist")),
 )
+TITLE_COLUMN_MAX = 34
 DESKTOP_ONLY_KEYS = ("e", "f4")  # a browser player cannot edit the server's files
 
 
@@ -49,7 +51,7 @@ class MyLevelsScreen(ListScreen):
         super().__init__()
         self._progress = progress
         self._levels = list_own_levels(progress)
-        self._location = Paragraph(colour="muted", id="location", max_lines=3)
+        self._location = Text()
         self.rows.set_rows(len(self._levels))
 
     @property
@@ -68,16 +70,23 @@ class MyLevelsScreen(ListScreen):
         keys = (key for key in all_keys if self.game.platform.desktop or key[0] not in DESKTOP_ONLY_KEYS)
         return (*keys, HOME_KEY, HELP_KEY)
 
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        draw_own_level_row(canvas, self._levels[index])
+    def row_text(self, index: int) -> StyledText:
+        level = self._levels[index]
+        title = pad(level.title, min(TITLE_COLUMN_MAX, max(text_width(other.title) for other in self._levels)))
+        if level.error:
+            return [title, "\t", Span(level.error, "fault")]
+        record: StyledText = Span(tr("screens.never-played"), "muted")
+        if level.stars is not None:
+            record = [stars(level.stars), Span(f" {level.score}", bold=True)]
+        return [title, "\t", record, "  ", Span(", ".join(level.offers), "data")]
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
         level, desktop = self._selected_level, self.game.platform.desktop
         if level is None:
-            self._location.update(tr("screens.own-none" if desktop else "screens.own-none-here"), "data")
+            self._location.update(Span(tr("screens.own-none" if desktop else "screens.own-none-here"), "data"))
         else:
-            self._location.update(str(level.file) if desktop else level.file.name, "muted")
+            self._location.update(Span(str(level.file) if desktop else level.file.name, "muted"))
 
     def action_choose(self) -> None:
         if self._selected_level is not None:

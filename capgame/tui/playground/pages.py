@@ -14,11 +14,11 @@ from capgame.playground.state import (
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.widgets.game_screen import GameContext
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
+from capgame.tui.widgets.scrolling_page import TextPageScreen
 from capgame.views.debrief.view import WinScore
 
 
-def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> ScrollingPageScreen:
+def playground_survivors_screen(game: GameContext, stage: PlaygroundState) -> TextPageScreen:
     """Run the faults against every suitable strategy. Moves are left out, being specific to one strategy."""
     from capgame.attack.puzzle import puzzle_forbidding_all
     from capgame.tui.playground.survivors import survivors_screen

@@ -2,26 +2,42 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from capgame.attack.puzzle import FaultScript, Puzzle
 from capgame.i18n import tr
-from capgame.render.pages.attack_lists import draw_survivors_page
+from capgame.render.canvas import Span
+from capgame.render.flow import StyledText, join_styled
 from capgame.tui.widgets.game_screen import GameContext
-from capgame.tui.widgets.scrolling_page import PagePainter, ScrollingPageScreen
+from capgame.tui.widgets.scrolling_page import TextPageScreen
 from capgame.views.attack.runs import StrategyTrial, candidate_strategies, try_script_on
 
 
-def survivors_screen(game: GameContext, puzzle: Puzzle, script: FaultScript) -> ScrollingPageScreen:
+def survivors_screen(game: GameContext, puzzle: Puzzle, script: FaultScript) -> TextPageScreen:
     """Return the page. It adds a row for each strategy that can serve the level, as its result arrives."""
-    rows: list[StrategyTrial] = []
+    trials: list[StrategyTrial] = []
+    pending = [*candidate_strategies(puzzle.level)]
 
-    def page(*, more: bool) -> PagePainter:
-        return lambda width, render_state: draw_survivors_page(width, rows, render_state, more=more)
+    async def fill(screen: TextPageScreen) -> None:
+        for name in [*pending]:
+            key = puzzle.level.hash, script, name
+            if (trial := await game.analysis.run_cached(key, try_script_on, puzzle, script, name)) is not None:
+                trials.append(trial)
+            pending.remove(name)
+            screen.repaint()
 
-    async def fill(screen: ScrollingPageScreen) -> None:
-        for name in candidate_strategies(puzzle.level):
-            row = await game.analysis.run_cached((puzzle.level.hash, script, name), try_script_on, puzzle, script, name)
-            rows.extend([] if row is None else [row])
-            screen.show(tr("chair.table"), page(more=True))
-        screen.show(tr("chair.table"), page(more=False))
+    return TextPageScreen("survivors", tr("chair.table"), lambda: describe_trials(trials, more=bool(pending)), fill)
 
-    return ScrollingPageScreen("survivors", tr("chair.table"), page(more=True), fill)
+
+def describe_trials(trials: Sequence[StrategyTrial], *, more: bool) -> StyledText:
+    """Set `more` while further trials are running."""
+    introduction = Span(tr("chair.table-introduction"), "data")
+    waiting = Span(tr("chair.table-more"), "muted") if more else ""
+    return join_styled("\n\n", (introduction, join_styled("\n", map(_describe_trial, trials)), waiting))
+
+
+def _describe_trial(trial: StrategyTrial) -> StyledText:
+    name = Span(f"{trial.name} {trial.knobs}".strip(), bold=True)
+    if not trial.wrong:
+        return [name, "\t", Span(tr("chair.survives"), "ok", bold=True)]
+    return [name, "\t", Span(tr("chair.broke"), "wrong", bold=True), "  ", Span(trial.wrong, "data")]

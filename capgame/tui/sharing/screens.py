@@ -17,20 +17,17 @@ from capgame.records.extraction import read_first_recording
 from capgame.records.replay_file import Replay
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
-from capgame.render.canvas import Canvas
-from capgame.render.pages.share_code import draw_code_page
-from capgame.render.state import RenderState
 from capgame.rewind.past import RewindableRun
 from capgame.rewind.storage import SavedRun
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
+from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.share_screen import ShareScreen
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
 from capgame.views.share_code import (
     CodeState,
     CodeView,
@@ -44,10 +41,6 @@ PASTED_SCREEN_NAME = "pasted code"
 VERDICT_NOTIFICATION_S = 10  # how long the verdict is shown over the replay
 CODE_SOURCE_NAME = "code"  # names the input in error messages
 SENDING_TEXT = tr_lazy("game.sending")
-
-
-def _paint_code_page(view: CodeView, width: int, render_state: RenderState) -> Canvas:
-    return draw_code_page(width, view, render_state)
 
 
 def share_screen(level: Level, result: RunResult, went_back: bool | None = None) -> ShareScreen:
@@ -125,7 +118,7 @@ def _played_run(replay: Replay, options: PlayerOptions, result: RunResult | None
     return PlayedRun.of_script(past, options, result)
 
 
-def open_replay(screen: ScrollingPageScreen, replay: Replay, view: CodeView, *, autoplay: bool = False) -> None:
+def open_replay(screen: CodeScreen, replay: Replay, view: CodeView, *, autoplay: bool = False) -> None:
     """Open the look-back screen on a replay, playing it at once if `autoplay` is set."""
     played = _played_run(replay, screen.game.options, view.result)
     past = played.look_back_screen(screen.game, 0)
@@ -143,15 +136,15 @@ def open_replay(screen: ScrollingPageScreen, replay: Replay, view: CodeView, *, 
         past.action_play()
 
 
-def _post(screen: ScrollingPageScreen, message: OpenLevel) -> None:
+def _post(screen: CodeScreen, message: OpenLevel) -> None:
     screen.app.post_message(message)
 
 
-def verdict_screen(text: str, *, autoplay: bool = False) -> ScrollingPageScreen:
+def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
     """Return a page that shows a pasted code's claim and then its verdict. `autoplay` then plays the run."""
     initial_view = unverified_view(text)
 
-    async def verify(screen: ScrollingPageScreen) -> None:
+    async def verify(screen: CodeScreen) -> None:
         view = await verify_code(text, screen.game.platform)
         if view.is_attack:
             defend = OpenLevel(load_replay_level(read_first_recording(text, CODE_SOURCE_NAME)), view.result)
@@ -160,7 +153,7 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> ScrollingPageScreen:
             screen.set_extra_action(
                 tr("keys.look-at-it"), partial(open_replay, screen, read_first_recording(text, CODE_SOURCE_NAME), view)
             )
-        screen.show(view.title, partial(_paint_code_page, view))
+        screen.show_view(view)
         if autoplay and view.result is not None and not view.is_attack and screen.is_active:
             open_replay(screen, read_first_recording(text, CODE_SOURCE_NAME), view, autoplay=True)
             if view.state is CodeState.VERIFIED:
@@ -169,12 +162,7 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> ScrollingPageScreen:
                 message = tr("site.link-plays", ended=ended)
                 screen.notify(message, title=tr("shared.tag-verified"), timeout=VERDICT_NOTIFICATION_S, markup=False)
 
-    return ScrollingPageScreen(
-        PASTED_SCREEN_NAME,
-        initial_view.title,
-        partial(_paint_code_page, initial_view),
-        None if initial_view.settled else verify,
-    )
+    return CodeScreen(PASTED_SCREEN_NAME, initial_view, None if initial_view.settled else verify)
 
 
 def unverified_view(text: str) -> CodeView:

@@ -14,19 +14,15 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.records.replay_file import REPLAY_SUFFIX, format_replay
-from capgame.render.canvas import Canvas
-from capgame.render.pages.share_code import draw_code_page
-from capgame.render.state import RenderState
-from capgame.tui.preferences.keys import KeyHints
+from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.saving import save_for_sending
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
 from capgame.views.share_code import CodeView
 
 SHARE_SCREEN_NAME = "shared code"
 PAGE_SUFFIX = ".html"
 
 
-class ShareScreen(ScrollingPageScreen):
+class ShareScreen(CodeScreen):
     """Its keys work once `offer_files` has been called."""
 
     BINDINGS = [
@@ -35,30 +31,26 @@ class ShareScreen(ScrollingPageScreen):
     ]
 
     def __init__(self, view: CodeView, on_open: Callable[[ShareScreen], Awaitable[None]]) -> None:
-        super().__init__(SHARE_SCREEN_NAME, view.title, self._paint, lambda _: on_open(self))
-        self._view = view
+        super().__init__(SHARE_SCREEN_NAME, view, on_open)
         self._stem = self._replay = ""
         self._saved: dict[str, str] = {}  # by suffix: where the file is, or why it isn't
         self._making_page = False
 
     def show_view(self, view: CodeView) -> None:
-        self._view = view
-        self.show(view.title, self._paint)
+        super().show_view(replace(view, files=tuple(self._saved.values())))
 
     def offer_files(self, level: Level, result: RunResult, went_back: bool | None) -> None:
         self._stem = f"{level.id}-{result.seed.strip()}-{result.score}"
         self._replay = format_replay(result, level, went_back)
 
-    def footer_keys(self) -> KeyHints:
-        file_keys = (("s", tr("saving.replay-key")), ("w", tr("saving.page-key")))
-        return (*(file_keys if self._replay else ()), *super().footer_keys())
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        return bool(self._replay) if action.startswith("save_") else super().check_action(action, parameters)
 
     def action_save_replay(self) -> None:
-        if self._replay:
-            self._deliver(REPLAY_SUFFIX, self._replay)
+        self._deliver(REPLAY_SUFFIX, self._replay)
 
     def action_save_page(self) -> None:
-        if self._replay and not self._making_page:
+        if not self._making_page:
             self._making_page = True
             self._report(PAGE_SUFFIX, tr("saving.making-page"))
             self.app.run_worker(self._make_page())  # the app's, so that the file is saved even if this page is closed
@@ -93,9 +85,6 @@ class ShareScreen(ScrollingPageScreen):
     def _report(self, suffix: str, message: str) -> None:
         self._saved[suffix] = sanitize(message)
         if self.is_attached:
-            self.repaint()
+            self.show_view(self.view)
         else:
             self.app.notify(self._saved[suffix], timeout=15, markup=False)
-
-    def _paint(self, width: int, render_state: RenderState) -> Canvas:
-        return draw_code_page(width, replace(self._view, files=tuple(self._saved.values())), render_state)

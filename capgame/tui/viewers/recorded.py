@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from textual.screen import Screen
@@ -14,29 +15,26 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.replay_file import Replay
-from capgame.render.pages.share_code import draw_code_page
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.launch import run_app
 from capgame.tui.preferences.options import default_options
 from capgame.tui.progress.campaign import FIRST_LEVEL_ID
+from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.screens import open_replay
 from capgame.tui.viewers.history_screen import HistoryScreen
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
 from capgame.views import share_code
 
 
-def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -> ScrollingPageScreen:
+def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -> CodeScreen:
     """Return a replay's result page, which opens the run at once. One made under older rules may be unverified."""
     view = share_code.replayed_code_view(replay, result, verified=verified)
 
-    async def open_at_once(screen: ScrollingPageScreen) -> None:
+    async def open_at_once(screen: CodeScreen) -> None:
         screen.set_extra_action(tr("keys.look-at-it"), partial(open_replay, screen, replay, view))
         screen.action_extra()
 
-    return ScrollingPageScreen(
-        "run", tr("game.recorded"), lambda width, render_state: draw_code_page(width, view, render_state), open_at_once
-    )
+    return CodeScreen("run", replace(view, title=tr("game.recorded")), open_at_once)
 
 
 def _run_viewer(screen: Screen[None]) -> int:

@@ -11,7 +11,9 @@ from __future__ import annotations
 import time
 from dataclasses import dataclass, replace
 from functools import partial
+from typing import NamedTuple
 
+from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import Screen
@@ -21,32 +23,48 @@ from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.records.links import ShareLink
 from capgame.records.progress import Progress
 from capgame.records.share_code import find_codes
-from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.pages.share_code import draw_code_page
-from capgame.render.state import RenderState
-from capgame.render.week.between_nights import draw_dawn_page, draw_morning_page, draw_waiting_page, draw_week_summary
-from capgame.render.week.reference import draw_rules_page, draw_runbook_page, draw_week_briefing
+from capgame.render.canvas import Span
+from capgame.render.flow import StyledText, join_styled
+from capgame.render.text import pad
 from capgame.render.week.top_bar import draw_night_top_bar
-from capgame.render.week.week_list import WeekRow, draw_week_row
 from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
-from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
+from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
 from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.tui.week.between_nights import (
+    OfferCard,
+    compose_dawn,
+    compose_morning,
+    compose_summary,
+    compose_waiting,
+    describe_dawn,
+)
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
-from capgame.tui.widgets.canvas_block import Paragraph
+from capgame.tui.week.reference import compose_briefing, describe_rules, describe_runbook
+from capgame.tui.week.status import compose_status, mark_span
 from capgame.tui.widgets.clipboard import copy
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
-from capgame.tui.widgets.game_screen import GameContext
+from capgame.tui.widgets.game_screen import GameContext, GameScreen
 from capgame.tui.widgets.help_screen import help_screen
 from capgame.tui.widgets.list_screen import ListScreen
-from capgame.tui.widgets.page_screen import PageScreen
-from capgame.tui.widgets.scrolling_page import PagePainter, ScrollingPageScreen, ScrollScreen
+from capgame.tui.widgets.scrolling_page import TextPageScreen
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.seed import pronounceable_seed
 from capgame.views.share_code import CodeState, CodeView
 from capgame.views.shift.view import Headline, KeySuggestion
 from capgame.week import ImprovementEffect, NightCost, Week, WeekRecord, day_name
+
+WEEK_NAME_WIDTH = 20
+
+
+class WeekRow(NamedTuple):
+    """One week in the list. `name` is empty for the entry that starts a new private week."""
+
+    name: str
+    record: WeekRecord | None = None
 
 
 @dataclass(slots=True)
@@ -117,27 +135,25 @@ def screen_for_week(text: str, progress: Progress) -> Screen[None]:
     return (attempt if record else replace(attempt, warning=weeks.describe_unreadable_records(progress))).next_screen
 
 
-def week_verdict_screen(text: str) -> ScrollingPageScreen | None:
+def week_verdict_screen(text: str) -> CodeScreen | None:
     """Return a page that verifies a pasted week code and offers that week; None for other codes."""
     if not weeks.is_week_code(find_codes(text)[0][1] if find_codes(text) else ""):
         return None
 
-    def play(screen: ScrollingPageScreen, name: str) -> None:
+    def play(screen: CodeScreen, name: str) -> None:
         screen.app.post_message(FollowLink(f"week={weeks.name_with_edition(name)}"))
 
-    async def verify(screen: ScrollingPageScreen) -> None:
+    async def verify(screen: CodeScreen) -> None:
         view = await verify_code(text, screen.game.platform, verifier=weeks.verify_pasted_week)
         if view.state is CodeState.VERIFIED:
             screen.set_extra_action(tr("week.key.same"), partial(play, screen, view.facts[0][1]))
-        screen.show(title, partial(_paint_code_page, view))
+        screen.show_view(replace(view, title=title))
 
     title = tr("week.pasted")
-    return ScrollingPageScreen(
-        PASTED_SCREEN_NAME, title, partial(_paint_code_page, CodeView(title, CodeState.PLAYING, ())), verify
-    )
+    return CodeScreen(PASTED_SCREEN_NAME, CodeView(title, CodeState.PLAYING, ()), verify)
 
 
-def _share_week(screen: PageScreen, attempt: WeekAttempt) -> None:
+def _share_week(screen: GameScreen, attempt: WeekAttempt) -> None:
     """Show the week's summary and share code, and copy them to the clipboard."""
     if not attempt.week.results:
         screen.notify(tr("week.nothing-to-share"), markup=False)
@@ -148,17 +164,13 @@ def _share_week(screen: PageScreen, attempt: WeekAttempt) -> None:
             (*weeks.share_lines(attempt.week, attempt.record), ShareLink(weeks.encode_week(attempt.record)).at(site))
         )
 
-    def make_page(status: str) -> PagePainter:
-        return partial(_paint_code_page, CodeView(title, CodeState.SHARED, (status, tr("week.share-is")), line=line))
+    def view(status: str) -> CodeView:
+        return CodeView(title, CodeState.SHARED, (status, tr("week.share-is")), line=line)
 
-    async def send(page: ScrollingPageScreen) -> None:
-        page.show(title, make_page((await copy(page.app, line)).message))
+    async def send(page: CodeScreen) -> None:
+        page.show_view(view((await copy(page.app, line)).message))
 
-    screen.app.push_screen(ScrollingPageScreen(SHARE_SCREEN_NAME, title, make_page(SENDING_TEXT), send))
-
-
-def _paint_code_page(view: CodeView, width: int, render_state: RenderState) -> Canvas:
-    return draw_code_page(width, view, render_state)
+    screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view(SENDING_TEXT), send))
 
 
 class WeekListScreen(ListScreen):
@@ -180,7 +192,7 @@ class WeekListScreen(ListScreen):
         current, *earlier = weeks.dated_weeks()
         custom = [week_name for week_name in reversed(records) if week_name not in (current, *earlier)]
         self._rows = [WeekRow(week_name, records.get(week_name)) for week_name in (current, "", *custom, *earlier)]
-        self._introduction = Paragraph(id="introduction")
+        self._introduction = Text(classes="data")
         index = next((index for index, row in enumerate(self._rows) if name and row.name == name), 0)
         self.rows.set_rows(len(self._rows), index)
 
@@ -195,13 +207,30 @@ class WeekListScreen(ListScreen):
     def page_title(self) -> str:
         return tr("week.name")
 
-    def footer_keys(self) -> KeyHints:
-        played = self._rows[self.rows.index].record is not None
-        more = (("a", tr("week.key.practice")), SHARE_KEY) if played else ()
-        return (("↵", tr_lazy("keys.play")), ("↑↓", tr("week.key.week")), *more, ("o", tr("week.key.old")), HOME_KEY)
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.action in ("practise", "share") and self._rows[self.rows.index].record is None:
+            return None
+        short_labels = {"practise": tr("week.key.practice"), "daily_shifts": tr("week.key.old")}
+        return (
+            (binding.key, short_labels[binding.action]) if binding.action in short_labels else super().key_hint(binding)
+        )
 
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        draw_week_row(canvas, self._rows[index])
+    def row_text(self, index: int) -> StyledText:
+        name, record = self._rows[index]
+        title, status = weeks.week_title(name) if name else tr("week.list.new"), ""
+        if name == weeks.this_week():
+            title, status = tr("week.list.this"), tr("week.list.open", count=weeks.count_open_nights(WeekRecord(name)))
+        if record is not None:
+            status = weeks.describe_outcome(replace(record, late=False))
+        marks = record.marks if record else ""
+        nights = join_styled(" ", (mark_span(marks[day : day + 1]) for day in range(weeks.NIGHTS)))
+        return [
+            pad(title, WEEK_NAME_WIDTH),
+            " ",
+            nights,
+            "\t",
+            Span(status if name else tr("week.list.all-open"), "muted"),
+        ]
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
@@ -250,7 +279,7 @@ def _new_seed(progress: Progress) -> str:
             return seed
 
 
-class DayScreen(ScrollScreen):
+class DayScreen(WidgetScreen):
     """Shows Monday's briefing or the dawn report, and then the morning's choice, a wait or the week's summary."""
 
     BINDINGS = [
@@ -299,7 +328,8 @@ class DayScreen(ScrollScreen):
         week = self.week_attempt.week
         past = week.seed, tuple(week.results)
         self._runbook_costs = await self.game.analysis.run_cached(past, weeks.runbook_costs, *past) or []
-        self.repaint()
+        if self._shows_dawn:
+            self.repaint()
         for night in (night for night in week.results if night.pick and week.over):  # one by one: each takes a second
             key = week.seed, tuple(week.results), night
             effect = await self.game.analysis.run_cached(key, weeks.measure_improvement, *key)
@@ -313,33 +343,57 @@ class DayScreen(ScrollScreen):
             title += f" · {tr('week.note.late')}"
         return title
 
-    def footer_keys(self) -> KeyHints:
-        week = self.week_attempt.week
-        leave, runbook = ("esc", tr("week.key.leave")), ("h", tr("week.key.runbook"))
-        back = ("←", tr("week.key.last-night"))
-        if self._shows_dawn:
-            coffee = (("c", tr("week.key.coffee")),) * (self.week_attempt.record.coffee is None)
-            return (("↵", tr("week.key.next")), *coffee, runbook, leave, *self.scroll_keys)
-        if not self._night_is_open:
-            return (("↵", tr("week.key.another")), SHARE_KEY, *self.scroll_keys, back, leave)
-        if not week.day:
-            return (("↵", tr("week.key.begin")), runbook, leave, HELP_KEY, *self.scroll_keys)
-        return (("↵", tr("week.key.take", day=day_name(week.day))), ("↑↓", tr("week.key.choose")), back, leave)
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        """Return a hint for the keys that matter on the page that is shown."""
+        week, on_dawn = self.week_attempt.week, self._shows_dawn
+        match binding.action:
+            case "continue":
+                return "↵", self._describe_next_step()
+            case "coffee" if on_dawn and self.week_attempt.record.coffee is None:
+                return "c", tr("week.key.coffee")
+            case "runbook" if on_dawn or (self._night_is_open and not week.day):
+                return "h", tr("week.key.runbook")
+            case "dawn" if week.results and not on_dawn:
+                return "←", tr("week.key.last-night")
+            case "scroll_lines(1)" if self._shows_offers:
+                return "↑↓", tr("week.key.choose")
+            case "back":
+                return "esc", tr("week.key.leave")
+            case "share" if not (on_dawn or self._night_is_open):
+                return super().key_hint(binding)
+            case "rules" if not week.results:
+                return super().key_hint(binding)
+        return None if str(binding.id).startswith("day.") else super().key_hint(binding)
 
-    def paint_page(self, width: int) -> Canvas:
-        week, record, render_state = self.week_attempt.week, self.week_attempt.record, self.render_state()
-        size = width, self.app.size.height
-        if self._shows_dawn and self._last_night is not None:
-            return draw_dawn_page(size, week, record, self._last_night, self._runbook_costs, render_state)
-        if week.over:
-            return draw_week_summary(size, week, record, self._improvement_effects, render_state)
+    def _describe_next_step(self) -> str:
+        if self._shows_dawn:
+            return tr("week.key.next")
         if not self._night_is_open:
-            return draw_waiting_page(size, week, record, render_state)
-        if not week.day:
-            return draw_week_briefing(size, week, record, render_state)
-        page, below_selection = draw_morning_page(size, week, record, self._selected, render_state)
-        self.scroll_area.scroll_to(y=below_selection - (size[1] - 2), animate=False)
-        return page
+            return tr("week.key.another")
+        day = self.week_attempt.week.day
+        return tr("week.key.take", day=day_name(day)) if day else tr("week.key.begin")
+
+    def compose_body(self) -> ComposeResult:
+        week, record = self.week_attempt.week, self.week_attempt.record
+        separator = "\n\n" if self.is_tall else "\n"
+        yield from compose_status(week, record)
+        if self._shows_dawn and self._last_night is not None:
+            report = describe_dawn(week, record, self._runbook_costs, separator)
+            yield from compose_dawn(week, self._last_night, report, self.render_state())
+        elif week.over:
+            yield from compose_summary(week, record, self._improvement_effects)
+        elif not self._night_is_open:
+            yield from compose_waiting(week, record)
+        elif not week.day:
+            yield from compose_briefing(week, record, separator)
+        else:
+            offers = [OfferCard(week, index) for index in range(len(week.choices))]
+            for offer in offers:
+                offer.show(is_selected=offer.index == self._selected)
+            yield from compose_morning(week, offers)
+
+    def layout_changed(self) -> None:
+        self.repaint()
 
     def _show_page(self, *, dawn: bool) -> None:
         self._shows_dawn = dawn
@@ -374,7 +428,12 @@ class DayScreen(ScrollScreen):
     def action_select_offer(self, index: int) -> None:
         if self._shows_offers and index < len(self.week_attempt.week.choices):
             self._selected = index
-            self.repaint()
+            for offer in self.query(OfferCard):
+                offer.show(is_selected=offer.index == index)
+                if offer.index == index:
+                    offer.scroll_visible(animate=False, immediate=True)
+            if not index:
+                self.body.scroll_home(animate=False, immediate=True)
 
     def action_dawn(self) -> None:
         self._show_page(dawn=bool(self.week_attempt.week.results))
@@ -403,33 +462,30 @@ class DayScreen(ScrollScreen):
     def action_back(self) -> None:
         self.app.switch_screen(WeekListScreen(self.week_attempt.progress, self.week_attempt.record.name))
 
-    def handle_click(self, target: ClickTarget, clicks: int) -> None:
+    def on_click(self, event: events.Click) -> None:
         """Select an offer; a double click accepts it."""
-        if target[0] == "offer":
-            self.action_select_offer(int(target[1]))
-            if clicks > 1:
+        offer = next((widget for widget, _ in self.get_widgets_at(*event.screen_offset)), None)
+        if isinstance(offer, OfferCard) and self._shows_offers:
+            was_selected = offer.index == self._selected
+            self.action_select_offer(offer.index)
+            if event.chain > 1 and was_selected:
                 self.action_continue()
 
 
-def _rules_screen() -> ScrollingPageScreen:
-    def marks(page: ScrollingPageScreen) -> None:
-        page.app.push_screen(help_screen())
-
-    async def offer_marks(page: ScrollingPageScreen) -> None:
-        page.set_extra_action(tr("week.key.marks"), partial(marks, page))
-        page.repaint()
-
-    return ScrollingPageScreen("rules", tr("week.name"), draw_rules_page, offer_marks)
+def _rules_screen() -> TextPageScreen:
+    screen = TextPageScreen("rules", tr("week.name"), describe_rules)
+    screen.set_extra_action(tr("week.key.marks"), lambda: screen.app.push_screen(help_screen()))
+    return screen
 
 
-def _runbook_screen(week: Week, first: str = "") -> ScrollingPageScreen:
+def _runbook_screen(week: Week, first: str = "") -> TextPageScreen:
     """Return the runbook's page for the alert `first`, or else its list of alerts. A key opens all of it."""
 
     def open_all() -> None:
-        screen.app.push_screen(ScrollingPageScreen("runbook", title, partial(draw_runbook_page, week, first)))
+        screen.app.push_screen(TextPageScreen("runbook", title, partial(describe_runbook, week, first)))
 
     title = tr("week.runbook")
-    screen = ScrollingPageScreen("runbook", title, partial(draw_runbook_page, week, first, brief=True))
+    screen = TextPageScreen("runbook", title, partial(describe_runbook, week, first, brief=True))
     screen.set_extra_action(tr("week.key.whole-runbook"), open_all)
     return screen
 

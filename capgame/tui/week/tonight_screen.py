@@ -8,16 +8,16 @@ from textual.binding import Binding
 from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.records.daily import FIRST_DATE, daily_best, format_daily_share, recent_dates, today
 from capgame.records.progress import Progress
-from capgame.render.canvas import Canvas
-from capgame.render.home.daily_shifts import draw_daily_shift_row
+from capgame.render.canvas import Span
+from capgame.render.flow import StyledText, join_styled
+from capgame.render.text import pad
 from capgame.tui.messages import PlayTonight
-from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, SHARE_KEY, KeyHints
-from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.clipboard import copy_and_notify
 from capgame.tui.widgets.list_screen import ListScreen
+from capgame.tui.widgets.text import Text, stars
 from capgame.views.home import DailyShiftView, daily_shift_views
 
-KEYS: KeyHints = (("↵", tr_lazy("keys.play")), ("↑↓", tr_lazy("keys.another-day")), SHARE_KEY, HOME_KEY, HELP_KEY)
+_DATE_WIDTH, _TITLE_WIDTH, _NIGHT_WIDTH = 16, 28, 9
 
 
 class TonightScreen(ListScreen):
@@ -34,8 +34,8 @@ class TonightScreen(ListScreen):
         super().__init__()
         self._progress = progress
         self._dates = recent_dates((today() - FIRST_DATE).days + 1, today())
-        self._introduction = Paragraph(id="introduction")
-        self._story = Paragraph(id="story")
+        self._introduction = Text(classes="data")
+        self._story = Text(classes="data")
         self.rows.set_rows(len(self._dates))
 
     def _view(self, index: int) -> DailyShiftView:
@@ -49,16 +49,29 @@ class TonightScreen(ListScreen):
     def page_title(self) -> str:
         return tr("screens.tonights-shift")
 
-    def footer_keys(self) -> KeyHints:
-        return KEYS
+    def row_height(self, width: int, index: int) -> int:  # noqa: ARG002 (measuring would load every day's level)
+        return 1
 
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        draw_daily_shift_row(canvas, self._view(index), is_today=index == 0)
+    def row_text(self, index: int) -> StyledText:
+        day = self._view(index)
+        date = Span(pad(day.date if index else tr("screens.tonight"), _DATE_WIDTH), "data")
+        shift: StyledText = [
+            date,
+            pad(f"{day.title} ", _TITLE_WIDTH),
+            Span(pad(f"{day.night} ", _NIGHT_WIDTH), "muted"),
+        ]
+        if day.stars is None:
+            return [shift, Span("–", "dim")]
+        return [shift, stars(day.stars), Span(f" {day.score:>4}", bold=True)]
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
         self._introduction.update(join_sentences(tr("screens.tonight-about"), tr("screens.tonight-apart")))
-        self._story.update(self._view(self.rows.index).story)
+        day = self._view(self.rows.index)
+        moves = tr("screens.moves", count=day.moves) if day.moves else tr("screens.no-moves")
+        tries = tr("screens.first-try") if day.tries == 1 else tr("screens.tries", count=day.tries)
+        best = "" if day.stars is None else Span(f"{tr('screens.best')}  {moves}{tr('screens.comma')}{tries}", "muted")
+        self._story.update(join_styled("\n", (day.story, best)))
 
     def action_choose(self) -> None:
         self.post_message(PlayTonight(self._dates[self.rows.index]))

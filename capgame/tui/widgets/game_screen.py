@@ -142,6 +142,8 @@ class GameScreen(Screen[None], inherit_bindings=False):
         """Press the key of a clicked key hint, and pass other click targets to `handle_click`."""
         target = click_target(event.style)
         self._was_clicked |= event.chain != 2  # otherwise a double click began on the previous screen
+        if not self._was_clicked:
+            self.clear_selection()
         if target is None or not self._was_clicked:
             return
         event.stop()

@@ -14,12 +14,17 @@ from textual.visual import RenderOptions, Visual
 from textual.widgets import OptionList
 from textual.widgets.option_list import Option
 
-from capgame.i18n import tr_lazy
+from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas
+from capgame.render.flow import Flow, Line, StyledText
+from capgame.tui.widgets.canvas_block import CanvasBlock
 from capgame.tui.widgets.canvas_widget import click_target, to_strip
-from capgame.tui.widgets.framed_screen import FramedScreen
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.scrolling import SCROLLBAR_CSS, BlankScrollBarRender
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.widget_screen import WidgetScreen
+
+MARKER_WIDTH = 2
 
 
 class RowList(OptionList, can_focus=False, inherit_bindings=False):
@@ -50,7 +55,13 @@ class RowList(OptionList, can_focus=False, inherit_bindings=False):
         self.vertical_scrollbar.renderer = BlankScrollBarRender  # type: ignore[misc]
 
     def on_resize(self) -> None:
+        self._fit_height()
         self.call_next(self.scroll_to_highlight)
+
+    def _fit_height(self) -> None:
+        """Be no taller than the rows, so that what follows a short list stays close to it."""
+        rows, width = range(self.option_count), self.scrollable_content_region.width
+        self.styles.max_height = sum(self.row_height(width, index) for index in rows) if width else len(rows)
 
     @property
     def index(self) -> int:
@@ -61,7 +72,7 @@ class RowList(OptionList, can_focus=False, inherit_bindings=False):
         """Replace all rows. `headings` are the indexes of those that cannot be highlighted."""
         self.set_options(Option(_RowVisual(self, index), disabled=index in headings) for index in range(count))
         self.highlighted = highlighted
-        self.styles.max_height = count  # so that what follows a short list stays close to it
+        self._fit_height()
 
     def repaint(self) -> None:
         if self.option_count:
@@ -87,32 +98,44 @@ class RowList(OptionList, can_focus=False, inherit_bindings=False):
             self.action_select()
 
 
-class ListScreen(FramedScreen, inherit_bindings=False):
-    """Subclasses implement `draw_row` and `action_choose`, and put `rows` into their body."""
+class ListScreen(WidgetScreen, inherit_bindings=False):
+    """Subclasses implement `row_text` or else `draw_row`, and `action_choose`. They put `rows` into their body."""
 
     DEFAULT_CSS = """
-    ListScreen Paragraph { margin: 1 1 0 1; }
+    ListScreen Paragraph, ListScreen #body > Text { margin: 1 1 0 1; }
     ListScreen RowList { margin: 1 0 0 1; }
     """
     BINDINGS = [
-        Binding("up,k", "in_list('cursor_up')", tr_lazy("keys.up"), id="list.up"),
+        Binding("up,k", "in_list('cursor_up')", tr_lazy("keys.up"), show=False, id="list.up"),
         Binding("down,j", "in_list('cursor_down')", tr_lazy("keys.down"), id="list.down"),
-        Binding("pageup", "in_list('page_up')", tr_lazy("keys.page-up"), id="list.page_up"),
-        Binding("pagedown", "in_list('page_down')", tr_lazy("keys.page-down"), id="list.page_down"),
-        Binding("home", "in_list('first')", tr_lazy("keys.the-first"), id="list.first"),
-        Binding("end", "in_list('last')", tr_lazy("keys.the-last"), id="list.last"),
+        Binding("pageup", "in_list('page_up')", tr_lazy("keys.page-up"), show=False, id="list.page_up"),
+        Binding("pagedown", "in_list('page_down')", tr_lazy("keys.page-down"), show=False, id="list.page_down"),
+        Binding("home", "in_list('first')", tr_lazy("keys.the-first"), show=False, id="list.first"),
+        Binding("end", "in_list('last')", tr_lazy("keys.the-last"), show=False, id="list.last"),
     ]
 
     def __init__(self, name: str = "") -> None:
         super().__init__(name)
         self.rows = RowList(self.draw_row, self.row_height)
 
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        """Draw a row, leaving the first two columns free for the marker unless it is a heading."""
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        return ("↑↓", tr("keys.choose")) if binding.id == "list.down" else super().key_hint(binding)
+
+    def row_text(self, index: int) -> StyledText:
         raise NotImplementedError
 
-    def row_height(self, width: int, index: int) -> int:  # noqa: ARG002 (for subclasses)
-        return 1
+    def draw_row(self, canvas: Canvas, index: int) -> None:
+        """Draw a row, leaving the first two columns free for the marker unless it is a heading."""
+        for y, line in enumerate(self._row_lines(canvas.width, index)):
+            spans = (span._replace(fg=getattr(canvas.palette, span.fg or "text")) for span, _ in line.pieces)
+            canvas.put_spans(MARKER_WIDTH, y, *spans)
+
+    def row_height(self, width: int, index: int) -> int:
+        """Return the height of a row's text. A row that a subclass draws has one line, unless it says otherwise."""
+        return len(self._row_lines(width, index)) if type(self).draw_row is ListScreen.draw_row else 1
+
+    def _row_lines(self, width: int, index: int) -> list[Line]:
+        return Flow(self.row_text(index)).lines(width - MARKER_WIDTH - 1)
 
     def action_choose(self) -> None:
         """Act on the highlighted row."""
@@ -126,7 +149,11 @@ class ListScreen(FramedScreen, inherit_bindings=False):
         self.show_highlighted()
 
     def repaint(self) -> None:
-        super().repaint()
+        self.repaint_frame()
+        for block in self.query(CanvasBlock):
+            block.repaint()
+        for text in self.query(Text):
+            text.refresh()
         self.rows.repaint()
         self.show_highlighted()
 

@@ -40,11 +40,13 @@ class Text(Widget):
     from the stylesheet.
     """
 
+    FLOW = Flow
+
     def __init__(self, *text: StyledText, id: str | None = None, classes: str | None = None) -> None:  # noqa: A002
         super().__init__(id=id, classes=classes)
         self.set_reactive(Widget.auto_links, False)
         self._spans = [*flatten(text)]
-        self._wrapped = WrappedText(self._spans, self)
+        self._wrapped = WrappedText(self._spans, self, self.FLOW)
 
     @property
     def plain(self) -> str:
@@ -53,7 +55,7 @@ class Text(Widget):
     def update(self, *text: StyledText) -> None:
         spans = [span._replace(text=str(span.text)) for span in flatten(text)]
         if spans != self._spans:
-            self._spans, self._wrapped = spans, WrappedText(spans, self)
+            self._spans, self._wrapped = spans, WrappedText(spans, self, self.FLOW)
             self.refresh(layout=True)
 
     def scroll_to_target(self, target: ClickTarget) -> None:
@@ -75,6 +77,10 @@ class Text(Widget):
     def get_selection(self, selection: Selection) -> tuple[str, str]:
         return selection.extract(self.plain), "\n"
 
+    def on_click(self, event: events.Click) -> None:
+        if click_target(event.style) is not None:
+            event.prevent_default()  # a double click would select the whole text
+
     def on_mouse_move(self, event: events.MouseMove) -> None:
         self._hover(click_target(event.style))
 
@@ -90,8 +96,8 @@ class Text(Widget):
 class WrappedText(Visual):
     """What a `Text` shows. It can also be an option of an `OptionList`, which is then the `owner`."""
 
-    def __init__(self, text: StyledText, owner: Widget) -> None:
-        self.flow, self._owner = Flow(text), owner
+    def __init__(self, text: StyledText, owner: Widget, flow: type[Flow] = Flow) -> None:
+        self.flow, self._owner = flow(text), owner
         self.hovered: ClickTarget | None = None  # is underlined
 
     def get_optimal_width(self, rules: RulesMap, container_width: int) -> int:  # noqa: ARG002 (Textual's)
@@ -123,9 +129,9 @@ def heading(title: StyledText, note: StyledText = "") -> StyledText:
     return [_styled(title, "text", bold=True), RULE, _styled(note, "muted")]
 
 
-def facts(rows: Iterable[tuple[StyledText, StyledText]]) -> StyledText:
+def facts(rows: Iterable[tuple[StyledText, StyledText]], separator: str = "\n") -> StyledText:
     """Return a line for each (label, text) whose text is not empty. Plain labels are muted."""
-    return join_styled("\n", ([_styled(label, "muted"), "\t", text] for label, text in rows if text))
+    return join_styled(separator, ([_styled(label, "muted"), "\t", text] for label, text in rows if text))
 
 
 def key_cap(key: str, meta: ClickTarget | None = None) -> Span:

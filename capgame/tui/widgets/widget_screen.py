@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import starmap
 
-from textual import events
+from textual import events, on
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.geometry import Offset, Region
@@ -27,7 +27,13 @@ from capgame.tui.widgets.text import Text
 
 WIDTH_CLASSES = [(0, "-too-narrow"), (MIN_WIDTH, "-narrow"), (WIDE_COLUMNS, "-wide")]
 HEIGHT_CLASSES = [(0, "-too-short"), (MIN_HEIGHT, "-short"), (TALL_ROWS, "-tall")]
-_LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
+_LAST_HINTS = (
+    "list.down",
+    "page.down",
+    "escape",
+    "question_mark",
+    "q",
+)  # binding ids and keys, in the order of their hints
 
 
 class WidgetScreen(GameScreen, inherit_bindings=False):
@@ -136,7 +142,8 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         self.bindings_updated_signal.subscribe(self._hint_row, lambda _: self.repaint_frame())
         self.watch(self, "selections", self.repaint_frame, init=False)
 
-    def on_screen_resume(self, event: events.ScreenResume) -> None:
+    @on(events.ScreenResume)
+    def _skip_first_restyling(self, event: events.ScreenResume) -> None:
         event.refresh_styles &= not self._is_new  # the widgets have just been styled
         self._is_new = False
 

@@ -1,0 +1,185 @@
+"""The pages between nights: the dawn report, the morning's choice, the waiting page and the week's summary."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from textual.app import ComposeResult
+
+from capgame import week as weeks
+from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.render.canvas import Span
+from capgame.render.charts.timeline import draw_timeline
+from capgame.render.flow import StyledText, join_styled
+from capgame.render.state import RenderState
+from capgame.render.week.top_bar import debt_text
+from capgame.tui.week.reference import play_labels
+from capgame.tui.week.status import calendar_text, mark_span
+from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.text import Text, facts, heading
+from capgame.values.units import SECOND_US
+from capgame.views.shift.view import ShiftView
+from capgame.week import Debt, ImprovementEffect, NightCost, NightResult, Week, WeekRecord, day_name
+from capgame.week.lifecycle import REQUESTS_PER_WRONG_ANSWER
+
+
+class OfferCard(Text):
+    """One of the morning's improvements."""
+
+    def __init__(self, week: Week, index: int) -> None:
+        super().__init__()
+        self._week, self.index = week, index
+
+    def show(self, *, is_selected: bool) -> None:
+        week, name = self._week, self._week.choices[self.index]
+        marker = Span("▸ " if is_selected else "  ", "you", bold=True)
+        key = Span(f" {self.index + 1} ", "background", True, "you" if is_selected else "muted")
+        title = Span(weeks.improvement_name(name), "you" if is_selected else None, bold=True)
+        limits = tr(f"week.not.{name}", seconds=week.edition.auto_recovery_us // SECOND_US)
+        lines: tuple[StyledText, ...] = (
+            [marker, key, "\t", title, Span(f"  {_useful_nights_text(week, name)}", "ok")],
+            Span(weeks.describe_improvement(week, name), None if is_selected else "data"),
+            Span(limits, "muted"),
+        )
+        self.update(join_styled("\n\t", lines))
+
+
+def compose_dawn(week: Week, shift_view: ShiftView, report: StyledText, state: RenderState) -> ComposeResult:
+    """Yield the verdict on the night just played, its timeline, and the `report` from `describe_dawn`."""
+    night = week.results[-1]
+    verdict = "won" if night.won else "lost"
+    text = tr(f"week.dawn.{'broken' if night.cost.split else verdict}", day=day_name(night.day).upper())
+    tag = Span(f" {text} ", "background", True, mark_span(weeks.night_mark(night)).fg)
+    yield Text(tag, "  ", tr("week.rightly", served=night.served, offered=night.offered), classes="section")
+    yield Drawing(lambda canvas: draw_timeline(canvas, shift_view, state), id="timeline")
+    yield Text(report, classes="section")
+
+
+def describe_dawn(week: Week, record: WeekRecord, plays: Sequence[tuple[str, NightCost]], separator: str) -> StyledText:
+    """Describe the last night, and what the runbook's `plays` would have cost."""
+    rows = _dawn_rows(week, record, plays)
+    return facts(((label, Span(text, colour)) for label, text, colour in rows if text), separator)
+
+
+def _dawn_rows(
+    week: Week, record: WeekRecord, plays: Sequence[tuple[str, NightCost]]
+) -> Sequence[tuple[str, str, str]]:
+    """Return the label, text and colour of each paragraph about the last night. One without text is not shown."""
+    night = week.results[-1]
+    labelled_plays = zip(play_labels(len(plays)), plays, strict=True)
+    in_debt = bool(plays) and not night.won and not any(night.is_par(cost) for _, cost in plays)
+    offer_coffee = record.coffee is None and not night.won and bool(plays) and (not in_debt or night.cost.split)
+    return (
+        (tr("week.label.cause"), weeks.describe_causes(night), "text"),
+        (
+            tr("week.label.helped"),
+            join_sentences(*(tr(f"week.acts.{name}") for name in night.helped if name not in weeks.KIT_FIELDS)),
+            "ok",
+        ),
+        (tr("week.label.called"), weeks.describe_called_debt(night), "fault"),
+        (tr("week.label.you"), weeks.describe_night_moves(night.moves), "you"),
+        (tr("week.label.cost"), _cost_against_par(night), "text"),
+        (tr("week.label.par"), _describe_missed_par(night), "text"),
+        *(
+            (label, tr("week.would", cost=weeks.describe_cost(cost), moves=moves), colour)
+            for (label, colour), (moves, cost) in labelled_plays
+        ),
+        (" ", tr("week.out-of-reach") if in_debt else "", "muted"),
+        (
+            tr("week.label.never"),
+            night.split_brain_evidence and tr("week.order-gone", sentence=night.split_brain_evidence),
+            "wrong",
+        ),
+        (tr("week.label.budgets"), "" if night.budgets_hold or week.over else tr("week.half"), "unanswered"),
+        (tr("week.label.debts"), "" if week.over else _debts_text(night.debts) or tr("week.no-debts"), "data"),
+        (tr("week.coffee"), tr("week.coffee-offer") if offer_coffee else "", "you"),
+    )
+
+
+def _cost_against_par(night: NightResult) -> str:
+    lost = tr("week.orders-lost", count=night.lost_orders) if night.lost_orders and not night.cost.split else ""
+    pars = [weeks.describe_cost(NightCost(*cost)) for cost in night.par]
+    par = pars[0] if len(pars) == 1 else tr("week.either", safe=pars[0], fast=pars[1])
+    return join_sentences(tr("week.par", cost=weeks.describe_cost(night.cost), par=par), lost)
+
+
+def _describe_missed_par(night: NightResult) -> str:
+    """Return the limit that the night exceeded; "" if it made par or ended in a split brain."""
+    cost = night.cost
+    if night.won or cost.split:
+        return ""
+    allowed = [wrong for wrong in range(cost.truth) if night.is_par(NightCost(cost.uptime, wrong))]
+    if not allowed:
+        return tr("week.par-unserved", most=max(uptime for uptime, _ in night.par), actual=cost.uptime)
+    trade = tr("week.par-trade", requests=REQUESTS_PER_WRONG_ANSWER) if night.trades_uptime else ""
+    return join_sentences(tr("week.par-wrong", uptime=cost.uptime, most=max(allowed), actual=cost.truth), trade)
+
+
+def _debts_text(debts: Sequence[Debt]) -> str:
+    return tr("words.semicolon").join(punctuate("{} ({})", debt.description, debt.fix) for debt in debts)
+
+
+def compose_morning(week: Week, offers: Sequence[OfferCard]) -> ComposeResult:
+    built = [weeks.improvement_name(name) for name in week.owned if name not in week.used_kits]
+    debts = tr("words.semicolon").join(debt_text(debt, due=week.is_due(debt)) for debt in week.debts)
+    rows = (
+        (tr("week.label.owned"), Span(join_names(built, ""), "ok") if built else ""),
+        (tr("week.label.debts"), Span(debts, "fault") if debts else ""),
+        (tr("week.label.calendar"), calendar_text(week)),
+        (tr("week.label.ahead"), tr("week.ahead", count=week.choices_ahead)),
+    )
+    yield Text(facts(rows), classes="section")
+    yield Text(heading(tr("week.choose"), tr("week.nights-left", count=weeks.NIGHTS - week.day)), classes="section")
+    yield from offers
+
+
+def _useful_nights_text(week: Week, name: str) -> str:
+    """Return the nights on which an improvement may help, according to the calendar."""
+    if not week.calendar[0] or name == weeks.PAY_DEBTS:
+        return ""
+    if not week.edition.improvements[name]:
+        return tr("week.any-night")
+    days = [day_name(day)[:3] for day in weeks.nights_it_may_help(week.seed, week.day, name)]
+    return tr("week.may-help", days=join_names(days, ""))
+
+
+def compose_waiting(week: Week, record: WeekRecord) -> ComposeResult:
+    """Yield what is shown while the next night is not yet open."""
+    day = day_name(week.day)
+    yield Text(tr("week.wait.practice" if record.practice else "week.wait.day", day=day), classes="section")
+    yield Text("\n".join(line.lstrip("#") for line in weeks.share_lines(week, record)), classes="section data")
+
+
+def compose_summary(week: Week, record: WeekRecord, savings: Sequence[ImprovementEffect | None]) -> ComposeResult:
+    """`savings` has the effects computed so far, with None for any that failed."""
+    yield Text(_describe_end(week), classes="section")
+    mornings = [Span(saving.description, "ok" if saving.is_noticeable else "muted") for saving in filter(None, savings)]
+    if len(savings) < sum(bool(night.pick) for night in week.results):
+        mornings.append(Span(tr("week.end.working"), "muted"))
+    elif not mornings:
+        mornings.append(Span(tr("week.end.no-mornings"), "muted"))
+    yield Text(join_styled("\n", (heading(tr("week.end.mornings")), *mornings)), classes="section")
+    nights = (_describe_night(night, record) for night in week.results)
+    yield Text(join_styled("\n", (heading(tr("week.end.the-nights")), *nights)), classes="section")
+
+
+def _describe_end(week: Week) -> StyledText:
+    last = week.results[-1]
+    if last.cost.split:
+        reason = tr("week.end.broken", day=day_name(last.day))
+    elif week.session.tally.holds:
+        reason = tr("week.end.kept")
+    else:
+        overspent_day = next((night.day for night in week.results if not night.budgets_hold), 0)
+        reason = tr("week.end.spent", day=day_name(overspent_day))
+    outcome, colour = (tr("week.end.won"), "ok") if week.won else (tr("week.end.lost"), "unanswered")
+    won = tr("week.end.nights", count=sum(night.won for night in week.results))
+    return [Span(f" {outcome} ", "background", True, colour), "\t", join_sentences(reason, won)]
+
+
+def _describe_night(night: NightResult, record: WeekRecord) -> StyledText:
+    day = [Span(f"{day_name(night.day)[:3]} ", bold=True), mark_span(weeks.night_mark(night))]
+    coffee = tr("week.end.coffee") if night.day == record.coffee else ""
+    text = join_sentences(weeks.describe_causes(night), punctuate("{}.", weeks.describe_cost(night.cost)), coffee)
+    debt = weeks.describe_called_debt(night)
+    return [day, "\t", Span(text, "data"), Span(f"\n\t{debt}" if debt else "", "fault")]

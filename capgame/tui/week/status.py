@@ -1,0 +1,45 @@
+"""What the week's pages begin with: the seven nights, the score, and what is left of both budgets."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from textual.app import ComposeResult
+
+from capgame import week as weeks
+from capgame.i18n import tr
+from capgame.render.canvas import Span
+from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
+from capgame.render.week.budgets import draw_week_budgets
+from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.text import Text
+from capgame.week import Week, WeekRecord, day_name
+
+
+def compose_status(week: Week, record: WeekRecord) -> ComposeResult:
+    days = join_styled("  ", (_day(week, record, day) for day in range(weeks.NIGHTS)))
+    score = Span(tr("week.served", score=f"{week.score:,}"), bold=True)
+    coffee = Span(f"  {tr('week.coffee-left' if record.coffee is None else 'week.coffee-gone')}", "muted")
+    yield Text(days, SPACER, unbroken([score, coffee]))
+    yield Drawing(partial(draw_week_budgets, tally=week.session.tally))
+
+
+def mark_span(mark: str) -> Span:
+    """Return a night's result in its colour; a dot if it has none yet."""
+    colours = {weeks.WON_MARK: "ok", weeks.SPLIT_BRAIN_MARK: "wrong"}
+    return Span(mark, colours.get(mark, "unanswered"), bold=True) if mark else Span("·", "dim")
+
+
+def calendar_text(week: Week) -> str:
+    """Return the remaining nights with the work planned for each."""
+    return " · ".join(
+        f"{day_name(day)[:3]} {'+'.join(tr(f'week.field.{field}') for field in fields)}"
+        for day, fields in enumerate(week.calendar)
+        if day >= week.day and fields
+    )
+
+
+def _day(week: Week, record: WeekRecord, day: int) -> StyledText:
+    mark = record.marks[day : day + 1]
+    unplayed_colour = "you" if day == week.day and not week.over else "muted"
+    return [Span(day_name(day)[:3], None if mark else unplayed_colour, day == week.day), " ", mark_span(mark)]
