@@ -187,7 +187,7 @@ async def test_the_keys_stay_aligned_when_the_gutter_grows(tmp_path: Path) -> No
 
 @pytest.mark.slow
 async def test_editor_notes_a_key_that_is_indented_into_prose(tmp_path: Path) -> None:
-    async with writing(tmp_path, new_level_text("night").replace("story: >\n", "story: >\n  seed: PEAR\n")) as player:
+    async with writing(tmp_path, new_level_text("night").replace("story: >\n", "story: >\n  number: 2\n")) as player:
         await player.until(lambda: quote("editor.notes-head") in player.text)
-        assert "story 'seed: PEAR'" in player.text
+        assert "story 'number: 2'" in player.text
         assert quote("editor.valid") in player.text
