@@ -27,6 +27,7 @@ from capgame.game.requests import RequestReport, RequestSender, with_requests
 from capgame.game.scoring.judge import Judge
 from capgame.game.service import Service
 from capgame.game.settling import SettlePhase
+from capgame.game.shared_state import SharedState
 from capgame.i18n import tr
 from capgame.levels.paging import PageCall, page_calls
 from capgame.levels.sections.requests import ManualRequest, RequestValue
@@ -75,6 +76,7 @@ class Session:
         )
         self.timeline.seed_as_typed = config.seed.strip()
         self.log = events.EventLog()
+        self.shared_state = SharedState(part.strategy for part in config.parts)  # before any node exists
         self.services = self._create_services()
         self.nemesis = Nemesis(
             self.services[0].cluster,

@@ -38,6 +38,16 @@ def as_user_error(error: BaseException) -> SimulationError | None:
     return SimulationError(sanitize(f"{type(error).__name__}: {error}") + location) if location else None
 
 
+def is_written_out(strategy: type, number: float) -> bool:
+    """Return whether a user's strategy has this number as an argument, a default or a variable's value.
+
+    An operand, like the 0.5 in `jitter * 0.5`, does not count.
+    """
+    modules = (sys.modules.get(base.__module__) for base in strategy.__mro__ if base.__module__ in STRATEGY_MODULES)
+    paths = (getattr(module, "__file__", None) for module in modules)
+    return any(repr(number) in _written_numbers(_read_source(path)) for path in paths if path)
+
+
 @lru_cache(maxsize=256)
 def print_notice(text: str) -> None:
     """Print a likely mistake on standard error, once however many runs make it."""
@@ -59,6 +69,22 @@ def holding_notices() -> Iterator[None]:
         with suppress(OSError):  # the terminal was closed
             while _held_notices:
                 print(_held_notices.pop(0), file=sys.stderr)
+
+
+@lru_cache(maxsize=16)
+def _written_numbers(source: str) -> frozenset[str]:
+    """Return them as text, which tells 2 from 2.0."""
+    import ast  # imported late: few runs get here
+
+    values: list[ast.expr | None] = []
+    with suppress(SyntaxError, ValueError):  # the file has changed since it was imported
+        for node in ast.walk(ast.parse(source)):
+            match node:
+                case ast.Call(args=arguments) | ast.arguments(defaults=arguments):
+                    values += arguments
+                case ast.keyword(value=value) | ast.Assign(value=value) | ast.AnnAssign(value=value):
+                    values.append(value)
+    return frozenset(repr(value.value) for value in values if isinstance(value, ast.Constant))
 
 
 def _read_source(path: str) -> str:

@@ -6,7 +6,7 @@ from numbers import Number
 from typing import Any
 
 from capgame.i18n import tr
-from capgame.runtime.user_errors import print_notice
+from capgame.runtime.user_errors import is_written_out, print_notice
 from capgame.values.units import SECOND_US
 
 SECONDS_BELOW = 100  # no message arrives within this many microseconds
@@ -15,13 +15,13 @@ SECONDS_BELOW = 100  # no message arrives within this many microseconds
 def check_microseconds(node: object, name: str, value: Any) -> None:
     """Raise TypeError for a duration that is no number, and print a notice for one that looks like seconds.
 
-    A computed duration, such as jitter, may well be tiny, but is rarely a round number.
+    A computed duration, such as jitter, may well be tiny, so only a number that stands in the source gets a notice.
     """
     if not isinstance(value, Number):
         raise TypeError(tr("authoring.not-microseconds", name=name, value=repr(value)))
     if type(node).__module__.startswith("capgame."):
         return
-    if isinstance(value, int | float) and 0 < value < SECONDS_BELOW and value == round(value, 3):
+    if isinstance(value, int | float) and 0 < value < SECONDS_BELOW and is_written_out(type(node), value):
         meant = f"{round(value * SECOND_US):_}"
         print_notice(tr("authoring.seconds", name=name, value=value, meant=meant))
 

@@ -128,12 +128,12 @@ def load_strategies_once(path: str) -> None:
 
 def _register(strategy: type[Strategy]) -> str:
     strategy.id = _registry_name(strategy)
-    STRATEGY_MODULES.update(base.__module__ for base in strategy.__mro__ if _is_users(base))
+    STRATEGY_MODULES.update(base.__module__ for base in strategy.__mro__ if is_users_class(base))
     STRATEGIES[strategy.id] = strategy
     return strategy.id
 
 
-def _is_users(base: type) -> bool:
+def is_users_class(base: type) -> bool:
     return not is_built_in(base) and base.__module__.partition(".")[0] not in sys.stdlib_module_names
 
 

@@ -58,6 +58,7 @@ def test_an_exception_outside_a_handler_is_not_blamed_on_capgame(tmp_path: Path,
     [
         (QUORUM, "within=0.5", "seconds"),
         (QUORUM, "within=5", "seconds"),
+        (VIEW, f"    PAUSE = 1.5\n    async def main(self):\n        await self.sleep(self.PAUSE)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        await self.sleep(0.25)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        self.after(2.0, print)\n{VIEW}", "seconds"),
         (VIEW, f"    async def main(self):\n        self.send(self.peers[0], Done(), 9)\n{VIEW}", "no-handler"),
@@ -86,7 +87,9 @@ def test_misusing_the_node_api_says_what_to_write_instead(tmp_path: Path, old: s
     assert quote(f"authoring.{message}") in result.stderr
 
 
-@pytest.mark.parametrize("within", ["1.5 * 300_000", "self.rng()"])
+@pytest.mark.parametrize(
+    "within", ["1.5 * 300_000", "self.rng()", "self.random_us(0, 4) / 2", "self.random_us(1, 3) * 0.5"]
+)
 def test_a_computed_duration_gets_no_notice(tmp_path: Path, within: str) -> None:
     result = run_changed(tmp_path, QUORUM, f"within={within}")
     assert (result.returncode, count_notices(result, "seconds")) == (0, 0)

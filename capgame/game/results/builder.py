@@ -42,6 +42,7 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
     For a run that was stopped early, pass as `settled` a second session that was settled at the same time. It supplies
     the scores, and the outcome is pending.
     """
+    session.shared_state.report()
     judged = settled or session
     products = tuple(_product_result(judged, service, ended=judged is session) for service in judged.services)
     worst = products[worst_product_index(products)]
