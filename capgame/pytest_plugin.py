@@ -289,8 +289,11 @@ def _read_start(path: Path) -> str:
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
-    """Show a BadInput with only the user's own lines, because its message says all."""
+    """Pass on notices for the summary. Show a BadInput with only the user's own lines, because its message says all."""
     report = (yield).get_result()
+    if shared_state := sys.modules.get("capgame.game.shared_state"):
+        report.user_properties += [(NOTICE, notice) for notice in shared_state.unreported_notices]
+        shared_state.unreported_notices.clear()
     errors, raised = sys.modules.get("capgame.errors"), call.excinfo
     if (
         report.failed
@@ -384,9 +387,12 @@ class PlayPart(pytest.Collector):
 
 def _play_node(parent: pytest.Collector, name: str, level: Level, play: Play) -> pytest.Item | pytest.Collector:
     first, parts, rest = name.partition("::")
+    # pytest 9.2 splits a bracket off an id that it reads from its cache, but not off one that it builds from a name.
+    # The two then differ, and `--lf` drops the test (pytest's #15045). An id that is given as text is split too.
+    nodeid = f"{parent.nodeid}::{first}" if "[" in parent.nodeid + first else None
     if parts:
-        return PlayPart.from_parent(parent, name=first, rest=rest, level=level, play=play)
-    return PlayItem.from_parent(parent, name=name, level=level, play=play)
+        return PlayPart.from_parent(parent, name=first, nodeid=nodeid, rest=rest, level=level, play=play)
+    return PlayItem.from_parent(parent, name=name, nodeid=nodeid, level=level, play=play)
 
 
 class LevelFile(PlayFile):
@@ -492,8 +498,19 @@ class PlayItem(pytest.Item):
                 *(f"  {failed}, {_describe_instant(failed, outcome)}" for failed in outcome.failed),
                 f"again: {self._rerun_command(outcome)}",
                 *filter(None, [self._file.pin_advice(), self._save_replay(outcome)]),
+                *self._messages(outcome),
             ]
         )
+
+    def _messages(self, outcome: PlayOutcome) -> list[str]:
+        """List the messages behind a wrong answer of the user's own strategy. A level's plays usually expect some."""
+        from capgame.api.explanation import first_anomaly_lines
+        from capgame.api.result import Result
+        from capgame.strategies.user_strategies import is_built_in
+
+        if all(is_built_in(part.strategy) for part in outcome.run.config.parts):
+            return []
+        return first_anomaly_lines(Result.of(outcome.run.result, outcome.run.session))
 
     def _save_replay(self, outcome: PlayOutcome) -> str:
         from capgame.api.pytest_support import save_failed_game

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import deque
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from itertools import count
@@ -54,13 +55,21 @@ class GameRecorder:
         return played
 
     @pytest.hookimpl(hookwrapper=True)
+    def pytest_runtest_call(self) -> Generator[None, Any, None]:
+        yield
+        for game in self._games:
+            if isinstance(game, Game):  # one that was never finished has not been checked
+                game._session.shared_state.report()
+
+    @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_makereport(self, item: pytest.Item) -> Generator[None, Any, None]:
         report = (yield).get_result()
         if report.failed and self._games:
             # Hypothesis runs the smallest failing example last.
             is_property_test = getattr(getattr(item, "obj", None), "is_hypothesis_test", False)
             games = [self._games[-1]] if is_property_test else list(self._games)
-            _add_section(report, "\n".join(save_failed_game(game, item.nodeid, self._replay_folder) for game in games))
+            results = [save_failed_game(game, item.nodeid, self._replay_folder) for game in games]
+            _add_section(report, "\n".join([*_latest_messages(games), *results]))
         if report.failed or report.when == "teardown":
             self._games.clear()
 
@@ -75,6 +84,17 @@ def save_failed_game(played: Game | Result, test_id: str, folder: Callable[[], P
         return tr("api.no-replay", seed=played.seed, why=why)
     command = shell.join(["capgame", "replay", "--look", *load_arguments_for(result._level), str(path)])
     return tr("api.failed-game", level=result.level.id, offer=result.offer, seed=result.seed) + f"\n  {command}"
+
+
+def _latest_messages(games: Sequence[Game | Result]) -> list[str]:
+    """Return the messages behind the first wrong answer of the last game that has one."""
+    from capgame.api.explanation import first_anomaly_lines  # imported late: a passing test doesn't need it
+
+    for game in reversed(games):
+        with suppress(CapgameError):  # `save_failed_game` reports it
+            if lines := first_anomaly_lines(game.result() if isinstance(game, Game) else game):
+                return [*lines, ""]
+    return []
 
 
 def _reserve_path(folder: Path, test_id: str) -> Path:

@@ -24,9 +24,9 @@ from __future__ import annotations
 
 import traceback
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
-from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.errors import CapgameError
 from capgame.game.scoring.judge import Charge
@@ -70,6 +70,8 @@ class ClaimViolation:
     at: int
     operation: int = 0
     raised: str = ""  # for a crash: the exception's repr, without node and time
+    anomaly: Anomaly | None = field(default=None, compare=False)
+    resent: str = ""  # the update that a retry applied twice, if that is the cause
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +88,8 @@ class SafetyClaim:
         for index, charge in enumerate(charges):
             anomaly = charge.anomaly
             if anomaly.kind in (self.live if index < live_count else self.end):
-                return ClaimViolation(str(anomaly.kind), anomaly.sentence, anomaly.at, anomaly.operations[0])
+                kind, blamed = str(anomaly.kind), anomaly.operations[0]
+                return ClaimViolation(kind, anomaly.sentence, anomaly.at, blamed, anomaly=anomaly)
         return None
 
 

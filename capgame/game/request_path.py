@@ -122,11 +122,11 @@ class PathTracer:
         spreads = self._holders.get(source, sent_us + 1) <= sent_us and target not in self._holders
         if operation.completion is not None and not spreads:
             return False
-        if requests := [part for part in _walk_message(body) if type(part) in (Read, Write)]:
+        if requests := [part for part in walk_message(body) if type(part) in (Read, Write)]:
             return any(map(self._is_own, requests))
         if not spreads or operation.f in READ_OPERATIONS or target not in self._cluster.copies:
             return False
-        names = (part for part in _walk_message(body) if isinstance(part, str))
+        names = (part for part in walk_message(body) if isinstance(part, str))
         return any(name.rpartition(".")[2] == operation.key for name in names)  # a feed's keys are like `posts.u3`
 
     def _is_own(self, request: Read | Write) -> bool:
@@ -165,9 +165,9 @@ def _is_retransmission(hop: RequestHop, earlier: RequestHop) -> bool:
     return same_link and (hop.message, hop.lost) == (earlier.message, earlier.lost)
 
 
-def _walk_message(body: Any) -> Iterator[Any]:
+def walk_message(body: Any) -> Iterator[Any]:
     """Yield a message and everything nested in it."""
     yield body
     if isinstance(body, tuple):
         for part in body:
-            yield from _walk_message(part)
+            yield from walk_message(part)

@@ -59,14 +59,14 @@ def visible_event_times_job(shown: int, moves: TimedMoves, until: int) -> Keeper
 
 async def _visible_event_times(session: Session, shown: int, moves: TimedMoves, until: int) -> tuple[int, ...]:
     since = session.now
-    flights = advance_and_collect_flights(session, session.services[shown], moves, until)
+    flights = _advance_and_collect_flights(session, session.services[shown], moves, until)
     if not VisibilityFilter(session).shows_messages:
         flights = []
     times = {(sent + arrives) // 2 for _, _, sent, arrives, *_ in flights} | {event.at for event in session.log.events}
     return tuple(sorted(at for at in times if since <= at <= until))
 
 
-def advance_and_collect_flights(
+def _advance_and_collect_flights(
     session: Session, service: Service, moves: TimedMoves, until: int
 ) -> list[MessageInFlight]:
     """Advance the session to `until` and return the messages that were in flight between nodes in that interval.

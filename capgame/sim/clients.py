@@ -9,8 +9,8 @@ Rules:
 4. After `timeout` the client gives up: an update is `info`, and a read is `fail`.
 5. A fixed share of arrivals roam: they are sent from another region, and the operator's controls for that region apply
    to them. The share does not depend on the replies.
-6. A manual request (`send`) goes once to the named node, ignoring routing, draining and shedding. Manual requests use
-   their own sessions, separate from the background traffic.
+6. A manual request (`send`) goes to the named node, ignoring routing, draining and shedding. Its retries, if it
+   asks for any, follow rule 2. Manual requests use their own sessions, separate from the background traffic.
 """
 
 from __future__ import annotations
@@ -59,11 +59,12 @@ class ClientSession:
 class PendingOperation:
     """An operation in progress and the state of its attempts."""
 
-    __slots__ = ("attempts", "doubt", "left", "node", "operation", "over", "owner", "session", "soon", "why")
+    __slots__ = ("attempts", "doubt", "left", "node", "operation", "over", "owner", "retries", "session", "soon", "why")
 
     def __init__(self, operation: Operation, session: ClientSession, owner: RequestClients, retries: int) -> None:
         self.operation, self.session = operation, session
-        self.node: str | None = None  # for a manual request, the only node to contact
+        self.node: str | None = None  # for a manual request, the node of its first attempt
+        self.retries = retries
         self.left = retries  # retries remaining
         self.owner = owner  # the group that owns the session
         self.attempts: list[int] = []  # ids of the unanswered calls
@@ -120,13 +121,15 @@ class RequestClients(ClientGroup):
             PendingOperation(self._invoke(session, arrival.f, key, value), session, self, self._behavior.retry)
         )
 
-    def send(self, node: str, f: str, key: str, value: Any) -> Operation:
+    def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:
         session = (
             self._manual_sessions.pop()
             if self._manual_sessions
             else ClientSession(self.counters.new_process(), 0, self)
         )
-        pending = PendingOperation(self._invoke(session, f, key, value), session, self, 0)
+        session.turn = self.home.index(node) if node in self.home else 0
+        retries = self._behavior.retry if retry else 0
+        pending = PendingOperation(self._invoke(session, f, key, value), session, self, retries)
         pending.node = node
         self._timeouts.add(self._behavior.timeout_us[f], pending)
         self._attempt(pending)
@@ -175,9 +178,9 @@ class RequestClients(ClientGroup):
         if op.completion is not None:
             return
         pending.soon -= 1
-        node = pending.node or self.next_node(pending.session.turn)
+        op.attempts = pending.retries + 1 - pending.left
+        node = pending.node if pending.node and op.attempts == 1 else self.next_node(pending.session.turn)
         op.asked = node
-        op.attempts = 1 if pending.node else self._behavior.retry + 1 - pending.left
         op.anew = 0 if self._behavior.identity else op.attempts - 1
         if node is None:
             pending.why = self.all_drained
@@ -194,7 +197,7 @@ class RequestClients(ClientGroup):
     def _build_request(self, pending: PendingOperation, call_id: int) -> Request:
         """Build the request. Its identity is the operation's id, or a new negative number if attempts share none."""
         op, context = pending.operation, pending.session.context
-        identity = op.id if self._behavior.identity or pending.node else -call_id
+        identity = op.id if self._behavior.identity or (pending.node and not pending.retries) else -call_id
         if op.f in READ_OPERATIONS:
             return Read(op.key, identity, op.f, context)
         return Write(op.key, op.value, identity, op.f, context)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from capgame.sim.evidence import Evidence
 from capgame.sim.geography import Geography, MonitorConfig, dedicated_sites, one_way_delay_us, site_endpoint
@@ -29,6 +29,15 @@ class Leadership:
     at: int
     node: str
     epoch: int
+
+
+class NodeObserver(Protocol):
+    """Is told of each message that a node handles, which the links cannot know. It must not affect the run."""
+
+    def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
+        """`is_late` means that it replies to a call that has already ended."""
+
+    def on_local_call(self, node: str, body: Any, reply: Any) -> None: ...
 
 
 class Cluster:
@@ -63,6 +72,7 @@ class Cluster:
         self.sequential = sequential or Register()  # the data type that the cluster replicates
         self.reached: Counter[str] = Counter()  # coverage probe counts for fuzzing; never affects a run
         self.evidence = Evidence()  # for debriefs; never affects a run
+        self.observer: NodeObserver | None = None
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch
         self.scripted = False  # true while a script, rather than the operator, makes a move

@@ -104,8 +104,8 @@ class ClientGroup(ABC):
         """Start the operation for an arrival."""
 
     @abstractmethod
-    def send(self, node: str, f: str, key: str, value: Any) -> Operation:
-        """Send a manual request now, and return its entry in the history."""
+    def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:
+        """Send a manual request now, and return its entry in the history. `retry` applies the level's retries."""
 
     @abstractmethod
     def arrive(self, envelope: tuple[str, int, Any]) -> None:

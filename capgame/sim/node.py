@@ -282,7 +282,10 @@ class Node:
         handler, is_async, _ = bound
         if is_async:
             raise misuse.async_handler_in_quorum(body)
-        return handler(self.name, body)
+        reply = handler(self.name, body)
+        if self.cluster.observer is not None:
+            self.cluster.observer.on_local_call(self.name, body, reply)
+        return reply
 
     def _expire(self, call: PendingCall) -> None:
         if call.grace_us:
@@ -329,6 +332,9 @@ class Node:
     def receive(self, envelope: tuple[str, int, Any]) -> None:  # noqa: C901 (one call less for every message)
         """Route an incoming message: a reply to its pending call, anything else to its handler."""
         source, call_id, body = envelope
+        if self.cluster.observer is not None:
+            is_late = call_id < 0 and -call_id not in self._calls
+            self.cluster.observer.on_receive(self.name, source, body, is_late=is_late)
         if call_id < 0:
             call = self._calls.get(-call_id)
             if call is not None and not call.over and call.hear(source, body):

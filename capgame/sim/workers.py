@@ -105,7 +105,7 @@ class LockWorkers(ClientGroup):
             return
         self._assign_job(worker, work, None)
 
-    def send(self, node: str, f: str, key: str, value: Any) -> Operation:
+    def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:  # noqa: ARG002 (a job has no retries)
         worker = self._idle_worker()
         work = self._new_operation(worker, f, key, value, self._behavior.deadline_us[f])
         self._invoke(work)

@@ -3,9 +3,10 @@
 A case is a level with one play, so anything that reads, runs or draws levels also works on a case.
 
 - `generation/`: builds a case from a seed. `case` reads and replaces its moves.
+- `generation/sparse`: cases of a few requests, with faults aimed at messages in flight.
 - `generation/combinations`: cases for `--crashes`, which break a strategy's assumptions on purpose.
-- `trial`: runs and checks one case, using `claims` (safety) and `liveness`.
-- `shrink`, `simplifications`: minimize a failing case.
+- `trial`: runs and checks one case, using `claims` (safety) and `liveness`. `retries` finds a resent update.
+- `shrink`, `explicit`, `simplifications`: minimize a failing case. `counterexample` lists its messages.
 - `runner`: runs many cases. `report` and `level_file` write the results.
 
 What is required of a strategy comes from its own declarations (`claim`, `voids`, `needs`, `recovers_us`, `rejoins`,

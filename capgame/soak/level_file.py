@@ -35,6 +35,8 @@ def _level_mapping(level: Level) -> dict[str, Any]:
     }
     if level.faults:
         keys["faults"] = [fault_to_mapping(fault) for fault in level.faults]
+    if level.requests:
+        keys["requests"] = [request.as_keys() for request in level.requests]
     rules = level.moves
     keys["moves"] = InlineMapping(
         {

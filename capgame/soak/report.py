@@ -6,11 +6,15 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
+from capgame.attack.claims import ClaimViolation
 from capgame.game.config import configure_run
+from capgame.game.shared_state import shared_state_notice
 from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.runtime import shell
+from capgame.soak.case import PLAY_NAME, has_traffic
 from capgame.soak.claims import claim_for
+from capgame.soak.counterexample import FEW_REQUESTS, is_small, message_lines, retry_lines
 from capgame.soak.level_file import to_level_file
 from capgame.soak.runner import FailingCase, SoakTotals
 from capgame.strategies import STRATEGIES
@@ -45,10 +49,10 @@ def soak_document(
             {
                 "strategy": failure.strategy,
                 "workload": failure.case.workload.kind,
-                "kind": failure.violation.kind,
-                "at_us": failure.violation.at,
-                "sentence": failure.violation.sentence,
+                **violation_document(failure.case, failure.violation),
                 "faults": len(failure.case.faults),
+                "requests": len(failure.case.requests),
+                "traffic": has_traffic(failure.case),
                 "file": file,
                 "command": command,
             }
@@ -58,13 +62,28 @@ def soak_document(
             name: {probe: totals.reached[name, probe] for probe in STRATEGIES[name].probes} for name in plan.strategies
         },
         "never_reached": totals.never_reached(),
+        "shared_state": list(totals.shared_state),
+    }
+
+
+def violation_document(case: Level, violation: ClaimViolation) -> dict[str, Any]:
+    return {
+        "kind": violation.kind,
+        "at_us": violation.at,
+        "sentence": violation.sentence,
+        "applied_twice": violation.resent or None,
+        "messages": message_lines(case, violation),
     }
 
 
 def rerun_command(file: str, loads: Sequence[str], crashes_only: bool = False) -> str:
     """Return the shell command that runs a saved case again."""
-    loads = [word for path in loads for word in ("--load", path)]
-    return shell.join(["capgame", "soak", *loads, *(["--crashes"] if crashes_only else []), "--case", file])
+    crashes = ["--crashes"] if crashes_only else []
+    return shell.join(["capgame", "soak", *_load_arguments(loads), *crashes, "--case", file])
+
+
+def _load_arguments(loads: Sequence[str]) -> list[str]:
+    return [word for path in loads for word in ("--load", path)]
 
 
 def case_path(failure: FailingCase, folder: str) -> str:
@@ -79,13 +98,13 @@ def case_file_text(failure: FailingCase, file: str, loads: Sequence[str]) -> str
     header = (
         f"{violation.kind}: {violation.sentence}",
         f"Judged again: {rerun_command(file, loads, failure.crashes_only)}",
-        f"Seen as a game: capgame run {shell.quote(file)} --play soak",
+        f"Seen as a game: {shell.join(['capgame', 'run', file, *_load_arguments(loads), '--play', PLAY_NAME])}",
     )
     return to_level_file(failure.case, tuple(" ".join(line.split()) for line in header))
 
 
-def rerun_lines(case: Level, violation: str) -> list[str]:
-    """Return the report on a rerun case. `violation` is its description, or "" if the claim held."""
+def rerun_lines(case: Level, violation: ClaimViolation | None) -> list[str]:
+    """Return the report on a rerun case."""
     config = configure_run(case)
     claim = claim_for(config)
     title = config.strategy.title
@@ -93,7 +112,11 @@ def rerun_lines(case: Level, violation: str) -> list[str]:
         tr("soak.claims", title=title, model=claim.model) if claim.model else tr("soak.claims-nothing", title=title)
     )
     sentence = tr("errors.of-thing", thing=claims, problem=claim.why) if claim.why else claims
-    return [tr("soak.sentence", clause=sentence), violation or tr("soak.nothing-wrong")]
+    heading = tr("soak.sentence", clause=sentence)
+    if violation is None:
+        return [heading, tr("soak.nothing-wrong")]
+    found = f"{violation.kind}: {violation.sentence}"
+    return [heading, found, *retry_lines(violation), *_indented(message_lines(case, violation))]
 
 
 def summary_lines(totals: SoakTotals, failures: Sequence[FailingCase], commands: Sequence[str]) -> Iterator[str]:
@@ -107,23 +130,44 @@ def summary_lines(totals: SoakTotals, failures: Sequence[FailingCase], commands:
         yield tr("soak.interrupted")
     for failure, command in zip(failures, commands, strict=True):
         yield from _failure_lines(totals, failure, command)
+        if failure is _smallest_alike(failure, failures):
+            yield from _indented(message_lines(failure.case, failure.violation))
+    if any(failure.violation.resent for failure in failures):
+        yield from ("", tr("soak.retry-advice"))
+    for name in totals.shared_state:
+        yield from ("", shared_state_notice(name))
     yield from _coverage_gap_lines(totals)
 
 
 def _failure_lines(totals: SoakTotals, failure: FailingCase, command: str) -> Iterator[str]:
     violation, case = failure.violation, failure.case
-    times = totals.violations[failure.strategy, case.workload.kind, violation.kind]
+    times = totals.failed_runs[failure.key]
     yield ""
     yield tr("soak.violation", strategy=failure.strategy, kind=violation.kind, count=times, workload=case.workload.kind)
     yield f"  {violation.sentence}"
+    yield from (f"  {line}" for line in retry_lines(violation))
     yield tr("soak.at-with", at=format_seconds(violation.at), case=_case_size_text(case))
+    if violation.anomaly is not None and not is_small(case):
+        yield tr("soak.not-small", most=FEW_REQUESTS)
     yield f"  {command}"
+
+
+def _smallest_alike(failure: FailingCase, failures: Sequence[FailingCase]) -> FailingCase:
+    """Return the smallest of the failures that differ from this one only in their workload."""
+    alike = (other for other in failures if other.key._replace(workload="") == failure.key._replace(workload=""))
+    return min(alike, key=lambda other: (has_traffic(other.case), len(other.case.requests) + len(other.case.faults)))
+
+
+def _indented(lines: Sequence[str]) -> list[str]:
+    """Return the lines as a block after an empty line, or nothing if there are none."""
+    return [f"  {line}".rstrip() for line in ("", *lines)] if lines else []
 
 
 def _case_size_text(case: Level) -> str:
     faults, nodes = len(case.faults), len(case.cluster.nodes)
     moves = sum(len(play.moves) for play in case.plays)
     parts = [
+        tr("soak.traffic") if has_traffic(case) else tr("soak.requests", count=len(case.requests)),
         tr("soak.faults", count=faults),
         tr("soak.moves", count=moves) if moves else "",
         tr("soak.nodes", count=nodes),

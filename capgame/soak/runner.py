@@ -3,7 +3,8 @@
 1. Case `n`'s seed and strategy depend only on the plan and `n`, and outcomes are consumed in that order. The result is
    therefore the same for any number of processes.
 2. A soak ends after a number of runs, or with the run that reaches a number of virtual seconds.
-3. Only the first failure of each (strategy, workload, kind) is kept for shrinking; later ones are counted.
+3. Each strategy gets `DENSE_CASES` with steady traffic, then `SPARSE_CASES`, and so on in turn.
+4. Of each `FailureKey`, only the failure with the simplest setup is kept for shrinking; the others are counted.
 """
 
 from __future__ import annotations
@@ -15,12 +16,15 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
 from itertools import count
+from typing import NamedTuple
 
 from capgame.attack.claims import ClaimViolation
 from capgame.levels.level import Level
 from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, submit_in_order
+from capgame.soak.case import has_traffic, without_retries
 from capgame.soak.generation.case import generate_case
 from capgame.soak.generation.combinations import generate_combination
+from capgame.soak.generation.sparse import generate_sparse_case
 from capgame.soak.shrink import Shrinker, find_violation
 from capgame.soak.trial import CaseOutcome, run_case, run_to_result
 from capgame.strategies import STRATEGIES
@@ -28,7 +32,8 @@ from capgame.strategies.user_strategies import load_strategies_once
 from capgame.values.seed import MAX_SEED_LENGTH, canonical_seed, seed_from_number
 from capgame.values.units import SECOND_US
 
-MAX_SHRUNK_FAILURES = 8
+MAX_SHRUNK_FAILURES = 16
+DENSE_CASES, SPARSE_CASES = 10, 30  # these take about equally long
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +46,16 @@ class SoakPlan:
     seconds: int | None = None
     strategy_files: tuple[str, ...] = ()  # the user's `--load` files
     crashes_only: bool = False  # combine every fault with every move, and check only that each run ends in a result
+    retries: bool = True  # whether some cases have clients that retry
+
+
+class FailureKey(NamedTuple):
+    """What tells failures apart. A retry that was applied twice must not hide another bug with the same symptom."""
+
+    strategy: str
+    workload: str
+    kind: str
+    by_retry: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +64,10 @@ class FailingCase:
     case: Level
     violation: ClaimViolation
     crashes_only: bool = False
+
+    @property
+    def key(self) -> FailureKey:
+        return FailureKey(self.strategy, self.case.workload.kind, self.violation.kind, bool(self.violation.resent))
 
 
 @dataclass(slots=True)
@@ -62,7 +81,9 @@ class SoakTotals:
     runs_by_setup: Counter[tuple[str, str, str]] = field(default_factory=Counter)  # strategy, workload, claim: runs
     reached: Counter[tuple[str, str]] = field(default_factory=Counter)  # strategy, probe: times
     violations: Counter[tuple[str, str, str]] = field(default_factory=Counter)  # strategy, workload, kind: runs
-    failures: list[FailingCase] = field(default_factory=list)  # the first for each key of `violations`
+    failures: list[FailingCase] = field(default_factory=list)  # one for each key of `failed_runs`
+    failed_runs: Counter[FailureKey] = field(default_factory=Counter)
+    shared_state: dict[str, None] = field(default_factory=dict)  # the class and module attributes that runs changed
     interrupted: bool = False
     pool_error: str = ""  # set if losing the pool ended the soak
     digest: str = ""  # of all runs, in order
@@ -77,11 +98,19 @@ class SoakTotals:
         self.runs_by_setup[strategy, case.workload.kind, outcome.claim] += 1
         for probe, times in outcome.reached.items():
             self.reached[strategy, probe] += times
+        self.shared_state |= dict.fromkeys(outcome.shared_state)
         if outcome.violation is not None:
-            key = strategy, case.workload.kind, outcome.violation.kind
-            self.violations[key] += 1
-            if self.violations[key] == 1:
-                self.failures.append(FailingCase(strategy, case, outcome.violation, self.plan.crashes_only))
+            self._add_failure(FailingCase(strategy, case, outcome.violation, self.plan.crashes_only))
+
+    def _add_failure(self, failure: FailingCase) -> None:
+        self.violations[failure.strategy, failure.case.workload.kind, failure.violation.kind] += 1
+        self.failed_runs[failure.key] += 1
+        index = list(self.failed_runs).index(failure.key)
+        if index == len(self.failures):
+            self.failures.append(failure)
+        elif not failure.crashes_only and _complexity(failure.case) < _complexity(self.failures[index].case):
+            # It keeps the id, which names the file that has been saved and announced.
+            self.failures[index] = replace(failure, case=replace(failure.case, id=self.failures[index].case.id))
 
     def is_over(self) -> bool:
         enough = self.plan.seconds is not None and self.virtual_us >= self.plan.seconds * SECOND_US
@@ -119,8 +148,8 @@ def run_soak_plan(plan: SoakPlan, on_progress: SoakCallback, pool: Pool | None =
     run = _run_nth_case if pool is None or not pool.jobs else _run_in_worker
     outcomes = submit_in_order(pool or InlinePool(), (partial(run, plan, number) for number in count()))
     try:
-        for number, outcome in enumerate(outcomes):
-            totals.add(*_nth_case(plan, number), outcome.result())
+        for outcome in outcomes:
+            totals.add(*outcome.result())
             on_progress(totals)
             if totals.is_over():
                 break
@@ -144,18 +173,30 @@ def case_runner(crashes_only: bool) -> Callable[[Level], CaseOutcome]:
     return run_to_result if crashes_only else run_case
 
 
+def _complexity(case: Level) -> tuple[bool, int]:
+    return has_traffic(case), len(case.cluster.nodes)
+
+
 def _nth_case(plan: SoakPlan, number: int) -> tuple[str, Level]:
-    strategy = plan.strategies[number % len(plan.strategies)]
+    turn, position = divmod(number, len(plan.strategies))
+    strategy, seed = plan.strategies[position], case_seed(plan.seed, number)
+    cycle, step = divmod(turn, DENSE_CASES + SPARSE_CASES)
     if plan.crashes_only:
-        return strategy, generate_combination(strategy, case_seed(plan.seed, number), number // len(plan.strategies))
-    return strategy, generate_case(strategy, case_seed(plan.seed, number))
+        case = generate_combination(strategy, seed, turn)
+    elif step >= DENSE_CASES:
+        case = generate_sparse_case(strategy, seed, retries=plan.retries)
+    else:  # numbered among themselves, so that a seed keeps its dense cases
+        dense_number = (cycle * DENSE_CASES + step) * len(plan.strategies) + position
+        case = generate_case(strategy, case_seed(plan.seed, dense_number))
+    return strategy, case if plan.retries else without_retries(case)
 
 
-def _run_nth_case(plan: SoakPlan, number: int) -> CaseOutcome:
-    return case_runner(plan.crashes_only)(_nth_case(plan, number)[1])
+def _run_nth_case(plan: SoakPlan, number: int) -> tuple[str, Level, CaseOutcome]:
+    strategy, case = _nth_case(plan, number)
+    return strategy, case, case_runner(plan.crashes_only)(case)
 
 
-def _run_in_worker(plan: SoakPlan, number: int) -> CaseOutcome:
+def _run_in_worker(plan: SoakPlan, number: int) -> tuple[str, Level, CaseOutcome]:
     """Run a case in a worker process, which must first load the user's strategies."""
     for path in plan.strategy_files:
         load_strategies_once(path)

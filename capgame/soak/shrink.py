@@ -2,12 +2,12 @@
 
 This follows Zeller & Hildebrandt 2002 (Simplifying and Isolating Failure-Inducing Input): lists lose halves, then
 quarters, down to single elements, and everything else is replaced by something simpler. A smaller case is accepted if
-it has a violation of the same kind.
+it has a violation of the same kind, and a retry is to blame for both or for neither.
 
-1. What burdens a reader most goes first: duration, faults and moves, then the setup, then the remaining faults'
-   details.
+1. What burdens a reader most goes first: duration, background traffic, requests, faults and moves, then the setup, then
+   the remaining faults' details. Traffic is removed by writing its operations out as requests (`explicit`).
 2. Changing the setup changes which operations arrive, which can hide the violation by chance, so a few other seeds are
-   tried too.
+   tried too while there is traffic.
 3. Shrinking stops at its budget of runs, keeping the smallest case so far.
 """
 
@@ -20,8 +20,12 @@ from typing import TypeVar
 from capgame.attack.claims import ClaimViolation
 from capgame.errors import BadInput
 from capgame.levels.level import Level
+from capgame.levels.loader import load_text
+from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.faults import Fault
-from capgame.soak.case import case_moves, with_moves
+from capgame.soak.case import case_moves, has_traffic, with_moves
+from capgame.soak.explicit import explicit_cases
+from capgame.soak.level_file import to_level_file
 from capgame.soak.liveness import STUCK
 from capgame.soak.simplifications import SETUP_SIMPLIFIERS, fault_simplifiers, truncate_case
 from capgame.soak.trial import CaseOutcome, run_case
@@ -43,9 +47,12 @@ def ignore_progress(done: int, total: int) -> None:
 def find_violation(case: Level, run: Callable[[Level], CaseOutcome] = run_case) -> ClaimViolation | None:
     """Run the case and return its violation, or None if it has none or is not a valid level."""
     try:
-        return run(case).violation
+        violation = run(case).violation
+        if violation is not None:
+            load_text(to_level_file(case))  # rejects, for example, the removal of an item that is no longer added
     except BadInput:
         return None
+    return violation
 
 
 @dataclass(slots=True)
@@ -65,6 +72,8 @@ class Shrinker:
         while before != self.case and self.runs_used < self.max_runs:
             before = self.case
             self._shorten()
+            self._replace_traffic()
+            self._remove_requests()
             self._remove_chunks(lambda case: case.faults, _with_faults)
             self._remove_chunks(case_moves, with_moves)
             self._simplify_setup()
@@ -74,7 +83,7 @@ class Shrinker:
         """Run the case with up to `seeds` seeds. If it still has the violation, adopt it and return True."""
         if case == self.case:
             return False
-        for seed in dict.fromkeys((case.seed, *map(seed_from_number, range(seeds - 1)))):
+        for seed in dict.fromkeys((case.seed, *map(seed_from_number, range(seeds - 1 if has_traffic(case) else 0)))):
             if self.runs_used >= self.max_runs:
                 return False
             self.runs_used += 1
@@ -91,10 +100,21 @@ class Shrinker:
         if self.violation.kind == STUCK:
             return  # a liveness failure needs the whole recovery window
         quarters = (self.case.duration_us * part // 4 for part in (1, 2, 3))
-        for end_us in (self.violation.at + SECOND_US // 2, *quarters):
+        last_requests = (request.at + SECOND_US for request in self.case.requests[-1:])
+        for end_us in (self.violation.at + SECOND_US // 2, *last_requests, *quarters):
             rounded = max(SECOND_US, -(-end_us // TENTH_US) * TENTH_US)
             if rounded < self.case.duration_us and self.attempt(truncate_case(self.case, rounded)):
                 return
+
+    def _replace_traffic(self) -> None:
+        if self.violation.anomaly is not None and has_traffic(self.case):
+            any(map(self.attempt, explicit_cases(self.case, self.violation.anomaly)))
+
+    def _remove_requests(self) -> None:
+        if anomaly := self.violation.anomaly:
+            on_key = [request for request in self.case.requests if request.key == anomaly.key]
+            self.attempt(_with_requests(self.case, on_key))
+        self._remove_chunks(lambda case: case.requests, _with_requests)
 
     def _remove_chunks(
         self, get_items: Callable[[Level], Sequence[T]], with_items: Callable[[Level, Sequence[T]], Level]
@@ -130,6 +150,10 @@ def _with_faults(case: Level, faults: Sequence[Fault]) -> Level:
     return replace(case, faults=tuple(faults))
 
 
+def _with_requests(case: Level, requests: Sequence[ManualRequest]) -> Level:
+    return replace(case, requests=tuple(requests))
+
+
 def _is_same_violation(left: ClaimViolation, right: ClaimViolation) -> bool:
-    """Return whether both have the same kind and, for crashes, raised the same exception."""
-    return left.kind == right.kind and left.raised == right.raised
+    """Return whether both have the same kind and cause and, for crashes, raised the same exception."""
+    return left.kind == right.kind and left.raised == right.raised and bool(left.resent) == bool(right.resent)

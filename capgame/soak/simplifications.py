@@ -14,13 +14,16 @@ from functools import partial
 from capgame.errors import BadInput
 from capgame.levels.level import Level
 from capgame.levels.sections.cluster import RateStep, RegionSpec
+from capgame.levels.sections.requests import ManualRequest, RequestValue
+from capgame.levels.validation.requests import workload_for
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import TargetKind
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.soak.case import case_moves, with_moves
+from capgame.soak.case import case_moves, has_traffic, with_moves, without_retries
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import SECOND_US, WHOLE_PPM
+from capgame.values.units import SECOND_US, TENTH_US, WHOLE_PPM
 from capgame.workloads import WORKLOADS
+from capgame.workloads.base import ArgumentKind
 
 CaseSimplifier = Callable[[Level], Level]
 FaultSimplifier = Callable[[Fault], Fault]
@@ -30,10 +33,11 @@ TARGET_PARSERS = {TargetKind.CUT: parse_cut, TargetKind.LINK: parse_link}
 
 
 def truncate_case(case: Level, end_us: int) -> Level:
-    """Return the case ending at `end_us`, without the faults and moves that start or take effect later."""
+    """Return the case ending at `end_us`, without the requests, faults and moves that start or take effect later."""
     faults = tuple(fault for fault in case.faults if fault.at < end_us)
     moves = [move for move in case_moves(case) if (move.at or 0) + move.row.takes_us <= end_us]
-    return with_moves(replace(case, duration_us=end_us, faults=faults), moves)
+    requests = tuple(request for request in case.requests if request.at < end_us)
+    return with_moves(replace(case, duration_us=end_us, faults=faults, requests=requests), moves)
 
 
 def _node_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
@@ -46,7 +50,7 @@ def _node_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
 def _customer_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
     """Remove one region's clients at a time, then lower all rates."""
     for region in case.cluster.regions:
-        if region.clients:
+        if region.clients and not any(_group_of(request, case) == region.name for request in case.requests):
             yield partial(_without_customers, region.name)
     yield partial(_divide_rates, 4)
     yield partial(_divide_rates, 2)
@@ -60,13 +64,15 @@ def _knob_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
 
 def _workload_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
     """Remove retries and roaming, then use fewer keys and fewer kinds of operation."""
-    yield partial(_replace_workload, retry=0)
+    yield without_retries
+    for retries in range(1, case.workload.retry):
+        yield partial(_with_retries, retries)
     yield partial(_replace_workload, identity=True)
     yield partial(_replace_workload, parameters={**case.workload.parameters, "roaming": None})
     for count in (1, 2):
         yield partial(_with_keys, count)
     for f, share in case.workload.shares:
-        if share:
+        if share and has_traffic(case):
             yield partial(_without_operation, f)
 
 
@@ -78,7 +84,17 @@ def _environment_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
             yield partial(_set_cluster_field, name, value)
 
 
+def _request_simplifiers(case: Level) -> Iterator[CaseSimplifier]:
+    """Send each request once and from its node's region, then use early times, the first key and small numbers."""
+    for index in range(len(case.requests)):
+        yield partial(_replace_request, index, retry=False)
+        yield partial(_replace_request, index, group="")
+    if case.requests:
+        yield from (_start_earlier, _with_first_key, _with_small_numbers)
+
+
 SETUP_SIMPLIFIERS: tuple[Callable[[Level], Iterator[CaseSimplifier]], ...] = (
+    _request_simplifiers,
     _node_simplifiers,
     _knob_simplifiers,
     _customer_simplifiers,
@@ -99,8 +115,60 @@ def _replace_workload(case: Level, **changes: object) -> Level:
     return replace(case, workload=replace(case.workload, **changes))  # type: ignore[arg-type]  # fields by name
 
 
+def _with_retries(retries: int, case: Level) -> Level:
+    return _replace_workload(case, retry=min(retries, case.workload.retry))
+
+
+def _replace_request(index: int, case: Level, **changes: object) -> Level:
+    requests = [*case.requests]
+    requests[index] = replace(requests[index], **changes)  # type: ignore[arg-type]  # fields by name
+    return replace(case, requests=tuple(requests))
+
+
+def _group_of(request: ManualRequest, case: Level) -> str:
+    return request.group or next(region.name for region in case.cluster.regions if request.node in region.nodes)
+
+
+def _start_earlier(case: Level) -> Level:
+    """Move everything forward by whole tenths of a second, so that the first event is near the start."""
+    moves = case_moves(case)
+    first_us = min(
+        case.requests[0].at, *(fault.at for fault in case.faults), *(move.at or 0 for move in moves), case.duration_us
+    )
+    shift_us = max(0, first_us - TENTH_US) // TENTH_US * TENTH_US
+    earlier = replace(
+        case,
+        requests=tuple(replace(request, at=request.at - shift_us) for request in case.requests),
+        faults=tuple(replace(fault, at=fault.at - shift_us) for fault in case.faults),
+        duration_us=max(SECOND_US, case.duration_us - shift_us),
+    )
+    return with_moves(earlier, [replace(move, at=(move.at or 0) - shift_us) for move in moves])
+
+
+def _with_first_key(case: Level) -> Level:
+    key = f"{WORKLOADS[case.workload.kind].letter}0"
+    return replace(case, requests=tuple(replace(request, key=key) for request in case.requests))
+
+
+def _with_small_numbers(case: Level) -> Level:
+    """Number the written values from 1."""
+    workload = workload_for(case)
+    written = filter(None, (workload.number_in(request.operation, request.value) for request in case.requests))
+    numbers: dict[int | str, int] = {number: index for index, number in enumerate(written, 1)}
+
+    def renumbered(request: ManualRequest) -> RequestValue:
+        kind, value = workload.arguments.get(request.operation), request.value
+        if kind is ArgumentKind.SWAP and isinstance(value, tuple):
+            return numbers.get(value[0], value[0]), numbers[value[1]]
+        if kind in (ArgumentKind.UNIQUE, ArgumentKind.EXISTING) and isinstance(value, int):
+            return numbers.get(value, value)
+        return value
+
+    return replace(case, requests=tuple(replace(request, value=renumbered(request)) for request in case.requests))
+
+
 def _without_node(node: str, case: Level) -> Level:
-    """Remove a node and every reference to it, and its region if that is left empty.
+    """Remove a node and every reference to it, and its region if that is left empty. Another node gets its requests.
 
     The case is returned unchanged if it has fewer than three nodes, or if a region's clients would have no server.
     """
@@ -123,7 +191,9 @@ def _without_node(node: str, case: Level) -> Level:
     faults = tuple(
         fault for fault in (_remove_node_from_fault(fault, node) for fault in case.faults) if fault is not None
     )
-    return with_moves(replace(case, cluster=smaller, faults=faults), moves)
+    heir = next(name for name in reversed(smaller.nodes) if name not in smaller.resource)
+    requests = tuple(replace(request, node=heir) if request.node == node else request for request in case.requests)
+    return with_moves(replace(case, cluster=smaller, faults=faults, requests=requests), moves)
 
 
 def _has_server(case: Level, region: RegionSpec) -> bool:
@@ -214,6 +284,9 @@ def fault_simplifiers(fault: Fault) -> Iterator[FaultSimplifier]:
     """Yield the simplifications to try on a fault."""
     if fault.flap is not None:
         yield lambda fault: replace(fault, flap=None)
+    names = fault.target.split()
+    for name in names if fault.spec.target is TargetKind.MACHINES and len(names) > 1 else ():
+        yield partial(_without_machine, name)
     for name, _ in fault.options if len(fault.options) > 1 else ():
         yield partial(_without_option, name)
     if dict(fault.options).get("disk", "keep") != "keep":
@@ -221,6 +294,10 @@ def fault_simplifiers(fault: Fault) -> Iterator[FaultSimplifier]:
     for divisor in (4, 2):
         yield partial(_divide_duration, divisor)
     yield _round_to_seconds
+
+
+def _without_machine(name: str, fault: Fault) -> Fault:
+    return _remove_node_from_fault(fault, name) or fault
 
 
 def _without_option(name: str, fault: Fault) -> Fault:
@@ -231,10 +308,12 @@ def _without_option(name: str, fault: Fault) -> Fault:
 def _divide_duration(divisor: int, fault: Fault) -> Fault:
     if fault.for_us is None:
         return fault
-    return replace(fault, for_us=max(MIN_FAULT_US, fault.for_us // divisor // 1_000 * 1_000))
+    return replace(fault, for_us=max(min(MIN_FAULT_US, fault.for_us), fault.for_us // divisor // 1_000 * 1_000))
 
 
 def _round_to_seconds(fault: Fault) -> Fault:
     """Round the fault's start and duration to whole seconds."""
+    if fault.for_us is not None and fault.for_us < MIN_FAULT_US:
+        return fault  # it is aimed at one message, and a whole second would hide which
     duration_us = None if fault.for_us is None else max(1, round(fault.for_us / SECOND_US)) * SECOND_US
     return replace(fault, at=max(1, round(fault.at / SECOND_US)) * SECOND_US, for_us=duration_us)

@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from capgame.attack.claims import CRASH_VIOLATION, ClaimViolation, violation_from_crash
+from capgame.checkers.messages.operations import describe_operation
 from capgame.game.config import RunConfig, configure_run
-from capgame.game.headless import build_move_script, run_level
+from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.sim.stepped import run_headless
-from capgame.soak.case import case_moves
+from capgame.soak.case import case_moves, case_script, without_retries
 from capgame.soak.claims import claim_for
 from capgame.soak.liveness import STUCK, find_liveness_failure, recovery_window
+from capgame.soak.retries import find_resent_update
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,13 +32,34 @@ class CaseOutcome:
     offered: int = 0
     digest: str = ""
     reached: Mapping[str, int] = field(default_factory=dict)  # how often each coverage probe was hit
+    shared_state: tuple[str, ...] = ()  # the class and module attributes that the run changed
 
 
 def run_case(case: Level) -> CaseOutcome:
     """Run the case, let it settle, and check its strategy's claim. A crash is returned as a violation."""
     config = configure_run(case)
-    claim = claim_for(config)
     session = Session(config)
+    outcome = replace(_check(session, config), shared_state=session.shared_state.changed_names())
+    if outcome.violation is None:
+        return outcome
+    return replace(outcome, violation=_with_resent_update(outcome.violation, case, session))
+
+
+def _with_resent_update(violation: ClaimViolation, case: Level, session: Session) -> ClaimViolation:
+    """Blame a retry if a resent update fits the wrong answer, and the case has no such answer without retries."""
+    if violation.anomaly is None:
+        return violation
+    update = find_resent_update(session.service, violation.anomaly)
+    if update is None:
+        return violation
+    control = run_case(without_retries(case)).violation
+    if control is not None and control.anomaly is not None and control.anomaly.key == violation.anomaly.key:
+        return violation
+    return replace(violation, resent=str(describe_operation(update, session.service.workload.words.versions)))
+
+
+def _check(session: Session, config: RunConfig) -> CaseOutcome:
+    claim = claim_for(config)
     try:
         live_charges = _play_and_settle(session, config)
     except Exception as error:  # any exception is a bug in the strategy or the simulator, and so a finding
@@ -54,14 +77,14 @@ def run_case(case: Level) -> CaseOutcome:
         violation = ClaimViolation(CRASH_VIOLATION, tr("crashes.aborted", node=node), at)
     if violation is None and recovery is not None:
         why = find_liveness_failure(config, recovery, session.judge.history.operations)
-        violation = ClaimViolation(STUCK, why, case.duration_us) if why else None
+        violation = ClaimViolation(STUCK, why, config.level.duration_us) if why else None
     return CaseOutcome(
         claim=claim.model,
         liveness_checked=recovery is not None,
         violation=violation,
         virtual_us=session.now,
         answered=session.judge.answered,
-        offered=sum(map(len, session.service.arrivals.values())),
+        offered=sum(map(len, session.service.arrivals.values())) + len(config.level.requests),
         digest=session.timeline.trace.digest,
         reached=dict(session.cluster.reached),
     )
@@ -84,7 +107,7 @@ def run_to_result(case: Level) -> CaseOutcome:
 
 def _play_and_settle(session: Session, config: RunConfig) -> int:
     """Run the shift and the settling phase. Return the number of anomalies charged before the final checks."""
-    script = build_move_script(config, [move.line for move in case_moves(config.level)])
+    script = case_script(config.level)
     charged = 0
 
     async def main() -> None:

@@ -8,6 +8,7 @@ import sys
 import pytest
 
 import capgame
+from tests.soak.classic_bugs import BUGS
 
 pytestmark = pytest.mark.slow
 
@@ -63,6 +64,18 @@ def test_an_assertion_in_a_policy_leaves_a_replay_up_to_that_moment(tmp_path):
     )
     assert "capgame replay --look" in python(tmp_path, "pytest", "--capgame-replays=out").stdout
     assert capgame.verify(tmp_path / "out" / "test_watched.capreplay").stopped_us == 2_000_000
+
+
+def test_a_failure_lists_the_messages_behind_its_first_wrong_answer(tmp_path):
+    (tmp_path / "abd.py").write_text(BUGS["no-sync"].source)
+    (tmp_path / "test_it.py").write_text(
+        "def test_durable(capgame_start):\n"
+        "    game = capgame_start('first-cut', strategy='abd', faults=['2s crash: n1 n2 n3, disk: lose, for: 10ms'])\n"
+        "    game.advance('4s')\n"
+        "    assert not game.result().counts\n"
+    )
+    output = python(tmp_path, "pytest", "--capgame-load=abd.py", "--show-capture=no").stdout
+    assert re.search(r"(?s) Store\(key=.*disk: lose.* Has\(tag=\(0,\), value=0\).*=> .*replay --look", output)
 
 
 def test_a_file_is_refused_as_the_folder_for_replays(tmp_path):

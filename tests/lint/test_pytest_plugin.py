@@ -286,3 +286,17 @@ def test_editions_are_reported_in_the_summary_and_in_a_failure(other_project: py
             "*late.playtest.yaml: " + tr("editions.fallback", level="first-cut", missing="*", name="*@2", date="*"),
         ]
     )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["sells [known bad]", "a[1]::b", "open ["])
+def test_last_failed_reruns_a_play_with_a_bracket_in_its_name(project: pytest.Pytester, name: str) -> None:
+    def write_plays(second_claim: str) -> None:
+        plays = f"[{{name: '{name}', expect: [score > 1000]}}, {{name: plain, expect: [{second_claim}]}}]"
+        project.makefile(".playtest.yaml", mine=f"level: mine.yaml\nplays: {plays}\n")
+
+    arguments = ("-p", "capgame.pytest_plugin", "mine.playtest.yaml")
+    write_plays("score > 1000")
+    project.runpytest_inprocess(*arguments).assert_outcomes(failed=2)
+    write_plays("score >= 0")
+    project.runpytest_inprocess(*arguments, "--lf").assert_outcomes(failed=1, passed=1)

@@ -5,13 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Rect
+from capgame.render.canvas import Canvas
 from capgame.render.charts.overview import draw_shift_overview
-from capgame.render.charts.space_time import draw_space_time
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import RenderState
-from capgame.rewind.space_time import SpaceTimeView
 from capgame.views.shift.view import FaultSpan, MoveMark
 from tests.render.report_views import report as view_of
 from tests.render.report_views import won
@@ -44,16 +42,6 @@ def test_moves_of_one_instant_are_all_named() -> None:
     canvas = LOOK.canvas(60, 8)
     draw_shift_overview(canvas, replace(view_of(won()), moves=moves), None)
     assert words(canvas).splitlines()[-1].strip() == "promote n2 · route eu n2"
-
-
-def test_space_time_keeps_many_long_node_names_distinct() -> None:
-    nodes = tuple(f"amsterdam-west-{number}" for number in range(1, 13))
-    view = SpaceTimeView(S, ("us",), ("us", *nodes), (), (), (), "", 0, ())
-    canvas = LOOK.canvas(118, 12)
-    draw_space_time(canvas, Rect(0, 0, 118, 12), view, LOOK, 20_000)
-    names, first, *_ = (line.split() for line in words(canvas).splitlines())
-    assert first[0] == "0.800"  # ten rows of 20 ms before the last
-    assert [name.rpartition("-")[2] for name in names[2:]] == [str(number) for number in range(1, 13)]
 
 
 def test_simultaneous_faults_share_a_label_that_omits_a_brief_one() -> None:

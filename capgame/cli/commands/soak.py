@@ -13,11 +13,21 @@ from capgame.cli.output import print_error, print_json
 from capgame.cli.progress import DelayedProgressBar, ProgressStatus
 from capgame.cli.run_options import DASK, make_pool
 from capgame.errors import BadInput, Problem, describe_os_error, suggest_name
+from capgame.game.shared_state import shared_state_notice
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.runtime.named_files import write_text
+from capgame.runtime.user_errors import print_notice
 from capgame.soak import shrink as shrinking
-from capgame.soak.report import case_file_text, case_path, rerun_command, rerun_lines, soak_document, summary_lines
+from capgame.soak.report import (
+    case_file_text,
+    case_path,
+    rerun_command,
+    rerun_lines,
+    soak_document,
+    summary_lines,
+    violation_document,
+)
 from capgame.soak.runner import (
     MAX_SHRUNK_FAILURES,
     FailingCase,
@@ -40,6 +50,7 @@ SOAK_ARGUMENTS = (
     CliArgument("--runs", tr_lazy("usage.soak-runs"), "N"),
     CliArgument("--strategy", tr_lazy("usage.soak-strategy"), "S", repeatable=True),
     CliArgument("--seed", tr_lazy("usage.soak-seed", seed=DEFAULT_SEED), "WORD"),
+    CliArgument("--no-retries", tr_lazy("usage.soak-no-retries")),
     CliArgument("--crashes", tr_lazy("crashes.soak-help")),
     CliArgument("--jobs", tr_lazy("usage.soak-jobs"), "J"),
     DASK,
@@ -99,23 +110,21 @@ def _rerun_case(options: argparse.Namespace) -> int:
     case = find_level(options.case)
     outcome = case_runner(options.crashes)(case)
     violation = outcome.violation
+    for name in outcome.shared_state:
+        print_notice(shared_state_notice(name))
     if options.json:
-        violation_json = (
-            {"kind": violation.kind, "at_us": violation.at, "sentence": violation.sentence}
-            if violation is not None
-            else None
-        )
+        violation_json = None if violation is None else violation_document(case, violation)
         print_json({"claim": outcome.claim, "violation": violation_json, "digest": outcome.digest})
     elif options.crashes:
         print(tr("crashes.soak-no-crash") if violation is None else f"{violation.kind}: {violation.sentence}")
     else:
-        print("\n".join(rerun_lines(case, f"{violation.kind}: {violation.sentence}" if violation is not None else "")))
+        print("\n".join(rerun_lines(case, violation)))
     return 1 if violation is not None else 0
 
 
 def _reject_options_with_case(options: argparse.Namespace) -> None:
-    for name in ("seconds", "runs", "strategy", "seed", "jobs", "dask", "shrink", "out"):
-        if getattr(options, name):
+    for name in ("seconds", "runs", "strategy", "seed", "jobs", "dask", "shrink", "out", "no-retries"):
+        if getattr(options, name.replace("-", "_")):
             raise BadInput(Problem(f"--{name}", "", tr("cli.with", other="--case"), tr("cli.case-advice")))
 
 
@@ -131,7 +140,7 @@ def _build_plan(options: argparse.Namespace, loads: tuple[str, ...]) -> SoakPlan
     seconds = _parse_integer(options.seconds, "--seconds", DEFAULT_SECONDS) if runs is None else None
     names = tuple(dict.fromkeys(options.strategy)) or loads or tuple(STRATEGIES)
     load_paths = tuple(str(Path(path).resolve()) for path in options.load)
-    return SoakPlan(names, seed, runs, seconds, load_paths, crashes_only=options.crashes)
+    return SoakPlan(names, seed, runs, seconds, load_paths, options.crashes, retries=not options.no_retries)
 
 
 def _parse_integer(text: str | None, name: str, default: int, *, low: int = 1, high: int = MAX_COUNT) -> int:

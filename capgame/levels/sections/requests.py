@@ -11,7 +11,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.json_schema import NON_NULL_SCALAR_SCHEMA, duration_schema, or_list_schema, pattern_schema
 from capgame.levels.schema.keys import FileKey
-from capgame.levels.schema.value_types import SlugField, read_choice, scalar_type, scalar_type_with_names
+from capgame.levels.schema.value_types import SlugField, SwitchField, read_choice, scalar_type, scalar_type_with_names
 from capgame.values.units import format_duration, parse_instant, parse_whole_number
 from capgame.values.wire import wire
 
@@ -65,10 +65,10 @@ def format_request_value(value: RequestValue) -> str:
     return " ".join(map(str, value)) if isinstance(value, tuple) else str(value)
 
 
-@wire("ManualRequest", "at node operation key value group product")
+@wire("ManualRequest", "at node operation key value group product retry")
 @dataclass(frozen=True, slots=True)
 class ManualRequest:
-    """One operation, sent once to `node` at the instant `at`, in microseconds."""
+    """One operation, sent to `node` at the instant `at`, in microseconds."""
 
     at: Annotated[
         int,
@@ -101,6 +101,7 @@ class ManualRequest:
         FileKey("from", tr_lazy("requests.from-key"), unset=tr_lazy("requests.from-default")),
     ] = ""
     product: Annotated[SlugField, FileKey("product", tr_lazy("requests.product-key"))] = ""
+    retry: Annotated[SwitchField, FileKey("retry", tr_lazy("requests.retry-key"))] = False
 
     def as_keys(self) -> dict[str, str]:
         """Return the request's keys as they are written in a level file."""
@@ -112,5 +113,6 @@ class ManualRequest:
             "value": format_request_value(self.value),
             "from": self.group,
             "product": self.product,
+            "retry": "on" if self.retry else "",
         }
         return {name: text for name, text in keys.items() if text}

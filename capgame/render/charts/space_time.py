@@ -1,137 +1,117 @@
-"""A space-time diagram: clients and nodes are columns, time runs downwards, and each message is a line.
+"""A message log as a space-time diagram: clients and nodes are columns, and each row is one labelled message.
 
-              us            n1            n2              n3
-    17.10     │ write k7 ⠑⠢⢄│             │               │
-    17.12     ┃             │⠉⠒⠤⣀         │               │
-    17.14     ✓             │    ⠉⠒⠤⣀⡀    │           ✕⠤⠤⠤│
+             us1 n1  n2  n3
+    0.100 A  ●───▸   │   │   Write(key='k0', value=1, identity=1)
+    0.105 A  │   ○   │   │   Store(key='k0', tag=(1, 'n1'), value=1) -> Stored()
+    0.106 A  │   ●───✕───✕   Store(key='k0', tag=(1, 'n1'), value=1) [lost]
 
-A message's slope shows its latency. Those that led to the latest wrong answer are highlighted.
+A ring is a message that a node handles itself, as a member of its own quorum.
 """
 
 from __future__ import annotations
 
-from capgame.i18n import tr, tr_term
+from typing import NamedTuple
+
+from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.state import RenderState
-from capgame.render.text import clip, clip_middle, first_that_fits, pad, text_width, wrap, wrap_whole_sentences
-from capgame.rewind.space_time import WRONG_MARK, SpaceTimeCall, SpaceTimeMessage, SpaceTimeView
-from capgame.values.units import SECOND_US
+from capgame.render.palette import Palette
+from capgame.render.text import clip, clip_middle, text_width, wrap
+from capgame.views.sequence.view import MessageLog, MessageRow, RowKind, format_milliseconds
 
-ZOOM_STEPS_US = (1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000)  # time per row
-_TIME_COLUMN_WIDTH = 9
-
-
-def draw_space_time(
-    canvas: Canvas, rect: Rect, view: SpaceTimeView, state: RenderState, step_us: int, only: str = ""
-) -> None:
-    """Draw the diagram, ending at `view.at`. If `only` names a node or group, draw only its messages and calls."""
-    wrong = wrap(f"{WRONG_MARK} {view.wrong}", rect.width, 4) if view.wrong else []
-    explanation = (
-        [*wrong, *wrap_whole_sentences(tr("screens.semicolon").join(view.proof), rect.width, 2, clauses=True)]
-        if wrong
-        else []
-    )
-    for row, line in enumerate(explanation):
-        canvas.put(rect.x, rect.y + row, line, canvas.palette.wrong if row < len(wrong) else canvas.palette.text)
-    names_y = rect.y + len(explanation)
-    diagram = _SpaceTimeDiagram(state.canvas(rect.width, rect.bottom - names_y - 1), view, step_us)
-    for name, x in diagram.columns.items():
-        label = clip_middle(f"⌂ {name}" if name in view.groups else name, diagram.label_width(name))
-        canvas.put(rect.x + x, names_y, label, canvas.palette.you if name == only else canvas.palette.text, bold=True)
-    for message in view.messages:
-        if only in ("", message.source, message.target):
-            diagram.draw_message(message)
-    for call in view.calls:
-        if only in ("", call.group, call.node):
-            diagram.draw_call(call)
-    canvas.paste(rect.x, names_y + 1, diagram.canvas)
+_TIME_WIDTH = 8
+_LANES_X = _TIME_WIDTH + 2  # after the operation's letter
+_MIN_LANE_WIDTH, _MIN_NAME_WIDTH = 4, 3
 
 
-class _SpaceTimeDiagram:
-    """Draws the area below the column names, and maps names and times to positions."""
+class _Line(NamedTuple):
+    row: MessageRow
+    text: str
+    is_first: bool  # of its row
 
-    def __init__(self, canvas: Canvas, view: SpaceTimeView, step_us: int) -> None:
-        self.canvas = canvas
-        self._view = view
-        self._step_us = step_us
-        ends_with_node = view.columns[-1:] and view.columns[-1] not in view.groups  # a node's column has no labels
-        self._column_width = max(
-            1, (canvas.width - _TIME_COLUMN_WIDTH - 2) // max(1, len(view.columns) - bool(ends_with_node))
-        )
-        self._label_widths: dict[tuple[int, int], int] = {}  # width of the label that starts at each cell
-        self.columns = {
-            name: _TIME_COLUMN_WIDTH + index * self._column_width for index, name in enumerate(view.columns)
-        }
-        self._top_us = view.at - (canvas.height - 1) * step_us
-        first_row = max(0, -self._top_us // step_us)  # no lifelines before time 0
-        for name, x in self.columns.items():
-            for y in range(first_row, canvas.height):
-                canvas.put(x, y, "┊" if name in view.groups else "│", canvas.palette.dim)
-        for y in range(first_row, canvas.height, 4):
-            at = max(0, self._top_us + y * step_us)
-            canvas.put(0, y, f"{at // SECOND_US}.{at % SECOND_US // 1000:03}", canvas.palette.muted)
 
-    def label_width(self, name: str) -> int:
-        """Return the width available for a column's name."""
-        after = min((x for x in self.columns.values() if x > self.columns[name]), default=self.canvas.width + 1)
-        return max(1, after - self.columns[name] - 1)
+class SpaceTimeDiagram:
+    """A log, laid out for a width. Unless it is `wrapped`, each message is cut to one line."""
 
-    def _dot_y(self, at: int) -> int:
-        """Return the y coordinate of a time, in braille dots (four per row)."""
-        return 4 * (at - self._top_us) // self._step_us
+    def __init__(self, log: MessageLog, width: int, *, wrapped: bool = True) -> None:
+        longest = max(map(text_width, log.columns), default=0)
+        room = (width * 2 // 3 - _LANES_X) // max(1, len(log.columns))
+        self._lane_width = max(1, min(room, max(_MIN_LANE_WIDTH, longest + 1)))
+        self._names_fit = self._lane_width > longest
+        self._columns = {name: _LANES_X + index * self._lane_width for index, name in enumerate(log.columns)}
+        self._text_x = _LANES_X + len(log.columns) * self._lane_width
+        self._lines: list[_Line] = []
+        for row in log.rows:
+            text, text_room = self._label(row), width - (self._text_x if row.source else _LANES_X)
+            parts = wrap(text, text_room) if wrapped else [clip_middle(text, text_room, text_room // 4)]
+            self._lines += [_Line(row, part, index == 0) for index, part in enumerate(parts)]
 
-    def draw_message(self, message: SpaceTimeMessage) -> None:
-        """Draw a message. A lost one ends in a cross near its sender, so that it does not reach another column."""
-        if message.source not in self.columns or message.target not in self.columns:
+    @property
+    def height(self) -> int:
+        """The number of lines below the columns' names."""
+        return len(self._lines)
+
+    def draw(self, canvas: Canvas, rect: Rect, first: int) -> None:
+        """Draw the columns' names, and below them the lines from number `first` on."""
+        for name, x in self._columns.items() if self._lane_width > _MIN_NAME_WIDTH else ():
+            label = clip_middle(name, self._lane_width - 1, 2)
+            canvas.put(rect.x + x, rect.y, label, canvas.palette.text, bold=True)
+        for y, line in enumerate(self._lines[first : first + rect.height - 1], rect.y + 1):
+            self._draw_line(canvas, rect.x, y, line)
+        if (below := self.height - first - rect.height + 1) > 0:
+            note = "↓ " + tr("messages.more-below", count=below)
+            canvas.put(rect.right - text_width(note), rect.y, note, canvas.palette.muted)
+
+    def _label(self, row: MessageRow) -> str:
+        route = "" if self._names_fit or not row.source else f"{row.source} → {' '.join(row.targets)}:"
+        return " ".join(filter(None, (route, row.text, row.remark)))
+
+    def _draw_line(self, canvas: Canvas, left: int, y: int, line: _Line) -> None:
+        row, palette = line.row, canvas.palette
+        colour = _row_colour(palette, row)
+        if line.is_first:
+            canvas.put(left, y, clip(format_milliseconds(row.at_us), _TIME_WIDTH - 1), palette.muted)
+            canvas.put(left + _TIME_WIDTH, y, row.label, palette.you, bold=True)
+        if not row.source:
+            canvas.put(left + _LANES_X, y, line.text, colour, bold=True)
             return
-        palette = self.canvas.palette
-        source_x = self.columns[message.source]
-        x = self.columns[message.target]
-        end_us = message.arrives
-        if message.lost:
-            distance = x - source_x
-            x = source_x + (self._column_width // 2 if x > source_x else -self._column_width // 2)
-            end_us = message.sent + (message.arrives - message.sent) * (x - source_x) // distance
-        y = self._dot_y(end_us)
-        if message.lost:
-            colour = palette.fault
-        elif message.highlighted:
-            colour = palette.wrong
-        else:
-            colour = palette.link
-        priority = 2 * message.highlighted + message.lost
-        self.canvas.line((2 * source_x + 1, self._dot_y(message.sent)), (2 * x, y), colour, priority=priority)
-        if message.lost:
-            self._put_mark(x, y // 4, "✕", palette.fault)
+        for x in self._columns.values():
+            canvas.put(left + x, y, "│", palette.dim)
+        canvas.put(left + self._text_x, y, line.text, colour if row.kind is RowKind.LOST else palette.text)
+        if line.is_first:
+            self._draw_arrow(canvas, left, y, row, colour)
 
-    def draw_call(self, call: SpaceTimeCall) -> None:
-        """Draw a client's call on its group's column: a label, a bar until the answer, and the outcome."""
-        if call.group not in self.columns:
-            return
-        palette = self.canvas.palette
-        x = self.columns[call.group]
-        if call.highlighted or call.mark == WRONG_MARK:
-            colour = palette.wrong
-        elif call.mark == "✓":
-            colour = palette.ok
-        else:
-            colour = palette.unanswered
-        begin, end = (self._dot_y(at) // 4 for at in (call.at, self._view.at if call.ended is None else call.ended))
-        for y in range(max(0, begin), min(end + 1, self.canvas.height)):
-            self._put_mark(x, y, "┃", colour)
-        if 0 <= begin < self.canvas.height:
-            operation, *arguments = call.text.split(" ")
-            label = " ".join(("", tr_term(operation), *arguments, call.node))
-            text = first_that_fits(self._column_width - 3, label) or clip(
-                f" {call.text} {call.node}", self._column_width - 3
-            )
-            previous_width, self._label_widths[x, begin] = self._label_widths.get((x, begin), 0), text_width(text)
-            self.canvas.put(
-                x + 1, begin, pad(text, previous_width), palette.text if call.highlighted else palette.muted
-            )
-        if call.mark:
-            self._put_mark(x, end, call.mark, colour)
+    def _draw_arrow(self, canvas: Canvas, left: int, y: int, row: MessageRow, colour: str) -> None:
+        source = left + self._columns[row.source]
+        targets = [left + self._columns[name] for name in row.targets]
+        start, end = min(source, *targets), max(source, *targets)
+        canvas.put(start, y, "─" * (end - start), colour)
+        canvas.put(source, y, "●" if end > start else "○", colour)
+        for x in targets if end > start else ():
+            arrowhead = "▸" if x > source else "◂"
+            canvas.put(x, y, "✕" if row.kind is RowKind.LOST else arrowhead, colour, bold=True)
 
-    def _put_mark(self, x: int, y: int, mark: str, colour: str) -> None:
-        if 0 <= y < self.canvas.height:
-            self.canvas.put(x, y, mark, colour, bold=True)
+
+def draw_legend(canvas: Canvas, rect: Rect, log: MessageLog) -> int:
+    """Draw the wrong answer and as many of its operations as fit. Return the number of lines used."""
+    if not log.legend:
+        return 0
+    palette = canvas.palette
+    wrong = wrap(f"≠ {log.rows[-1].text}", rect.width, 3)
+    legend = log.legend[: rect.height - len(wrong)]
+    for y, line in enumerate(wrong, rect.y):
+        canvas.put(rect.x, y, line, palette.wrong)
+    for y, (letter, description) in enumerate(legend, rect.y + len(wrong)):
+        canvas.put(rect.x, y, letter, palette.you, bold=True)
+        canvas.put(rect.x + 2, y, clip(description, rect.width - 2), palette.text)
+    return len(wrong) + len(legend)
+
+
+def _row_colour(palette: Palette, row: MessageRow) -> str:
+    return {
+        RowKind.MESSAGE: palette.data,
+        RowKind.LOST: palette.fault,
+        RowKind.FAULT: palette.fault,
+        RowKind.REPAIR: palette.ok,
+        RowKind.MOVE: palette.you,
+        RowKind.WRONG: palette.wrong,
+    }[row.kind]

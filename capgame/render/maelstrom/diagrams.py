@@ -2,65 +2,62 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterator, Sequence
-from itertools import islice
 
 from capgame import maelstrom
 from capgame.i18n import tr
 from capgame.maelstrom import PlaybackFrame, RecordedOperation, VerdictLine, format_seconds
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import draw_sequence, sequence_height
-from capgame.render.charts.space_time import ZOOM_STEPS_US, draw_space_time
+from capgame.render.charts.space_time import SpaceTimeDiagram
 from capgame.render.maelstrom.node_map import MIN_COLUMN_WIDTH
-from capgame.render.maelstrom.state import LOOK_BACK_US, MaelstromViewState, render_text_lines
+from capgame.render.maelstrom.state import MaelstromViewState, render_text_lines
 from capgame.render.state import RenderState
-from capgame.rewind import space_time
 from capgame.views.sequence import view
 
-_MAX_MESSAGES = 1_500  # messages in a space-time diagram
+_MAX_MESSAGES = 1_500  # the latest that are considered for a space-time diagram
+_WINDOW_ROWS = 40  # it reaches back this many times `row_us`
 _MAX_MESSAGES_PER_ROW = 2  # above this density, only the focused node's messages are shown
+_MAX_FIELDS_LENGTH = 300
 
 
-def draw_space_time_page(canvas: Canvas, view_state: MaelstromViewState, _: PlaybackFrame, state: RenderState) -> None:
+def draw_space_time_page(canvas: Canvas, view_state: MaelstromViewState, _: PlaybackFrame, __: RenderState) -> None:
     recording = view_state.playback.recording
-    step_us = ZOOM_STEPS_US[view_state.zoom]
-    since = view_state.at - canvas.height * step_us
-    late_us = int(recording.plan.latency_ms * 2000)
-    highlighted_ops = view_state.finding.ops[:4] if view_state.finding else ()
-    highlighted = [step.message for step in view_state.trail.steps if step.message and since <= step.message.arrived]
-    visible = [
-        message
-        for message in (*islice(recording.messages(since, view_state.at + late_us), _MAX_MESSAGES), *highlighted)
-        if message.sent <= view_state.at
-    ]
+    since = view_state.at - _WINDOW_ROWS * view_state.row_us
+    highlighted = [step.message for step in view_state.trail.steps if step.message]
+    visible = list(deque(recording.messages(since, view_state.at), _MAX_MESSAGES))
     servers = _visible_servers(view_state, visible, highlighted, canvas.width // MIN_COLUMN_WIDTH - 2)
-    visible = [message for message in visible if message.src in servers and message.dest in servers]
-    if len(visible) > _MAX_MESSAGES_PER_ROW * canvas.height:
-        visible = [
-            message for message in visible if view_state.focus in (message.src, message.dest) or message in highlighted
-        ]
-    nodes_with_clients = servers if 2 * len(servers) < canvas.width // MIN_COLUMN_WIDTH else [view_state.focus]
-    groups = {node: tr("nodes.clients-of", node=node) for node in nodes_with_clients if node in recording.plan.nodes}
-    columns = tuple(name for server in servers for name in (groups.get(server), server) if name)
+    columns = (tr("messages.clients"), *servers)
+    is_crowded = len(visible) > _MAX_MESSAGES_PER_ROW * canvas.height
     messages = [
-        space_time.SpaceTimeMessage(
-            message.src, message.dest, message.sent, message.arrived, bool(message.lost), message in highlighted
-        )
+        message
         for message in visible
+        if _column_of(message.src) in columns and _column_of(message.dest) in columns
+        if not is_crowded or view_state.focus in (message.src, message.dest) or message in highlighted
     ]
-    ops = [
-        op
-        for op in recording.invoked_between(since - LOOK_BACK_US, view_state.at)
-        if op.node in groups and not 0 < op.ended < since
-    ]
-    calls = [
-        _to_call(op, groups[op.node], view_state.at, highlighted_ops)
-        for op in sorted(ops, key=lambda op: op in highlighted_ops)
-    ]
-    view = space_time.SpaceTimeView(
-        view_state.at, tuple(groups.values()), columns, tuple(messages), tuple(calls), (), "", 0, ()
+    rows = tuple(_message_row(message, on_trail=message in highlighted) for message in messages[-canvas.height :])
+    diagram = SpaceTimeDiagram(view.MessageLog(columns, rows), canvas.width, wrapped=view_state.zoomed_in)
+    diagram.draw(canvas, Rect(0, 0, canvas.width, canvas.height), max(0, diagram.height - canvas.height + 1))
+
+
+def _column_of(name: str) -> str:
+    return tr("messages.clients") if maelstrom.CLIENT_PATTERN.fullmatch(name) else name
+
+
+def _message_row(message: maelstrom.RecordedMessage, *, on_trail: bool) -> view.MessageRow:
+    """The row has the time of arrival, by which the recording is ordered."""
+    fields = {name: value for name, value in message.body.items() if name != "type"}
+    name = maelstrom.format_value(message.body.get("type", "")).strip('"')
+    return view.MessageRow(
+        message.arrived,
+        f"{name} {maelstrom.format_value(fields, _MAX_FIELDS_LENGTH)}",
+        view.RowKind.LOST if message.lost else view.RowKind.MESSAGE,
+        _column_of(message.src),
+        (_column_of(message.dest),),
+        "≠" if on_trail else "",
+        (tr("messages.lost"),) if message.lost else (),
     )
-    draw_space_time(canvas, Rect(0, 0, canvas.width, canvas.height), view, state, step_us)
 
 
 def _visible_servers(
@@ -85,16 +82,6 @@ def _visible_servers(
     order = [*names[: len(names) // 2], *services, *names[len(names) // 2 :]]
     chosen = sorted(order, key=lambda name: (name not in preferred, name not in partners))[:max_count]
     return [name for name in order if name in chosen]
-
-
-def _to_call(
-    op: RecordedOperation, group: str, at: int, highlighted: Sequence[RecordedOperation]
-) -> space_time.SpaceTimeCall:
-    ended = op.ended if op.type and op.ended <= at else None
-    mark = space_time.WRONG_MARK if highlighted and op is highlighted[0] else {"ok": "✓", "fail": "–"}.get(op.type, "?")
-    return space_time.SpaceTimeCall(
-        group, maelstrom.operation_label(op), "", op.at, ended, mark if ended else "", op in highlighted
-    )
 
 
 def draw_why_page(canvas: Canvas, view_state: MaelstromViewState, _: PlaybackFrame, __: RenderState) -> None:

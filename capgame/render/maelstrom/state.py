@@ -22,7 +22,8 @@ class MaelstromViewState:
     at: int = 0
     page: str = "map"
     focus: str = ""  # a node
-    zoom: int = 3  # of the space-time diagram
+    row_us: int = 10_000  # how far one step scrolls the space-time diagram
+    zoomed_in: bool = False  # it shows whole messages instead of one line of each
     scroll: int = 0  # rows back from the end of a log
     paused: bool = False
     report: MaelstromReport | None = None

@@ -30,6 +30,7 @@ from capgame.values.units import SECOND_US
 from capgame.workloads import WORKLOADS
 from capgame.workloads.base import Workload, WorkloadConfig
 
+NODE_COUNTS = (3, 3, 4, 5, 5, 6, 7)  # favour small clusters, where one fault matters more
 UNRESTRICTED_PERCENT = 12
 SCENARIO_PERCENT = 25  # of the cases, for a strategy that declares scenarios
 WEAK_CLAIMS = ("", "convergent")  # weakest first
@@ -79,8 +80,10 @@ def generate_setup(
     scenario: FuzzScenario,
     *,
     unrestricted: bool,
+    sizes: tuple[int, ...] = NODE_COUNTS,
 ) -> Level:
-    cluster = generate_customers(rng, generate_cluster(rng, strategy, resource=workload.id == LOCK_WORKLOAD), workload)
+    cluster = generate_cluster(rng, strategy, sizes, resource=workload.id == LOCK_WORKLOAD)
+    cluster = generate_customers(rng, cluster, workload)
     deadline_us = rng.choice((200_000, 400_000, 1_000_000))
     spec = generate_workload(rng, workload, (0, 0, 1, 3))
     sequential = workload(WorkloadConfig(spec.parameters)).sequential

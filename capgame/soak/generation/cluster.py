@@ -6,7 +6,7 @@ generated round trip.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from itertools import combinations
 
 from capgame.levels.sections.cluster import ClusterSpec, RegionSpec
@@ -26,8 +26,8 @@ ROUND_TRIP_BOUND_US = REMOTE_RTT_RANGE_US[1] * 5 // 4  # more than the longest r
 MAX_WAIT_US = 10_000_000  # a longer wait might not end within a case
 
 
-def generate_cluster(rng: CaseRng, strategy: type[Strategy], *, resource: bool) -> ClusterSpec:
-    count = rng.choice((3, 3, 4, 5, 5, 6, 7))  # favour small clusters, where one fault matters more
+def generate_cluster(rng: CaseRng, strategy: type[Strategy], sizes: Sequence[int], *, resource: bool) -> ClusterSpec:
+    count = rng.choice(sizes)
     names = REGION_NAMES[: rng.between(1, 3)]
     homes = [*names, *(rng.choice(names) for _ in range(count - len(names)))]
     homes.sort(key=names.index)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from bisect import bisect
+from collections.abc import Callable, Mapping, Sequence
+from itertools import accumulate
 from typing import TypeVar
 
 T = TypeVar("T")
@@ -20,6 +22,10 @@ class CaseRng:
 
     def choice(self, items: Sequence[T]) -> T:
         return items[self.between(0, len(items) - 1)]
+
+    def weighted(self, weights: Mapping[T, float]) -> T:
+        totals = list(accumulate(weights.values()))
+        return list(weights)[bisect(totals, self.draw() * totals[-1], hi=len(totals) - 1)]
 
     def sample(self, items: Sequence[T], count: int) -> list[T]:
         """Return up to `count` items, in their original order."""

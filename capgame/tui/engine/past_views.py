@@ -42,12 +42,10 @@ class PastViews:
             self._projections = tuple(sorted((*self._projections, result), key=lambda projection: projection.at))
         return await self.view_at(moment)
 
-    async def messages(self, moment: Moment, since: int, key: str) -> SpaceTimeView | None:
-        """Return the messages between `since` and `moment`, limited to one data `key` unless that is empty."""
-        result: SpaceTimeView | None = await self._run_job(
-            self.past.moment(since), space_time_job(self.shown, self.past.moves[: moment.move_count], moment.at, key)
-        )
-        return result
+    async def messages(self, moment: Moment, *, explains: bool, key: str) -> SpaceTimeView | None:
+        """Return the messages before `moment`. The keyword arguments are those of `space_time_job`."""
+        job = space_time_job(self.shown, self.past.moves[: moment.move_count], explains=explains, key=key)
+        return await self._run_job(moment, job)
 
     async def wrong_answer_times(self) -> tuple[int, ...]:
         """Return the times at which the shown product gave wrong answers."""

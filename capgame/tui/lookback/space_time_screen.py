@@ -1,19 +1,20 @@
-"""A space-time diagram of the messages and operations that led to a moment, opened from the look-back screen."""
+"""A space-time diagram of the messages that led to a moment, opened from the look-back screen."""
 
 from __future__ import annotations
 
 import asyncio
+import sys
 from contextlib import suppress
 
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.charts.space_time import ZOOM_STEPS_US, draw_space_time
+from capgame.render.charts.space_time import SpaceTimeDiagram, draw_legend
 from capgame.render.footer import draw_key_hints
 from capgame.render.screen import WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.rewind.past import Moment
-from capgame.rewind.space_time import SpaceTimeView
+from capgame.rewind.space_time import WINDOW_US, SpaceTimeView
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
@@ -23,7 +24,7 @@ from capgame.values.units import SECOND_US
 DIAGRAM_KEYS: KeyHints = (
     ("↑↓", tr_lazy("keys.earlier-later")),
     ("{}", tr_lazy("keys.wrong-answer")),
-    ("- +", tr_lazy("keys.zoom")),
+    ("- +", tr_lazy("messages.key-zoom")),
     ("tab", tr_lazy("keys.one-column")),
     ("k", tr_lazy("keys.one-key")),
     BACK_KEY,
@@ -32,7 +33,7 @@ DIAGRAM_KEYS: KeyHints = (
 DIAGRAM_KEYS_BRIEF: KeyHints = (
     ("↑↓", tr_lazy("keys.time")),
     ("{}", tr_lazy("keys.wrong")),
-    ("- +", tr_lazy("keys.zoom")),
+    ("- +", tr_lazy("messages.key-zoom")),
     ("tab", tr_lazy("keys.column")),
     ("k", tr_lazy("keys.one-key")),
     BACK_KEY,
@@ -42,12 +43,11 @@ KEY_FILTER_KEYS: KeyHints = (
     ("k", tr_lazy("keys.all-keys")),
     (",.", tr_lazy("keys.another-key")),
 )  # replaces the `k` hint while only one key is shown
-NON_DIAGRAM_ROWS = 6
 DIAGRAM_LOADING_TEXT, DIAGRAM_UNAVAILABLE_TEXT = tr_lazy("game.fetching"), tr_lazy("game.not-fetched")
 
 
 class SpaceTimeScreen(PageScreen, inherit_bindings=False):
-    """The diagram. Time runs downwards, and `moment` is at the bottom."""
+    """The messages that prove the latest wrong answer up to `moment`, or, zoomed out, all that precede it."""
 
     BINDINGS = [
         Binding("up,left", "scroll_time(-1)", tr_lazy("keys.earlier"), id="space_time.earlier"),
@@ -74,8 +74,10 @@ class SpaceTimeScreen(PageScreen, inherit_bindings=False):
         self._past_views, self.moment = past_views, moment
         self.view: SpaceTimeView | None = None
         self._column_filter = self._key_filter = ""
-        self._zoom = ZOOM_STEPS_US.index(10_000)
-        self._fit_pending = False  # zoom to fit once the next view arrives
+        self._zoomed_in = True  # on the latest wrong answer, if there is one
+        self._first_line = 0  # the topmost visible line of the diagram
+        self._last_first_line = 0  # its value when the diagram is scrolled to its end
+        self._starts_at_top = False  # where the next view opens, unless it explains a wrong answer
         self._fetched = False  # a request has finished, successfully or not
         self._outdated = asyncio.Event()
 
@@ -87,79 +89,79 @@ class SpaceTimeScreen(PageScreen, inherit_bindings=False):
         while True:
             await self._outdated.wait()
             self._outdated.clear()
-            since = max(0, self.moment.at - self.size.height * ZOOM_STEPS_US[self._zoom])
+            explains = self._zoomed_in and not self._key_filter
             with suppress(KeeperUnavailable):
-                self.view = await self._past_views.messages(self.moment, since, self._key_filter) or self.view
-            self._fetched = True
-            if self._fit_pending:
-                self._fit_pending = False
-                self._zoom_to_fit()
+                view = await self._past_views.messages(self.moment, explains=explains, key=self._key_filter)
+                self.view = view or self.view
+            self._first_line = 0 if self._explains or self._starts_at_top else sys.maxsize
+            self._fetched, self._starts_at_top = True, False
             self.repaint()
 
-    def _zoom_to_fit(self) -> None:
-        """Zoom out until everything that led to the wrong answer is visible, if any zoom level allows it."""
-        span = 0 if self.view is None or not self.view.wrong else self.moment.at - self.view.proof_start_us
-        zooms = (
-            index for index, step in enumerate(ZOOM_STEPS_US) if step * (self.size.height - NON_DIAGRAM_ROWS) >= span
-        )
-        zoom = max(self._zoom, next(zooms, 0))
-        if zoom != self._zoom:
-            self.action_zoom(zoom - self._zoom)
+    @property
+    def _explains(self) -> bool:
+        return self.view is not None and bool(self.view.log.legend)
 
     def paint(self, size: ScreenSize) -> Canvas:
-        canvas, view = self.render_state().canvas(*size), self.view
+        canvas = self.render_state().canvas(*size)
         if is_too_small(*size):
             draw_too_small_notice(canvas)
             return canvas
+        self._draw_title(canvas)
+        self._draw_footer(canvas)
+        if self.view is None:
+            canvas.put(1, 2, DIAGRAM_UNAVAILABLE_TEXT if self._fetched else DIAGRAM_LOADING_TEXT, canvas.palette.muted)
+            return canvas
+        log = self.view.log.touching(self._column_filter) if self._column_filter else self.view.log
+        top = 1 + draw_legend(canvas, Rect(1, 1, canvas.width - 2, canvas.height // 3), log)
+        area = Rect(1, top, canvas.width - 2, canvas.height - 1 - top)
+        diagram = SpaceTimeDiagram(log, area.width)
+        self._last_first_line = max(0, diagram.height - area.height + 1)
+        self._first_line = min(self._first_line, self._last_first_line)
+        diagram.draw(canvas, area, self._first_line)
+        return canvas
+
+    def _draw_title(self, canvas: Canvas) -> None:
         palette = canvas.palette
+        scope = tr("messages.proof") if self._explains else tr("messages.all-until", at=self.moment.at / SECOND_US)
+        filters = " ".join(filter(None, (self._column_filter, self._key_filter)))
         canvas.fill(0, 0, canvas.width, 1, palette.panel)
-        step, until = (
-            tr("game.per-row", ms=ZOOM_STEPS_US[self._zoom] // 1000),
-            tr("game.until", at=self.moment.at / SECOND_US) + "   ",
-        )
         canvas.put_spans(
             1,
             0,
             Span(tr("game.space-time") + "  ", palette.text, bold=True),
-            Span(until, palette.text),
-            Span(step, palette.muted),
-            Span("   " + tr("game.only", shown=self._key_filter) if self._key_filter else "", palette.you),
+            Span(scope, palette.text),
+            Span("   " + tr("game.only", shown=filters) if filters else "", palette.you),
             bg=palette.panel,
         )
-        footer, keys = (
-            self.render_state().canvas(canvas.width, 1),
-            DIAGRAM_KEYS if canvas.width >= WIDE_COLUMNS else DIAGRAM_KEYS_BRIEF,
-        )
-        draw_key_hints(
-            footer,
-            tuple(
-                key for hint in keys for key in (KEY_FILTER_KEYS if self._key_filter and hint[0] == "k" else (hint,))
-            ),
-        )
+
+    def _draw_footer(self, canvas: Canvas) -> None:
+        footer = self.render_state().canvas(canvas.width, 1)
+        hints = DIAGRAM_KEYS if canvas.width >= WIDE_COLUMNS else DIAGRAM_KEYS_BRIEF
+        if self._key_filter:
+            hints = tuple(key for hint in hints for key in (KEY_FILTER_KEYS if hint[0] == "k" else (hint,)))
+        draw_key_hints(footer, hints)
         canvas.paste(0, canvas.height - 1, footer)
-        if view is None:
-            canvas.put(1, 2, DIAGRAM_UNAVAILABLE_TEXT if self._fetched else DIAGRAM_LOADING_TEXT, palette.muted)
-        else:
-            area = Rect(1, 1, canvas.width - 2, canvas.height - 2)
-            draw_space_time(canvas, area, view, self.render_state(), ZOOM_STEPS_US[self._zoom], self._column_filter)
-        return canvas
 
     def action_scroll_time(self, delta: int) -> None:
-        """Scroll by half a screen."""
-        half = ZOOM_STEPS_US[self._zoom] * (self.size.height - 4) // 2
-        self.moment = self._past_views.past.moment(self.moment.at + delta * half)
-        self._outdated.set()
+        """Scroll by a quarter of the screen. Past either end of the recent messages, go on to the adjacent ones."""
+        line = max(0, min(self._last_first_line, self._first_line + delta * (self.size.height // 4)))
+        moment = self._past_views.past.moment(self.moment.at + delta * WINDOW_US)
+        if line == self._first_line and not self._explains and moment != self.moment:
+            self.moment, self._zoomed_in, self._starts_at_top = moment, False, delta > 0
+            self._outdated.set()
+        self._first_line = line
         self.repaint()
 
     def action_zoom(self, delta: int) -> None:
-        self._zoom = max(0, min(len(ZOOM_STEPS_US) - 1, self._zoom + delta))
-        self._outdated.set()
-        self.repaint()
+        """Zoom out to all recent messages, or in on those of the latest wrong answer."""
+        self._zoomed_in = delta < 0
+        self._show_key("" if self._zoomed_in else self._key_filter)
 
     def action_filter_column(self, delta: int) -> None:
         """Cycle through showing only one column's messages, and then all of them."""
-        names = ["", *(self.view.columns if self.view is not None else ())]
-        self._column_filter = names[(names.index(self._column_filter) + delta) % len(names)]
+        names = ["", *(self.view.log.columns if self.view is not None else ())]
+        index = names.index(self._column_filter) if self._column_filter in names else 0
+        self._column_filter = names[(index + delta) % len(names)]
         self.repaint()
 
     def action_toggle_key_filter(self) -> None:
@@ -180,14 +182,13 @@ class SpaceTimeScreen(PageScreen, inherit_bindings=False):
         self.repaint()
 
     async def action_wrong_answer(self, delta: int) -> None:
-        """Jump to the next or previous wrong answer, placing it at the bottom."""
+        """Jump to the next or previous wrong answer."""
         with suppress(KeeperUnavailable):
             wrong = await self._past_views.wrong_answer_times()
             later, earlier = ([at for at in wrong if at * sign > self.moment.at * sign] for sign in (1, -1))
             if nearest := later[:1] if delta > 0 else earlier[-1:]:
-                self.moment, self._fit_pending = self._past_views.past.moment(nearest[0]), True
-                self._outdated.set()
-                self.repaint()
+                self.moment = self._past_views.past.moment(nearest[0])
+                self.action_zoom(-1)
 
     def on_mouse_scroll_up(self) -> None:
         self.action_scroll_time(-1)

@@ -10,7 +10,6 @@ import asyncio
 import json
 import os
 import select
-from bisect import bisect
 from contextlib import suppress
 from pathlib import Path
 
@@ -23,7 +22,6 @@ from capgame.levels.catalogue import find_level
 from capgame.maelstrom import MaelstromPlayback, MaelstromRecording, MaelstromReport
 from capgame.records.progress import Progress
 from capgame.render.canvas import Canvas, ClickTarget
-from capgame.render.charts.space_time import ZOOM_STEPS_US
 from capgame.render.glyphs import RenderMode
 from capgame.render.maelstrom.screen import PAGES, draw_maelstrom, draw_maelstrom_help
 from capgame.render.maelstrom.state import MaelstromViewState
@@ -41,6 +39,7 @@ from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
 
 WIDE_FOOTER_WIDTH = 110
 PAGE_ROWS = 15
+MAX_ROW_US = 200_000
 TEXT_PAGES = ("why", "verdict")  # these do not depend on the time
 MAX_LAG_US = 300_000  # how far the display may trail a live recording
 
@@ -132,7 +131,7 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
         self.scene = MaelstromViewState(MaelstromPlayback(recording), at=recording.now, focus=recording.plan.nodes[0])
         # so that a row shows some of each
         row_us = max(2_000, 200 * recording.plan.latency_ms, 250_000 / max(1, recording.plan.rate))
-        self.scene.zoom = min(len(ZOOM_STEPS_US) - 1, bisect(ZOOM_STEPS_US, row_us))
+        self.scene.row_us = min(MAX_ROW_US, int(row_us))
         self._recording, self._runner = recording, runner  # no runner: the run is over
         self._interacted = False  # after any input, stay open even if the test passes
         self._text_pane = ScrollPane()
@@ -242,9 +241,7 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
 
     def action_seek(self, delta: int) -> None:
         scene = self.scene
-        self._go_to(
-            scene.at + delta * {"space-time": 4 * ZOOM_STEPS_US[scene.zoom], "map": 500_000}.get(scene.page, 100_000)
-        )
+        self._go_to(scene.at + delta * {"space-time": 4 * scene.row_us, "map": 500_000}.get(scene.page, 100_000))
 
     def action_step(self, delta: int) -> None:
         """Step along the selected finding's trail, or from fault to fault if there is none."""
@@ -265,7 +262,7 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
     def action_scroll_by(self, rows: int) -> None:
         scene = self.scene
         if scene.page == "space-time":
-            self._go_to(scene.at + rows * ZOOM_STEPS_US[scene.zoom])
+            self._go_to(scene.at + rows * scene.row_us)
         elif scene.page == "map":
             self.action_focus_node(1 if rows > 0 else -1)
         elif scene.page in TEXT_PAGES:
@@ -280,7 +277,7 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
             self.action_scroll_by(count * PAGE_ROWS)
 
     def action_zoom(self, delta: int) -> None:
-        self.scene.zoom = max(0, min(len(ZOOM_STEPS_US) - 1, self.scene.zoom + delta))
+        self.scene.zoomed_in = delta < 0
 
     def action_focus_node(self, delta: int) -> None:
         """Focus another node. The message list can also show all nodes."""

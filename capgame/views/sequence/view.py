@@ -1,9 +1,10 @@
-"""View models of a sequence diagram: steps, lifelines and the messages between them."""
+"""View models of a sequence diagram: steps, lifelines and the messages between them; and of a message log."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from enum import Enum, auto
 
 from capgame.values.units import SECOND_US
 
@@ -65,3 +66,49 @@ class CauseDiagrams:
 
     wrong: Mapping[str, SequenceView]
     unserved: tuple[SequenceView | None, ...]
+
+
+class RowKind(Enum):
+    MESSAGE = auto()
+    LOST = auto()
+    FAULT = auto()
+    REPAIR = auto()
+    MOVE = auto()
+    WRONG = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class MessageRow:
+    """A message with its fields, at the time of sending. A row without a `source` is an event between messages."""
+
+    at_us: int
+    text: str
+    kind: RowKind = RowKind.MESSAGE
+    source: str = ""
+    targets: tuple[str, ...] = ()
+    label: str = ""  # the letter of its operation in the legend
+    remarks: tuple[str, ...] = ()  # "retry", "lost"
+    count: int = 1  # how often it was sent
+
+    @property
+    def remark(self) -> str:
+        """The remarks as `[retry, lost]`; empty if there are none."""
+        remarks = (*self.remarks, f"{self.count}x") if self.count > 1 else self.remarks
+        return f"[{', '.join(remarks)}]" if remarks else ""
+
+
+@dataclass(frozen=True, slots=True)
+class MessageLog:
+    columns: tuple[str, ...]  # the clients, then the nodes
+    rows: tuple[MessageRow, ...]
+    legend: tuple[tuple[str, str], ...] = ()  # the letter and the description of each operation
+
+    def touching(self, column: str) -> MessageLog:
+        """Return the log without the messages that the column neither sends nor receives."""
+        rows = (row for row in self.rows if not row.source or column in (row.source, *row.targets))
+        return replace(self, rows=tuple(rows))
+
+
+def format_milliseconds(at_us: int) -> str:
+    """Format an instant in seconds, to the millisecond: `12.410`."""
+    return f"{at_us // SECOND_US}.{at_us % SECOND_US // 1000:03}"

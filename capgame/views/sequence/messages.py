@@ -1,0 +1,169 @@
+"""Finds the messages of the operations that prove an answer wrong, for any strategy.
+
+A message belongs to an operation if
+
+1. one of its attempts caused it (`sim/causality.py`) while the client waited, or later and it names the key;
+2. it carries the update to a replica that does not have it yet, as a shared batch or a round of gossip does;
+3. it answers one of those; or
+4. it belongs to the round trip that a node waited for before it answered the client.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from string import ascii_uppercase
+from typing import Any
+
+from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.messages.operations import describe_operation
+from capgame.checkers.registers.durability import stored_value
+from capgame.game.config import RunConfig
+from capgame.game.headless import ScriptRunner
+from capgame.game.request_path import walk_message
+from capgame.game.session import Session
+from capgame.history.operation import Operation
+from capgame.moves import Move
+from capgame.sim.auditor import AUDITOR_ENDPOINT
+from capgame.sim.causality import CausalTimeline, SentMessage
+from capgame.sim.requests import Write
+from capgame.sim.stepped import run_headless
+from capgame.sim.stream import StreamAck
+from capgame.values.seed import canonical_seed
+from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
+from capgame.views.sequence.attempts import Attempts
+from capgame.views.sequence.rows import LogBuilder
+from capgame.views.sequence.view import MessageLog, MessageRow, RowKind
+
+MAX_OPERATIONS = 10  # a proof about a sum may name hundreds
+MAX_RARE_MESSAGES = 16  # of one type; a type that is sent more often is taken for a heartbeat
+
+
+def proof_operations(operations: Sequence[Operation], anomaly: Anomaly) -> list[Operation]:
+    """Return the anomaly's operations and the writes of the values that they read, in order of invocation."""
+    named = [operations[number - 1] for number in anomaly.operations[:MAX_OPERATIONS]]
+    seen = [op.value for op in named if op.f in READ_OPERATIONS]
+    writes = (op for op in operations if op.key == anomaly.key and op.f in (WRITE, CAS) and op.at <= anomaly.at)
+    by_id = {op.id: op for op in (*named, *(op for op in writes if stored_value(op) in seen))}
+    return [by_id[number] for number in sorted(by_id)]
+
+
+def record_messages(
+    config: RunConfig,
+    script: Sequence[tuple[int, Move]],
+    since_us: int,
+    until_us: int,
+    *,
+    product: int = 0,
+    stopped_us: int | None = None,
+    for_player: bool = False,
+) -> MessageRecording:
+    """Repeat a run and record one product's messages. It is settled if `until_us` is after its end or `stopped_us`.
+
+    With `for_player`, the logs leave out what fog and undiscovered faults hide.
+    """
+    timeline = CausalTimeline(canonical_seed(config.seed, "seed"))
+    session = Session(config, timeline=timeline)
+    runner = ScriptRunner(session, script)
+    end_us = session.duration if stopped_us is None else stopped_us
+
+    async def main() -> None:
+        if since_us > 0:
+            await runner.advance(min(since_us, end_us) - 1)
+        timeline.observe(session.services[product].cluster)
+        await runner.advance(min(until_us, end_us))
+        if until_us > end_us:
+            await session.settle()
+
+    run_headless(timeline, main)
+    return MessageRecording(session, product, timeline.messages, for_player=for_player)
+
+
+class MessageRecording:
+    """The messages of a part of a run, and the session that it ended with."""
+
+    def __init__(self, session: Session, product: int, messages: Sequence[SentMessage], *, for_player: bool) -> None:
+        service = session.services[product]
+        self.operations = service.judge.history.operations
+        self.attempts = Attempts(messages, self.operations)
+        self._now = session.now
+        self._versions = service.workload.words.versions
+        self._messages = [message for message in messages if type(message.body) is not StreamAck]
+        self._builder = LogBuilder(session, service, self.attempts, for_player=for_player)
+
+    def explain(self, anomaly: Anomaly, ops: Sequence[Operation], *, with_rare: bool = False) -> MessageLog:
+        """Return the messages of `ops` up to the anomaly. `with_rare` adds those, such as votes, that none caused."""
+        messages = [message for message in self._messages if message.sent_us <= anomaly.at]
+        lettered = list(zip(ascii_uppercase, ops, strict=False))
+        labels = dict.fromkeys((*self._final_reads(anomaly.key), *(_rare_messages(messages) if with_rare else ())), "")
+        for letter, op in lettered:
+            for message in self._related(op, messages):
+                if not labels.get(message) or self.attempts.caused(op, message):
+                    labels[message] = letter
+        shown = [message for message in self._messages if message in labels]
+        log = self._builder.build(shown, labels, 0 if with_rare else ops[0].at, anomaly.at)
+        wrong = MessageRow(max((anomaly.at, *(row.at_us for row in log.rows))), str(anomaly.sentence), RowKind.WRONG)
+        legend = tuple((letter, str(describe_operation(op, self._versions))) for letter, op in lettered)
+        return replace(log, rows=(*log.rows, wrong), legend=legend)
+
+    def everything(self, since_us: int, key: str = "") -> MessageLog:
+        """Return all messages from `since_us` on, or those about one key."""
+        messages = [message for message in self._messages if message.sent_us >= since_us]
+        if key:
+            messages = [message for message in messages if _names_key((message.request or message).body, key)]
+        return self._builder.build(messages, {}, since_us, self._now)
+
+    def last_activity_us(self, op: Operation) -> int:
+        """Return when a node last took a message that the operation caused, or 0."""
+        caused = (message for message in self._messages if self.attempts.caused(op, message))
+        return max((at for message in caused for at in message.received), default=0)
+
+    def _related(self, op: Operation, messages: Sequence[SentMessage]) -> Collection[SentMessage]:
+        related: dict[SentMessage, None] = {}
+        holders: set[str] = set()  # membership tests only
+        for message in (message for message in messages if message.sent_us >= op.at):
+            is_own = self.attempts.caused(op, message)
+            is_open = op.ended is None or message.sent_us <= op.ended
+            carries = (is_own or message.target not in holders) and _carries(message, op)
+            is_caused = is_own and (is_open or _names_key(message.body, op.key))
+            replicates = carries and (message.request is None or _holds_request(message, op))
+            if is_own and message.call is message.request and message.trigger is not None:
+                related |= dict.fromkeys(filter(None, (message.trigger.trigger, message.trigger)))
+            if is_caused or replicates or message.call in related:
+                related[message] = None
+            if carries and message.received:
+                holders.add(message.target)
+        return related
+
+    def _final_reads(self, key: str) -> Iterator[SentMessage]:
+        """Yield the messages of the last final read of the key at each node, once for each distinct answer."""
+        answers = (message for message in self._messages if message.target == AUDITOR_ENDPOINT)
+        last = {answer.source: answer for answer in answers if answer.request and answer.request.body.key == key}
+        distinct = {repr(answer.body[0]): answer for answer in reversed(last.values())}
+        for answer in distinct.values():
+            caused = (message for message in self._messages if message.request is answer.request)
+            yield from (message for message in caused if message.sent_us <= answer.sent_us)
+
+
+def _rare_messages(messages: Sequence[SentMessage]) -> list[SentMessage]:
+    uncaused = [message for message in messages if message.request is None]
+    counts = Counter(type((message.call or message).body) for message in uncaused)
+    return [message for message in uncaused if counts[type((message.call or message).body)] <= MAX_RARE_MESSAGES]
+
+
+def _names_key(body: Any, key: str) -> bool:
+    """A feed stores a user's data under keys like `posts.u3`."""
+    return any(isinstance(part, str) and part.rpartition(".")[2] == key for part in walk_message(body))
+
+
+def _holds_request(message: SentMessage, op: Operation) -> bool:
+    return any(type(part) is Write and part.identity == op.id for part in walk_message(message.body))
+
+
+def _carries(message: SentMessage, op: Operation) -> bool:
+    if op.f in READ_OPERATIONS:
+        return False
+    if any(type(part) is Write for part in walk_message(message.body)):
+        return _holds_request(message, op)
+    return _names_key(message.body, op.key) and stored_value(op) in walk_message(message.body)

@@ -1,0 +1,123 @@
+"""Data that a strategy's nodes share through a class or module gets a notice that names it."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from unittest import mock
+
+import pytest
+from command import capgame
+
+from capgame.game.headless import run_level
+from capgame.game.shared_state import shared_state_notice, unreported_notices
+from capgame.levels.loader import load_text
+from capgame.runtime.user_errors import print_notice
+from capgame.strategies import STRATEGIES
+from tests.soak.classic_bugs import ABD, RAFT, loaded
+
+pytest_plugins = ["pytester"]
+LEVEL = """
+capgame: 1
+id: shared
+cluster: {regions: {us: {nodes: n1 n2 n3, clients: 10/s}}}
+strategies: [NAME]
+workload: {kind: register}
+duration: 2s
+score: {uptime: 50%}
+"""
+SOURCE = """
+import itertools
+from capgame.strategies import NodeStatus, Ok, Read, Register, Strategy, Write, on
+
+TABLE = {number: [number] for number in range(5_000)}
+SEEN = []
+TICKETS = itertools.count()
+total = 0
+
+class Box:
+    items = set()
+
+    def __init__(self):
+        self.inner = {"deep": []}
+
+class Mine(Strategy):
+    leaderless = True
+    data = {}
+    box = Box()
+    count = 0
+
+    def helper(self, cache={}):
+        return cache
+
+    @on(Read)
+    def read(self, client, read):
+        return Ok(0, self.name)
+
+    @on(Write)
+    def write(self, client, write):
+        global total
+        CHANGE
+        return Ok(write.value, self.name)
+
+    def view(self):
+        return NodeStatus(role="copy", leads=False, epoch=0, newest=0)
+
+    @classmethod
+    def refuses(cls, sequential):
+        return "" if isinstance(sequential, Register) else "only registers"
+"""
+SHARING = SOURCE.replace("CHANGE", "self.data[write.key] = write.value")
+
+
+def changed_by(source: str) -> tuple[str, ...]:
+    with loaded(source) as name, mock.patch.dict(unreported_notices):
+        return run_level(load_text(LEVEL.replace("NAME", name))).session.shared_state.changed_names()
+
+
+@pytest.mark.parametrize(
+    ("change", "name"),
+    [
+        ("self.data[write.key] = write.value", "Mine.data"),
+        ("Mine.count += 1", "Mine.count"),
+        ("Mine.added_later = 1", "Mine.added_later"),
+        ("self.box.inner['deep'].append(1)", "Mine.box"),
+        ("self.data[self.name] = self", "Mine.data"),
+        ("Box().items.add(1)", "Box.items"),
+        ("self.helper()[1] = 1", "Mine.helper()"),
+        ("SEEN.append(1)", "protocol.SEEN"),
+        ("next(TICKETS)", "protocol.TICKETS"),
+        ("total += 1", "protocol.total"),
+    ],
+)
+def test_changed_class_or_module_data_is_named(change: str, name: str) -> None:
+    assert changed_by(SOURCE.replace("CHANGE", change)) == (name,)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [SOURCE.replace("CHANGE", "self.count += TABLE[7][0]; self.data = {1: 2}"), ABD.read_text(), RAFT.read_text()],
+    ids=["instance attributes", "abd", "raft"],
+)
+def test_constants_and_a_nodes_own_state_get_no_notice(source: str) -> None:
+    assert changed_by(source) == ()
+
+
+def test_run_and_soak_name_the_attribute(tmp_path: Path) -> None:
+    (tmp_path / "mine.py").write_text(SHARING, encoding="utf-8")
+    load, soak = ("--load", str(tmp_path / "mine.py")), ("soak", "--runs", "1", "--shrink", "0", "--out", str(tmp_path))
+    print_notice.cache_clear()
+    with mock.patch.dict(STRATEGIES), mock.patch.dict(unreported_notices):
+        assert capgame("run", "first-cut", "--until", "1s", "--json", *load).stderr.count("Mine.data") == 1
+        assert shared_state_notice("Mine.data") in capgame(*soak, *load).stdout
+        assert json.loads(capgame(*soak, "--json", *load).stdout)["shared_state"] == ["Mine.data"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("body", ["capgame_run(LEVEL)", "capgame_start(LEVEL).advance('1s')"])
+def test_pytest_summary_names_the_attribute_of_a_passing_test(pytester: pytest.Pytester, body: str) -> None:
+    level = LEVEL.replace("NAME", "mine")
+    pytester.makepyfile(mine=SHARING, test_mine=f"LEVEL = {level!r}\ndef test_it(capgame_run, capgame_start): {body}")
+    result = pytester.runpytest_subprocess("--capgame-load", "mine.py", "-W", "error")
+    result.assert_outcomes(passed=1)
+    result.stdout.fnmatch_lines(["=* capgame =*", "Mine.data *"])
