@@ -30,8 +30,10 @@ def check_final_state(service: ServiceState) -> None:
     lacks_leader = not service.config.strategy.leaderless and not has_leader
     answers_needed = len(service.cluster.copies) if lacks_leader else 1
     sequential, f = service.workload.sequential, service.workload.final
+    # The order in which the answers arrived is chance. A fork keeps it, because it picks the write that is charged.
+    order = list if service.is_forked else sorted
     finals = {
-        key: {node: value for node, value in answers.items() if is_read_result(sequential, value)}
+        key: {node: answers[node] for node in order(answers) if is_read_result(sequential, answers[node])}
         for key, answers in service.final_values.items()
     }
     healthy_copies = None if service.is_forked else _healthy_copies(service, finals)

@@ -11,7 +11,7 @@ afterwards. To project a run that is still in progress, settle a copy (`results/
 from __future__ import annotations
 
 from collections import ChainMap, deque
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import zip_longest
 
@@ -52,7 +52,8 @@ class Session:
     """One run of a level, with its services, nemesis, operator and log of events.
 
     `kernel` is `stepped` (headless) or `live` (trio; the timeline then needs a nursery). A `watched` session also keeps
-    recent messages for the map. A session that is not `traced` computes only the history digest.
+    recent messages for the map. A session that is not `traced` computes only the history digest, and
+    leaves out needless final reads, so it counts fewer events.
     """
 
     def __init__(
@@ -70,6 +71,8 @@ class Session:
         self.legal_moves: LegalMoves = offered_moves(config)  # the moves offered to the player
         self.duration = config.level.duration_us
         self.over = False  # True once the session is settled
+        # How many rounds of final reads are made in full, before known answers are left out; None for all.
+        self.full_rounds: int | None = None if traced or keep_trace else 0
         self.shown = 0  # index of the product on screen; the simulation must never depend on it
         self.timeline = timeline or _create_timeline(
             kernel, canonical_seed(config.seed, "seed"), Trace(keep=keep_trace, wanted=traced)
@@ -192,16 +195,27 @@ class Session:
     async def settle(self) -> None:
         """Let the cluster become quiescent, then check its final state. The session cannot advance afterwards."""
         await self.quiesce()
-        for service in self.services:
-            service.settle()
-        self.over = True
+        self._check_final_state()
+
+    def settle_steps(self) -> Iterator[int]:
+        """Like `settle`, but yield the times to which the caller must advance the timeline."""
+        yield from self._begin_settling().steps()
+        self._check_final_state()
 
     async def quiesce(self) -> None:
         """Stop the load, heal all faults, wait until no request is in flight, and read every replica."""
+        await self._begin_settling().run()
+
+    def _begin_settling(self) -> SettlePhase:
         for service in self.services:
             for clients in service.clients.values():
                 clients.leave()
-        await SettlePhase(self.timeline, self.nemesis, self.services, self._last_membership_move()).run()
+        return SettlePhase(self.timeline, self.nemesis, self.services, self._last_membership_move(), self.full_rounds)
+
+    def _check_final_state(self) -> None:
+        for service in self.services:
+            service.settle()
+        self.over = True
 
     def _last_membership_move(self) -> Move | None:
         """Return the latest completed move that set the members, such as `force` or `reconfigure`, or None."""

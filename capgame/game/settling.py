@@ -16,14 +16,18 @@ never agree were recorded with 30 s. It covers three cases:
   reads again. The node then answers for a cluster (possibly a second one) or not at all. This happens even if all
   replicas agree, since they may all lack the last writes until a new leader commits. Such a node is never read if a
   `reconfigure` removed it, or if a `force` did and its disk was wiped.
+
+Every read is part of the digest. A run that needs none leaves out the reads that can tell nothing new
+(`known_answers.py`), and gets the same verdict.
 """
 
 from __future__ import annotations
 
 import sys
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Generator, Iterator, Sequence
 from dataclasses import dataclass
 
+from capgame.game.known_answers import KnownAnswers, can_skip_reads
 from capgame.game.service import Service
 from capgame.moves import Move, MoveKind
 from capgame.nemesis.runner import Nemesis
@@ -47,8 +51,14 @@ class SettlePhase:
     _nemesis: Nemesis
     _services: Sequence[Service]
     _last_membership_move: Move | None = None
+    _full_rounds: int | None = None  # after this many rounds, reads with known answers are left out; None for never
 
     async def run(self) -> None:
+        for until in self.steps():
+            await self._timeline.advance(until)
+
+    def steps(self) -> Iterator[int]:
+        """Yield the times to which the caller must advance the timeline, one after the other."""
         timeline = self._timeline
         timeline.record("settle")
         self._nemesis.end_all()
@@ -56,19 +66,19 @@ class SettlePhase:
             for machine in service.cluster.machines.values():
                 if machine.queue is not None:
                     machine.queue.unburden()
-        audits = [ReplicaAudit(service, self._excluded_nodes()) for service in self._services]
+        audits = [ReplicaAudit(service, self._excluded_nodes(), self._full_rounds) for service in self._services]
         for _ in range(MAX_SETTLE_S):
-            if await self._audit_round(audits):
+            if (yield from self._audit_round(audits)):
                 for audit in audits:
                     audit.seconds_most = 0  # settled: no overtime unless hints or stale readers require it
                 break
         timeline.seal()
-        await self._run_overtime(audits)
+        yield from self._run_overtime(audits)
 
-    async def _run_overtime(self, audits: Sequence[ReplicaAudit]) -> None:
+    def _run_overtime(self, audits: Sequence[ReplicaAudit]) -> Iterator[int]:
         timeline = self._timeline
         finals_before = [service.final_values for service in self._services]
-        await self._deliver_hints()
+        yield from self._deliver_hints()
         for service, audit in zip(self._services, audits, strict=True):
             if audit.before_hand_off:
                 audit.seconds_most = max(audit.seconds_most, 2 * MAX_SETTLE_S)
@@ -77,12 +87,12 @@ class SettlePhase:
                     machine.reads = ""
                     audit.seconds_most = max(audit.seconds_most, MAX_SETTLE_S + 1)
         elapsed_s = MAX_SETTLE_S
-        while (audits := [audit for audit in audits if elapsed_s < audit.seconds_most]) and not await self._audit_round(
-            audits
-        ):
+        while audits := [audit for audit in audits if elapsed_s < audit.seconds_most]:
+            if (yield from self._audit_round(audits)):
+                break
             idle_s = (min(audit.seconds_most for audit in audits) - 1) // MAX_OVERTIME_AUDITS
             if idle_s:
-                await timeline.advance(timeline.now + idle_s * SECOND_US)
+                yield timeline.now + idle_s * SECOND_US
             elapsed_s += 1 + idle_s
         # The order of the answers decides which writes are charged, so keep the earlier dict if nothing changed.
         for service, earlier in zip(self._services, finals_before, strict=True):
@@ -91,7 +101,7 @@ class SettlePhase:
                 for key, latest in service.final_values.items()
             }
 
-    async def _deliver_hints(self) -> None:
+    def _deliver_hints(self) -> Iterator[int]:
         """Force hinted handoff until no hints remain or their number stops falling."""
         previous = sys.maxsize
         while 0 < (remaining := sum(len(service.hinted_keys()) for service in self._services)) < previous:
@@ -99,7 +109,7 @@ class SettlePhase:
             for machine in machines:
                 if isinstance(machine.node, Strategy):
                     machine.node.deliver_hints()
-            await self._timeline.advance(self._timeline.now + HAND_OFF_US)
+            yield self._timeline.now + HAND_OFF_US
             previous = remaining
 
     def _excluded_nodes(self) -> set[str]:
@@ -112,14 +122,21 @@ class SettlePhase:
             return removed
         return removed & {name for active in self._nemesis.begun for name in active.wiped_nodes}
 
-    async def _audit_round(self, audits: Sequence[ReplicaAudit]) -> bool:
+    def _audit_round(self, audits: Sequence[ReplicaAudit]) -> Generator[int, None, bool]:
         """Read every replica, wait one second, and return whether all services have settled."""
         for machine in self._services[0].cluster.machines.values():  # the first service's are the hosts
             if machine.aborted:
                 machine.boot()
         # agreement only counts if nothing was in flight when the reads began
-        quiet = [audit.begin() for audit in audits]
-        await self._timeline.advance(self._timeline.now + SECOND_US)
+        is_idle = not any(clients.open for service in self._services for clients in service.clients.values())
+        quiet = [audit.begin(read_all=not is_idle) for audit in audits]  # fewer reads would change a request's timing
+        yield self._timeline.now + SECOND_US
+        if in_doubt := [audit for audit in audits if not audit.collect()]:
+            for audit in in_doubt:
+                audit.begin(read_all=True)
+            yield self._timeline.now + SECOND_US
+            for audit in in_doubt:
+                audit.collect()
         agreed = [audit.agrees() for audit in audits]  # a list, not a generator: every audit must store its answers
         return all(quiet) and all(agreed)
 
@@ -136,24 +153,39 @@ def _must_converge(machine: Machine) -> bool:
 class ReplicaAudit:
     """The final reads of one service. Fenced nodes and witnesses serve nothing, so they are not read."""
 
-    def __init__(self, service: Service, unasked: Collection[str]) -> None:
+    def __init__(self, service: Service, unasked: Collection[str], full_rounds: int | None = None) -> None:
         self._service = service
         self._auditor = Auditor(service.cluster, service.workload.final)
         used_keys = {op.key for op in service.judge.history.operations} if service.workload.final else ()
         self._keys = sorted(used_keys)
         cluster = service.cluster
         self._nodes = [name for name in cluster.copies if not cluster.machines[name].fenced and name not in unasked]
+        may_skip = full_rounds is not None and can_skip_reads(service, self._keys)
+        self._known = KnownAnswers(service, self._keys) if may_skip else None
+        self._full_rounds_left = full_rounds or 0
         self.before_hand_off = False  # whether hints existed when the last round began
         self._agreeing_rounds = 0  # consecutive rounds in which all replicas gave the same, unchanged answers
         # How long this service may take to settle, overtime included.
         self.seconds_most = MAX_SYNC_ROUNDS * service.config.strategy.round_us(cluster.knobs) // SECOND_US
 
-    def begin(self) -> bool:
+    def begin(self, *, read_all: bool = True) -> bool:
         """Start a round of reads, and return whether no client request was in flight before it."""
         quiet = not any(clients.open for clients in self._service.clients.values())
         self.before_hand_off = bool(self._service.hinted_keys())
-        self._auditor.ask(self._keys, self._nodes)
+        keys = self._keys
+        if self._known is not None:
+            keys = self._known.begin(read_all=read_all or self._full_rounds_left > 0)
+            self._full_rounds_left -= 1
+            self._service.skipped_final_reads |= len(keys) < len(self._keys)
+        self._auditor.ask(keys, self._nodes)
         return quiet
+
+    def collect(self) -> bool:
+        """Add the known answers to those that were read. Return False if some are in doubt after all."""
+        finals = self._auditor.finals if self._known is None else self._known.complete(self._auditor.finals)
+        if finals is not None:
+            self._auditor.finals = finals
+        return finals is not None
 
     def agrees(self) -> bool:
         """Store this round's answers, and return whether all replicas have agreed for enough rounds.

@@ -4,7 +4,7 @@
    other way. Without `os.fork`, each trial runs from the start.
 2. Moves that are refused immediately change nothing, so such a trial rejoins those that made no move.
 3. For most trials only a win matters. Those stop as soon as they are certain to lose.
-4. Messages are not traced unless a play claims a digest, since no run here is compared with another.
+4. Messages are not traced unless a play claims a digest, `events` or `virtual_s`.
 5. An exception ends only the trials that shared the session at that moment; each gets it as its outcome.
 """
 
@@ -33,6 +33,8 @@ from capgame.runtime.pools.fork import CAN_FORK, run_in_fork
 from capgame.sim.stepped import run_stepped
 from capgame.values.units import SECOND_US
 
+TRACE_WORDS = ("digest", "events", "virtual_s")  # a claim with one of these needs the whole trace
+
 
 @dataclass(slots=True)
 class ActiveTrial:
@@ -53,7 +55,7 @@ def run_trials(
     first = next(iter(trials))
     config = first.config(level)
     started = [_start_trial(config, trial, run_to_end, claimed.get(trial, ())) for trial, run_to_end in trials.items()]
-    traced = any("digest" in claim for trial in trials for claim in claimed.get(trial, ()))
+    traced = any(word in claim for trial in trials for claim in claimed.get(trial, ()) for word in TRACE_WORDS)
     outcomes: OutcomeDict = {}
     for group in [started] if CAN_FORK else [[run] for run in started]:
         with _recording_crash(level, group, outcomes):

@@ -21,6 +21,7 @@ from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten
 from capgame.game.headless import SessionHook, no_hook
 from capgame.game.results.comparison import first_difference
 from capgame.game.results.schema import RULES_VERSION, MoveResult, RunResult
+from capgame.game.session import Session
 from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
@@ -58,8 +59,13 @@ def verify(
     if level.hash != replay.level_hash:
         why = tr("records.other-level", id=level.id, hash=level.hash)
         raise NotVerified(tr("records.other-hash", why=why, level_hash=replay.level_hash), of=replay.name)
+
+    def read_in_full(session: Session) -> None:
+        session.full_rounds = None  # a replay states its number of events
+        begun(session)
+
     try:
-        run = replay.choices.run(level, until_us=replay.until_us, traced=traced, begun=begun, hooks=hooks)
+        run = replay.choices.run(level, until_us=replay.until_us, traced=traced, begun=read_in_full, hooks=hooks)
     except BadInput:
         if replay.rules < RULES_VERSION:
             raise _older_rules_error(replay) from None

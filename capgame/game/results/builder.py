@@ -47,6 +47,7 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
     products = tuple(_product_result(judged, service, ended=judged is session) for service in judged.services)
     worst = products[worst_product_index(products)]
     trace = session.timeline.trace
+    has_digest = not (trace.wanted and any(service.skipped_final_reads for service in session.services))
     until, events = session.timeline.recorded
     return RunResult(
         format=RESULT_FORMAT,
@@ -68,9 +69,9 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         anomalies=worst.anomalies,
         refusals=worst.refusals,
         timeline=worst.timeline,
-        digest=trace.digest,
+        digest=trace.digest if has_digest else "",
         history_digest=trace.history_digest,
-        digests=tuple(trace.digests),
+        digests=tuple(trace.digests) if has_digest else (),
         events=events,
         virtual_s=until / SECOND_US,
         uncharged=worst.uncharged,

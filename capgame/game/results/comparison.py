@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import RunResult, standing_anomalies
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 
@@ -71,7 +71,7 @@ class RunComparison(NamedTuple):
     @property
     def wrong(self) -> int:
         """The change in the number of anomalies."""
-        return len(self.new.anomalies) - len(self.old.anomalies)
+        return len(standing_anomalies(self.new)) - len(standing_anomalies(self.old))
 
     @property
     def points(self) -> int:

@@ -200,7 +200,7 @@ class RunResult:
     anomalies: tuple[WrongAnswer, ...]
     refusals: tuple[RefusalCause, ...]
     timeline: tuple[TimelineRow, ...]
-    digest: str
+    digest: str  # empty on real servers, and if the game left out final reads
     history_digest: str
     digests: tuple[str, ...]  # the running digest after each virtual second
     events: int

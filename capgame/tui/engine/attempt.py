@@ -6,7 +6,7 @@ hook in there. Rewinding discards what came later: the run that continues is def
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.errors import SimulationError
@@ -153,7 +153,7 @@ class ShiftAttempt:
     def _moves(self) -> TimedMoves:
         return submitted_moves(self.live.session)
 
-    async def settle(self) -> RunResult | None:
+    async def settle(self, on_progress: Callable[[], None] = lambda: None) -> RunResult | None:
         """Return the final result or, if the shift is unfinished, the result that it would have now.
 
         The result is returned only once. Return None afterwards, while it is unknown, or if the strategy crashed.
@@ -172,7 +172,7 @@ class ShiftAttempt:
                 return None
             self._settled = True
             return build_result(live.session, settled)
-        await live.settle()
+        await live.settle(on_progress)
         self._settled = live.error is None and live.over
         return build_result(live.session) if self._settled else None
 

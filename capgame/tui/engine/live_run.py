@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -30,6 +31,10 @@ if TYPE_CHECKING:
 
 ADVANCE_SLICE_US = 25_000  # simulated time; about three slices per frame at 1×, which limits a frame's overrun
 SIMULATION_FRAME_SHARE = 0.6  # share of a frame's real time available for simulating
+SETTLE_SLICE_S = 0.25  # real time between two reports of progress
+SETTLE_PAINT_S = 0.01  # lets the screen paint a report
+# Most runs settle within this many rounds of final reads, and so get their digest. The others get it when shared.
+FULL_FINAL_ROUNDS = 2
 MIN_READING_US = 400_000  # a key counts as a response only once the message has been visible this long
 REACTION_TIME_US = 1_000_000  # time to notice trouble on the map and press the pause key
 
@@ -56,6 +61,8 @@ class LiveRun:
         self._last_press_us: int | None = None  # on `_paused_us`; None unless this pause cut a chosen run short
         self._carried_us = 0  # simulated time carried over from the last frame
         self._session_task: SessionTask | None = None
+        self._settle_steps: Iterator[int] | None = None
+        self._settle_until: int | None = None  # the end of the current step
         self._idle = asyncio.Event()
         self._ended = False
 
@@ -174,10 +181,14 @@ class LiveRun:
         if self.is_open and not self.busy:
             await self._run_and_wait(lambda: step_to_next_event(self.session))
 
-    async def settle(self) -> None:
+    async def settle(self, on_progress: Callable[[], None] = lambda: None) -> None:
+        """Settle the session, calling `on_progress` a few times a second if that takes long."""
         await self.wait_idle()
-        if self.is_open:
-            await self._run_and_wait(self._settle)
+        while self.is_open:
+            await self._run_and_wait(partial(self._settle, time.perf_counter() + SETTLE_SLICE_S))
+            if self.is_open:
+                on_progress()
+                await asyncio.sleep(SETTLE_PAINT_S)
 
     async def _run_and_wait(self, job: SessionJob) -> None:
         self._start_job(job)
@@ -216,9 +227,21 @@ class LiveRun:
         elif session.now == self.stop_at_us and session.now < session.duration:
             self.set_running(False)
 
-    async def _settle(self) -> None:
-        await self.session.settle()
-        self.over = True
+    async def _settle(self, deadline: float) -> None:
+        """Go on settling until the real-time `deadline` passes."""
+        timeline = self.session.timeline
+        if self._settle_steps is None:
+            self.session.full_rounds = FULL_FINAL_ROUNDS
+            self._settle_steps = self.session.settle_steps()
+        while True:
+            if self._settle_until is None or timeline.now >= self._settle_until:
+                self._settle_until = next(self._settle_steps, None)
+            if self._settle_until is None:
+                self.over = True
+                return
+            await timeline.advance(min(timeline.now + ADVANCE_SLICE_US, self._settle_until))
+            if time.perf_counter() > deadline:
+                return
 
     def fail(self, error: SimulationError) -> None:
         """End the run because its strategy crashed. The app keeps running."""

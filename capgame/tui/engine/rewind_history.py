@@ -138,6 +138,7 @@ class RewindHistory:
         """Return a copy of the run, settled as if all its faults ended now."""
         catch_up = self._take_catch_up_run(present)
         catch_up.advance_to(present, moves)
+        catch_up.session.full_rounds = 0  # only its scores are used
         run_stepped(catch_up.session.settle())
         return catch_up.session
 

@@ -101,7 +101,7 @@ class AnalysisWorker:
 
     async def run_on_level(self, job: Callable[..., T], level: Level, *args: Hashable | RunResult) -> T | None:
         """Run `job(level, *given)` with caching. The level is sent as source text."""
-        key = job, level.hash, *(arg.digest if isinstance(arg, RunResult) else arg for arg in args)
+        key = job, level.hash, *(_run_identity(arg) if isinstance(arg, RunResult) else arg for arg in args)
         return await self.run_cached(key, call_with_level, job, level.source, level.path, *args, level=level)
 
     async def run_cached(
@@ -131,3 +131,8 @@ class AnalysisWorker:
     def stop(self) -> None:
         self._is_stopped = True
         self._process.close()
+
+
+def _run_identity(result: RunResult) -> Hashable:
+    """Return the digest or, if the result has none, what determines the run."""
+    return result.digest or (result.history_digest, result.offer, result.seed, *result.knobs.items(), *result.script)

@@ -9,7 +9,9 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.errors import BadInput, CapgameError, Undecided, sanitize
+from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
+from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import load_all_editions
 from capgame.levels.level import Level
@@ -28,6 +30,7 @@ from capgame.tui.sharing.share_screen import ShareScreen
 from capgame.tui.terminal.capabilities import Platform
 from capgame.tui.widgets.clipboard import CopyResult, copy
 from capgame.tui.widgets.game_screen import GameScreen
+from capgame.values.units import format_clock
 from capgame.views.share_code import (
     CodeState,
     CodeView,
@@ -39,15 +42,30 @@ from capgame.views.share_code import (
 
 PASTED_SCREEN_NAME = "pasted code"
 VERDICT_NOTIFICATION_S = 10  # how long the verdict is shown over the replay
+PROGRESS_INTERVAL_S = 0.25
 CODE_SOURCE_NAME = "code"  # names the input in error messages
 SENDING_TEXT = tr_lazy("game.sending")
 
 
 def share_screen(level: Level, result: RunResult, went_back: bool | None = None) -> ShareScreen:
     """Return a page that shows the run's share code and copies it to the clipboard."""
+    if not result.digest:
+        waiting = CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"),))
+        return ShareScreen(waiting, partial(_replay_and_copy_code, level=level, result=result, went_back=went_back))
     view = replace(own_code_view(result, level, SENDING_TEXT), line="")
     send = partial(_copy_code, level=level, result=result, went_back=went_back)
     return ShareScreen(view, send)
+
+
+async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
+    """Play the run again with all its final reads, which a code's digest covers."""
+    sessions: list[Session] = []
+    replay = partial(RunChoices.of_result(result, level).run, level, begun=sessions.append)
+    task = asyncio.ensure_future(asyncio.to_thread(replay))
+    while not (await asyncio.wait([task], timeout=PROGRESS_INTERVAL_S))[0]:
+        progress = tr("game.replayed-to", time=format_clock(sessions[0].now if sessions else 0, tenths=False))
+        screen.show_view(CodeView(tr("shared.title"), CodeState.PLAYING, (tr("game.making-code"), progress)))
+    await _copy_code(screen, level, task.result().result, went_back)
 
 
 async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
