@@ -33,8 +33,8 @@ ADVANCE_SLICE_US = 25_000  # simulated time; about three slices per frame at 1×
 SIMULATION_FRAME_SHARE = 0.6  # share of a frame's real time available for simulating
 SETTLE_SLICE_S = 0.25  # real time between two reports of progress
 SETTLE_PAINT_S = 0.01  # lets the screen paint a report
-# Most runs settle within this many rounds of final reads, and so get their digest. The others get it when shared.
-FULL_FINAL_ROUNDS = 2
+# A run with many keys that needs more rounds of final reads than this gets its digest only when it is shared.
+FULL_FINAL_ROUNDS = 1
 MIN_READING_US = 400_000  # a key counts as a response only once the message has been visible this long
 REACTION_TIME_US = 1_000_000  # time to notice trouble on the map and press the pause key
 
