@@ -39,6 +39,8 @@ class AnomalyKind(StrEnum):
     WENT_BACK = "went-back"  # a monotonic-reads violation
     SPLIT_BRAIN = "split-brain"  # a leader acknowledged an update after another node had replaced it
     FALSE_DECLINE = "false-decline"  # "insufficient" or "sold out" from stale data, in a level that prices this
+    REFUND = "refund"  # the operator took a ticket back
+    NO_SEAT = "no-seat"  # a ticket beyond the seats when the shift ends, in a level that prices this
 
 
 class IsolationAnomalyKind(StrEnum):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.config import RunConfig, build_geography, build_workload
+from capgame.moves import MoveKind
 from capgame.moves.verbs import MoveArgument
 from capgame.strategies.knob import Count, Knob, Shares
 from capgame.values.sequential import Tickets
@@ -36,11 +37,19 @@ def knob_settings(config: RunConfig, name: str) -> tuple[str, ...]:
     return tuple(map(knob.show, values))
 
 
-def amounts_of(config: RunConfig, argument: MoveArgument) -> tuple[str, ...]:
-    """Return evenly spaced values for a move's argument, or none if it is not an amount."""
+def amounts_of(config: RunConfig, argument: MoveArgument, verb: str = "") -> tuple[str, ...]:
+    """Return evenly spaced values for an argument of `verb`, or none if it is not an amount."""
     if argument is MoveArgument.PERCENT:
         return _round_steps(100)[1:]
-    return _round_steps(initial_stock(config))[1:] if argument is MoveArgument.COUNT else ()
+    if argument is not MoveArgument.COUNT:
+        return ()
+    return _round_steps(max_refunds(config) if verb == MoveKind.REFUND else initial_stock(config))[1:]
+
+
+def max_refunds(config: RunConfig) -> int:
+    """Return the largest refund worth suggesting or searching: half of the seats, or 0 if there are no tickets."""
+    specs = (build_workload(part.level).sequential for part in config.parts)
+    return max((-(-spec.seats // 2) for spec in specs if isinstance(spec, Tickets)), default=0)
 
 
 def initial_stock(config: RunConfig) -> int:

@@ -44,7 +44,7 @@ class LegalMoves:
     # suggested values for the knobs that cannot be enumerated
     examples: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     in_vain: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by verb: the nodes that it can never affect
-    amounts: tuple[str, ...] = ("1", "5", "10", "20")  # suggested counts for `rebalance`
+    amounts: tuple[str, ...] = ("1", "5", "10", "20")  # suggested counts for `rebalance` and `refund`
     merges: tuple[str, ...] = MERGE_POLICIES  # the merge policies that the strategy supports
 
     @property

@@ -94,11 +94,15 @@ class Verb:
     sets_members: bool = False  # its arguments become the members of the cluster
     irreversible: bool = False  # it can lose data for good
     overrides: bool = False  # a later move with this verb replaces the effect of an earlier one
+    workload: str = ""  # the only kind of workload that it applies to
 
     @property
     def origin(self) -> Verb:
         """The verb that this one undoes, or else this verb."""
         return VERBS.get(self.undoes, self)
+
+    def fits_workload(self, kind: str) -> bool:
+        return self.workload in ("", kind)
 
     @property
     def undone_by(self) -> Verb | None:
@@ -254,6 +258,10 @@ _VERB_TABLE = (
         tr_lazy("moves.mend"),
         (tr_lazy("moves.from-where"), tr_lazy("moves.to-where")),
         cost=4, takes_us=12 * SECOND_US, reach=RequiredReach.NOBODY,
+    ),
+    Verb(
+        MoveKind.REFUND, "$", (MoveArgument.COUNT,), tr_lazy("moves.refund"), (tr_lazy("moves.refund-how-many"),),
+        cost=1, takes_us=SECOND_US // 2, reach=RequiredReach.ANYBODY, again=RepeatEffect.ADDS, workload="tickets",
     ),
 )  # fmt: skip
 

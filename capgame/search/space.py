@@ -174,7 +174,7 @@ class PlaySpace:
         if move.knob_change:
             name = move.args[0]
             return knob_settings(config, name) if name in offered_moves(config).examples else ()
-        return amounts_of(config, move.row.arguments[-1]) if move.args else ()
+        return amounts_of(config, move.row.arguments[-1], move.verb) if move.args else ()
 
     def _undo(self, candidate: Candidate, move: Move) -> Move | None:
         if opposite := move.row.undone_by:

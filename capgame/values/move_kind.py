@@ -30,3 +30,4 @@ class MoveKind(Keyword):
     CLOCK = "clock"
     PROBE = "probe"
     MEND = "mend"
+    REFUND = "refund"

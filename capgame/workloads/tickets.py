@@ -93,6 +93,12 @@ class TicketsWorkload(Workload):
         if op.f == RESERVE and op.completion is Completion.OK and not op.no:
             self._reservations.setdefault((op.process, op.key), deque()).append(op.value)
 
+    def forget(self, reservation: Operation) -> None:
+        """Keep a customer from cancelling a ticket that is being refunded."""
+        cancellable = self._reservations.get((reservation.process, reservation.key), deque())
+        if reservation.value in cancellable:
+            cancellable.remove(reservation.value)
+
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.reservations import tickets
 

@@ -29,11 +29,11 @@ from capgame.game.operator.rules import (
 from capgame.game.service import Service
 from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.paging import console_opens_at
-from capgame.moves import Attention, LegalMoves, Move, MoveStatus
+from capgame.moves import Attention, LegalMoves, Move, MoveKind, MoveStatus
 from capgame.moves.verbs import RepeatEffect
 from capgame.nemesis.runner import Nemesis
 from capgame.sim.timeline import RANK_MOVE, Timeline
-from capgame.values.units import TENTH_US, format_duration, format_seconds
+from capgame.values.units import SECOND_US, TENTH_US, format_clock, format_duration, format_seconds
 
 TOO_SOON = tr_lazy("console.too-soon")
 
@@ -155,7 +155,9 @@ class Operator:
         """Return why the move cannot be accepted whatever it costs, or an empty string."""
         if not supports_verb(self.config, move.verb):
             return describe_unsupported_verb(self.config.parts, move.verb)
-        if why := self.too_soon(now) or self._why_pointless(move) or self.moot(move):
+        if why := self.too_soon(now) or self.outside_window(move.verb, now):
+            return why
+        if why := self._why_pointless(move) or self.moot(move):
             return why
         if now + move.row.takes_us > self.config.level.duration_us:
             return tr("console.too-late", verb=move.verb, takes=format_duration(move.row.takes_us))
@@ -167,6 +169,14 @@ class Operator:
         The text gives no time, because that would reveal when the pager rings.
         """
         return "" if now >= self._opens_at else TOO_SOON
+
+    def outside_window(self, verb: str, now: int) -> str:
+        """Return a refusal if the level accepts this verb only at other times, else an empty string."""
+        window = self.config.level.moves.refund_window
+        if verb != MoveKind.REFUND or window is None or window.from_us <= now <= window.until_us:
+            return ""
+        start, end = (format_clock(at, tenths=bool(at % SECOND_US)) for at in (window.from_us, window.until_us))
+        return tr("console.refunds-from", at=start) if now < window.from_us else tr("console.refunds-closed", at=end)
 
     def _why_pointless(self, move: Move) -> str:
         """Return why a legal move can never have an effect in this level, or an empty string."""

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 
 from capgame.compat.members import aliased
 from capgame.game.config import RunConfig
+from capgame.game.refunds import refundable_tickets, refunding_node, send_refunds
 from capgame.game.service import Service
 from capgame.i18n import join_names, region_name, tr, tr_term
 from capgame.moves import Move, MoveKind
@@ -33,6 +34,7 @@ class MoveContext:
     nemesis: Nemesis
     looks: dict[str, int] = field(default_factory=dict)  # node -> when it was last probed
     set_by: dict[str, int] = field(default_factory=dict)  # node -> microseconds that its last clock reset added
+    refunded: list[int] = field(default_factory=list)  # how many refunds each `refund` move sent
 
     def machine(self, name: str) -> Machine:
         """Return the host service's machine. All products share its clock and power state."""
@@ -45,6 +47,9 @@ class MoveContext:
     def supporting(self, verb: str) -> list[Service]:
         """Return the products whose strategies list the verb."""
         return [service for service in self.services if verb in service.config.strategy.verbs]
+
+    def with_workload_for(self, move: Move) -> list[Service]:
+        return [service for service in self.services if move.row.fits_workload(service.workload.id)]
 
 
 @aliased
@@ -240,6 +245,25 @@ class MendHandler(MoveHandler):
         return None if context.nemesis.mend(first, second) else tr("console.nothing-to-mend", one=first, other=second)
 
 
+class RefundHandler(MoveHandler):
+    """Refunds that many tickets of each product that sells any."""
+
+    def noop_reason(self, context: MoveContext, move: Move) -> str | None:
+        # Without a node the move is accepted, because a `thaw` may take effect first.
+        offices = ((service, refunding_node(service)) for service in context.with_workload_for(move))
+        has_tickets = any(node is None or refundable_tickets(service, node) for service, node in offices)
+        return None if has_tickets else tr("console.no-tickets")
+
+    def apply(self, context: MoveContext, move: Move) -> str | None:
+        offices = ((service, refunding_node(service)) for service in context.with_workload_for(move))
+        sent = [send_refunds(service, node, int(move.args[0])) for service, node in offices if node is not None]
+        context.refunded.append(sum(sent))
+        return None if sent else tr("console.nobody-refunds")
+
+    def report(self, context: MoveContext, move: Move) -> str:
+        return tr("console.refunds-sent", text=move.text, count=context.refunded[-1])
+
+
 HANDLERS: dict[str, MoveHandler] = {
     MoveKind.ROUTE: RouteHandler(),
     MoveKind.TUNE: TuneHandler(),
@@ -263,6 +287,7 @@ HANDLERS: dict[str, MoveHandler] = {
     MoveKind.CLOCK: ClockHandler(),
     MoveKind.PROBE: ProbeHandler(),
     MoveKind.MEND: MendHandler(),
+    MoveKind.REFUND: RefundHandler(),
 }
 
 

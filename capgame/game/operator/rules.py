@@ -12,9 +12,9 @@ from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.game.operator.handlers import HANDLERS
 from capgame.game.service import Service
-from capgame.game.settings import initial_stock
+from capgame.game.settings import initial_stock, max_refunds
 from capgame.i18n import join_with_and, tr
-from capgame.moves import VERBS, LegalMoves, Move
+from capgame.moves import VERBS, LegalMoves, Move, MoveKind
 from capgame.moves.validation import validate_move
 from capgame.moves.verbs import MoveArgument, NodeDuty
 from capgame.strategies.knob import Choice, Count, Duration, Knob, Switch
@@ -52,7 +52,9 @@ def offered_moves(config: RunConfig) -> LegalMoves:
         allow=allow,
         examples={name: _knob_examples(config, name) for name, values in allowed.knobs.items() if not values},
         in_vain={verb: tuple(node for node in allowed.nodes if why_inapplicable(config, verb, node)) for verb in VERBS},
-        amounts=_round_amounts(initial_stock(config) // len(build_geography(config.level).copies)) or allowed.amounts,
+        amounts=_round_amounts(initial_stock(config) // len(build_geography(config.level).copies))
+        or _round_amounts(max_refunds(config) if MoveKind.REFUND in allow else 0)
+        or allowed.amounts,
         merges=merges,
     )
 
@@ -70,8 +72,10 @@ def why_inapplicable(config: RunConfig, verb: str, name: str) -> str:
 
 @aliased
 def supports_verb(config: RunConfig, verb: str) -> bool:
-    """Return whether some product's strategy supports `verb`. Verbs that act on machines are always supported."""
-    return not VERBS[verb].protocol or any(verb in part.strategy.verbs for part in config.parts)
+    """Return whether some product's strategy and workload support `verb`. Verbs that act on machines always are."""
+    row = VERBS[verb]
+    fitting = (part for part in config.parts if row.fits_workload(part.level.workload.kind))
+    return any(not row.protocol or verb in part.strategy.verbs for part in fitting)
 
 
 @aliased
@@ -85,6 +89,15 @@ def is_verb_useful(config: RunConfig, verb: str) -> bool:
     return hides_something or not VERBS[verb].in_fog
 
 
+def verb_window(config: RunConfig, verb: str) -> tuple[int, int]:
+    """Return the first and the last time at which the level accepts the verb, apart from `moves.from`."""
+    last_chance = config.level.duration_us - VERBS[verb].takes_us
+    window = config.level.moves.refund_window
+    if verb != MoveKind.REFUND or window is None:
+        return 0, last_chance
+    return window.from_us, min(window.until_us, last_chance)
+
+
 def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[str]) -> bool:
     """Return whether `verb` wipes the only primary, and no automatic failover will replace it."""
     strategy = service.config.strategy
@@ -93,7 +106,9 @@ def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[
 
 
 def describe_unsupported_verb(parts: Iterable[RunConfig], verb: str) -> str:
-    """Return the refusal for a verb that none of these products' strategies supports."""
+    """Return the refusal for a verb that none of these products supports."""
+    if VERBS[verb].workload:
+        return tr("console.other-workload", verb=verb, kind=VERBS[verb].workload)
     titles = list(dict.fromkeys(part.strategy.title for part in parts))
     return tr(
         "console.no-such-verb", titles=join_with_and(titles), verb=verb, needs=VERBS[verb].needs, count=len(titles)

@@ -16,12 +16,14 @@ from decimal import Decimal
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS
+from capgame.checkers.events import had_no_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import CombinedChecker, OnlineChecker
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount
+from capgame.game.scoring.compensation import allows_overbooking, refund_anomaly, unseated_anomalies
 from capgame.game.scoring.meters import Meters
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.history.events import History
@@ -29,7 +31,7 @@ from capgame.history.operation import FAIL, OK, Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
-from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, is_read_result
+from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, Tickets, is_read_result
 from capgame.workloads.base import SESSION_ANOMALIES, Workload
 
 STALE_TOKEN_LOG_INTERVAL_US = 5_000_000  # log at most one stale-token refusal per group in this period
@@ -72,6 +74,7 @@ class Judge:
     answered: int = 0
     served_by: dict[tuple[str, int], int] = field(default_factory=dict)  # (node, second) -> answers served
     split_brain: SplitBrainChecker | None = None  # only in a level that forbids or prices split brain
+    ticket_refunds: set[int] = field(default_factory=set)  # the ids of the operator's cancellations
     _checker: OnlineChecker = field(init=False)
     # by open operation id: a charge for one of its steps
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
@@ -135,6 +138,8 @@ class Judge:
             anomaly = self._malformed_read_anomaly(op, answer.value)
         if AnomalyKind.FALSE_DECLINE in self.prices:
             anomaly = self._as_false_decline(anomaly)
+        if op.id in self.ticket_refunds and not had_no_effect(op):
+            anomaly = refund_anomaly(op)
         if anomaly is not None:
             self._charge(anomaly, self._price(anomaly))
 
@@ -176,6 +181,8 @@ class Judge:
             self.served_by[key] = self.served_by.get(key, 0) + 1
 
     def _charge(self, anomaly: Anomaly, price: Decimal) -> None:
+        if anomaly.kind is AnomalyKind.OVERSOLD and allows_overbooking(self.prices, self.meters.tally.contracts):
+            return
         op = self._parent_operation(anomaly.operations[0])
         if self.meters.is_charged(op):
             self._break_contracts(anomaly)
@@ -264,6 +271,9 @@ class Judge:
         losses = [anomaly for anomaly in anomalies if anomaly.kind in lasting and not is_disagreement(anomaly)]
         self._refund_aftereffects(final_state, losses)
         self._refund_reads_of_diverged_writes(self.charges[earlier:])
+        if AnomalyKind.NO_SEAT in self.prices and isinstance(tickets := self.workload.sequential, Tickets):
+            for anomaly in unseated_anomalies(final_state, tickets.seats, self.meters.is_charged):
+                self._charge(anomaly, self._price(anomaly))
 
     def _refund_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
         """Refund the reads that were wrong only because an update was lost or doubled."""

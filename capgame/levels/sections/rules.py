@@ -60,7 +60,7 @@ from capgame.levels.sections.offers import (
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
 from capgame.moves import VERBS
 from capgame.nemesis.variation import StartTime, parse_start_time
-from capgame.values.units import SECOND_US
+from capgame.values.units import SECOND_US, format_duration
 from capgame.values.wire import wire
 
 if TYPE_CHECKING:
@@ -178,7 +178,31 @@ class ScriptedPage:
         return cls(when.span.low, say, when if when.is_open else None, causes)
 
 
-@wire("MoveRules", "budget refill_us allow knobs from_page refund")
+@wire("RefundWindow", "from_us until_us")
+@dataclass(frozen=True, slots=True)
+class RefundWindow:
+    """The first and the last time at which the console accepts a `refund` move."""
+
+    from_us: Annotated[
+        int, duration_type(0, DURATION_MAX_US), FileKey("from", tr_lazy("reference.refunds-from"), default=0)
+    ]
+    until_us: Annotated[
+        int,
+        duration_type(0, DURATION_MAX_US),
+        FileKey(
+            "until", tr_lazy("reference.refunds-until"), unset=tr_lazy("reference.shift-end"), default=DURATION_MAX_US
+        ),
+    ]
+
+    @classmethod
+    def of_file(cls, from_us: int, until_us: int) -> Self:
+        if from_us > until_us:
+            expected = tr("loader.not-before-from", start=format_duration(from_us))
+            raise validation_error(Problem("", f"until: {format_duration(until_us)}", expected))
+        return cls(from_us, until_us)
+
+
+@wire("MoveRules", "budget refill_us allow knobs from_page refund refund_window")
 @dataclass(frozen=True, slots=True)
 class MoveRules:
     """The verbs that a level allows, and the attention budget that pays for them."""
@@ -212,6 +236,11 @@ class MoveRules:
         FileKey("from", tr_lazy("reference.with-page-nobody-is"), unset=f"`{FROM_START}`"),
     ] = False
     refund: Annotated[SwitchField, FileKey("refund", tr_lazy("reference.refund"))] = True
+    refund_window: Annotated[
+        RefundWindow | None,
+        ConvertedFrom(RefundWindow, lambda window: window),
+        FileKey("refund-window", tr_lazy("reference.refund-window"), unset=tr_lazy("reference.whole-shift")),
+    ] = None
 
 
 @wire("Plan", "knobs")

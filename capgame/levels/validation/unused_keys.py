@@ -90,6 +90,8 @@ def possible_anomalies(product: Product | Level) -> frozenset[AnomalyKind]:
     possible = WORKLOADS[product.workload.kind].possible_anomalies(product.score.model)
     if any(not STRATEGIES[offer.strategy].leaderless for offer in product.offers):
         possible |= {AnomalyKind.SPLIT_BRAIN}
+    if product.workload.kind == VERBS[MoveKind.REFUND].workload:
+        possible |= {AnomalyKind.REFUND, AnomalyKind.NO_SEAT}
     if "no-leaks" in product.score.contracts:  # checked under every model
         possible |= WORKLOADS[product.workload.kind].anomalies & {AnomalyKind.LEAK}
     return possible
@@ -197,6 +199,16 @@ def _unused_in_moves(level: Level) -> Iterator[UnusedKey]:
     for index, verb in enumerate(level.moves.allow):
         if VERBS[verb].protocol and verb not in verbs:
             yield UnusedKey(("moves", "allow", index), tr("unused.verb", verb=verb))
+        if not any(VERBS[verb].fits_workload(product.workload.kind) for product in _products_of(level)):
+            reason = tr("unused.without", key=f"workload.kind: {VERBS[verb].workload}")
+            yield UnusedKey(("moves", "allow", index), reason, Notice)
+    if MoveKind.REFUND not in level.moves.allow:
+        reason = tr("unused.without", key="allow: [refund]")
+        yield UnusedKey(("moves", "refund-window"), reason, Notice)
+        yield UnusedKey(("score", "prices", AnomalyKind.REFUND), reason, Notice)
+    elif (window := level.moves.refund_window) and window.from_us >= level.duration_us:
+        reason = tr("unused.after-shift", duration=format_duration(level.duration_us))
+        yield UnusedKey(("moves", "refund-window", "from"), reason, Notice)
     if level.moves.knobs and MoveKind.TUNE not in level.moves.allow:
         yield UnusedKey(("moves", "knobs"), tr("unused.without", key="allow: [tune]"))
 

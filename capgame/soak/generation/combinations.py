@@ -70,7 +70,8 @@ def generate_combination(strategy_id: str, seed: str, number: int) -> Level:
 
 
 def _verbs(strategy: type[Strategy]) -> list[str]:
-    return [verb.name for verb in VERBS.values() if not verb.protocol or verb.origin.name in strategy.verbs]
+    verbs = (verb for verb in VERBS.values() if not verb.workload)
+    return [verb.name for verb in verbs if not verb.protocol or verb.origin.name in strategy.verbs]
 
 
 def _drastic_verbs(strategy: type[Strategy]) -> list[str]:

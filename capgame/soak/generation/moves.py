@@ -21,7 +21,8 @@ def generate_moves(
     """Return random moves before `until_us`, followed by the moves that undo them at that time."""
     strategy = STRATEGIES[level.offers[0].strategy]
     verbs = [verb for verb in VERBS.values() if not (verb.undoes or verb.in_fog or verb.name in voiding)]
-    fitting = [verb for verb in verbs if not verb.protocol or verb.name in strategy.verbs]
+    supported = [verb for verb in verbs if not verb.protocol or verb.name in strategy.verbs]
+    fitting = [verb for verb in supported if not verb.workload]  # a refund is charged, and would count as a violation
     chosen = rng.sample(fitting, rng.choice((0, 0, 1, 2, 4)))
     chosen = [verb for verb in fitting if verb.name in scenario.moves] or chosen
     drawn = [

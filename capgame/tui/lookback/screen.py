@@ -24,7 +24,7 @@ from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.space_time_screen import SpaceTimeScreen
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, key_for_label
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
 from capgame.values.units import SECOND_US, format_clock
@@ -253,7 +253,7 @@ class LookBackScreen(PageScreen, inherit_bindings=False):
 
     def uses_key(self, key: str) -> bool:
         verbs = () if self.view is None else self.view.verbs
-        return super().uses_key(key) or key in ("colon", *(verb.key for verb in verbs))
+        return super().uses_key(key) or key in ("colon", *(key_for_label(verb.key) for verb in verbs))
 
     async def on_key(self, event: events.Key) -> None:
         """Resume from this moment when a verb's key or `:` is pressed, and start that move."""

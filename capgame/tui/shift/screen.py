@@ -37,6 +37,7 @@ from capgame.tui.engine.rewind_history import current_moment
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import GoHome, OpenBriefing, ShiftOver, StartShift
+from capgame.tui.preferences.keys import key_for_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.headlines import HintSequence
 from capgame.tui.shift.input_state import HINT_KEY, InputMode
@@ -80,7 +81,7 @@ _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
 _RECALL_KEY = "exclamation_mark"
 _NON_TARGET_KEYS = frozenset({"escape", "question_mark", _RECALL_KEY})
 _BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)
-_MOVE_KEYS = frozenset({"colon", *(verb.key for verb in _BOUND_VERBS)})
+_MOVE_KEYS = frozenset({"colon", *(key_for_label(verb.key) for verb in _BOUND_VERBS)})
 
 
 class ShiftScreen(GameScreen, inherit_bindings=False):
@@ -106,7 +107,10 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding(_RECALL_KEY, "recall_page", tr_lazy("display.recall-page"), id="shift.recall_page"),
         Binding("asterisk", "details", tr_lazy("display.show-all"), id="shift.details"),
         Binding("colon", "move", tr_lazy("keys.command"), id="shift.command"),
-        *(Binding(verb.key, f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}") for verb in _BOUND_VERBS),
+        *(
+            Binding(key_for_label(verb.key), f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}")
+            for verb in _BOUND_VERBS
+        ),
         *(
             Binding(str(n), f"product({n})", tr_lazy("game.product-n", n=n), id=f"shift.product{n}")
             for n in range(1, 10)

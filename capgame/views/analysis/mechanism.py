@@ -57,6 +57,8 @@ OBSERVATION_IDS = {  # what was seen, for when no mechanism applies; {by} names 
     AnomalyKind.DOUBLE_ADD: "harm.double-add.how",
     AnomalyKind.RESURRECTED_ITEM: "harm.resurrected-item.how",
     AnomalyKind.OVERSOLD: "harm.oversold.how",
+    AnomalyKind.NO_SEAT: "harm.oversold.how",
+    AnomalyKind.REFUND: "harm.refund.how",
     AnomalyKind.OVERDRAFT: "harm.overdraft.how",
     AnomalyKind.MONEY_MADE: "harm.money-made.how",
     AnomalyKind.MONEY_LOST: "harm.money-lost.how",

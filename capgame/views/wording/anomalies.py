@@ -153,6 +153,10 @@ ANOMALY_MESSAGES: dict[AnomalyKind, AnomalyMessages] = {
     AnomalyKind.FALSE_DECLINE: AnomalyMessages(
         "harm.false-decline.did", "harm.false-decline.means", "harm.false-decline.became", ""
     ),
+    AnomalyKind.REFUND: AnomalyMessages("harm.refund.did", "harm.refund.means", "harm.refund.became", ""),
+    AnomalyKind.NO_SEAT: AnomalyMessages(
+        "harm.no-seat.did", "harm.oversold.means", "harm.no-seat.became", "harm.no-seat.will"
+    ),
     AnomalyKind.SPLIT_BRAIN: AnomalyMessages(
         "harm.split-brain.did", "harm.split-brain.means", "harm.split-brain.became", ""
     ),

@@ -24,6 +24,8 @@ from capgame.workloads import WORKLOADS
 ANY_KIND = "wrong-answer"  # the unit of a level in which every kind costs 1
 # Variants of other kinds, and one that no shipped strategy produces.
 MINOR_KINDS = (AnomalyKind.DIVERGED_WRITE, AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.PHANTOM_READ)
+# No workload's checker reports these.
+KINDS_THAT_LEVELS_ADD = (AnomalyKind.SPLIT_BRAIN, AnomalyKind.REFUND, AnomalyKind.NO_SEAT)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +76,7 @@ class CorrectnessUsage:
 def expected_prices(level: Level) -> dict[str, Decimal]:
     """Return the prices of the harms that a level is about, highest first, without those that a contract forbids."""
     workload = WORKLOADS[level.workload.kind]
-    possible = {*workload.possible_anomalies(level.score.model), AnomalyKind.SPLIT_BRAIN}
+    possible = {*workload.possible_anomalies(level.score.model), *KINDS_THAT_LEVELS_ADD}
     possible -= {kind for name in level.score.contracts for kind in CONTRACTS[name]}
     prices = {kind: price for kind, price in parse_amounts(level.score.prices).items() if kind in possible}
     if all(price in (ZERO, ONE) for price in prices.values()):
