@@ -6,11 +6,17 @@ They are computed on request, because some need several replicas or a pass over 
 
 from __future__ import annotations
 
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from capgame.sim.cluster import Cluster
 
 T = TypeVar("T")
+
+
+class DiscardedUpdate(NamedTuple):
+    f: str
+    key: str
+    node: str  # the leader that took it; empty if that is not known
 
 
 class ReplicaInspector:
@@ -52,6 +58,10 @@ class ReplicaInspector:
 
     def refilled_replicas(self) -> list[str]:
         """Return the wiped replicas, if the protocol restores whatever any other disk holds; else an empty list."""
+        return []
+
+    def discarded_updates(self) -> list[DiscardedUpdate]:
+        """Return the updates that a change of leader discarded, and that `reconcile all replay` would apply again."""
         return []
 
     def component(self, name: str, kind: type[T]) -> T | None:

@@ -227,6 +227,26 @@ class Overbooked(Claim):
 
 
 @dataclass(frozen=True, slots=True)
+class SeatsLeft(Claim):
+    """At `at` the node's copies have `free` unsold seats, and `excess` tickets beyond the seats, over all events."""
+
+    product: str
+    node: str
+    at: int
+    free: int
+    excess: int
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitingReplay(Claim):
+    """At `at` at least `count` updates that a replica discarded are missing from the newest primary's log."""
+
+    product: str
+    at: int
+    count: int
+
+
+@dataclass(frozen=True, slots=True)
 class Routed(Claim):
     """At `at` the operator's route sends the group's requests to `node`."""
 

@@ -81,7 +81,12 @@ def check_preview(verb: Verb) -> Iterator[str]:
 
 
 def check_offered_at_a_page(verb: Verb) -> Iterator[str]:
-    remedies = (*alert_moves.STOPPED_NODE_REMEDIES, *alert_moves.PARTITION_REMEDIES, *alert_moves.WRONG_ANSWER_REMEDIES)
+    remedies = (
+        *alert_moves.STOPPED_NODE_REMEDIES,
+        *alert_moves.PARTITION_REMEDIES,
+        *alert_moves.WRONG_ANSWER_REMEDIES,
+        *alert_moves.AFTERMATH_REMEDIES,
+    )
     if verb.name not in remedies and not (verb.undoes or verb.in_fog):
         yield "a place among the remedies in capgame/views/shift/alert_moves.py"
 

@@ -83,7 +83,7 @@ def _draw_tall_group(canvas: Canvas, rect: Rect, group: GroupView, in_left_colum
     ]
     if group.cut_off:
         asks = [Span(tr("screens.cut-off-mark"), palette.fault, bold=True)]
-    rate = Span(f"⌂ {group.per_second:g}/s", palette.text, bold=True)
+    rate = Span(f"⌂ {_rate(group)}/s", palette.text, bold=True)
     max_width = rect.width - spans_width(asks) - text_width(rate.text) - (2 if in_left_column else 3)
     canvas.put_spans(rect.x, rect.y, rate, _group_label(canvas, group, max_width))
     if max_width >= 0:
@@ -94,6 +94,10 @@ def _draw_tall_group(canvas: Canvas, rect: Rect, group: GroupView, in_left_colum
     end = canvas.put_spans(rect.x, rect.y + 2, *numbers)
     if sum(outcome_counts(group)):
         canvas.put(end, rect.y + 2, first_that_fits(rect.right - end - 1, "  " + tr("screens.in-2s")), palette.muted)
+
+
+def _rate(group: GroupView) -> str:
+    return "?" if group.out_of_sight else f"{group.per_second:g}"
 
 
 def _asked_nodes_label(group: GroupView, max_width: int) -> str:
@@ -130,7 +134,7 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
 
 
 def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool) -> None:
-    label = _group_name(group) if simple else f"{group.per_second:g}"
+    label = _group_name(group) if simple else _rate(group)
     end = canvas.put(rect.x, rect.y, f"⌂ {label}", bold=not simple)
     if group.shed:
         end = canvas.put(end, rect.y, f" -{group.shed}%", canvas.palette.unanswered, bold=True)
@@ -145,6 +149,8 @@ def _count_spans(canvas: Canvas, group: GroupView, max_width: int, *, simple: bo
     """
     palette = canvas.palette
     counts = outcome_counts(group)
+    if group.out_of_sight:
+        return [Span(first_that_fits(max_width, tr("aftermath.out-of-sight"), "?"), palette.muted)]
     if not sum(counts):
         return [Span("" if simple else first_that_fits(max_width, tr("screens.nobody-asks"), "–"), palette.muted)]
     colours = (palette.ok, palette.unanswered, palette.unanswered, palette.unanswered, palette.muted, palette.wrong)

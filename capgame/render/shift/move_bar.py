@@ -141,7 +141,7 @@ def _verb_spans(palette: Palette, verb: VerbView, *, with_help: bool) -> list[Sp
             Span(f" {name} ", palette.text, False, palette.surface, meta),
             *help_spans,
         ]
-    if not verb.affordable:
+    if not verb.affordable or verb.closed:
         return [
             Span(f" {verb.key} ", palette.muted, False, palette.panel, meta),
             Span(f" {name} ", palette.muted, False, palette.surface, meta),

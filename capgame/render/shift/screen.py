@@ -130,8 +130,12 @@ def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Ca
 
 
 def _drawer_rect(area: Rect, view: ShiftView, state: RenderState) -> Rect:
-    """Return the drawer's rectangle, on the half of the map that does not contain the focused node."""
+    """Return the drawer's rectangle: away from the cut-off regions if they share a half, else from the focused node."""
     width = min(DRAWER_WIDTH, area.width)
-    chip = map_layout(area.width, area.height, view).chips.get(state.focus)
+    layout = map_layout(area.width, area.height, view)
+    cut_off_halves = {region.name in layout.left_regions for region in view.regions if region.cut_off}
+    chip = layout.chips.get(state.focus)
     on_the_right = chip is not None and chip.x + chip.width // 2 < area.width // 2
+    if len(cut_off_halves) == 1:
+        on_the_right = cut_off_halves.pop()
     return Rect(area.right - width if on_the_right else 0, area.y, width, area.height)

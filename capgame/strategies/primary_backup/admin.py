@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim.cluster import Cluster
@@ -11,9 +11,9 @@ from capgame.strategies.primary_backup.knobs import PLAN_FENCE
 from capgame.strategies.primary_backup.messages import DiscardedWrite
 from capgame.strategies.primary_backup.primary import Primary
 from capgame.strategies.primary_backup.replica import ReplicaState
-from capgame.values.log import TermLog
+from capgame.values.log import LogEntry, TermLog
 from capgame.values.move_kind import MoveKind
-from capgame.values.sequential import CART_ADD, REMOVE
+from capgame.values.sequential import CART_ADD, REMOVE, SequentialSpec
 
 ALL_KEYS, REPLAY = "all", "replay"
 
@@ -37,9 +37,9 @@ def noop_reason(cluster: Cluster, verb: str, args: tuple[str, ...]) -> str | Non
             return Reason(ReasonCode.ALREADY_PRIMARY, target=target)
         case MoveKind.RECONCILE, (_, way) if way != REPLAY:
             return tr("strategies.pb-say-replay", replay=REPLAY)
-        case MoveKind.RECONCILE, (key, _) if (
-            primary := serving_primary(cluster)
-        ) is not None and not _writes_to_replay(cluster, primary, key):
+        case MoveKind.RECONCILE, (key, _) if (primary := serving_primary(cluster)) is not None and not writes_to_replay(
+            cluster, primary, key
+        ):
             return tr("strategies.pb-nothing-thrown")
     return None
 
@@ -129,12 +129,13 @@ def reconcile(cluster: Cluster, key: str, way: str) -> str | None:
     primary = serving_primary(cluster)
     if primary is None or not cluster.console_reaches(primary.node.name):
         return tr("strategies.pb-no-primary")
-    for write in _writes_to_replay(cluster, primary, key):
-        primary.append(write)
+    for record in writes_to_replay(cluster, primary, key):
+        primary.append(record.write)
     return None
 
 
-def _writes_to_replay(cluster: Cluster, primary: Primary, key: str) -> list[Write]:
+def writes_to_replay(cluster: Cluster, primary: Primary, key: str) -> list[DiscardedWrite]:
+    """Return the discarded writes to `key` that are missing on the primary and can still be applied, oldest first."""
     logs = [
         replica.node.disk.log("thrown")
         for name, replica in running_replicas(cluster).items()
@@ -143,41 +144,50 @@ def _writes_to_replay(cluster: Cluster, primary: Primary, key: str) -> list[Writ
     discarded: list[DiscardedWrite] = sorted(
         (record for log in logs for record in log.slice(0, len(log))), key=lambda record: record[:2]
     )
-    # Several replicas may have discarded the same write.
+    # Several replicas may have discarded the same write, and a client's retry may have been applied since.
     by_identity = {record.write.identity: record for record in discarded}
+    applied = primary.replica.log.state_machine.answers
     missed = [
-        record.write
-        for record in by_identity.values()
-        if key in (ALL_KEYS, record.write.key) and _should_replay(record, primary.replica)
+        record
+        for identity, record in by_identity.items()
+        if key in (ALL_KEYS, record.write.key) and identity not in applied
     ]
-    return _drop_removed_adds(missed, primary.log.entries)
+    if not missed:
+        return []
+    log = primary.log.entries
+    entries = log.after(log.start, log.last)
+    return _drop_removed_adds(_drop_overwritten(missed, entries, primary.node.sequential), entries)
 
 
-def _should_replay(discarded: DiscardedWrite, primary: ReplicaState) -> bool:
-    """Return whether a discarded write is missing on the primary and can still be applied.
+def _drop_overwritten(
+    missed: list[DiscardedWrite], entries: Sequence[LogEntry], sequential: SequentialSpec
+) -> list[DiscardedWrite]:
+    """Drop blind writes whose key a later epoch has written. A relative update, such as a deposit, always stays."""
 
-    A relative update, such as a deposit, always can. A blind write cannot once a later epoch has written the same key.
-    """
-    write = discarded.write
-    if write.identity in primary.log.state_machine.answers:
-        return False  # the client's retry has already been applied
-    sequential, log = primary.node.sequential, primary.log.entries
-    if not sequential.blind(write.f):
-        return True
-    later = [entry.command for entry in log.after(log.start, log.last) if entry.term > discarded.epoch]
-    later_writes = [command for command in later if command is not None]
-    touched = {key for other in later_writes for key in sequential.keys(other.f, other.key, other.value)}
-    return touched.isdisjoint(sequential.keys(write.f, write.key, write.value))
+    def keys(write: Write) -> tuple[str, ...]:
+        return sequential.keys(write.f, write.key, write.value)
+
+    last_epoch = {key: entry.term for entry in entries if entry.command is not None for key in keys(entry.command)}
+    return [
+        record
+        for record in missed
+        if not sequential.blind(record.write.f)
+        or all(last_epoch.get(key, 0) <= record.epoch for key in keys(record.write))
+    ]
 
 
-def _drop_removed_adds(missed: list[Write], log: TermLog) -> list[Write]:
+def _drop_removed_adds(missed: list[DiscardedWrite], entries: Sequence[LogEntry]) -> list[DiscardedWrite]:
     """Drop cart adds whose element either side removed. Elements are added once, so the removal came later.
 
     Tickets need no such filter: cancelling a discarded reservation had the result "absent".
     """
-    all_writes = [*missed, *(entry.command for entry in log.after(log.start, log.last) if entry.command is not None)]
-    removed = {(write.key, write.value) for write in all_writes if write.f == REMOVE}
-    return [write for write in missed if write.f != CART_ADD or (write.key, write.value) not in removed]
+    writes = [*(record.write for record in missed), *(entry.command for entry in entries if entry.command is not None)]
+    removed = {(write.key, write.value) for write in writes if write.f == REMOVE}
+    return [
+        record
+        for record in missed
+        if record.write.f != CART_ADD or (record.write.key, record.write.value) not in removed
+    ]
 
 
 def apply_stale_plan(cluster: Cluster, since: int) -> str | None:

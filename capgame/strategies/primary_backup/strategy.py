@@ -35,6 +35,7 @@ from capgame.strategies.primary_backup.admin import (
 from capgame.strategies.primary_backup.backup import Backup
 from capgame.strategies.primary_backup.failover import FailoverController, FailoverNode
 from capgame.strategies.primary_backup.forecast import baseline_latency, initial_primary, partition_outcome
+from capgame.strategies.primary_backup.inspector import PrimaryBackupInspector
 from capgame.strategies.primary_backup.knobs import (
     DETECT,
     FAILOVER,
@@ -80,6 +81,7 @@ class PrimaryBackup(Strategy):
     promises = tr_lazy("strategies.pb-promises")
     fails = tr_lazy("strategies.pb-fails")
     sin = FailureMode.WRONG
+    inspector_class = PrimaryBackupInspector
     verbs = (MoveKind.PROMOTE, MoveKind.FORCE, MoveKind.REPAIR, MoveKind.RECONCILE, MoveKind.READS)
     scenarios = (
         FuzzScenario({"replication": "semi-sync", "fallback": "timeout"}, ("cut", "crash")),

@@ -15,6 +15,7 @@ Rules:
    changed how nodes answer, until the next page or fault.
 4. A loss (the run would not win if it ended now) and a split brain each pause when they begin, and again if they recur.
    A loss caused by a split brain becomes known slightly later and belongs to the same pause.
+5. The end of a fault pauses like a page if it leaves something that the player can still put right.
 """
 
 from __future__ import annotations
@@ -27,10 +28,12 @@ from capgame.levels.paging import may_hide_fault
 from capgame.moves import MoveKind
 from capgame.moves.verbs import NodeDuty
 from capgame.tui.preferences.options import PlayerOptions
+from capgame.views.shift.aftermath import describe_aftermath
 from capgame.views.shift.decisions import no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
+from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.regions import group_name
 
 COOLDOWN_US = 5_000_000
@@ -38,14 +41,15 @@ PAGE_LOOKAHEAD_US = 2_500_000  # a fault with immediate effects pages 2 s after 
 SMALL_GROUP_DIVISOR = 8  # groups with at most 1/8 of all requests are ignored
 SAME_INCIDENT_US = 3_000_000
 PERSISTENT_OUTAGE_US = 8_000_000
+CATCH_UP_US = 300_000  # after a fault, replicas need a moment to find out what they have missed
 
 
 @dataclass(frozen=True, slots=True)
 class PauseReason:
     """Why the clock paused automatically.
 
-    `kind` is "page", "found" (a finding), "failed" (a move), "fall" (an outage), "split" or "loss". `message` is the
-    text to show or, for an outage, the group's name.
+    `kind` is "page", "found" (a finding), "failed" (a move), "fall" (an outage), "split", "loss" or "aftermath".
+    `message` is the text to show or, for an outage, the group's name.
     """
 
     kind: str
@@ -58,7 +62,7 @@ class PauseReason:
         """A short label for the status bar."""
         if self.kind == "fall":
             return tr("game.stop-fall", who=self.message)
-        return tr(f"game.stop-{self.kind}") if self.kind in {"page", "found", "failed", "loss"} else self.message
+        return tr(f"game.stop-{self.kind}") if self.kind != "split" else self.message
 
 
 @dataclass(slots=True)
@@ -71,6 +75,7 @@ class AutoPause:
     _reported: dict[str, int] = field(default_factory=dict)  # group -> event count when it was reported
     _attention_at_pause: int = 0  # attention available at the last pause
     _last_held_us: dict[str, int] = field(default_factory=dict)  # condition -> when it last held
+    _aftermath_at: int = -1  # when an aftermath last paused the clock
     _holding: set[str] = field(default_factory=set)  # conditions that held at the last check
 
     def copy(self) -> AutoPause:
@@ -110,6 +115,18 @@ class AutoPause:
         """Return a pause if a move has failed since the simulated time `since`."""
         reason = describe_moves_failed_since(session, since) if self.options.stop_at_pages else ""
         return self._record_pause(session, PauseReason("failed", session.now, reason)) if reason else None
+
+    def check_aftermath(self, session: Session) -> PauseReason | None:
+        """Return a pause if a fault has just ended, and left something for a move to put right."""
+        since_us = _time_since_recovery_us(session)
+        is_new = CATCH_UP_US <= since_us < COOLDOWN_US and self._aftermath_at < session.now - since_us
+        if not (self.options.stop_at_pages and is_new) or no_decision_left(session):
+            return None
+        aftermath = describe_aftermath(session, VisibilityFilter(session))
+        if aftermath is None:
+            return None
+        self._aftermath_at = session.now
+        return self._record_pause(session, PauseReason("aftermath", session.now, aftermath.text))
 
     def check_outage(self, session: Session) -> PauseReason | None:
         """Return a pause if an outage deserves one now. Call this in every frame, because it tracks changes."""
@@ -158,6 +175,8 @@ class AutoPause:
             self._last_held_us[kind] = session.now
         if not message or ongoing or (last_held_us is not None and session.now - last_held_us < COOLDOWN_US):
             return None
+        if self.last is not None and self.last.kind == "aftermath" and session.now - self.last.at < COOLDOWN_US:
+            return None  # that pause has said what is at stake
         if kind == "split" and self.next_page_time(session, session.now + PAGE_LOOKAHEAD_US) is not None:
             return None  # the upcoming page reports it
         return self._record_pause(session, PauseReason(kind, session.now, message))
@@ -179,10 +198,11 @@ def groups_below_half(session: Session) -> dict[str, int]:
 
     Groups with a negligible share of the traffic are ignored.
     """
+    visibility = VisibilityFilter(session)
     windows = [
         (group_name(group, service.name), index, service.judge.meters.group_window(group, session.now))
         for index, service in enumerate(session.services)
-        for group in service.clients
+        for group in filter(visibility.shows_group, service.clients)
     ]
     min_requests = sum(window.decided for _, _, window in windows) // SMALL_GROUP_DIVISOR
     return {name: index for name, index, window in windows if window.fallen and window.decided > min_requests}

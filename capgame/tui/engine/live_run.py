@@ -221,7 +221,7 @@ class LiveRun:
             return
         reason = self.autopause.check_page(session) if session.now == page_us else None
         reason = self.autopause.check_outage(session) or reason
-        reason = reason or self.autopause.check_failed_move(session, since)
+        reason = reason or self.autopause.check_failed_move(session, since) or self.autopause.check_aftermath(session)
         if reason is not None:  # otherwise keep any manual pause made meanwhile
             self.pause_with(reason)
         elif session.now == self.stop_at_us and session.now < session.duration:

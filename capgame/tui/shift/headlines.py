@@ -155,12 +155,16 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
     suggestions = (KeySuggestion("space", tr("keys.resume")), *(KeySuggestion(verb.key, verb.verb) for verb in probes))
     if reason is not None and reason.kind == "page":
         addition = "" if brief or headline.mood != "trouble" else f"\n{headline.tag} · {headline.sentence}"
+        if view.aftermath and not addition:
+            addition = f"\n{view.aftermath}"
         return Headline(
             tr("game.page"),
             "trouble",
             reason.message + addition,
             suggestions,
         )
+    if reason is not None and reason.kind == "aftermath":
+        return Headline(tr("aftermath.tag"), "trouble", reason.message, suggestions)
     if reason is not None and reason.kind == "found":
         return Headline(tr("game.found"), "you", reason.message, suggestions, makes_room=True)
     if reason is not None and reason.kind == "failed":

@@ -128,6 +128,10 @@ class InputState:
     def begin_move(self, name: str, view: ShiftView) -> None:
         """Start picking a verb's arguments, if there are any to pick from."""
         draft = begin_draft(name, self.legal_moves, node_flags(view))
+        # Don't ask which knob if there is one, nor for a key on a screen that never names any.
+        is_settled = draft.argument is MoveArgument.KNOB or (draft.argument is MoveArgument.KEY and view.is_simple)
+        if is_settled and len(draft.candidates) == 1:
+            draft = draft.choose(draft.candidates[0])
         if draft.is_complete or draft.candidates or draft.accepts_text:
             self.clear()
             self._set_draft(replace(draft, reserved=HINT_KEY if view.display else ""))

@@ -92,7 +92,10 @@ class MoveInput:
         if view.now >= view.duration or live.over:
             return
         await live.wait_idle()
-        reason = live.session.operator.too_soon(view.now) or _unaffordable_reason(name, view)
+        operator = live.session.operator
+        reason = (
+            operator.too_soon(view.now) or operator.outside_window(name, view.now) or _unaffordable_reason(name, view)
+        )
         if reason:
             self.state.clear()
             self.set_note(reason, refused=True)

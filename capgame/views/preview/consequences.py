@@ -131,6 +131,12 @@ def _lost_updates(comparison: Comparison) -> Iterator[Consequence]:
         yield Consequence(tr("preview.saves", count=claim.saved), comparison.claims(claim), Severity.HARM)
 
 
+def _recovered_updates(comparison: Comparison) -> Iterator[Consequence]:
+    claim = _loss_claim(comparison)
+    if comparison.trial.move.verb == MoveKind.RECONCILE and not claim.count and comparison.baseline.lost:
+        yield Consequence(tr("aftermath.recovers", count=claim.saved), comparison.claims(claim))
+
+
 def _later_losses(comparison: Comparison) -> Iterator[Consequence]:
     lost, usual = comparison.outcome.lost_later, comparison.baseline.lost_later
     service = comparison.service
@@ -223,6 +229,7 @@ def _wrong_answers(comparison: Comparison) -> Iterator[Consequence]:
 RULES: tuple[Callable[[Comparison], Iterator[Consequence]], ...] = (
     _two_leaders,
     _lost_updates,
+    _recovered_updates,
     _stranded_after_healing,
     _later_losses,
     _one_leader,

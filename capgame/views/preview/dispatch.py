@@ -36,10 +36,10 @@ from capgame.views.preview.maintenance import (
     preview_probe,
     preview_reads,
     preview_rebalance,
-    preview_reconcile,
     preview_repair,
     preview_tune,
 )
+from capgame.views.preview.recovery import preview_reconcile, preview_refund
 from capgame.views.preview.risks import describe_risk, describe_split_risk, describe_stake
 from capgame.views.preview.routing import preview_drain, preview_route, preview_shed, preview_undrain
 from capgame.views.preview.trial import Trial, can_copy
@@ -67,7 +67,8 @@ def wants_trial(known: KnownState, move: Move) -> bool:
     """Return whether the move's preview should rest on a trial."""
     if known.hides_something or not can_copy(known.session) or not _is_complete(move) or move.row.in_fog:
         return False
-    return not _noop_reason(known, move)
+    # A refund's effect is known, and a trial would count the refunds as wrong answers.
+    return move.verb != MoveKind.REFUND and not _noop_reason(known, move)
 
 
 def preview_move(
@@ -113,7 +114,7 @@ def _is_complete(move: Move) -> bool:
 def _noop_reason(known: KnownState, move: Move) -> str:
     """Return why the console would refuse the move at once as premature or pointless, or ""."""
     operator = known.session.operator
-    if why := operator.too_soon(known.session.now):
+    if why := operator.too_soon(known.session.now) or operator.outside_window(move.verb, known.session.now):
         return why
     if known.hides_something and _depends_on_hidden_state(known, move):
         return ""
@@ -180,6 +181,7 @@ PREVIEWERS: dict[str, Callable[[KnownState, MoveArgs], MovePreview | None]] = {
     MoveKind.READS: preview_reads,
     MoveKind.REPAIR: preview_repair,
     MoveKind.RECONCILE: preview_reconcile,
+    MoveKind.REFUND: preview_refund,
     MoveKind.REBALANCE: preview_rebalance,
     MoveKind.CLOCK: preview_clock,
     MoveKind.PROBE: preview_probe,

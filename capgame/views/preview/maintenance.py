@@ -10,7 +10,6 @@ from capgame.game.service import Service
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, tr, tr_term
 from capgame.moves import MoveKind
 from capgame.moves.verbs import READ_MODES
-from capgame.nemesis.kinds import FaultKind
 from capgame.values.units import MILLISECOND_US, format_seconds
 from capgame.views.preview.claims import QuorumOverlap
 from capgame.views.preview.common import format_groups, format_holdings, lag_tag
@@ -109,18 +108,6 @@ def _preview_repair_of_shown_product(known: KnownState, args: MoveArgs) -> MoveP
     if node.resync and node.resync.waits:
         return MovePreview(text, good, tr("preview.jumps-queue", node=node.name))
     return MovePreview(text, good, tr("preview.is-sent", node=node.name))
-
-
-MERGE_MESSAGE_IDS = {"lww": "preview.merged-lww", "merge": "preview.merged-all", "replay": "preview.replayed"}
-
-
-def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
-    if len(args) == 1:
-        return None
-    service = known.session.service
-    uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.config.knobs, service.workload.sequential)
-    restamps = args[1] == "lww" and uses_wall_clock
-    return MovePreview("", True, tr("preview.restamped" if restamps else MERGE_MESSAGE_IDS[args[1]]))
 
 
 def preview_rebalance(known: KnownState, args: MoveArgs) -> MovePreview:

@@ -13,6 +13,7 @@ from capgame.checkers.contracts import DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.game.scoring.budgets import parse_amounts
 from capgame.i18n import join_names, tr
 from capgame.moves import Move, MoveKind
+from capgame.values.sequential import Bank, Tickets
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.shift.budgets import budget_status, no_projection
 
@@ -71,7 +72,9 @@ def _replacement_risk(known: KnownState, args: MoveArgs) -> str:
 
 
 def _merge_risk(known: KnownState, args: MoveArgs) -> str:
-    return tr("preview.risk-overwritten", updates=known.updates) if args[1] != "merge" else ""
+    """Warn unless nothing can be overwritten. A replay of tickets or payments only adds to what is there."""
+    only_adds = args[1] == "replay" and isinstance(known.session.service.workload.sequential, Tickets | Bank)
+    return "" if args[1] == "merge" or only_adds else tr("preview.risk-overwritten", updates=known.updates)
 
 
 def _stopping_risk(known: KnownState, args: MoveArgs) -> str:

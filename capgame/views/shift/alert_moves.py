@@ -35,6 +35,7 @@ PARTITION_REMEDIES = (
     MoveKind.REPAIR,
     MoveKind.RECONCILE,
 )
+AFTERMATH_REMEDIES = (MoveKind.RECONCILE, MoveKind.REFUND, MoveKind.THAW)
 WRONG_ANSWER_REMEDIES = (
     MoveKind.READS,
     MoveKind.TUNE,
@@ -50,13 +51,14 @@ WRONG_ANSWER_REMEDIES = (
 
 def moves_for_alert(view: ShiftView) -> list[VerbView]:
     """Return the affordable verbs that fit the symptoms, or all of them where the map may not show the cause."""
-    verbs = [verb for verb in view.verbs if verb.affordable and not verb.undoes and not verb.futile]
+    verbs = [verb for verb in view.verbs if verb.affordable and not (verb.undoes or verb.futile or verb.closed)]
     if not view.cuts:  # with the partition over, offer to undo the moves made for it
         undoing = {verb.key: verb for verb in view.verbs if verb.undoes}
         verbs = [*undoing.values(), *(verb for verb in verbs if verb.key not in undoing)]
     if any(verb.verb == MoveKind.PROBE for verb in view.verbs):  # `view.unseen` would give a hidden fault away
         return sorted(verbs, key=lambda verb: verb.verb != MoveKind.PROBE)
     symptoms = (
+        (AFTERMATH_REMEDIES, bool(view.aftermath) and not view.cuts),
         (STOPPED_NODE_REMEDIES, any(node.state in ("down", "paused") for node in view.nodes)),
         (PARTITION_REMEDIES, bool(view.cuts)),
         (WRONG_ANSWER_REMEDIES, any(group.wrong for group in view.groups)),

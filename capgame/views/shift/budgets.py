@@ -48,10 +48,11 @@ class BudgetStatus:
 
 
 def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus:
-    is_delayed = not VisibilityFilter(session).shows_wrong_answers
+    visibility = VisibilityFilter(session)
+    is_delayed = not visibility.shows_wrong_answers
     live = tuple(service.judge.meters.tally for service in session.services)
     at, live = session.delayed_tallies.known(session.now) if is_delayed else (session.now, live)
-    projection = _stable_projection(session, projected, at)
+    projection = None if visibility.out_of_sight else _stable_projection(session, projected, at)
     # A projection ends all faults, which can itself cause a loss. In fog the current projection can rule that out.
     if projection is None or (is_delayed and _has_losses(projection) and not _has_losses(projected(session.now))):
         return BudgetStatus(at, live, live, tuple(() for _ in live))

@@ -90,6 +90,7 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         things=state.workload_panel,
         model=session.service.workload.checked_as(session.service.level.score.model),
         changed_knobs=changed_knob_views(session),
+        aftermath=state.aftermath.text if state.aftermath else "",
     )
     return view if level.show is None else _apply_show_options(view, level.show, session, status)
 

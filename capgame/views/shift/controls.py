@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from dataclasses import replace
 
 from capgame.game.config import RunConfig, build_geography, level_features
@@ -17,6 +18,7 @@ from capgame.moves.verbs import READ_MODES
 from capgame.strategies.knob import Count, FailureMode, NodeName, Switch
 from capgame.strategies.strategy import implements
 from capgame.values.sequential import READ
+from capgame.views.shift.aftermath import REPLAY_POLICY
 from capgame.views.shift.view import KnobView, NodeView, VerbView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import spare_share
@@ -54,7 +56,8 @@ def describe_knob_range(config: RunConfig, name: str) -> str:
 
 def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView, ...]:
     """Return the level's verbs. An undo verb is listed only while there is something to undo."""
-    have = session.operator.attention.at(session.now).have
+    operator, now = session.operator, session.now
+    have = operator.attention.at(now).have
     flags = {flag for node in nodes for flag in node.flags}  # membership tests only
     return tuple(
         VerbView(
@@ -66,8 +69,9 @@ def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView,
             verb.help,
             _sole_product_with_verb(session, verb),
             undoes=bool(verb.undoes),
-            brief=_short_help(session, verb),
+            brief=_short_help(session, verb, flags),
             futile=_is_futile(session, verb, nodes),
+            closed=bool(operator.too_soon(now) or operator.outside_window(verb.name, now)),
         )
         for verb in session.legal_moves.verbs
         if not verb.undoes or verb.origin.sets in flags
@@ -98,10 +102,12 @@ def _can_give_share(session: Session, nodes: tuple[NodeView, ...]) -> bool:
     return any((spare_share(service, name) or 0) > 0 for service in session.services for name in givers)
 
 
-def _short_help(session: Session, verb: Verb) -> str:
+def _short_help(session: Session, verb: Verb, flags: Container[str]) -> str:
     config = session.service.config
-    if verb.name == MoveKind.READS and config.strategy.reads_laxly(session.cluster.knobs):
+    if verb.name == MoveKind.READS and ("stale" in flags or config.strategy.reads_laxly(session.cluster.knobs)):
         return tr("display.move-reads-strong")
+    if verb.name == MoveKind.RECONCILE and session.legal_moves.merges == (REPLAY_POLICY,):
+        return tr("display.move-replay")
     knobs = [name for name in config.level.moves.knobs if name in config.strategy.knobs]
     if verb.name == MoveKind.TUNE and 0 < len(knobs) <= 2:
         return tr("display.move-tune-named", knobs=join_names(knobs, "or"))

@@ -6,6 +6,7 @@ don't, so the answer gives none of them away.
 
 from __future__ import annotations
 
+from capgame.game.operator.rules import verb_window
 from capgame.game.session import Session
 from capgame.levels.paging import PAGE_DELAY_US
 from capgame.levels.sections.display import ScreenDetail
@@ -26,19 +27,25 @@ def timing_matters(session: Session) -> bool:
     if show is None or ScreenDetail.CLOCK not in show.details or session.operator.too_soon(session.now):
         return False
     attention = session.operator.attention.at(session.now).have
-    return any(0 < verb.cost <= attention and _can_still_use(session, verb) for verb in session.legal_moves.verbs)
+    verbs = (verb for verb in session.legal_moves.verbs if not session.operator.outside_window(verb.name, session.now))
+    return any(0 < verb.cost <= attention and _can_still_use(session, verb) for verb in verbs)
 
 
 def may_skip(session: Session, view: ShiftView) -> bool:
-    """Return False while a skip would pass over the one decision of a level about timing that can still be won."""
+    """Return False while a skip would pass over an open decision, in a level about timing that can still be won.
+
+    A decision is open while the player can pay for a move, until they have made one and the trouble is over.
+    """
     has_moved = any(record.done or record.pending for record in session.operator.records)
-    return has_moved or not (view.stars or view.savable) or not timing_matters(session)
+    has_trouble = bool(view.aftermath) or any(fault.ends is None for fault in view.faults)
+    return (has_moved and not has_trouble) or not (view.stars or view.savable) or not timing_matters(session)
 
 
 def next_decision_time(session: Session) -> int:
     """Return when something next happens that may call for a move, or the end of the shift.
 
-    That is a page, or the start or end of a fault that the map shows. A start is left to a page that follows at once.
+    That is a page, the opening of refunds, or the start or end of a fault that the map shows. A start is left to a page
+    that follows at once.
     """
     pages = [page.at for page in session.pages]
     times = list(pages)
@@ -49,12 +56,13 @@ def next_decision_time(session: Session) -> int:
             times.append(fault.at)
         if fault.for_us:
             times.append(fault.at + fault.for_us)
+    times += [verb_window(session.config, verb.name)[0] for verb in session.legal_moves.verbs]
     ahead = (at for at in times if at > session.now and not session.operator.too_soon(at))
     return min([*ahead, session.duration])
 
 
 def _can_still_use(session: Session, verb: Verb) -> bool:
-    last_chance = session.duration - verb.takes_us
+    _, last_chance = verb_window(session.config, verb.name)
     if session.now > last_chance:
         return False
     if verb.undoes:

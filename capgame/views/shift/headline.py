@@ -80,6 +80,16 @@ def two_leaders(state: ObservedState) -> Headline | None:
     return Headline(tag, "trouble", sentence, urgent=True, claims=(*leaders, diverged))
 
 
+def aftermath(state: ObservedState) -> Headline | None:
+    """Report what a partition has left to put right, and any requests that fail meanwhile. A new fault comes first."""
+    if state.aftermath is None or state.faults or (state.loss is not None and not state.loss.projected):
+        return None
+    is_failing = any(traffic.misses.total for traffic in state.own_traffic)
+    effect = _describe_effect(state, state.own_traffic) if is_failing else _NOTHING
+    sentence, claims = join_sentences(state.aftermath.text, effect.text), (*state.aftermath.claims, *effect.claims)
+    return Headline(_product_tag(state, tr("aftermath.tag")), "trouble", sentence, claims=claims)
+
+
 def outage(state: ObservedState) -> Headline | None:
     """Report a group most of whose requests fail."""
     down = (item for item in _missing(state) if _is_share(item.misses.failed - item.misses.shed, item, OUTAGE_SHARE))
@@ -270,6 +280,7 @@ def all_served(state: ObservedState) -> Headline:
 
 RULES: tuple[Rule, ...] = (
     two_leaders,
+    aftermath,
     outage,
     wrong_answers,
     failing_requests,
@@ -393,6 +404,8 @@ def _describe_leader(state: ObservedState) -> Statement:
 
 def _describe_effect(state: ObservedState, traffic: Sequence[Traffic]) -> Statement:
     """Return a sentence on how many of these groups' requests were not served, even if that is none."""
+    if not traffic:  # all customers are out of sight
+        return _NOTHING
     missed = _count(state, traffic, NOT_SERVED)
     if missed.count:
         return Statement(

@@ -23,6 +23,7 @@ from capgame.strategies.strategy import NodeStatus, implements
 from capgame.values.sequential import WRITE
 from capgame.values.units import WHOLE_PPM
 from capgame.views.claims import NodeDown, ShiftLost
+from capgame.views.shift.aftermath import describe_aftermath, describe_recovery
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.cluster_map import (
     cut_sides,
@@ -62,6 +63,8 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
     groups = {name: visibility.visible_group(_group_view(session, name)) for name in session.clients}
     statuses = visibility.visible_statuses()
     broken, outlook = describe_broken_contract(session, status)
+    if status.is_savable:
+        outlook = describe_recovery(session, status.losses[session.shown]) or outlook
     spans = fault_spans(session, visibility.shows_fault)
     recent_reigns = [reign for reign in session.cluster.reigns[1:] if reign.at > now - LEADER_CHANGE_WINDOW_US]
     return ObservedState(
@@ -83,6 +86,7 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
         loss=_loss(session, status),
         broken_contract=broken,
         outlook=outlook,
+        aftermath=describe_aftermath(session, visibility),
         regions=region_views(session, visibility),
         cuts=link_fault_views(session, TargetKind.CUT, visibility),
         degraded_links=link_fault_views(session, TargetKind.LINK, visibility),
@@ -145,6 +149,8 @@ def _can_cross_cut(session: Session, group: str, home: Sequence[str]) -> bool:
     """Return whether the group reaches a node that its own nodes can't. Hidden faults make this unknown."""
     level, links = with_all_causes(session.level), session.cluster.network.links
     if MoveKind.ROUTE not in level.moves.allow or level.cluster.fog or any(fault.unseen_us for fault in level.faults):
+        return False
+    if session.operator.too_soon(session.now):
         return False
     others = (node for node in session.cluster.copies if node not in home)
     return any(

@@ -31,7 +31,9 @@ def is_quiet(session: Session, *, decision_window_us: int = DECISION_WINDOW_US) 
     if any(record.pending or now - record.at < QUIET_AFTER_MOVE_US for record in moves):
         return False
     visibility = VisibilityFilter(session)
-    return not visibility.unseen_faults and not any(map(_is_in_trouble, observe_traffic(session, visibility)))
+    if visibility.unseen_faults or visibility.out_of_sight:
+        return False
+    return not any(map(_is_in_trouble, observe_traffic(session, visibility)))
 
 
 def has_just_changed(session: Session) -> bool:

@@ -94,11 +94,9 @@ def describe_overbooking(session: Session) -> Statement | None:
     """Explain how more seats can be sold than exist while replicas show some left; None if that isn't so."""
     service = session.service
     tickets = service.workload.sequential
-    if (
-        not isinstance(tickets, Tickets)
-        or service.config.strategy.divides
-        or not VisibilityFilter(session).shows_protocol
-    ):
+    visibility = VisibilityFilter(session)
+    sees_all = visibility.shows_protocol and not visibility.out_of_sight
+    if not isinstance(tickets, Tickets) or service.config.strategy.divides or not sees_all:
         return None
     replicas = (service.cluster.machines[name].node for name in service.cluster.copies)
     key = _watched_key(session)

@@ -35,7 +35,7 @@ def _product_traffic(service: Service, visibility: VisibilityFilter) -> Iterable
     # The meters are enough while every request is served, which saves reading the history in most frames.
     has_misses = any(at > now - GROUP_WINDOW_US for at in meters.missed_at.values())
     decided = _decided_requests(service) if has_misses else {}
-    for group in service.clients:
+    for group in filter(visibility.shows_group, service.clients):
         anomalies = _anomalies(service, group) if visibility.shows_wrong_answers else Anomalies()
         if has_misses:
             requests = decided.get(group, ())

@@ -145,6 +145,7 @@ class GroupView:
     holding: int = 0  # workers that believe they hold a lock
     stopped: int = 0  # workers that are down or paused
     routable: bool = False  # its region is cut off, but `route` could take it to a node elsewhere
+    out_of_sight: bool = False  # it is beyond a cut from the console, so its rate and outcomes are unknown
 
     @property
     def not_answered(self) -> int:
@@ -312,6 +313,7 @@ class VerbView(NamedTuple):
     undoes: bool = False  # undoes the verb listed before it, with the same key
     brief: str = ""  # a few words on what it does here: "allow stale reads"
     futile: bool = False  # it cannot change anything now, whatever its target
+    closed: bool = False  # the console does not accept it at this time
 
 
 class KnobView(NamedTuple):
@@ -408,6 +410,7 @@ class ShiftView:
     display: DisplayOptions | None = None  # None: the full screen, without data
     model: str = ""  # the consistency model that judges the answers
     changed_knobs: tuple[KnobView, ...] = ()  # in the playground: those that differ from their defaults
+    aftermath: str = ""  # what a partition has left for `reconcile` or `refund` to put right
 
     @property
     def claims(self) -> tuple[Claim, ...]:

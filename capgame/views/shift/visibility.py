@@ -8,6 +8,9 @@ An undiscovered (`unseen`) fault shows only its symptoms: customers' outcomes, r
 arrive. A machine that it stopped looks silent, whether it is down or paused. Overload and a rejected fencing token
 count as symptoms, because they name no fault and would otherwise be invisible.
 
+A console that runs in one region (`cluster.ops`) sees nothing of the nodes that it can't reach, nor of their regions'
+customers. The budgets still count every request, but losses that only the far side could reveal are not projected.
+
 The third star's threshold would reveal the night's cause, so the highest threshold among the possible causes is used. A
 cause is ruled out only by a page that has rung or a fault on the timeline, including its approximate start if that is
 fixed. The absence of an event and the duration of a fault rule out nothing.
@@ -32,6 +35,7 @@ from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.partitions.parser import NAME_PATTERN
 from capgame.nemesis.partitions.topology import RESERVED_NAMES
 from capgame.nemesis.runner import ActiveFault
+from capgame.sim.cluster import CONSOLE_ENDPOINT
 from capgame.sim.monitor import REPORT_TTL_US, PingResult, SiteMonitor, console_monitor
 from capgame.sim.node import Node
 from capgame.strategies.strategy import NodeStatus
@@ -48,6 +52,8 @@ class VisibilityFilter:
         self._session = session
         self.fog = session.level.cluster.fog
         self.unseen_faults = session.discovery.unseen(session.now)
+        cluster = session.cluster
+        self.out_of_sight = [] if self.fog else [name for name in cluster.machines if not cluster.console_reaches(name)]
         self._hidden_cut_links = {
             pair for active in self.unseen_faults for pair in active.pairs
         }  # membership tests only
@@ -75,6 +81,10 @@ class VisibilityFilter:
         """Whether wrong answers are known as they happen. Otherwise they and the budgets are shown with a delay."""
         return not self.fog
 
+    def shows_group(self, group: str) -> bool:
+        home = self._session.clients[group].home
+        return not (home and all(name in self.out_of_sight for name in home))
+
     def shows_error(self, why: str) -> bool:
         return not self.hides_reasons or self._is_reason_known(why)
 
@@ -86,11 +96,14 @@ class VisibilityFilter:
         )
 
     def shows_flight(self, flight: FlightView) -> bool:
+        if flight.source in self.out_of_sight:
+            return False
         return not self.fog and not (flight.lost and (flight.source, flight.target) in self._hidden_cut_links)
 
     def visible_nodes(self, nodes: tuple[NodeView, ...]) -> tuple[NodeView, ...]:
         if not self.fog:
-            return tuple(map(self._with_symptoms_only, nodes)) if self.unseen_faults else nodes
+            nodes = tuple(map(self._with_symptoms_only, nodes)) if self.unseen_faults else nodes
+            return tuple(self._unreached(node) if node.name in self.out_of_sight else node for node in nodes)
         session = self._session
         monitor = console_monitor(session.cluster)
         probe_times = session.operator.effects.looks
@@ -110,14 +123,14 @@ class VisibilityFilter:
         """Return the status of each node whose part in the protocol is visible."""
         if self.fog:
             return {}
-        silent = [name for active in self.unseen_faults for name in active.stopped_nodes]
+        silent = [name for active in self.unseen_faults for name in active.stopped_nodes] + self.out_of_sight
         return {name: status for name, status in self._session.service.statuses().items() if name not in silent}
 
     def visible_workload_panel(self) -> WorkloadPanel | None:
         """Return the workload panel. In fog it has only shares, as last reported to the monitor or just probed."""
         session = self._session
         if not self.fog:
-            return workload_panel(session.service)
+            return None if self.out_of_sight else workload_panel(session.service)
         monitor = console_monitor(session.cluster)
         probe_times = session.operator.effects.looks
         sightings = dict(monitor.sightings) if monitor is not None else {}
@@ -152,6 +165,8 @@ class VisibilityFilter:
 
     def visible_group(self, group: GroupView) -> GroupView:
         """Hide a group's refusal reason if it is not known and, in fog, whether its answers were wrong."""
+        if not self.shows_group(group.name):
+            return GroupView(group.name, group.region, 0, group.asks, group.routed, shed=group.shed, out_of_sight=True)
         if self.fog:
             group = replace(group, ok=group.ok + group.wrong, wrong=0, old=0)
         if not self.hides_reasons:
@@ -167,6 +182,8 @@ class VisibilityFilter:
             if line.kind == "wrong":
                 return line if line.at <= as_of_us else None
             return None if line.kind in ("info", "late") else line
+        if self.out_of_sight and line.kind in ("wrong", "late", "info") and line.at >= self._lost_sight_at():
+            return None
         if all(line.at < active.began for active in self.unseen_faults):
             return line
         if line.anomaly is not None:
@@ -225,6 +242,15 @@ class VisibilityFilter:
             for active in labelled
             if active.fault.causes and session.discovery.was_found(active, session.now + 1)
         ]
+
+    def _lost_sight_at(self) -> int:
+        """Return when the earliest of the present cuts of the console's links began."""
+        session = self._session
+        cuts = (active for active in session.nemesis.active if any(CONSOLE_ENDPOINT in pair for pair in active.pairs))
+        return min((active.began for active in cuts), default=session.now)
+
+    def _unreached(self, node: NodeView) -> NodeView:
+        return replace(_blank_node(node), seen_us_ago=max(self._session.now - self._lost_sight_at(), 1))
 
     def _with_symptoms_only(self, node: NodeView) -> NodeView:
         session = self._session

@@ -1,0 +1,52 @@
+"""Previews of the moves that put things right after a partition: `reconcile` and `refund`."""
+
+from __future__ import annotations
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.refunds import refundable_tickets, refunding_node
+from capgame.game.scoring.budgets import lookup_amount
+from capgame.i18n import join_sentences, tr
+from capgame.moves.verbs import ALL_KEYS
+from capgame.nemesis.kinds import FaultKind
+from capgame.views.claims import AwaitingReplay, SeatsLeft
+from capgame.views.preview.known import KnownState, MoveArgs
+from capgame.views.preview.view import MovePreview
+from capgame.views.shift.aftermath import REPLAY_POLICY, name_updates, seats_left
+from capgame.views.wording.correctness import format_cost
+
+MERGE_MESSAGE_IDS = {"lww": "preview.merged-lww", "merge": "preview.merged-all", REPLAY_POLICY: "preview.replayed"}
+
+
+def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
+    if len(args) == 1:
+        return None
+    service = known.session.service
+    can_count = args == (ALL_KEYS, REPLAY_POLICY) and not known.hides_something
+    if can_count and (updates := service.inspector.discarded_updates()):
+        waiting = AwaitingReplay(service.name, known.session.now, len(updates))
+        sentence = tr("aftermath.replays", count=waiting.count, what=name_updates(service, updates))
+        return MovePreview("", True, sentence, claims=(waiting,))
+    uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.config.knobs, service.workload.sequential)
+    restamps = args[1] == "lww" and uses_wall_clock
+    return MovePreview("", True, tr("preview.restamped" if restamps else MERGE_MESSAGE_IDS[args[1]]))
+
+
+def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
+    """State the price, and how tickets and seats would compare now. Later cancellations are not predicted."""
+    service, count = known.session.service, int(args[0])
+    seats, node = None if known.through_monitor else seats_left(service), refunding_node(service)
+    if seats is not None and node is not None:
+        count = min(count, len(refundable_tickets(service, node)))
+    price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)
+    cost = tr("aftermath.refund-cost", count=count, price=format_cost(price), total=format_cost(count * price))
+    if seats is None:
+        return MovePreview("", True, cost)
+    return MovePreview("", True, join_sentences(cost, _describe_remainder(known, seats, count)), claims=(seats,))
+
+
+def _describe_remainder(known: KnownState, seats: SeatsLeft, refunds: int) -> str:
+    if refunds >= seats.excess:
+        return tr("aftermath.leaves-free", count=seats.free + refunds - seats.excess, node=seats.node)
+    remainder = tr("aftermath.leaves-overbooked", count=seats.excess - refunds)
+    price = known.session.judge.prices.get(AnomalyKind.NO_SEAT)
+    return join_sentences(remainder, tr("aftermath.no-seat-price", price=format_cost(price)) if price else "")
