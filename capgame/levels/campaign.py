@@ -119,12 +119,6 @@ def level_to_resume(levels: Sequence[Level], past: CampaignRecord) -> Level:
     return next((level for level in unlocked if not past.stars.get(level_key(level))), levels[last_index])
 
 
-def first_level_to_diagnose(levels: Sequence[Level], past: CampaignRecord) -> Level:
-    """Return an unlocked level that was never played, preferably with hidden causes; else the one to resume."""
-    new = [level for level in levels if level_key(level) not in past.stars and not required_level(level, levels, past)]
-    return min(new, key=lambda level: not level.causes) if new else level_to_resume(levels, past)
-
-
 def position_label(level: Level) -> str:
     """Return `2` in a pack, act and number (`1·2`) in On Call, and "" for a level outside any pack."""
     if not has_acts(level.campaign):

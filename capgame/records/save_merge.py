@@ -22,7 +22,7 @@ from capgame.records.save_entries import (
     table_at,
     update_player_values,
 )
-from capgame.records.save_file import COUNTER_KEYS, LEGACY_OPENED_LEVELS, OPENED_KEY, SaveDocument
+from capgame.records.save_file import COUNTER_KEYS, OPENED_KEY, SaveDocument, with_opened_levels
 
 
 def merge_saves(ours: SaveDocument, theirs: SaveDocument) -> SaveDocument:
@@ -37,7 +37,7 @@ def merge_saves(ours: SaveDocument, theirs: SaveDocument) -> SaveDocument:
             name: _merge_entries(local_levels.get(name, {}), imported_levels.get(name, {}))
             for name in {**local_levels, **imported_levels}
         },
-        OPENED_KEY: _merge_lists(theirs.get(OPENED_KEY, [*LEGACY_OPENED_LEVELS]), ours.get(OPENED_KEY, [])),
+        OPENED_KEY: _merge_lists(with_opened_levels(theirs)[OPENED_KEY], ours.get(OPENED_KEY, [])),
     }
 
 

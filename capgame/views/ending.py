@@ -56,12 +56,15 @@ def ending_view(
         ap=labels[CapLabel.AP],
         neither=labels[CapLabel.NEITHER],
     )
-    next_act = following is not None and following.campaign == levels[-1].campaign
+    next_steps = tr("ending.next-on-call")
+    if following is not None and following.campaign == levels[-1].campaign:
+        next_act = main_act(following.act)
+        next_steps = tr("ending.next-act", act=next_act.name, about=next_act.trouble)
     return EndingView(
         tr("ending.title", numeral=act.numeral, act=act.name),
         choices,
         summary,
-        join_sentences(tr("ending.next-act" if next_act else "ending.next-on-call"), tr("ending.also")),
+        join_sentences(next_steps, tr("ending.also")),
         level_key(following) if following else "",
         tr_prose(following.title) if following else "",
     )

@@ -2,8 +2,8 @@
 capgame: 1
 id: go-on-without-me
 title: Go On Without Me
-act: 1
-number: 8
+act: 2
+number: 12
 teaches: >
   Leaving a cut-off replica behind keeps the rest both correct and running. Its own customers pay for that.
 story: >

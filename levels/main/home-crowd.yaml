@@ -2,8 +2,8 @@
 capgame: 1
 id: home-crowd
 title: Home Crowd
-act: 1
-number: 11
+act: 3
+number: 16
 teaches: >
   Split a limited stock in advance, and each side can sell its share alone. That keeps an invariant without consensus.
 story: >

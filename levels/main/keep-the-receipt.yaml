@@ -2,8 +2,8 @@
 capgame: 1
 id: keep-the-receipt
 title: Keep the Receipt
-act: 1
-number: 7
+act: 2
+number: 10
 teaches: >
   A failover keeps only the writes that reached the new primary. Replicate before you acknowledge, and promote a
   backup that has the copy.

@@ -2,8 +2,8 @@
 capgame: 1
 id: opening-bell
 title: Opening Bell
-act: 2
-number: 18
+act: 3
+number: 14
 teaches: >
   How long an old copy is good enough depends on how fast the data changes. A response that was right can become wrong.
 story: >

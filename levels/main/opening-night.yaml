@@ -2,8 +2,8 @@
 capgame: 1
 id: opening-night
 title: Opening Night
-act: 1
-number: 12
+act: 3
+number: 18
 teaches: >
   A system needn't make one choice for everything. Choose for each kind of data, by what a refusal and a wrong answer cost.
 story: >

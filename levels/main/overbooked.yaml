@@ -2,8 +2,8 @@
 capgame: 1
 id: overbooked
 title: Overbooked
-act: 2
-number: 13
+act: 1
+number: 4
 teaches: >
   Availability is not all or nothing. A side that is cut off can keep selling for as long as the stock covers both sides.
 story: >

@@ -2,8 +2,8 @@
 capgame: 1
 id: payday
 title: Payday
-act: 2
-number: 14
+act: 3
+number: 17
 teaches: >
   A limit puts a price on being wrong. Let a side that is cut off risk what the other side is unlikely to use, and no more.
 story: >

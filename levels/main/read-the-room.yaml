@@ -2,7 +2,7 @@
 capgame: 1
 id: read-the-room
 title: Read the Room
-act: 2
+act: 3
 number: 19
 teaches: >
   You can't know the right balance in advance. Choose a design that lets you decide later, then look at the traffic.

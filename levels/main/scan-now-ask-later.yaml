@@ -2,8 +2,8 @@
 capgame: 1
 id: scan-now-ask-later
 title: Scan Now, Ask Later
-act: 1
-number: 6
+act: 2
+number: 8
 teaches: >
   R and W are separate dials. In a partition, they decide whether reads or writes are refused.
 story: >

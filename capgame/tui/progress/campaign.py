@@ -409,15 +409,14 @@ class Campaign:
 
     def ending(self) -> EndingView:
         """Return the ending of the selected level's act. It leads to the next act, and after the last to On Call."""
-        from capgame.levels.campaign import first_level_to_diagnose, level_to_resume
+        from capgame.levels.campaign import level_to_resume
         from capgame.views.ending import ending_view
 
         main = self._levels_in(MAIN_CAMPAIGN)
         played = [level for level in main if level.act == self.level.act]
         later = [level for level in main if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
         runs = {key: run.choices for key in map(level_key, played) if (run := _saved_best_run(self.progress, key))}
-        choose = level_to_resume if later and later[0].campaign == MAIN_CAMPAIGN else first_level_to_diagnose
-        following = choose(later, self._campaign_progress) if later else None
+        following = level_to_resume(later, self._campaign_progress) if later else None
         return ending_view(played, self._records, runs, following)
 
     def next_level(self) -> Level | None:

@@ -1,0 +1,97 @@
+# yaml-language-server: $schema=../level.schema.json
+capgame: 1
+id: volunteers-wanted
+title: Volunteers Wanted
+act: 4
+number: 22
+teaches: >
+  Some mistakes are cheaper to compensate than to prevent. Measure the damage after the heal, and pay for no more than you must.
+story: >
+  The airline, one last time, with 320 seats. Tonight you sit in America, and when the cable goes you can neither see
+  Europe nor command it. Afterwards you can refund tickets, until boarding starts at 0:40. A passenger left at the gate
+  costs three times as much as a refund. A few passengers cancel by themselves.
+
+cluster:
+  regions:
+    us: {nodes: n1, clients: 18/s}
+    eu: {nodes: n2 n3, clients: 16/s}
+  rtt: {inside: 2ms, us~eu: 80ms}
+  ops: us
+
+causes:
+  busy: {was: Europe got busier during the cut., clients: {eu: {0s: 15/s, 4s: 18/s}}}
+  usual: {was: Europe sold as fast as before., clients: {eu: 15/s}, third-star: 685}
+  quiet: {was: Europe went quiet during the cut., clients: {eu: {0s: 15/s, 4s: 12/s}}, third-star: 705}
+
+strategies:
+  crdt: {gossip: 100ms}
+  raft: {leader: n2}
+  escrow: {shares: "us:15 eu:85"}
+
+workload: {kind: tickets, seats: 320, reserve: 60%, cancel: 10%, list: 30%}
+deadline: 400ms
+duration: 60s
+seed: GATE
+
+faults:
+  - at: 3s
+    for: 29s
+    cut: us | eu
+    page: 1s
+    say: Europe is out of sight until 0:32. It usually fills 220 seats in that time, give or take 50. America fills 9 a second.
+pages:
+  - {at: 39s, say: "Last call for refunds. About three passengers a second will go on cancelling until the flight leaves at 1:00."}
+
+moves: {budget: 2, refill: 15m, allow: [freeze, refund], from: page, refund-window: {from: 32s, until: 40s}}
+
+score:
+  model: eventual
+  uptime: 88%
+  correctness: 83%
+  prices: {refund: 2, no-seat: 6}
+  stars: [580, 655]
+
+show: {details: [attention, clock]}
+
+plays:
+  - name: reference
+    strategy: crdt
+    moves:
+      - page 1 + 18s freeze n1
+      - page 1 + 28s thaw n1
+      - page 2 + 0s refund 115 if busy
+      - page 2 + 0s refund 80 if usual
+      - page 2 + 0s refund 45 if quiet
+    expect: [stars is 3]
+  - name: too few
+    strategy: crdt
+    moves: [page 1 + 18s freeze n1, page 1 + 28s thaw n1, page 2 + 0s refund 50]
+    expect: [stars < 3, counts.no-seat >= 20]
+  - name: too many
+    strategy: crdt
+    moves: [page 1 + 18s freeze n1, page 1 + 28s thaw n1, page 2 + 0s refund 170]
+    expect: [stars < 3, counts.refund is 170]
+  - {name: only refunds, strategy: crdt, moves: [page 2 + 0s refund 160], expect: [stars < 3, uptime is 100%]}
+  - {name: idle crdt, strategy: crdt, expect: [outcome is lost, uptime is 100%]}
+  - {name: best raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
+  - {name: best escrow, strategy: escrow, expect: [outcome is lost, correctness is 100%]}
+lesson: {choice: on, without: [refund]}
+
+hints:
+  - Refusing a sale and refunding one both cost. Each has its own budget, and using half of each beats using all of one.
+  - Passengers go on cancelling after refunds close, so some of the overbooking cures itself. How much, in twenty seconds?
+  - "Pick crdt. `freeze n1` at about 0:22, and `thaw n1` at the heal. At the last call, refund about 55 fewer tickets than are too many."
+
+debrief:
+  frontier: on
+  aha: >
+    Airlines overbook on purpose, because an apology costs less than an empty seat. A side that can't see the other
+    limits its own risk, learns the damage at the heal, and compensates for the part that won't cure itself.
+  nouns:
+    places: {us: America, eu: Europe}
+    people: {reserve: a passenger, list: a visitor, cancel: a passenger}
+    others: {reserve: another passenger}
+    things: {reserve: the flight}
+  ask: What is your product's equivalent of a voucher, and who decides to hand it out?
+  sources:
+    - "Brewer 2012: CAP twelve years later, on compensation and overbooked flights"

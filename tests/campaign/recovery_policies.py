@@ -1,0 +1,94 @@
+"""A bot for each level of the last act. They read only the screen: chips, rates, pages and the headline."""
+
+import re
+
+
+def number_on(seen, node):
+    """Return the seats or dollars that a replica's chip shows; 0 for "sold out"."""
+    digits = re.search(r"\d[\d,]*", seen.nodes[node].data.text)
+    return int(digits[0].replace(",", "")) if digits else 0
+
+
+def count_in_headline(seen, pattern):
+    found = re.search(rf"(\d+) {pattern}", seen.headline)
+    return int(found[1]) if found else 0
+
+
+def thaw_all(desk, seen):
+    desk.move(*(f"thaw {name}" for name, node in seen.nodes.items() if "frozen" in node.flags))
+
+
+class LeaveRoomForTheReplay:
+    """Two Box Offices: stop the door when its sales would fill the seats that the web is going to leave."""
+
+    def tick(self, desk):
+        seen = desk.observe()
+        if seen.now <= 4:
+            self.left_at_cut = number_on(seen, "n1")
+        elif seen.cuts and seen.attention == 4:
+            desk.move("promote n2")
+        elif seen.cuts and seen.attention == 2:
+            room = number_on(seen, "n2") - 7 * (39.5 - seen.now)
+            if self.left_at_cut - number_on(seen, "n1") > room - 30:
+                desk.move("freeze n1")
+        elif "not on the primary" in seen.headline:
+            desk.move("reconcile all replay")
+            thaw_all(desk, seen)
+
+
+class AddUpTheBalances:
+    """Cash in Hand: stop both sides just before they have paid out the fund between them."""
+
+    def tick(self, desk):
+        seen = desk.observe()
+        if seen.now <= 4:
+            self.fund = number_on(seen, "n1")
+        elif seen.cuts and seen.attention == 5:
+            desk.move("promote n2")
+        elif seen.cuts and seen.attention == 3:
+            if number_on(seen, "n1") + number_on(seen, "n2") - self.fund < 1800:
+                desk.move("freeze n1", "freeze n2")
+        elif "not on the primary" in seen.headline:
+            desk.move("reconcile all replay")
+            thaw_all(desk, seen)
+
+
+class RefundWhatWillNotCancel:
+    """Volunteers Wanted: use about half of each budget, and leave the rest of the overbooking to cancellations."""
+
+    def tick(self, desk):
+        seen = desk.observe()
+        if seen.cuts and seen.now >= 22 and seen.attention == 2:
+            desk.move("freeze n1")
+        elif not seen.cuts and len(seen.pages) == 1:
+            thaw_all(desk, seen)
+        elif len(seen.pages) == 2 and (excess := count_in_headline(seen, "more ticket")) > 55:
+            desk.move(f"refund {excess - 55}")
+
+
+class FollowTheCrowd:
+    """Closing Night: help only a busy gate, and at the end refund until the replay fits."""
+
+    def page(self, desk):
+        seen = desk.observe()
+        busy = max(seen.groups, key=lambda name: seen.groups[name].per_second)
+        if len(seen.pages) == 1 and busy == "south":
+            desk.move("promote n2")
+        elif len(seen.pages) == 2:
+            desk.move(f"route {busy} {seen.leader}")
+        elif len(seen.pages) == 3:
+            desk.move(*["route south home"] * seen.groups["south"].routed, "promote n3")
+
+    def tick(self, desk):
+        seen = desk.observe()
+        if len(seen.pages) == 3 and not seen.cuts and (waiting := count_in_headline(seen, "reservations")):
+            missing = waiting + 5 - count_in_headline(seen, "free seat")
+            desk.move(*[f"refund {missing}"] * (missing > 0), "reconcile all replay")
+
+
+POLICIES = {
+    "two-box-offices": ("primary-backup", LeaveRoomForTheReplay),
+    "cash-in-hand": ("primary-backup", AddUpTheBalances),
+    "volunteers-wanted": ("crdt", RefundWhatWillNotCancel),
+    "closing-night": ("primary-backup", FollowTheCrowd),
+}
