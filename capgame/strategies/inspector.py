@@ -15,7 +15,7 @@ T = TypeVar("T")
 
 class DiscardedUpdate(NamedTuple):
     f: str
-    key: str
+    identity: int  # the operation's id, or negative if a client's attempts share none
     node: str  # the leader that took it; empty if that is not known
 
 

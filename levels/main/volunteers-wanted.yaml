@@ -31,7 +31,7 @@ strategies:
 workload: {kind: tickets, seats: 320, reserve: 60%, cancel: 10%, list: 30%}
 deadline: 400ms
 duration: 60s
-seed: GATE
+seed: SEAT
 
 faults:
   - at: 3s

@@ -13,6 +13,6 @@ class PrimaryBackupInspector(ReplicaInspector):
             return []
         primaries = {reign.epoch: reign.node for reign in self.cluster.reigns}
         return [
-            DiscardedUpdate(record.write.f, record.write.key, primaries.get(record.epoch, ""))
+            DiscardedUpdate(record.write.f, record.write.identity, primaries.get(record.epoch, ""))
             for record in writes_to_replay(self.cluster, primary, ALL_KEYS)
         ]

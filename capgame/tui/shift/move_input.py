@@ -103,7 +103,7 @@ class MoveInput:
             return
         live.session.show_service_for(name)
         self._on_change()  # the candidates depend on the product now shown
-        self.state.begin_move(name, self._live_view.view)
+        self.state.begin_move(_affordable_verb(name, view), self._live_view.view)
         await self._continue_with(None)
 
     async def press(self, key: str, character: str) -> bool:
@@ -308,6 +308,13 @@ def _unaffordable_reason(name: str, view: ShiftView) -> str:
     attention = view.attention
     wait = "" if attention.refill_in_us is None else tr("game.one-more-in", wait=format_seconds(attention.refill_in_us))
     return tr("game.too-dear", name=name, cost=verb_view.cost, have=attention.have, wait=wait)
+
+
+def _affordable_verb(name: str, view: ShiftView) -> str:
+    """Return the verb or, if only its undoing can be afforded, the verb that undoes it."""
+    undo = VERBS[name].undone_by
+    is_affordable = any(verb.verb == name and verb.affordable for verb in view.verbs)
+    return undo.name if undo is not None and not is_affordable else name
 
 
 def _undoable_verbs(view: ShiftView) -> tuple[str, ...]:

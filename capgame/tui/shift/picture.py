@@ -209,7 +209,7 @@ class ShiftPicture:
             return (*keys[:-1], RECALL_KEY, keys[-1])
         if input_state.mode is not InputMode.IDLE or not state.offers_help:
             return keys
-        if view.display is not None and not describe_loss(view):
+        if view.display is not None and (view.savable or not describe_loss(view)):
             keys = (
                 keys[0],
                 *simple_keys(

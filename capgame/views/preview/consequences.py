@@ -27,6 +27,7 @@ from capgame.views.preview.claims import (
 from capgame.views.preview.common import format_groups
 from capgame.views.preview.known import updates_noun
 from capgame.views.preview.trial import Observation, ProductOutcome, RequestCount, Trial
+from capgame.views.shift.aftermath import can_replay
 from capgame.views.wording.correctness import displayed_budget, format_cost
 
 # A move also perturbs message timing, so small differences from the baseline mean nothing.
@@ -58,6 +59,7 @@ class Comparison:
     service: Service
     outcome: ProductOutcome
     baseline: ProductOutcome
+    can_replay: bool  # the level lets the player replay what a promotion discards
 
     def claims(self, *facts: Claim, baseline: Iterable[Claim] = ()) -> tuple[Claim, ...]:
         plan, move = self.trial.plan, self.trial.move.text
@@ -86,7 +88,8 @@ def describe_trial(session: Session, trial: Trial, risk: str) -> list[Consequenc
         return [Consequence(sentence, (claim,), severity, tr("preview.tag-fails"))]
     products = zip(session.services, trial.outcome.products, trial.baseline.products, strict=True)
     comparisons = sorted(
-        (Comparison(trial, *product) for product in products), key=lambda c: c.service is not session.service
+        (Comparison(trial, *product, can_replay(session)) for product in products),
+        key=lambda c: c.service is not session.service,
     )
     consequences = [
         _with_product_name(consequence, comparison)
@@ -126,6 +129,8 @@ def _lost_updates(comparison: Comparison) -> Iterator[Consequence]:
         return
     claim = _loss_claim(comparison)
     sentence = _describe_loss(comparison.service, prices)
+    if comparison.can_replay and comparison.trial.move.row.appoints and comparison.outcome.has_two_leaders:
+        sentence = tr("aftermath.discards", count=claim.count)
     yield Consequence(sentence, comparison.claims(claim), Severity.HARM, tr("preview.tag-loses", count=len(prices)))
     if claim.saved:
         yield Consequence(tr("preview.saves", count=claim.saved), comparison.claims(claim), Severity.HARM)
@@ -139,6 +144,8 @@ def _recovered_updates(comparison: Comparison) -> Iterator[Consequence]:
 
 def _later_losses(comparison: Comparison) -> Iterator[Consequence]:
     lost, usual = comparison.outcome.lost_later, comparison.baseline.lost_later
+    if comparison.can_replay and comparison.outcome.has_two_leaders and _discarded(comparison):
+        return  # `_lost_updates` has covered these
     service = comparison.service
     claims = comparison.claims(LaterUpdatesLost(service.name, lost), baseline=[LaterUpdatesLost(service.name, usual)])
     updates = updates_noun(service)

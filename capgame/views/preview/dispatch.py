@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from capgame.game.operator.rules import supports_verb
-from capgame.i18n import join_sentences, punctuate, tr, tr_term
+from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
-from capgame.moves.verbs import MoveArgument, RepeatEffect
+from capgame.moves.verbs import MoveArgument, RepeatEffect, RequiredReach
 from capgame.views.preview.consequences import Severity, describe_trial
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
@@ -65,7 +65,9 @@ EVIDENCE_VERBS = (
 
 def wants_trial(known: KnownState, move: Move) -> bool:
     """Return whether the move's preview should rest on a trial."""
-    if known.hides_something or not can_copy(known.session) or not _is_complete(move) or move.row.in_fog:
+    if known.hides_something or known.out_of_sight:
+        return False
+    if not can_copy(known.session) or not _is_complete(move) or move.row.in_fog:
         return False
     # A refund's effect is known, and a trial would count the refunds as wrong answers.
     return move.verb != MoveKind.REFUND and not _noop_reason(known, move)
@@ -135,6 +137,10 @@ def _with_target_state(known: KnownState, move: Move, preview: MovePreview) -> M
     node = known.nodes.get(move.args[-1])
     if node is None or preview.unreachable or move.row.argument(len(move.args) - 1) is MoveArgument.PLACE:
         return preview
+    if node.name in known.out_of_sight:
+        is_needed = move.row.reach is RequiredReach.NAMED
+        sentence = as_sentence(tr("console.cannot-reach", far=node.name)) if is_needed else preview.sentence
+        return MovePreview(tr("aftermath.out-of-sight"), False, sentence, unreachable=is_needed, unsure=True)
     is_stopped = node.state in STOPPED_STATES and not (move.row.boots or move.row.in_fog)
     if is_stopped or (node.state == "fenced" and move.row.appoints):
         sentence = tr("preview.is-in-state", node=node.name, state=tr_term(node.state))

@@ -26,9 +26,8 @@ class KnownState:
         self.nodes = {node.name: node for node in nodes}
         self.through_monitor = visibility.fog
         # True whenever another night could hide a fault now. Otherwise the kind of preview would give this one away.
-        self.hides_something = (
-            visibility.hides_reasons or bool(visibility.out_of_sight) or may_hide_fault(session.level, session.now)
-        )
+        self.hides_something = visibility.hides_reasons or may_hide_fault(session.level, session.now)
+        self.out_of_sight = visibility.out_of_sight  # the nodes that the console can't reach
         self.updates = updates_noun(session.service)
 
     @property

@@ -11,7 +11,7 @@ from capgame.nemesis.kinds import FaultKind
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.aftermath import REPLAY_POLICY, name_updates, seats_left
+from capgame.views.shift.aftermath import REPLAY_POLICY, awaiting_replay, name_updates, seats_left
 from capgame.views.wording.correctness import format_cost
 
 MERGE_MESSAGE_IDS = {"lww": "preview.merged-lww", "merge": "preview.merged-all", REPLAY_POLICY: "preview.replayed"}
@@ -22,7 +22,7 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
         return None
     service = known.session.service
     can_count = args == (ALL_KEYS, REPLAY_POLICY) and not known.hides_something
-    if can_count and (updates := service.inspector.discarded_updates()):
+    if can_count and (updates := awaiting_replay(service)):
         waiting = AwaitingReplay(service.name, known.session.now, len(updates))
         sentence = tr("aftermath.replays", count=waiting.count, what=name_updates(service, updates))
         return MovePreview("", True, sentence, claims=(waiting,))

@@ -56,6 +56,10 @@ class ProductOutcome:
     lost_later: int
     wrong_answers: int  # in the whole run
 
+    @property
+    def has_two_leaders(self) -> bool:
+        return self.with_faults is not None and len(self.with_faults.leaders) > 1
+
 
 @dataclass(frozen=True, slots=True)
 class Outcome:

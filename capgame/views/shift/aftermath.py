@@ -12,6 +12,7 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.results.projection import ProjectedLoss
 from capgame.game.service import Service
 from capgame.game.session import Session
+from capgame.history.operation import OK
 from capgame.i18n import join_sentences, region_name, tr, tr_prose
 from capgame.moves import MoveKind
 from capgame.strategies.inspector import DiscardedUpdate
@@ -43,7 +44,7 @@ def describe_recovery(session: Session, losses: Sequence[ProjectedLoss]) -> str:
         return tr("aftermath.can-refund") if MoveKind.REFUND in session.legal_moves.allow else ""
     statuses = session.service.statuses().values()
     has_two_primaries = sum(status.leads for status in statuses) > 1
-    return tr("aftermath.can-replay") if has_two_primaries and _can_replay(session) else ""
+    return tr("aftermath.can-replay") if has_two_primaries and can_replay(session) else ""
 
 
 def seats_left(service: Service) -> SeatsLeft | None:
@@ -68,6 +69,17 @@ def seats_left(service: Service) -> SeatsLeft | None:
     return max(counts, key=lambda item: (item[0], item[1].excess, -item[1].free))[1] if counts else None
 
 
+def can_replay(session: Session) -> bool:
+    return MoveKind.RECONCILE in session.legal_moves.allow and REPLAY_POLICY in session.legal_moves.merges
+
+
+def awaiting_replay(service: Service) -> list[DiscardedUpdate]:
+    """Return the discarded updates that can be replayed, without those that a client is known not to be relying on."""
+    operations = service.judge.history.operations
+    updates = service.inspector.discarded_updates()
+    return [update for update in updates if update.identity < 0 or operations[update.identity - 1].completion is OK]
+
+
 def name_updates(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
     """Return `reservations` or `withdrawal`, or `updates` for a mixture."""
     names = {update.f for update in updates}
@@ -76,13 +88,9 @@ def name_updates(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
     return (service.workload.noun if len(updates) == 1 else service.workload.plural)(updates[0].f)
 
 
-def _can_replay(session: Session) -> bool:
-    return MoveKind.RECONCILE in session.legal_moves.allow and REPLAY_POLICY in session.legal_moves.merges
-
-
 def _describe_discarded(session: Session) -> Statement | None:
     service = session.service
-    updates = service.inspector.discarded_updates() if _can_replay(session) else []
+    updates = awaiting_replay(service) if can_replay(session) else []
     if not updates:
         return None
     waiting = AwaitingReplay(service.name, session.now, len(updates))

@@ -82,6 +82,9 @@ def _is_futile(session: Session, verb: Verb, nodes: tuple[NodeView, ...]) -> boo
     if verb.name == MoveKind.READS:
         has_override = any(flag in READ_MODES for node in nodes for flag in node.flags)
         return not has_override and all(map(_always_reads_locally, session.services))
+    if verb.name == MoveKind.RECONCILE and session.legal_moves.merges == (REPLAY_POLICY,):
+        sees_all = not VisibilityFilter(session).hides_reasons
+        return sees_all and not any(service.inspector.discarded_updates() for service in session.services)
     return verb.name == MoveKind.REBALANCE and not _can_give_share(session, nodes)
 
 
