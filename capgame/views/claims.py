@@ -239,7 +239,7 @@ class SeatsLeft(Claim):
 
 @dataclass(frozen=True, slots=True)
 class AwaitingReplay(Claim):
-    """At `at` at least `count` updates that a replica discarded are missing from the newest primary's log."""
+    """At `at` at least `count` acknowledged updates are missing from the log of the primary that serves."""
 
     product: str
     at: int

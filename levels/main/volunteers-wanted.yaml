@@ -51,7 +51,7 @@ score:
   prices: {refund: 2, no-seat: 6}
   stars: [580, 655]
 
-show: {details: [attention, clock]}
+show: {details: [attention, clock], far-side: off}
 
 plays:
   - name: reference

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections import Counter
 
+from capgame.history.operation import Completion
 from capgame.sim.monitor import console_monitor
-from capgame.values.sequential import FEED_READ, Feed, Tickets
+from capgame.values.log import TermLog
+from capgame.values.sequential import FEED_READ, READ_OPERATIONS, Feed, Tickets
 from capgame.views import claims
 from capgame.views.claims import Condition
 from capgame.views.preview import claims as preview_claims
@@ -222,6 +224,25 @@ def overbooked(claim, truth):
         yield "there are enough seats"
 
 
+def seats_left(claim, truth):
+    service = truth.live_service(claim.product, claim.at)
+    node, seats = service.cluster.machines[claim.node].node, service.workload.sequential.seats
+    spare = [seats - len(node.copy_of(key)) for key in service.workload.stocks]
+    actual = sum(count for count in spare if count > 0), -sum(count for count in spare if count < 0)
+    yield from differs("(free, excess)", (claim.free, claim.excess), actual)
+
+
+def awaiting_replay(claim, truth):
+    service = truth.live_service(claim.product, claim.at)
+    leaders = [name for name, status in service.statuses().items() if status.leads]
+    logs = [TermLog(service.cluster.machines[name].disk.log("log")) for name in leaders]
+    sent = {op.id for op in service.judge.history.operations if op.completion is Completion.OK and not op.no}
+    updates = sent - {op.id for op in service.judge.history.operations if op.f in READ_OPERATIONS}
+    missing = [updates - {e.command.identity for e in log.after(log.start, log.last) if e.command} for log in logs]
+    if service.level.workload.identity and claim.count > (most := max(map(len, missing), default=0)):
+        yield f"only {most} acknowledged updates are missing on a primary"
+
+
 def routed(claim, truth):
     yield from differs("the route", claim.node, truth.at(claim.at, claim.product).routes[claim.group])
 
@@ -312,6 +333,8 @@ CHECKS = {
     claims.Diverged: diverged,
     claims.ReplicasDiffer: replicas_differ,
     claims.Overbooked: overbooked,
+    claims.SeatsLeft: seats_left,
+    claims.AwaitingReplay: awaiting_replay,
     claims.Routed: routed,
     claims.Culprit: culprit,
     claims.FaultActive: fault_active,

@@ -8,7 +8,7 @@ from typing import Annotated
 
 from capgame.i18n import tr_lazy
 from capgame.levels.schema.keys import ConvertedFrom, FileKey
-from capgame.levels.schema.value_types import DISTINCT_ITEMS, LineField, as_inline_code, choice_type
+from capgame.levels.schema.value_types import DISTINCT_ITEMS, LineField, SwitchField, as_inline_code, choice_type
 from capgame.values.wire import wire
 
 
@@ -60,7 +60,7 @@ def name_settings(settings: dict[str, KnobSetting]) -> tuple[KnobSetting, ...]:
     return tuple(replace(setting, name=str(name)) for name, setting in settings.items())
 
 
-@wire("Show", "details values settings")
+@wire("Show", "details values settings far_side")
 @dataclass(frozen=True, slots=True)
 class DisplaySpec:
     """A simpler shift screen, on which replicas display their data."""
@@ -82,6 +82,7 @@ class DisplaySpec:
         ConvertedFrom(dict[str, KnobSetting], name_settings),
         FileKey("settings", tr_lazy("display.settings-key"), takes="`{r: ..., w: ...}`"),
     ] = ()
+    far_side: Annotated[SwitchField, FileKey("far-side", tr_lazy("display.far-side-key"))] = True
 
     def setting(self, knob: str) -> KnobSetting | None:
         return next((setting for setting in self.settings if setting.name == knob), None)

@@ -216,6 +216,8 @@ def _unused_in_moves(level: Level) -> Iterator[UnusedKey]:
 def _unused_in_show(level: Level) -> Iterator[UnusedKey]:
     if level.show is None:
         return
+    if not level.cluster.ops:
+        yield UnusedKey(("show", "far-side"), tr("unused.without", key="cluster.ops"), Notice)
     used = {level.show.value_for(product.workload.kind) for product in _products_of(level)}
     for index, value in enumerate(level.show.values):
         if value not in used:

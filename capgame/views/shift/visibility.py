@@ -8,7 +8,7 @@ An undiscovered (`unseen`) fault shows only its symptoms: customers' outcomes, r
 arrive. A machine that it stopped looks silent, whether it is down or paused. Overload and a rejected fencing token
 count as symptoms, because they name no fault and would otherwise be invisible.
 
-A console that runs in one region (`cluster.ops`) sees nothing of the nodes that it can't reach, nor of their regions'
+With `show.far-side` off, the console sees nothing of the nodes that it can't reach, nor of their regions'
 customers. The budgets still count every request, but losses that only the far side could reveal are not projected.
 
 The third star's threshold would reveal the night's cause, so the highest threshold among the possible causes is used. A
@@ -52,8 +52,10 @@ class VisibilityFilter:
         self._session = session
         self.fog = session.level.cluster.fog
         self.unseen_faults = session.discovery.unseen(session.now)
-        cluster = session.cluster
-        self.out_of_sight = [] if self.fog else [name for name in cluster.machines if not cluster.console_reaches(name)]
+        cluster, show = session.cluster, session.level.show
+        self.out_of_sight: list[str] = []  # the nodes on the far side of a cut from the console
+        if show is not None and not show.far_side and not self.fog:
+            self.out_of_sight = [name for name in cluster.machines if not cluster.console_reaches(name)]
         self._hidden_cut_links = {
             pair for active in self.unseen_faults for pair in active.pairs
         }  # membership tests only

@@ -1,0 +1,144 @@
+"""What the screen says after a heal, and what it hides of the far side of a cut."""
+
+from dataclasses import replace
+
+import pytest
+from every_verb import run_until
+from previews import instant_preview, tried_preview
+
+from capgame.levels.catalogue import find_level
+from capgame.tui.engine.autopause import AutoPause
+from capgame.tui.preferences.options import PlayerOptions
+from capgame.views.shift.alert_moves import moves_for_alert
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.decisions import may_skip, no_decision_left
+
+BOTH_SELL = ("5s promote n2", "17s freeze n1")
+
+
+def at(name, seconds, *moves, offer="", level=None):
+    return run_until(level or find_level(name), round(seconds * 1_000_000), offer=offer, moves=moves)
+
+
+def updates(session, f):
+    return [op for op in session.judge.history.operations if op.f == f and op.completion == "ok" and not op.no]
+
+
+def holders(session):
+    return len(updates(session, "reserve")) - len(updates(session, "cancel"))
+
+
+def test_the_heal_reveals_the_sales_that_the_primary_lacks_until_they_are_replayed():
+    assert not build_shift_view(at("two-box-offices", 37.9, *BOTH_SELL)).aftermath
+    session = at("two-box-offices", 38.5, *BOTH_SELL)
+    kept = set(session.cluster.machines["n2"].node.copy_of("e0"))
+    missing = sum(op.value not in kept for op in updates(session, "reserve"))
+    view = build_shift_view(session)
+    assert view.aftermath == (
+        f"{missing} reservations from the door are not on the primary. n2 has {400 - len(kept)} free seats."
+    )
+    assert (view.headline.tag, view.aftermath in view.headline.sentence) == ("AFTERMATH", True)
+    assert [verb.verb for verb in moves_for_alert(view)] == ["reconcile", "thaw"]
+    assert not build_shift_view(at("two-box-offices", 40, *BOTH_SELL, "38.5s reconcile all replay")).aftermath
+
+
+def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
+    session = at("two-box-offices", 38.5, "5s promote n2")
+    preview = tried_preview(session, "reconcile all replay")
+    after = at("two-box-offices", 41, "5s promote n2", "38.5s reconcile all replay")
+    before, kept = (set(run.cluster.machines["n2"].node.copy_of("e0")) for run in (session, after))
+    missing = {op.value for op in updates(session, "reserve")} - before
+    assert 0 < len(missing & kept) < len(missing)
+    assert f"redo {len(missing)} reservations. That recovers {len(missing & kept)} " in preview.sentence
+    assert not preview.harmful
+
+
+def test_a_promotion_is_not_called_final_where_its_losses_can_be_replayed():
+    sentence = tried_preview(at("two-box-offices", 5), "promote n2").sentence
+    assert "unless you replay them" in sentence
+    assert "for good" not in sentence
+
+
+def test_the_overbooking_shrinks_with_cancellations_and_refunds():
+    counts = []
+    for seconds, moves in ((33, ()), (38, ()), (39, ("38s refund 30",))):
+        session = at("volunteers-wanted", seconds, *moves, offer="crdt")
+        shown = int(build_shift_view(session).aftermath.split()[2])
+        assert abs(shown - (holders(session) - 320)) <= 2  # the replicas gossip every 100 ms
+        counts.append(shown)
+    assert counts[0] > counts[1] >= counts[2] + 30
+
+
+def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
+    session = at("volunteers-wanted", 33, offer="crdt")
+    excess = int(build_shift_view(session).aftermath.split()[2])
+    assert instant_preview(session, "refund 30").sentence == (
+        f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. Each that has none at the end costs 6."
+    )
+    assert instant_preview(session, f"refund {excess + 1}").sentence.endswith("would have 1 free seat.")
+    assert instant_preview(at("volunteers-wanted", 41, offer="crdt"), "refund 30").is_noop
+
+
+def test_the_far_side_looks_the_same_however_busy_it_is():
+    level = find_level("volunteers-wanted")
+    views = []
+    for cause in level.causes:
+        night = replace(level, causes=(cause,))
+        view = build_shift_view(at("", 20, offer="crdt", level=night))
+        far = [node for node in view.nodes if node.region == "eu"]
+        assert all(node.data is None and node.seen_us_ago == 17_000_000 for node in far)
+        assert next(node for node in view.nodes if node.name == "n1").data is not None
+        assert "cut off" in view.headline.sentence
+        assert not [flight for flight in view.flights if flight.source != "n1"]
+        views.append((far, view.groups[1], view.headline.sentence, view.at_risk, view.score))
+    assert views[0] == views[1] == views[2]
+
+
+def test_a_preview_says_only_that_the_far_side_is_out_of_reach():
+    session = at("volunteers-wanted", 20, offer="crdt")
+    preview = tried_preview(session, "freeze n2")
+    assert preview.unreachable
+    assert "reach n2" in preview.sentence
+    assert not tried_preview(session, "freeze n1").unreachable
+
+
+def test_the_far_side_stays_visible_unless_the_level_hides_it():
+    level = find_level("volunteers-wanted")
+    view = build_shift_view(at("", 20, offer="crdt", level=replace(level, show=replace(level.show, far_side=True))))
+    assert all(node.data for node in view.nodes)
+
+
+@pytest.mark.parametrize(("moves", "pauses"), [(BOTH_SELL, True), ((), False)])
+def test_a_heal_stops_the_clock_once_if_it_leaves_something_to_do(moves, pauses):
+    autopause = AutoPause(PlayerOptions())
+    reasons = [autopause.check_aftermath(at("two-box-offices", seconds, *moves)) for seconds in (38.29, 38.3, 39)]
+    assert [reason is not None for reason in reasons] == [False, pauses, False]
+
+
+def test_refunds_are_closed_outside_their_window_and_then_leave_no_decision():
+    def refund_is_closed(seconds):
+        verbs = build_shift_view(at("volunteers-wanted", seconds, offer="crdt")).verbs
+        return next(verb.closed for verb in verbs if verb.verb == "refund")
+
+    assert [refund_is_closed(seconds) for seconds in (31, 32, 40, 41)] == [True, False, False, True]
+    level = find_level("volunteers-wanted")
+    only_refunds = replace(level, moves=replace(level.moves, allow=("refund",)))
+    decided = [no_decision_left(at("", seconds, offer="crdt", level=only_refunds)) for seconds in (10, 40, 40.1)]
+    assert decided == [False, False, True]
+
+
+def test_a_skip_does_not_pass_a_second_decision():
+    session = at("opening-bell", 10, "3s reads n3 stale", offer="raft")
+    view = build_shift_view(session)
+    assert not may_skip(session, view)
+    assert [verb.brief for verb in moves_for_alert(view) if verb.verb == "reads"] == ["forbid stale reads"]
+    spent = at("opening-bell", 24, "3s reads n3 stale", "23s reads n3 strong", offer="raft")
+    assert may_skip(spent, build_shift_view(spent))
+
+
+def test_no_move_is_lit_before_the_console_opens():
+    early, paged = (build_shift_view(at("man-overboard", seconds, offer="quorum")) for seconds in (10, 15))
+    assert all(verb.closed for verb in early.verbs)
+    assert not any(group.routable for group in early.groups)
+    assert not any(verb.closed for verb in paged.verbs)
+    assert any(group.routable for group in paged.groups)
