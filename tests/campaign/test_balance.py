@@ -1,4 +1,4 @@
-"""The second act of the main campaign: levels that several protocols win, each with a dial to set."""
+"""The main campaign's levels about balance: several protocols win, and each has a dial to set."""
 
 from dataclasses import replace
 from functools import cache
@@ -7,9 +7,8 @@ from itertools import permutations
 import pytest
 
 from capgame.game.config import configure_run
-from capgame.levels.campaign import CampaignRecord, levels_in_campaign, required_level
-from capgame.levels.catalogue import find_level, load_all_levels
-from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.campaign import CampaignRecord, required_level
+from capgame.levels.catalogue import find_level
 from capgame.levels.sections.plays import Play
 from capgame.lint.choice_rule import best_plays
 from capgame.lint.trials import run_play
@@ -40,15 +39,6 @@ def dial_plays(level):
 
 def results_on(level, play, seeds):
     return [run_play(level, replace(play, seed=seed, expect=())).run.result for seed in seeds]
-
-
-def test_second_act_follows_the_first_and_starts_unlocked():
-    levels = load_all_levels()
-    act = [level for level in levels_in_campaign(levels, MAIN_CAMPAIGN) if level.act == 2]
-    assert [(level.id, level.number) for level in act] == list(
-        zip([*NAMES, "read-the-room"], range(13, 20), strict=True)
-    )
-    assert [required_level(level, levels, CampaignRecord()) for level in act] == [None, *act[:-1]]
 
 
 def test_an_act_does_not_unlock_a_level_of_a_users_sequential_pack():

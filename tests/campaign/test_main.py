@@ -1,33 +1,45 @@
-"""The first act of the main campaign: short levels in which the choice of strategy decides the outcome."""
+"""The order of the main campaign, and its short levels in which the choice of strategy decides the outcome."""
 
 from dataclasses import replace
 from functools import cache
+from itertools import pairwise
 
 import pytest
 
 from capgame.game.config import build_geography, configure_run
-from capgame.levels.campaign import levels_in_campaign
+from capgame.levels.campaign import CampaignRecord, levels_in_campaign, required_level
 from capgame.levels.catalogue import find_level, load_all_levels
-from capgame.levels.discovery import shipped_folder
 from capgame.levels.level import MAIN_CAMPAIGN
-from capgame.levels.packs import read_pack
 from capgame.lint.choice_rule import best_plays
 from capgame.lint.linter import lint_levels
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.report import build_pack_report
 from capgame.lint.trials import run_play, trial_of_play
+from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import FailureMode
 
-NAMES = read_pack(shipped_folder() / MAIN_CAMPAIGN).order[:12]
+NAMES = [
+    "sold-out", "the-like-button", "nothing-is-broken", "just-looking", "two-out-of-three", "scan-now-ask-later",
+    "keep-the-receipt", "go-on-without-me", "one-cart-two-phones", "not-for-the-boss", "home-crowd", "opening-night",
+]  # fmt: skip
+TAUGHT_BY = {
+    "overbooked": "just-looking",
+    "anybody-home": "two-out-of-three",
+    "man-overboard": "scan-now-ask-later",
+    "mind-the-gap": "keep-the-receipt",
+    "opening-bell": "just-looking",
+    "payday": "home-crowd",
+    "read-the-room": "overbooked",
+}
 SEEDS = [f"S{number}" for number in range(10)]
 CONSISTENCY, AVAILABILITY = "consistency-first", "availability-first"
 
 
 def campaign():
-    return [level for level in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if level.act == 1]
+    return [find_level(name) for name in NAMES]
 
 
 @cache
@@ -58,10 +70,26 @@ def claims_a_win(play):
     return claim != "outcome is lost"
 
 
+def test_moves_come_early_and_often_and_each_balance_level_follows_its_lesson():
+    levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
+    ids, needs_move = [level.id for level in levels], [bool(reference_play(level).moves) for level in levels]
+    assert [level.number for level in levels] == list(range(1, 24))
+    assert [level.act for level in levels] == sorted(level.act for level in levels)
+    assert needs_move.index(True) < 3
+    assert ids.index("overbooked") < 4
+    assert all(first or second for first, second in pairwise(needs_move[1:]))
+    assert all(ids.index(teacher) < ids.index(name) for name, teacher in TAUGHT_BY.items())
+
+
+def test_only_the_first_level_of_each_act_starts_unlocked():
+    levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
+    unlocked = [level.id for level in levels if required_level(level, levels, CampaignRecord()) is None]
+    assert unlocked == ["sold-out", "two-out-of-three", "one-cart-two-phones", "two-box-offices"]
+
+
 @pytest.mark.slow
 def test_twelve_levels_offer_every_strategy_and_end_with_one_per_product():
     levels = campaign()
-    assert [(level.act, level.number) for level in levels] == [(1, number) for number in range(1, 13)]
     assert {offer.strategy for level in levels for offer in level.offers} == set(STRATEGIES)
     finale = levels[-1]
     (winner,) = [offer for offer in finale.offers if best_runs(finale.id)[offer.name].run.result.won]
@@ -123,7 +151,7 @@ def test_each_offer_has_a_best_play_that_ends_as_it_claims(name):
 
 
 @pytest.mark.slow
-def test_the_lint_passes_both_acts():
+def test_the_lint_passes_the_main_campaign():
     with ProcessPool(1) as pool:
         reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))
     findings = [(report.level.id, finding.tried, finding.is_note) for report in reports for finding in report.findings]

@@ -1,4 +1,4 @@
-"""The last main level: no fixed play suits most nights, and reading the screen does."""
+"""Read the Room: no fixed play suits most nights, and reading the screen does."""
 
 from itertools import islice
 

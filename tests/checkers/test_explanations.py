@@ -20,7 +20,8 @@ from tests.checkers.wrong_histories import WRONG
 GOLDEN = Path(__file__).parent.parent / "golden" / "explained"
 
 # A split brain is found from takeovers, which a history does not have.
-KINDS = [kind for kind in AnomalyKind if kind not in (AnomalyKind.SPLIT_BRAIN, AnomalyKind.FALSE_DECLINE)]
+ONLY_IN_LEVELS = (AnomalyKind.SPLIT_BRAIN, AnomalyKind.FALSE_DECLINE, AnomalyKind.REFUND, AnomalyKind.NO_SEAT)
+KINDS = [kind for kind in AnomalyKind if kind not in ONLY_IN_LEVELS]
 
 
 def explained(kind):

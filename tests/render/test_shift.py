@@ -302,11 +302,15 @@ def test_layout_assigns_every_row_to_one_part(size: tuple[int, int]) -> None:
     assert parts.side is None or parts.side.x == parts.map.right
 
 
-def test_drawer_does_not_cover_the_focused_node() -> None:
+@pytest.mark.parametrize("is_cut", [False, True])
+def test_drawer_does_not_cover_the_cut_off_region_or_else_the_focused_node(is_cut: bool) -> None:
     view = fork()
+    (cut_off,) = (region.nodes[0] for region in view.regions if region.cut_off)
+    if not is_cut:
+        view = replace(view, regions=tuple(region._replace(cut_off=False) for region in view.regions))
     for node in view.nodes:
         parts = shift_layout(80, 24, view, replace(look(), focus=node.name, drawer="inspect"))
-        chip = map_layout(parts.map.width, parts.map.height, view).chips[node.name]
+        chip = map_layout(parts.map.width, parts.map.height, view).chips[cut_off if is_cut else node.name]
         assert parts.drawer is not None
         assert chip.right <= parts.drawer.x or chip.x >= parts.drawer.right
 

@@ -22,7 +22,9 @@ async def open_briefing(player, name):
     await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
 
 
-@pytest.mark.parametrize(("last", "following"), [("opening-night", "overbooked"), ("read-the-room", "odd-one-out")])
+@pytest.mark.parametrize(
+    ("last", "following"), [("nothing-is-broken", "two-out-of-three"), ("closing-night", "first-cut")]
+)
 async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path, last, following):
     progress, level = Progress(tmp_path), find_level(last)
     played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
@@ -44,7 +46,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path,
         assert player.app.campaign.level.id == following
 
 
-async def test_a_second_act_that_was_finished_with_six_levels_keeps_its_ending(tmp_path):
+async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_its_ending(tmp_path):
     progress = Progress(tmp_path)
     for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)[:18]:
         progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
@@ -53,7 +55,7 @@ async def test_a_second_act_that_was_finished_with_six_levels_keeps_its_ending(t
     async with playing(tmp_path, home=True) as player:
         await open_briefing(player, "read-the-room")
         await player.press("escape")
-        assert (player.app.campaign.level.id, player.app.campaign.home().finished) == ("read-the-room", True)
+        assert player.app.campaign.level.id == "read-the-room"
         await player.press("e")
         assert isinstance(player.app.screen, EndingScreen)
         assert player.text.count("★★✧") == 1

@@ -7,6 +7,7 @@ from functools import lru_cache
 from pathlib import Path
 
 import pytest
+from every_verb import run_until
 from players import playing
 from previews import input_state, instant_preview
 from quotes import quote
@@ -15,6 +16,7 @@ from capgame.game.config import configure_run
 from capgame.game.operator.rules import check_move
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves import VERBS, Move, parse_move
 from capgame.sim.stepped import run_stepped
@@ -59,7 +61,7 @@ faults:
 moves:
   budget: 9
   allow: [route, tune, freeze, reads, shed, drain, fence, promote, transfer, reconfigure, force, restart, replace,
-    repair, reconcile, rebalance, clock, mend]
+    repair, reconcile, rebalance, clock, mend, refund]
   knobs: [prices.replication, prices.detect]
 """
 # What is pressed before Enter, and the move that comes of it.
@@ -94,6 +96,7 @@ PICKED = {
     "o 1": "clock n1",
     "m u e": "mend us eu",
     "m 1 3": "mend n1 n3",
+    "$ 1 2": "refund 12",
 }
 RAFT = "prices=raft"
 PRIMARY = "prices=pb"
@@ -159,6 +162,16 @@ def test_pointer_previews_a_node_but_does_not_change_the_chosen_one() -> None:
     console.select("n3")
     console.hover("n2")
     assert console.press("enter") == (True, parse_move("freeze n3"))
+
+
+def test_a_levels_only_knob_is_not_asked_for() -> None:
+    session = run_until(find_level("payday"), 2 * SECOND_US, offer="escrow")
+    assert press(input_state(session), session, ["t", "2", "5", "0", "enter"]) == parse_move("tune stand-in-limit 250")
+
+
+def test_a_simple_screen_replays_all_keys_without_asking() -> None:
+    session = run_until(find_level("two-box-offices"), 39 * SECOND_US, moves=["5s promote n2"])
+    assert press(input_state(session), session, ["e", "enter"]) == parse_move("reconcile all replay")
 
 
 def test_cases_cover_every_kind_of_argument() -> None:

@@ -28,7 +28,7 @@ deadline: 500ms
 duration: 30s
 seed: {seed}
 faults: [{faults}]
-moves: {{budget: 9, allow: [route, promote, tune]}}
+moves: {{budget: 9, allow: [route, promote, tune, refund]}}
 score: {{uptime: 90%{model}}}
 """
 
@@ -84,6 +84,8 @@ NIGHTS = {
         "is: quorum, conflict: siblings", "kind: cart, carts: 4, add: 40%, remove: 30%, view: 30%"
     ),
     AnomalyKind.OVERSOLD: Night("is: crdt", "kind: tickets, seats: 200, reserve: 90%, list: 10%"),
+    AnomalyKind.REFUND: Night("is: crdt", "kind: tickets, seats: 200, reserve: 100%", moves=("22s refund 5",)),
+    AnomalyKind.NO_SEAT: Night("is: crdt", "kind: tickets, seats: 300, reserve: 100%", model=", prices: {no-seat: 1}"),
     AnomalyKind.LOST_SEAT: Night(
         "is: primary-backup, primary: n1", "kind: tickets, seats: 900, reserve: 100%",
         "{at: 5s, for: 10s, crash: n1, disk: keep}", ("5s promote n3",), cluster=LAGGING,

@@ -89,15 +89,6 @@ def is_verb_useful(config: RunConfig, verb: str) -> bool:
     return hides_something or not VERBS[verb].in_fog
 
 
-def verb_window(config: RunConfig, verb: str) -> tuple[int, int]:
-    """Return the first and the last time at which the level accepts the verb, apart from `moves.from`."""
-    last_chance = config.level.duration_us - VERBS[verb].takes_us
-    window = config.level.moves.refund_window
-    if verb != MoveKind.REFUND or window is None:
-        return 0, last_chance
-    return window.from_us, min(window.until_us, last_chance)
-
-
 def leaves_no_primary(service: Service, verb: str, node: str, leading: Iterable[str]) -> bool:
     """Return whether `verb` wipes the only primary, and no automatic failover will replace it."""
     strategy = service.config.strategy

@@ -33,7 +33,7 @@ from capgame.views.shift.decisions import no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
-from capgame.views.shift.visibility import VisibilityFilter
+from capgame.views.shift.visibility import VisibilityFilter, is_group_out_of_sight
 from capgame.views.wording.regions import group_name
 
 COOLDOWN_US = 5_000_000
@@ -198,11 +198,11 @@ def groups_below_half(session: Session) -> dict[str, int]:
 
     Groups with a negligible share of the traffic are ignored.
     """
-    visibility = VisibilityFilter(session)
     windows = [
         (group_name(group, service.name), index, service.judge.meters.group_window(group, session.now))
         for index, service in enumerate(session.services)
-        for group in filter(visibility.shows_group, service.clients)
+        for group in service.clients
+        if not is_group_out_of_sight(session, group)
     ]
     min_requests = sum(window.decided for _, _, window in windows) // SMALL_GROUP_DIVISOR
     return {name: index for name, index, window in windows if window.fallen and window.decided > min_requests}

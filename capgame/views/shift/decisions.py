@@ -6,11 +6,10 @@ don't, so the answer gives none of them away.
 
 from __future__ import annotations
 
-from capgame.game.operator.rules import verb_window
 from capgame.game.session import Session
 from capgame.levels.paging import PAGE_DELAY_US
 from capgame.levels.sections.display import ScreenDetail
-from capgame.moves import Verb
+from capgame.moves import MoveKind, Verb
 from capgame.views.shift.view import ShiftView
 
 
@@ -56,13 +55,16 @@ def next_decision_time(session: Session) -> int:
             times.append(fault.at)
         if fault.for_us:
             times.append(fault.at + fault.for_us)
-    times += [verb_window(session.config, verb.name)[0] for verb in session.legal_moves.verbs]
+    if window := session.level.moves.refund_window:
+        times.append(window.from_us)
     ahead = (at for at in times if at > session.now and not session.operator.too_soon(at))
     return min([*ahead, session.duration])
 
 
 def _can_still_use(session: Session, verb: Verb) -> bool:
-    _, last_chance = verb_window(session.config, verb.name)
+    last_chance = session.duration - verb.takes_us
+    if verb.name == MoveKind.REFUND and (window := session.level.moves.refund_window):
+        last_chance = min(last_chance, window.until_us)
     if session.now > last_chance:
         return False
     if verb.undoes:

@@ -16,7 +16,7 @@ from capgame.i18n import reason_code
 from capgame.sim.group import SHED_REASON
 from capgame.views.claims import Failure
 from capgame.views.shift.state import Anomalies, Misses, Traffic
-from capgame.views.shift.visibility import VisibilityFilter
+from capgame.views.shift.visibility import VisibilityFilter, is_group_out_of_sight
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 
 STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
@@ -25,8 +25,9 @@ MINOR_NODE_RATIO = 3  # a node with this many times fewer failures than another 
 
 
 def observe_traffic(session: Session, visibility: VisibilityFilter) -> tuple[Traffic, ...]:
-    """Return the traffic of every group of every product in the last `GROUP_WINDOW_US`."""
-    return tuple(traffic for service in session.services for traffic in _product_traffic(service, visibility))
+    """Return the traffic of every visible group of every product in the last `GROUP_WINDOW_US`."""
+    everywhere = (traffic for service in session.services for traffic in _product_traffic(service, visibility))
+    return tuple(traffic for traffic in everywhere if not is_group_out_of_sight(session, traffic.group))
 
 
 def _product_traffic(service: Service, visibility: VisibilityFilter) -> Iterable[Traffic]:
@@ -35,7 +36,7 @@ def _product_traffic(service: Service, visibility: VisibilityFilter) -> Iterable
     # The meters are enough while every request is served, which saves reading the history in most frames.
     has_misses = any(at > now - GROUP_WINDOW_US for at in meters.missed_at.values())
     decided = _decided_requests(service) if has_misses else {}
-    for group in filter(visibility.shows_group, service.clients):
+    for group in service.clients:
         anomalies = _anomalies(service, group) if visibility.shows_wrong_answers else Anomalies()
         if has_misses:
             requests = decided.get(group, ())

@@ -52,10 +52,7 @@ class VisibilityFilter:
         self._session = session
         self.fog = session.level.cluster.fog
         self.unseen_faults = session.discovery.unseen(session.now)
-        cluster, show = session.cluster, session.level.show
-        self.out_of_sight: list[str] = []  # the nodes on the far side of a cut from the console
-        if show is not None and not show.far_side and not self.fog:
-            self.out_of_sight = [name for name in cluster.machines if not cluster.console_reaches(name)]
+        self.out_of_sight = _nodes_out_of_sight(session)
         self._hidden_cut_links = {
             pair for active in self.unseen_faults for pair in active.pairs
         }  # membership tests only
@@ -82,10 +79,6 @@ class VisibilityFilter:
     def shows_wrong_answers(self) -> bool:
         """Whether wrong answers are known as they happen. Otherwise they and the budgets are shown with a delay."""
         return not self.fog
-
-    def shows_group(self, group: str) -> bool:
-        home = self._session.clients[group].home
-        return not (home and all(name in self.out_of_sight for name in home))
 
     def shows_error(self, why: str) -> bool:
         return not self.hides_reasons or self._is_reason_known(why)
@@ -167,7 +160,7 @@ class VisibilityFilter:
 
     def visible_group(self, group: GroupView) -> GroupView:
         """Hide a group's refusal reason if it is not known and, in fog, whether its answers were wrong."""
-        if not self.shows_group(group.name):
+        if is_group_out_of_sight(self._session, group.name):
             return GroupView(group.name, group.region, 0, group.asks, group.routed, shed=group.shed, out_of_sight=True)
         if self.fog:
             group = replace(group, ok=group.ok + group.wrong, wrong=0, old=0)
@@ -275,6 +268,19 @@ class VisibilityFilter:
                 if peer in node.hears or (peer, node.name) in self._hidden_cut_links
             ),
         )
+
+
+def is_group_out_of_sight(session: Session, group: str) -> bool:
+    """Return whether all the nodes of a client group's region are on the hidden side of a cut."""
+    hidden = _nodes_out_of_sight(session)
+    return bool(hidden) and all(name in hidden for name in session.clients[group].home)
+
+
+def _nodes_out_of_sight(session: Session) -> list[str]:
+    show = session.level.show
+    if show is None or show.far_side or session.level.cluster.fog:
+        return []
+    return [name for name in session.cluster.machines if not session.cluster.console_reaches(name)]
 
 
 @lru_cache(maxsize=1024)  # called for every pair of faults, several times a second
