@@ -166,6 +166,8 @@ class _Reader:
             reason = tr("records.mail-without-run", sender=mail.sender)
             notices.append(Recording(name, NothingSubmitted.because(name, reason)))
         named = [replace(run, sender=_name_in_mail(run, mail, is_alone=len(runs) == 1)) for run in runs]
+        if not all(map(_is_quoted, named)):  # the sender doesn't answer for a run that they only quote
+            named = [replace(run, is_optional=_is_quoted(run)) for run in sorted(named, key=_is_quoted)]
         if len(named) == 1:
             named[0] = replace(named[0], name=name)
         author = (mail.address, mail.sender) if mail.address else None
@@ -200,10 +202,14 @@ def _without_link_targets(recordings: Sequence[Recording]) -> list[Recording]:
     ]
 
 
+def _is_quoted(run: Recording) -> bool:
+    return run.before.rpartition("\n")[2].startswith(">")
+
+
 def _name_in_mail(run: Recording, mail: Mail, *, is_alone: bool) -> str:
     """Return the sender's name, after any that the mail gives the run, as a tutor's list does."""
     if is_alone:
         return credit(forwarded_author(run.before), mail.sender)
-    if run.before.rpartition("\n")[2].startswith(">"):
+    if _is_quoted(run):
         return credit(run.label, tr("records.quoted-by", sender=mail.sender))
     return credit(run.sender, mail.sender)

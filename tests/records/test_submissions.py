@@ -294,3 +294,9 @@ def test_other_line_ends_give_the_same_names(line_end):
 def test_a_key_of_broken_json_is_not_taken_for_a_name():
     write({"chat.json": json.dumps([{"text": code()}] * 2, indent=1)[:-2]})
     assert names("chat.json") == ["chat:3", "chat:6"]
+
+
+def test_a_reply_stands_for_its_own_run_and_does_not_fail_for_a_damaged_quote():
+    write({"bo.eml": mail("Bo", f"> {code()}\n> {code('FERN')[:50]}\n\n{code('PEAR')}")})
+    assert [seed for _, seed in rank("bo.eml")[0]] == ["PEAR", "KIWI"]
+    assert json.loads(capgame("replay", "bo.eml", "--json").stdout)["seed"] == "PEAR"
