@@ -71,7 +71,7 @@ async def draw_dial(saves: Path) -> list[str]:
 
 
 def screenshot(app: CapgameApp) -> Canvas:
-    canvas = app.appearance.canvas(*SIZE)
+    canvas = app.appearance.canvas(*app.size)
     for y, strip in enumerate(app.screen._compositor.render_strips()):
         x = 0
         for text, style, _ in strip:

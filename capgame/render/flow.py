@@ -22,6 +22,7 @@ SPACER, RULE = Span("\v"), Span("\f", "faint")
 NO_BREAK_SPACE = "\u00a0"
 COLUMN_GAP = 2  # after a label; one less after a single character, such as a bullet
 _FILL_CHARACTERS = {SPACER: " ", RULE: "─"}
+_SEPARATORS = re.compile(r"([\n\t])")
 _TO_SPACES = str.maketrans(NO_BREAK_SPACE + "\t", "  ")
 
 
@@ -127,7 +128,7 @@ def unbroken(text: StyledText) -> StyledText:
 
 def flatten(text: StyledText) -> Iterator[Span]:
     if isinstance(text, Span):
-        yield text
+        yield text if type(text.text) is str else text._replace(text=str(text.text))  # a lazy translation
     elif isinstance(text, list | tuple):
         for part in text:
             yield from flatten(part)
@@ -142,7 +143,7 @@ def _split_paragraphs(text: StyledText) -> list[_Paragraph]:
             paragraphs[-1].fill_at = len(paragraphs[-1].text)
             paragraphs[-1].append(" " * COLUMN_GAP, span)
             continue
-        for part in re.split(r"([\n\t])", str(span.text)):
+        for part in _SEPARATORS.split(span.text):
             if part == "\n":
                 paragraphs.append(_Paragraph())
             elif part == "\t":

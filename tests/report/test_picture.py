@@ -50,8 +50,10 @@ def test_readme_picture_is_up_to_date() -> None:
 
 
 async def test_chooser_picture_is_up_to_date(tmp_path) -> None:
-    async with playing(tmp_path, level=find_level("sold-out"), skip_home=True, chosen=False) as player:
-        canvas = player.app.screen.paint((100, 24))
+    size, screenshot = (100, 32), runpy.run_path(str(ANIMATE))["screenshot"]
+    async with playing(tmp_path, size=size, level=find_level("sold-out"), skip_home=True, chosen=False) as player:
+        await player.press("1")
+        canvas = screenshot(player.app)
     check_golden(
         PICTURE.with_name("choice.svg"), canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
     )

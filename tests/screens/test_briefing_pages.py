@@ -153,3 +153,18 @@ def test_briefing_says_when_moves_must_wait_for_the_first_page(from_page):
         replace(SMALL, moves=replace(SMALL.moves, from_page=from_page)), "d", size=SMALLEST, whole=True
     )
     assert (quote("screens.from-page") in text) is from_page
+
+
+async def test_a_change_of_ink_or_language_reaches_every_part_of_the_page(tmp_path):
+    async with playing(tmp_path, level=find_level("payday"), skip_home=True, offer="escrow") as player:
+        await player.press("i", "ctrl+o")
+        screen, options = player.app.screen_stack[-2], player.app.options
+        options.language = "zh_CN"
+        player.app.apply_language()
+        await player.press("escape")
+        assert all(tr(f"chooser.{name}") in player.text for name in ("choose", "moves", "tab"))
+        options.ink = RenderMode.ASCII
+        player.app.apply_language()
+        await player.look()
+        assert player.app.screen is screen
+        assert player.text.isascii()

@@ -27,6 +27,7 @@ from capgame.records.save_merge import merge_saves
 from capgame.records.share_text import format_share_text as in_a_chat
 from capgame.records.verification import verify
 from capgame.tui.engine.live_run import MIN_READING_US
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.share_code import verify_pasted_code
 from capgame.views.shift.builder import build_shift_view
@@ -291,3 +292,18 @@ async def test_opening_headline_is_replaced_when_traffic_starts(tmp_path):
         await player.press("space")
         await player.frames(10, S // 10)
         assert player.shift.view.headline.tag == tr("headline.tag-well")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["en", "zh_CN"])
+async def test_the_whole_warning_for_force_is_shown_on_the_smallest_screen(tmp_path, language):
+    options = PlayerOptions(language=language, reduced_motion=True, kernel="stepped", prepares_rewind=False)
+    level = find_level("man-overboard")
+    async with playing(tmp_path, level=level, skip_home=True, offer="raft", size=(80, 24), options=options) as player:
+        await player.press("enter", "space")
+        await player.until_it_stops()
+        await player.press(*":force", "space", *"n3", "enter")
+        await player.frames(1)
+        warning = player.shift.move_input.state.current_preview.sentence
+        assert quote("preview.stake") in QuotableText(warning) or language != "en"
+        assert "".join(warning.split()) in "".join(player.text.split())

@@ -36,6 +36,13 @@ class StrategyCard(Text):
         super().__init__()
         self.offer = offer
 
+    def on_resize(self) -> None:
+        self.reveal_if_selected()
+
+    def reveal_if_selected(self) -> None:
+        if self.has_class("-selected"):
+            self.scroll_visible(animate=False, immediate=True)
+
     def show(
         self, offer: OfferCard, detail: CardDetail, knobs: Sequence[PlanKnob], knob_index: int, *, is_column: bool
     ) -> None:
@@ -46,6 +53,7 @@ class StrategyCard(Text):
         rows = [(label, text) for shown_from, label, text in _rows(offer, detail) if text and detail >= shown_from]
         if offer.selected:
             rows += _slider_rows(knobs, knob_index)
+            self.call_after_refresh(self.reveal_if_selected)
         self.set_class(offer.selected, "-selected")
         if is_column:
             blocks = ([Span(f"\n{label}\n", "muted", bold=True) if label else "", text] for label, text in rows)

@@ -48,11 +48,6 @@ class ChoicePage(Group):
             detail = CardDetail.ALL if offer.selected else others
             card.show(offer, detail, knobs, knob_index, is_column=is_wide and is_tall and count == 2)
 
-    def scroll_to_selection(self) -> None:
-        for card in self._cards:
-            if card.has_class("-selected"):
-                card.scroll_visible(animate=False, immediate=True)
-
 
 def describe_moves(view: ChooserView, *, is_tall: bool) -> StyledText:
     """List the level's moves; on a tall screen each with what it does, and also those that the strategy lacks."""

@@ -24,6 +24,8 @@ from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
 
+PREPARE_DETAILS_S = 0.2  # their widgets are mounted while the player reads the story
+
 
 class Page(Enum):
     CHOICE = auto()
@@ -67,7 +69,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._nudge = False  # the player tried to start without a strategy
         self._clicked_card = False
         self._choice: ChoicePage  # the pages and rows are created by `compose_body` and `compose_pinned`
-        self._details: tuple[ScenarioPage, PlanPage] | None = None  # None until they are first shown
+        self._details: tuple[ScenarioPage, PlanPage] | None = None  # None until they are mounted
         self._moves, self._hint = Text(id="moves", classes="pinned"), Text(id="hint", classes="pinned")
 
     def compose_body(self) -> ComposeResult:
@@ -82,6 +84,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         yield from (self._moves, self._hint)
 
     def on_mount(self) -> None:
+        self.set_timer(PREPARE_DETAILS_S, self._mount_details)
         if self._campaign.backend:
             self.help_keys = REAL_SHIFT_HELP
 
@@ -187,15 +190,19 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
                 self._product, plan.chooser.replicas, plan.briefing.knobs, plan.knob_index,
                 nudge=self._nudge, is_wide=self.is_wide, is_tall=self.is_tall,
             )  # fmt: skip
-            self.call_after_refresh(self._choice.scroll_to_selection)
-        elif self._details is None:
-            self._details = ScenarioPage(), PlanPage()
-            self.body.mount(*self._details)
+        else:
+            self._mount_details()
         if self._details is not None:
             self._show_details(*self._details)
         self._hint.display = self._is_hint_open
         self._hint.update(self._hint_text() if self._is_hint_open else "")
         self.repaint_frame()
+
+    def _mount_details(self) -> None:
+        if self._details is None and self.body.is_attached:
+            self._details = ScenarioPage(), PlanPage()
+            self._show_details(*self._details)
+            self.body.mount(*self._details)
 
     def _show_details(self, scenario: ScenarioPage, plan: PlanPage) -> None:
         scenario.display, plan.display = self._open_tab is Page.SCENARIO, self._shows_plan

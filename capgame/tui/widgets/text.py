@@ -53,7 +53,7 @@ class Text(Widget):
         return self._wrapped.flow.plain
 
     def update(self, *text: StyledText) -> None:
-        spans = [span._replace(text=str(span.text)) for span in flatten(text)]
+        spans = [*flatten(text)]
         if spans != self._spans:
             self._spans, self._wrapped = spans, WrappedText(spans, self, self.FLOW)
             self.refresh(layout=True)

@@ -73,7 +73,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         raise NotImplementedError
 
     def compose_pinned(self) -> ComposeResult:
-        """Yield what stays in place between the scrolling body and the key hints. `repaint` leaves it alone."""
+        """Yield what stays in place between the scrolling body and the key hints. `repaint` keeps these widgets."""
         yield from ()
 
     def layout_changed(self) -> None:
@@ -173,8 +173,8 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def repaint(self) -> None:
         """Compose the body again. To change a part of a page, update its widgets instead, which is much faster."""
         self.repaint_frame()
-        self._title_row.refresh()
-        self._hint_row.refresh()
+        for text in self.query(Text):  # the ink may have changed
+            text.refresh()
         self.body.refresh(recompose=True)
 
     def retranslate(self) -> None:
