@@ -12,6 +12,7 @@ from quotes import quote
 import capgame
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.records.extraction import read_first_recording
 from capgame.records.progress import Progress
 from capgame.rewind.race import Opponent
 from capgame.runtime.pools.base import InlinePool
@@ -38,7 +39,7 @@ async def test_s_and_w_give_files_that_verify(
     async with playing(tmp_path, size=(80, 24)) as player:
         download = downloads.__setitem__ if in_browser else None
         player.app.platform = replace(player.app.platform, worker=InlinePool, download=download)
-        await player.app.push_screen(screens.share_screen(shot().level, shot().result))
+        await player.app.push_screen(screens.share_screen(shot().level, shot().result, went_back=True))
         await player.until(lambda: quote("saving.page-key") in player.text)
         await player.press("s", "w")
         await player.until(lambda: ".html" in player.text.replace("\n", "").replace(" ", ""))
@@ -48,6 +49,7 @@ async def test_s_and_w_give_files_that_verify(
     assert sorted(Path(name).suffix for name in files) == [".capreplay", ".html"]
     assert not others
     assert [capgame.verify(text).digest for text in files.values()] == [shot().result.digest] * 2
+    assert all(read_first_recording(text, name).went_back for name, text in files.items())
 
 
 def test_saving_never_replaces_another_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -173,9 +173,14 @@ def test_player_names_are_escaped_in_html_and_csv(tmp_path: Path) -> None:
         assert "<td>2</td>" in page
         assert "two-rooms" not in page
         table = await (await client.get("/results.csv")).text()
-        assert "\n'=1+1,first-cut,2,640,4,1,MIRA4,raft,3,300,340,,\n" in table
+        assert "\n'=1+1,first-cut,2,640,4,1,MIRA4,raft,3,300,340,,,no\n" in table
         assert "\x1b" not in table
         assert (await (await client.get("/results-excel.csv")).read()).startswith(b"\xef\xbb\xbfplayer,")
+        assert tr("records.assisted") not in page
+        rewound = WON | {"one_go": {"stars": 1, "score": 520}}
+        (player.folder / "progress.json").write_text(format_save({"levels": {"first-cut": rewound}}))
+        page = await (await client.get("/results")).text()
+        assert all(mark in page for mark in ("★✧☆", "<td>1 + ✧ 1</td>", tr("records.assisted")))
 
     serve(tmp_path, act)
 
