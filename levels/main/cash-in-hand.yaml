@@ -17,10 +17,6 @@ cluster:
     city: {nodes: n2 n3, clients: 14/s}
   rtt: {inside: 2ms, valley~city: 30ms}
 
-causes:
-  late: {was: The repair ran late.}
-  on-time: {was: The repair was on time., third-star: 810}
-
 strategies:
   primary-backup: {primary: n1}
   raft: {leader: n1}
@@ -32,15 +28,12 @@ seed: RAIN
 
 faults:
   - at: 4s
-    for: 42s
+    for: 39s..42s
     cut: valley | city
     page: 1s
-    if: late
-    say: &cut The valley is cut off until 0:41, the crew hopes. The fund has about $22,000, and each side pays out $350 a second.
-  - {at: 4s, for: 37s, cut: valley | city, page: 1s, if: on-time, say: *cut}
+    say: The valley is cut off until 0:35, the crew hopes. The fund has about $22,000, and each side pays out $350 a second.
 pages:
-  - {at: 24s, if: late, say: "The crew now says 0:46. The $22,000 is gone when the two sides have paid out that much between them."}
-  - {at: 24s, if: on-time, say: "The crew confirms 0:41. The $22,000 is gone when the two sides have paid out that much between them."}
+  - {at: 24s, say: "The crew now says 0:43, perhaps 0:46. The $22,000 is gone when the two sides have paid out that much between them."}
 
 moves: {budget: 5, refill: 15m, allow: [promote, freeze, reconcile, reads], from: page}
 
@@ -49,7 +42,7 @@ score:
   uptime: 78%
   correctness: 86%
   prices: {overdraft: 5, money-made: 2}
-  stars: [670, 745]
+  stars: [670, 760]
 
 show: {details: [attention, clock]}
 
@@ -58,14 +51,11 @@ plays:
     strategy: primary-backup
     moves:
       - page 1 + 0s promote n2
-      - page 2 + 9s freeze n1 if late
-      - page 2 + 9s freeze n2 if late
-      - page 2 + 22.5s reconcile all replay if late
-      - page 2 + 22.5s thaw n1 if late
-      - page 2 + 22.5s thaw n2 if late
-      - page 2 + 1s freeze n1 if on-time
-      - page 2 + 17.5s reconcile all replay if on-time
-      - page 2 + 17.5s thaw n1 if on-time
+      - page 2 + 9s freeze n1
+      - page 2 + 9s freeze n2
+      - page 2 + 22.5s reconcile all replay
+      - page 2 + 22.5s thaw n1
+      - page 2 + 22.5s thaw n2
     expect: [stars is 3]
   - name: too early
     strategy: primary-backup

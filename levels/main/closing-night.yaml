@@ -32,7 +32,7 @@ causes:
       south: {0s: 14/s, 24s: 1/s, 48s: 14/s, 68s: 4/s}
   south-calm:
     was: The crowd came to the south gate, moved north, and thinned out.
-    third-star: 800
+    third-star: 790
     clients:
       north: {0s: 1/s, 24s: 14/s, 48s: 4/s}
       south: {0s: 14/s, 24s: 1/s, 48s: 12/s, 68s: 4/s}
@@ -40,8 +40,8 @@ causes:
     was: The crowd came to the north gate, moved south, and thinned out.
     third-star: 855
     clients:
-      north: {0s: 14/s, 24s: 1/s, 48s: 4/s}
-      south: {0s: 1/s, 24s: 14/s, 48s: 12/s, 68s: 4/s}
+      north: {0s: 11/s, 24s: 1/s, 48s: 4/s}
+      south: {0s: 1/s, 24s: 17/s, 48s: 12/s, 68s: 4/s}
 
 strategies:
   primary-backup: {primary: n1}
@@ -59,25 +59,20 @@ faults:
     cut: north | stage south
     page: 1s
     say: The north gate is unplugged until 0:20, with its customers. Two more cuts will follow, at 0:28 and 0:50.
-  - at: 28s
-    for: 16s
-    cut: n1 | n2 | n3
-    page: 1s
-    say: The replicas can't hear each other until 0:44, but customers can reach all three. The south gate goes at 0:50.
-  - at: 50s
-    for: 18s
-    cut: south | north stage
-    page: 1s
-    say: The south gate is unplugged until 1:08, with its customers. This is the last cut.
+  - {at: 28s, for: 14s, cut: n1 | n2 | n3, page: never}
+  - {at: 50s, for: 18s, cut: south | north stage, page: never}
+pages:
+  - {at: 21s, say: "From 0:28 to 0:42 the replicas won't hear each other, but customers can reach all three. The crowd is on the move."}
+  - {at: 43s, say: "From 0:50 to 1:08 the south gate will be unplugged, with its customers. That is the last cut."}
 
 moves: {budget: 7, refill: 15m, allow: [route, promote, freeze, reconcile, refund], from: page}
 
 score:
   model: eventual
-  uptime: 76%
+  uptime: 78%
   correctness: 78%
   prices: {lost-seat: 4, no-seat: 4, refund: 1}
-  stars: [620, 730]
+  stars: [620, 725]
 
 show: {details: [attention, clock]}
 
@@ -86,13 +81,13 @@ plays:
     strategy: primary-backup
     moves:
       - page 1 + 0s promote n2 if south-rush or south-calm
-      - page 2 + 0s route north n2 if south-rush or south-calm
-      - page 2 + 0s route south n1 if north-rush or north-calm
-      - page 3 + 0s route south home if north-rush or north-calm
-      - page 3 + 0s promote n3
-      - page 3 + 17.5s refund 170 if south-rush or north-rush
-      - page 3 + 17.5s refund 15 if south-calm or north-calm
-      - page 3 + 17.5s reconcile all replay
+      - page 2 + 8s route north n2 if south-rush or south-calm
+      - page 2 + 8s route south n1 if north-rush or north-calm
+      - page 3 + 8s route south home if north-rush or north-calm
+      - page 3 + 8s promote n3
+      - page 3 + 25.5s refund 170 if south-rush or north-rush
+      - page 3 + 25.5s refund 15 if south-calm or north-calm
+      - page 3 + 25.5s reconcile all replay
     expect: [stars is 3]
   - {name: idle primary-backup, strategy: primary-backup, expect: [outcome is lost]}
   - {name: best raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
@@ -100,7 +95,7 @@ plays:
   - name: best escrow
     strategy: escrow
     cause: south-rush
-    moves: [page 2 + 0s route north n2]
+    moves: [page 2 + 8s route north n2]
     expect: [outcome is won, correctness is 100%]
 lesson: {choice: on, without: [promote, route]}
 

@@ -8,20 +8,15 @@ teaches: >
   Some mistakes are cheaper to compensate than to prevent. Measure the damage after the heal, and pay for no more than you must.
 story: >
   The airline, one last time, with 320 seats. Tonight you sit in America, and when the cable goes you can neither see
-  Europe nor command it. Afterwards you can refund tickets, until boarding starts at 0:40. A passenger left at the gate
+  Europe nor command it. Afterwards you can refund tickets, until boarding starts at 0:48. A passenger left at the gate
   costs three times as much as a refund. A few passengers cancel by themselves.
 
 cluster:
   regions:
     us: {nodes: n1, clients: 18/s}
-    eu: {nodes: n2 n3, clients: 16/s}
+    eu: {nodes: n2 n3, clients: 18/s}
   rtt: {inside: 2ms, us~eu: 80ms}
   ops: us
-
-causes:
-  busy: {was: Europe got busier during the cut., clients: {eu: {0s: 15/s, 4s: 18/s}}}
-  usual: {was: Europe sold as fast as before., clients: {eu: 15/s}, third-star: 685}
-  quiet: {was: Europe went quiet during the cut., clients: {eu: {0s: 15/s, 4s: 12/s}}, third-star: 705}
 
 strategies:
   crdt: {gossip: 100ms}
@@ -38,11 +33,11 @@ faults:
     for: 29s
     cut: us | eu
     page: 1s
-    say: Europe is out of sight until 0:32. It usually fills 220 seats in that time, give or take 50. America fills 9 a second.
+    say: Europe is out of sight until 0:32. It usually fills 250 seats in that time, give or take 50. America fills 9 a second.
 pages:
-  - {at: 39s, say: "Last call for refunds. About three passengers a second will go on cancelling until the flight leaves at 1:00."}
+  - {at: 39s, say: "Refunds close at 0:48. About three passengers a second will go on cancelling until the flight leaves at 1:00."}
 
-moves: {budget: 2, refill: 15m, allow: [freeze, refund], from: page, refund-window: {from: 32s, until: 40s}}
+moves: {budget: 2, refill: 15m, allow: [freeze, refund], from: page, refund-window: {from: 32s, until: 48s}}
 
 score:
   model: eventual
@@ -56,12 +51,7 @@ show: {details: [attention, clock], far-side: off}
 plays:
   - name: reference
     strategy: crdt
-    moves:
-      - page 1 + 18s freeze n1
-      - page 1 + 28s thaw n1
-      - page 2 + 0s refund 115 if busy
-      - page 2 + 0s refund 80 if usual
-      - page 2 + 0s refund 45 if quiet
+    moves: [page 1 + 18s freeze n1, page 1 + 28s thaw n1, page 2 + 0s refund 115]
     expect: [stars is 3]
   - name: too few
     strategy: crdt
@@ -79,8 +69,8 @@ lesson: {choice: on, without: [refund]}
 
 hints:
   - Refusing a sale and refunding one both cost. Each has its own budget, and using half of each beats using all of one.
-  - Passengers go on cancelling after refunds close, so some of the overbooking cures itself. How much, in twenty seconds?
-  - "Pick crdt. `freeze n1` at about 0:22, and `thaw n1` at the heal. At the last call, refund about 55 fewer tickets than are too many."
+  - Passengers go on cancelling until the flight leaves, so some of the overbooking cures itself. How much?
+  - "Pick crdt. `freeze n1` at about 0:22, and `thaw n1` at the heal. At the second page, refund about 55 fewer tickets than are too many."
 
 debrief:
   frontier: on

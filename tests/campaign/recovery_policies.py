@@ -69,21 +69,26 @@ class RefundWhatWillNotCancel:
 class FollowTheCrowd:
     """Closing Night: help only a busy gate, and at the end refund until the replay fits."""
 
-    def page(self, desk):
-        seen = desk.observe()
-        busy = max(seen.groups, key=lambda name: seen.groups[name].per_second)
-        if len(seen.pages) == 1 and busy == "south":
-            desk.move("promote n2")
-        elif len(seen.pages) == 2:
-            desk.move(f"route {busy} {seen.leader}")
-        elif len(seen.pages) == 3:
-            desk.move(*["route south home"] * seen.groups["south"].routed, "promote n3")
+    def __init__(self):
+        self.answered = set()
 
     def tick(self, desk):
         seen = desk.observe()
-        if len(seen.pages) == 3 and not seen.cuts and (waiting := count_in_headline(seen, "reservations")):
+        if seen.cuts and seen.pages and seen.cuts[0] not in self.answered:
+            self.answered.add(seen.cuts[0])
+            self.respond(desk, seen)
+        elif len(self.answered) == 3 and not seen.cuts and (waiting := count_in_headline(seen, "reservations")):
             missing = waiting + 5 - count_in_headline(seen, "free seat")
             desk.move(*[f"refund {missing}"] * (missing > 0), "reconcile all replay")
+
+    def respond(self, desk, seen):
+        busy = max(seen.groups, key=lambda name: seen.groups[name].ok + seen.groups[name].not_answered)
+        if len(self.answered) == 1 and busy == "south":
+            desk.move("promote n2")
+        elif len(self.answered) == 2:
+            desk.move(f"route {busy} {seen.leader}")
+        elif len(self.answered) == 3:
+            desk.move(*["route south home"] * seen.groups["south"].routed, "promote n3")
 
 
 POLICIES = {

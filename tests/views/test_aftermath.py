@@ -7,6 +7,7 @@ from every_verb import run_until
 from previews import instant_preview, tried_preview
 
 from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.alert_moves import moves_for_alert
@@ -76,14 +77,14 @@ def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
         f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. Each that has none at the end costs 6."
     )
     assert instant_preview(session, f"refund {excess + 1}").sentence.endswith("would have 1 free seat.")
-    assert instant_preview(at("volunteers-wanted", 41, offer="crdt"), "refund 30").is_noop
+    assert instant_preview(at("volunteers-wanted", 49, offer="crdt"), "refund 30").is_noop
 
 
 def test_the_far_side_looks_the_same_however_busy_it_is():
     level = find_level("volunteers-wanted")
     views = []
-    for cause in level.causes:
-        night = replace(level, causes=(cause,))
+    for rate in (6, 18, 30):
+        night = load_text(level.source.replace("n2 n3, clients: 18/s", f"n2 n3, clients: {rate}/s"))
         view = build_shift_view(at("", 20, offer="crdt", level=night))
         far = [node for node in view.nodes if node.region == "eu"]
         assert all(node.data is None and node.seen_us_ago == 17_000_000 for node in far)
@@ -120,10 +121,10 @@ def test_refunds_are_closed_outside_their_window_and_then_leave_no_decision():
         verbs = build_shift_view(at("volunteers-wanted", seconds, offer="crdt")).verbs
         return next(verb.closed for verb in verbs if verb.verb == "refund")
 
-    assert [refund_is_closed(seconds) for seconds in (31, 32, 40, 41)] == [True, False, False, True]
+    assert [refund_is_closed(seconds) for seconds in (31, 32, 48, 49)] == [True, False, False, True]
     level = find_level("volunteers-wanted")
     only_refunds = replace(level, moves=replace(level.moves, allow=("refund",)))
-    decided = [no_decision_left(at("", seconds, offer="crdt", level=only_refunds)) for seconds in (10, 40, 40.1)]
+    decided = [no_decision_left(at("", seconds, offer="crdt", level=only_refunds)) for seconds in (10, 48, 48.1)]
     assert decided == [False, False, True]
 
 

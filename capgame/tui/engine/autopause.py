@@ -28,6 +28,7 @@ from capgame.levels.paging import may_hide_fault
 from capgame.moves import MoveKind
 from capgame.moves.verbs import NodeDuty
 from capgame.tui.preferences.options import PlayerOptions
+from capgame.values.units import SECOND_US
 from capgame.views.shift.aftermath import describe_aftermath
 from capgame.views.shift.decisions import no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
@@ -126,6 +127,8 @@ class AutoPause:
         if aftermath is None:
             return None
         self._aftermath_at = session.now
+        if self.next_page_time(session, session.now + SECOND_US) is not None:
+            return None  # the page shows it too
         return self._record_pause(session, PauseReason("aftermath", session.now, aftermath.text))
 
     def check_outage(self, session: Session) -> PauseReason | None:
