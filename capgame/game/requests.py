@@ -77,6 +77,7 @@ class RequestSender:
     """Sends the manual requests of one product, and reports on them by their index in the level."""
 
     def __init__(self, level: Level, cluster: Cluster, judge: Judge, clients: Mapping[str, ClientGroup]) -> None:
+        self.traces_paths = True  # if not, reports have no `path`; tracing takes longer than the run itself
         self._cluster = cluster
         self._judge = judge
         self._clients = clients
@@ -122,9 +123,11 @@ class RequestSender:
             return
         history = self._judge.history
         tracer = PathTracer(self._cluster, history, len(history.operations) + 1)
-        self._tracers = [*self._tracers[1 - MAX_TRACED_REQUESTS :], tracer]
-        self.tap_links()
-        self._sent[index] = request, clients.send(request.node, request.operation, request.key, request.value), tracer
+        if self.traces_paths:
+            self._tracers = [*self._tracers[1 - MAX_TRACED_REQUESTS :], tracer]
+            self.tap_links()
+        operation = clients.send(request.node, request.operation, request.key, request.value, retry=request.retry)
+        self._sent[index] = request, operation, tracer
 
     def tap_links(self) -> None:
         """Observe every link while a request is followed. Call it again after replacing their watchers."""

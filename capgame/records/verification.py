@@ -123,14 +123,18 @@ def _embedded_level(source: str, name: str) -> Level:
         try:
             return load_text(replace_keys(source, {"plays": None}), name)
         except BadInput:
-            raise BadInput(*map(_with_load_advice, refusal.problems)) from None
+            raise BadInput(*_with_load_advice(refusal.problems)) from None
 
 
-def _with_load_advice(problem: Problem) -> Problem:
-    """Advise `--load` for an offer of an unknown strategy, because the reader of a recording cannot pick another."""
-    if problem.value and re.search(r"\bstrategies(\.[^.]+|\[\d+\])?$", problem.thing):
-        return replace(problem, advice=tr("api.load-strategy"))
-    return problem
+def _with_load_advice(problems: Sequence[Problem]) -> Sequence[Problem]:
+    """Return only the first offer of an unknown strategy, if any, because the other problems follow from it.
+
+    It advises `--load`, since the reader of a recording cannot pick another strategy.
+    """
+    for problem in problems:
+        if problem.value and re.search(r"\bstrategies(\.[^.]+|\[\d+\])?$", problem.thing):
+            return [replace(problem, advice=tr("api.load-strategy"))]
+    return problems
 
 
 def _describe_differences(replay: Replay, result: RunResult, traced: bool) -> Iterator[str]:

@@ -39,6 +39,7 @@ def run_case(case: Level) -> CaseOutcome:
     """Run the case, let it settle, and check its strategy's claim. A crash is returned as a violation."""
     config = configure_run(case)
     session = Session(config)
+    session.service.requests.traces_paths = False
     outcome = replace(_check(session, config), shared_state=session.shared_state.changed_names())
     if outcome.violation is None:
         return outcome

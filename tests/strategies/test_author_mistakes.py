@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from command import CommandResult, capgame
 from quotes import QuotableText, quote
 
 from capgame.runtime.user_errors import print_notice
+from capgame.strategies import STRATEGIES
 
 CASES = Path(__file__).parents[1] / "api" / "cases"
 NIGHT, SOURCE = str(CASES / "abd-night.yaml"), (CASES / "lazy_abd.py").read_text()
@@ -110,3 +112,22 @@ def test_a_built_in_strategy_gets_no_notice_for_the_rest_of_a_timeout() -> None:
     assert (
         capgame("run", "anybody-home", "--strategy", "raft", "--knob", "election-timeout=200ms", "--json").stderr == ""
     )
+
+
+def test_a_replay_without_its_strategy_gets_one_error_that_says_to_load_it(tmp_path: Path) -> None:
+    level, replay = tmp_path / "level.yaml", str(tmp_path / "run.capreplay")
+    level.write_text(
+        "capgame: 1\nid: mine\ncluster: {regions: {us: {nodes: n1 n2 n3, clients: 1/s}}}\nworkload: {kind: register}\n"
+        "strategies: {first: {is: own-raft}, second: {is: own-raft}}\nplan: {knobs: [reads, pre-vote]}\n"
+        "duration: 2s\nscore: {uptime: 50%}\n"
+    )
+    (tmp_path / "own.py").write_text(
+        "from capgame.strategies import STRATEGIES\nclass OwnRaft(STRATEGIES['raft']): ...\n"
+    )
+    with mock.patch.dict(STRATEGIES):
+        assert (
+            capgame("run", str(level), "--load", str(tmp_path / "own.py"), "--save", replay, "--json").returncode == 0
+        )
+    result = capgame("replay", replay)
+    assert (result.returncode, len(result.stderr.splitlines())) == (2, 1)
+    assert quote("api.load-strategy") in result.stderr

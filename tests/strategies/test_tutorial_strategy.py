@@ -13,9 +13,12 @@ import pytest
 from command import capgame
 from harness import MS, Lab, S
 
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_text
 from capgame.sim.requests import Ok, Refused, Unsure
 from capgame.strategies import STRATEGIES, Strategy
 from capgame.values.sequential import Counter
+from tests.soak.classic_bugs import loaded
 
 PAGE = Path(__file__).parents[2] / "docs" / "writing-a-strategy.md"
 TEXT = PAGE.read_text(encoding="utf-8")
@@ -81,3 +84,26 @@ def test_the_commands_in_the_tutorial_succeed(tmp_path: Path, monkeypatch: pytes
     for line in commands:
         done = capgame(*shlex.split(line))
         assert done.returncode == 0, f"{line}: {done.stdout}{done.stderr}"
+
+
+@pytest.mark.parametrize(("check", "final"), [('("answer", write.identity) not in self.disk', 2), ("True", 1)])
+def test_the_second_strategy_applies_a_retry_once_because_of_its_identity(check: str, final: int) -> None:
+    """The first attempt waits at the paused n2 until after the retry and a newer write."""
+    (source,) = re.findall(r"```py\n(.*?)```", TEXT, re.DOTALL)
+    level = """
+        capgame: 1
+        id: retry
+        cluster: {regions: {us: {nodes: n1 n2 n3, clients: 0/s}}}
+        strategies: [one-copy]
+        workload: {kind: register, retry: 1}
+        duration: 3s
+        faults: [{at: 1ms, for: 2s, pause: n2}]
+        requests:
+          - {at: 100ms, to: n2, op: write, key: k0, value: 1, retry: on}
+          - {at: 1s, to: n1, op: write, key: k0, value: 2}
+        score: {uptime: 50%}
+    """
+    with loaded(source.replace('("answer", write.identity) not in self.disk', check)):
+        service = run_level(load_text(level)).service
+    assert service.judge.history.operations[0].attempts == 2
+    assert service.final_values["k0"]["n1"] == final

@@ -32,6 +32,7 @@ class CaseRecorder:
 
     def __init__(self, setup: Level) -> None:
         self.session = Session(configure_run(setup), traced=False)
+        self.session.service.requests.traces_paths = False
         self.sent: Counter[type] = Counter()  # the messages between nodes so far, except replies
         self._setup = setup
         self._requests: list[ManualRequest] = []

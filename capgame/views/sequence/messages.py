@@ -65,6 +65,7 @@ def record_messages(
     """
     timeline = CausalTimeline(canonical_seed(config.seed, "seed"))
     session = Session(config, timeline=timeline)
+    session.services[product].requests.traces_paths = False
     runner = ScriptRunner(session, script)
     end_us = session.duration if stopped_us is None else stopped_us
 

@@ -41,7 +41,8 @@ class LogBuilder:
         rows = _count_losses(_join_broadcasts(self._row(message, labels.get(message, "")) for message in shown))
         events = [*self._fault_rows(since_us, until_us), *self._move_rows(since_us, until_us)]
         ends = dict.fromkeys(name for row in rows for name in (row.source, *row.targets))
-        columns = (*(name for name in ends if name not in self._cluster.machines), *self._cluster.machines)
+        clients = [name for name in ends if name not in self._cluster.machines]
+        columns = (*(clients if labels else sorted(clients)), *self._cluster.machines)
         return MessageLog(columns, tuple(sorted([*events, *rows], key=lambda row: row.at_us)))
 
     def _is_shown(self, message: SentMessage) -> bool:
