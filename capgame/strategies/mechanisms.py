@@ -26,6 +26,7 @@ class RareState(StrEnum):
     SUPERSEDED_READ = "superseded-read"  # a node answered a read alone after a later epoch had begun
     PROMOTED_WITHOUT_WRITE = "promoted-without-write"  # a new primary lacked a write that another had acknowledged
     RESTARTED_WITHOUT_WRITE = "restarted-without-write"  # a primary lacked a write that it had acknowledged itself
+    FALLBACK_CHANGED = "fallback-changed"  # a semi-sync primary began or ceased to acknowledge `alone`
     UPDATE_OVERWRITTEN = "update-overwritten"  # two read-modify-write updates did not see each other
     SIBLINGS_KEPT = "siblings-kept"
     SHARE_OVERDRAWN = "share-overdrawn"
@@ -90,6 +91,7 @@ SKEWED_TIMESTAMPS = Mechanism("skewed-timestamps", RareState.STAMPED_TOO_EARLY, 
 OUTLIVED_LEASE = Mechanism("outlived-lease", RareState.SUPERSEDED_READ_WITH_DRIFT, OLD_ANSWERS)
 DEPOSED_READER = Mechanism("deposed-reader", RareState.SUPERSEDED_READ, OLD_ANSWERS)
 LOSSY_FAILOVER = Mechanism("lossy-failover", RareState.PROMOTED_WITHOUT_WRITE, OLD_OR_LOST, Scope.WRITE)
+ASYNC_FALLBACK = Mechanism("async-fallback", RareState.FALLBACK_CHANGED, OLD_OR_LOST, Scope.WRITE)
 NOT_PERSISTED = Mechanism("not-persisted", RareState.RESTARTED_WITHOUT_WRITE, OLD_OR_LOST, Scope.WRITE)
 TWO_LEADERS = Mechanism("two-leaders", RareState.ACKNOWLEDGED_AFTER_TAKEOVER, OLD_OR_LOST)
 LOST_DISK = Mechanism("lost-disk", RareState.DISK_LOST, OLD_OR_LOST)

@@ -47,6 +47,10 @@ def judged(model, recorded, operations):
     return MODELS[model].judge(replace(recorded, operations=operations), CheckBudget())
 
 
+def with_base(recorded, witness):
+    return recorded if witness.base is None else replace(recorded, initial=witness.base)
+
+
 def without(operations, left_out):
     """Remove one operation. If it is an add, remove its element from the views too."""
     adds = [op for op in operations if op.f in ("add", "reserve") and op is not left_out]
@@ -95,7 +99,7 @@ def test_a_witness_is_a_part_of_the_history(explained):
 def test_a_witness_is_invalid_by_itself(explained):
     model, found = explained
     for recorded, explanation in found:
-        again = judged(model, recorded, list(explanation.witness.operations))
+        again = judged(model, with_base(recorded, explanation.witness), list(explanation.witness.operations))
         assert any(as_wrong(model, explanation.anomaly, it) for it in again.anomalies)
 
 
@@ -107,8 +111,12 @@ def test_a_witness_is_minimal(explained):
         operations = list(explanation.witness.operations)
         for op in operations:
             rest = without(operations, op)
-            first = judged(model, recorded, rest).anomalies[: None if model in ENDINGS else 1]
-            assert unfounded(rest) or not any(as_wrong(model, explanation.anomaly, it) for it in first)
+            histories = [start := with_base(recorded, explanation.witness)]
+            if op.f == "add" and isinstance(start.initial, int):  # an add that may explain a sum still counts
+                histories.append(replace(start, initial=start.initial + op.value))
+            firsts = (judged(model, it, rest).anomalies[: None if model in ENDINGS else 1] for it in histories)
+            remains = all(any(as_wrong(model, explanation.anomaly, it) for it in first) for first in firsts)
+            assert unfounded(rest) or not remains
 
 
 def test_removing_any_read_from_a_witness_makes_it_valid(explained):
@@ -120,7 +128,7 @@ def test_removing_any_read_from_a_witness_makes_it_valid(explained):
         for op in operations:
             if op.f in READ_OPERATIONS:
                 rest = operations_as_of(without(operations, op), explanation.witness.end)
-                assert judged(model, recorded, rest).verdict is Verdict.VALID
+                assert judged(model, with_base(recorded, explanation.witness), rest).verdict is Verdict.VALID
 
 
 def test_the_walkthrough_is_a_legal_linearization(explained):

@@ -139,6 +139,9 @@ CASES = {
     "lossy-failover": Case(
         lambda s: any(each.node == s.node for each in s.service.cluster.takeovers[1:]), with_knobs(replication="sync")
     ),
+    "async-fallback": Case(
+        lambda s: "semi-sync" in s.values("replication") and s.values("fallback") != ["off"], with_knobs(fallback="off")
+    ),
     "not-persisted": Case(lambda s: "snapshot" in s.values("persistence"), with_knobs(persistence="fsync")),
     "two-leaders": Case(lambda s: s.acted_when_replaced(s.updates), rivals=()),
     "lost-disk": Case(_lost_disk, honest_disks),

@@ -15,7 +15,10 @@ from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.causes import wrong_answer_causes
 from capgame.views.debrief.cost import describe_cost
 from capgame.views.debrief.ending import correctness_usage, describe_costliest_interval
+from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
+from capgame.views.shift.timeline import fault_spans
+from tests.previews import as_move, preview_now
 from tests.recount.recount_runs import generated_run, make_level
 
 CASES = Path(__file__).parents[1] / "recount" / "cases"
@@ -39,6 +42,15 @@ def test_writes_that_a_promotion_lost_are_dated_at_the_promotion():
     assert "0:20" in describe_costliest_interval(run.result)
 
 
+@pytest.mark.slow
+def test_the_preview_of_a_promotion_uses_the_same_sum():
+    session = run_level(
+        find_level("mind-the-gap"), strategy="primary-backup", seed="SATO3", until_us=18 * SECOND_US
+    ).session
+    preview = preview_now(session, as_move("promote n3"))
+    assert tr("preview.loses-share", count=113, cost="113 × 3 = 339", left="341") in str(preview)
+
+
 def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():
     faults = ["{at: 500ms, cut: n1 | n2 n3}", "{at: 3s, for: 1s, crash: n1, disk: wipe}"]
     requests = ["{at: 1s, to: n1, op: write, key: k0, value: 5}"]
@@ -60,6 +72,31 @@ def test_every_charge_is_a_whole_price_or_a_refund(number):
     standing = standing_anomalies(result)
     assert {wrong.price for wrong in standing} <= {1}
     assert result.truth.spent == len(standing) == sum(wrong.price for wrong in result.anomalies)
+
+
+@pytest.mark.slow
+def test_a_fallback_to_async_is_named_as_an_event_a_mechanism_and_a_span():
+    level = find_level(str(CASES / "last-replica.yaml"))
+    run = run_level(level)
+    happened, clause = summarize_run(level, run, "").happened, tr("mechanisms.fell-back", node="n1")
+    assert tr("summary.fault", at="0:09", fault=clause) in happened
+    assert tr("mechanisms.async-fallback", at="0:09", acknowledger="n1", node="n2") in happened
+    spans = [(span.begins // SECOND_US, span.ends) for span in fault_spans(run.judged) if span.label == clause]
+    assert spans == [(9, run.service.cluster.takeovers[1].at)]
+    assert clause not in [span.label for span in fault_spans(run_level(level, strategy="waits").judged)]
+
+
+def test_sales_beyond_the_seats_are_told_apart_from_the_seats_held_at_the_end():
+    run = run_level(find_level(str(CASES / "tixc.yaml")))
+    cost = describe_cost(run, ranked_impacts(run))
+    assert tr("workloads.oversold", count=20) in cost
+    assert tr("summary.seats-held", held=8, seats=10) in cost
+
+
+def test_customers_without_a_seat_are_counted_at_the_end():
+    faults = ["{at: 0s, for: 6s, cut: a | b}"]
+    run = run_level(make_level("tickets, seats: 3, reserve: 100%", "crdt", score="model: eventual", faults=faults))
+    assert tr("summary.seatless", count=3) in describe_cost(run, ranked_impacts(run))
 
 
 def test_overdrafts_of_different_sizes_are_separate_terms():

@@ -7,7 +7,9 @@ register keeps a writer. Operations are taken as they stood when the anomaly bec
 pending.
 
 Removing an operation also removes its effect: its element or piece of text is cut from the remaining reads, and the
-witness records that. If a sum has too many adds, those that must count are folded into its initial value.
+witness records that. A removal must not make the anomaly: an element keeps the operations that removed it, and an
+update that could have brought a sum closer to the wrong answer is folded into the initial sum. If a sum has too many
+adds, those that must count are folded in too.
 
 Algorithm: try growing candidate sets, from the anomaly's own operations to the whole history, until one is a witness.
 Then shrink it by delta debugging (A. Zeller and R. Hildebrandt, Simplifying and isolating failure-inducing input, IEEE
@@ -33,7 +35,7 @@ from capgame.checkers.value_types import initial_sum, is_number
 from capgame.checkers.verdict import CheckFunction, CheckResult, Verdict
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
-from capgame.values.sequential import CAS, READ, READ_OPERATIONS, WRITE
+from capgame.values.sequential import ADD, CAS, DEPOSIT, READ, READ_OPERATIONS, TRANSFER, WITHDRAW, WRITE
 
 DEFAULT_WITNESS_WORK = 400_000  # total operations checked, over all attempts
 MAX_ATTEMPTS = 4_000
@@ -45,6 +47,7 @@ MAX_PIECES = 2_000  # if a key has more appends, its text is not cut
 # these differ only in their evidence
 EQUIVALENT_KINDS = frozenset({AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION})
 ADDS = ("add", "reserve")  # the operations that add an element or an amount
+REMOVES = ("remove", "cancel")
 APPEND, GET = "append", "get"
 MIN_PIECE_LENGTH = 3  # shorter strings could match by accident
 FIRST_WINDOW, WINDOW_GROWTH = 8, 4
@@ -62,6 +65,7 @@ class Witness:
     end: int | None = None  # the event at which the anomaly became certain; None for the end of the history
     base: Any = None  # the initial sum, if adds were folded into it
     cut: bool = False  # the effects of removed operations were cut from some values
+    base_bound: int = 0  # 1 if `base` is the most that the other updates can leave, -1 if it is the least
 
 
 def find_witness(
@@ -90,7 +94,7 @@ class _WitnessSearch:
         self._at_the_end = not deciding
         self._work, self._tries = work, MAX_ATTEMPTS
         self._stopped = False
-        self.base: Any = None  # the initial sum, if adds were folded into it
+        self._folded: dict[int, Any] = {}  # by id: the amounts of adds that must count
         self._end = (
             max(*(op.returned or 0 for op in deciding), *(op.called for op in self._anomaly_operations))
             if deciding
@@ -105,6 +109,20 @@ class _WitnessSearch:
     def _texts(self) -> dict[str, list[tuple[int, str]]]:
         return _appended_pieces(self._recorded.operations)
 
+    @cached_property
+    def _favourable(self) -> dict[int, Any]:
+        """By id: the amounts of the updates that may have moved a sum towards the wrong answer."""
+        operations = operations_as_of(self._recorded.operations, self._end)
+        before = [op for op in operations if self._end is None or op.called <= self._end]
+        return _favourable_amounts(self._anomaly, before, self._recorded.initial)
+
+    def _base(self, ids: Collection[int]) -> Any:
+        """Return the initial sum for these operations alone, or None if nothing is folded into it."""
+        amounts = self._folded | self._favourable
+        for op_id in ids:
+            amounts.pop(op_id, None)
+        return initial_sum(self._recorded.initial) + sum(amounts.values()) if amounts else None
+
     def is_witness(self, ids: Collection[int]) -> bool:
         """Return whether these operations alone show the same anomaly, with no other anomaly before it."""
         if not ids or not self._keeps_writers(ids):
@@ -117,11 +135,23 @@ class _WitnessSearch:
         )
 
     def _keeps_writers(self, ids: Collection[int]) -> bool:
-        """Return whether every observed register value that has a writer in the history still has one."""
+        """Return whether every observed register value still has a writer, and every added element its removes."""
         kept = set(ids)
         if len(kept) == len(self._by_id):
             return True
-        return all(self._has_source(self._by_id[op_id], kept) for op_id in ids)
+        operations = [self._by_id[op_id] for op_id in ids]
+        return all(self._has_source(op, kept) and self._has_removes(op, kept) for op in operations)
+
+    def _has_removes(self, op: Operation, kept: set[int]) -> bool:
+        if self._anomaly.kind in (AnomalyKind.PHANTOM_READ, AnomalyKind.RESURRECTED_ITEM):
+            return True  # a remove cannot explain why an element is present
+        return all(other.id in kept for other in self._removes(op))
+
+    def _removes(self, op: Operation) -> Iterator[Operation]:
+        """Yield the operations that may have removed an add's element in time to matter."""
+        for other in self._writers.get((op.key, op.value), ()) if op.f in ADDS else ():
+            if other.f in REMOVES and not had_no_effect(other) and (self._end is None or other.called <= self._end):
+                yield other
 
     def _has_source(self, op: Operation, kept: set[int]) -> bool:
         for value in _observed_register_value(op):
@@ -150,7 +180,7 @@ class _WitnessSearch:
             return CheckResult(Verdict.UNKNOWN)
         budget = CheckBudget(STEPS_PER_ATTEMPT)
         operations = operations_as_of(self.project(ids), self._end)
-        initial = self._recorded.initial if self.base is None else self.base
+        initial = self._recorded.initial if (base := self._base(ids)) is None else base
         result = self._check(replace(self._recorded, operations=operations, initial=initial), budget)
         self._work -= WORK_PER_STEP * (STEPS_PER_ATTEMPT - budget.steps)
         if result.verdict is Verdict.UNKNOWN and budget.steps < 0:
@@ -209,16 +239,17 @@ class _WitnessSearch:
         counted = [
             op for op in adds if op.id not in anomaly_ids and took_effect(op) and (op.returned or 0) < blamed.called
         ]
-        self.base = initial_sum(self._recorded.initial) + sum(op.value for op in counted)
+        base = initial_sum(self._recorded.initial) + sum(op.value for op in counted)
         unfolded: list[int] = []
-        while counted and len(unfolded) < MAX_UNFOLDED_ADDS and (not unfolded or self.base > blamed.value):
+        while counted and len(unfolded) < MAX_UNFOLDED_ADDS and (not unfolded or base > blamed.value):
             last = counted.pop()  # keep some adds, so that an older state still explains the read
             unfolded.append(last.id)
-            self.base -= last.value
+            base -= last.value
+        self._folded = {op.id: op.value for op in counted}
         self._stopped, self._work = False, max(self._work, MAX_ATTEMPTS * len(unfolded))
         if self.is_witness([*anomaly_ids, *unfolded]):
             return self._ordered([*anomaly_ids, *unfolded])
-        self.base = None
+        self._folded = {}
         return None
 
     def shrink(self, ids: list[int]) -> list[int]:
@@ -258,7 +289,9 @@ class _WitnessSearch:
             )
             without = {op_id: self._outcome_without(ids, op_id) for op_id in ids}
         cut = any(op.value != self._by_id[op.id].value for op in operations)
-        return Witness(tuple(operations), anomaly, complete, without, self._end, self.base, cut)
+        left_out = next((amount for op_id, amount in self._favourable.items() if op_id not in ids), 0)
+        bound = (left_out > 0) - (left_out < 0)
+        return Witness(tuple(operations), anomaly, complete, without, self._end, self._base(ids), cut, bound)
 
     def _outcome_without(self, ids: list[int], op_id: int) -> str:
         if len(ids) == 1:
@@ -285,6 +318,36 @@ class _WitnessSearch:
     def _keeps_element(self, key: str, element: Any, kept: set[int]) -> bool:
         adds = [op for op in self._writers.get((key, element), ()) if op.f in ADDS]
         return not adds or any(op.id in kept for op in adds)
+
+
+def _favourable_amounts(anomaly: Anomaly, operations: Sequence[Operation], initial: Any) -> dict[int, Any]:
+    """Return, by id, the amounts that may have moved the anomaly's sum towards the answer; none if it is no sum."""
+    amounts = [
+        (op, amount) for op in operations if (amount := _amount_added(op, anomaly.key)) and not had_no_effect(op)
+    ]
+    blamed = next((op for op in operations if op.id in anomaly.operations[:1]), None)
+    if blamed is None or not (initial is None or is_number(initial)):
+        return {}
+    if blamed.f in (WITHDRAW, TRANSFER) and (blamed.no or anomaly.kind is AnomalyKind.OVERDRAFT):
+        needs_more = not blamed.no
+    else:  # a final-state anomaly blames an update, and the last read shows it
+        reads = [op for op in operations if op.f in READ_OPERATIONS and op.key == anomaly.key and took_effect(op)]
+        read = blamed if blamed.f in READ_OPERATIONS else next(reversed(reads), None)
+        if read is None or not is_number(read.value):
+            return {}
+        certain = (amount for op, amount in amounts if took_effect(op) and (op.returned or 0) < read.called)
+        needs_more = read.value > initial_sum(initial) + sum(certain)
+        amounts = [(op, amount) for op, amount in amounts if op.called < (read.returned or sys.maxsize)]
+    return {op.id: amount for op, amount in amounts if (amount > 0) == needs_more}
+
+
+def _amount_added(op: Operation, key: str) -> Any:
+    """Return what an update adds to the sum at `key`; 0 for any other operation."""
+    if (target := transfer_target(op)) is not None and is_number(op.value[1]):
+        return op.value[1] * ((target == key) - (op.key == key))
+    if op.key != key or not is_number(op.value):
+        return 0
+    return {ADD: op.value, DEPOSIT: op.value, WITHDRAW: -op.value}.get(op.f, 0)
 
 
 def _deciding_operations(

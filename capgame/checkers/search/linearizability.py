@@ -60,6 +60,9 @@ def check_linearizable(
         anomalies, why = _AnomalyCollector(keys[decided.illegal], initial, spec, max_steps, budget.memory).run(
             decided.furthest
         )
+        if undecided:
+            stopped = tr("checkers.stopped-at-key", key=decided.illegal, count=len(undecided))
+            why = tr("words.semicolon").join(filter(None, (stopped, why)))
         return CheckResult(Verdict.INVALID, anomalies, why, (*legal, decided.illegal), undecided)
     if undecided:
         return CheckResult(Verdict.UNKNOWN, (), _undecided_reason(decided), legal, undecided)
@@ -94,7 +97,8 @@ class _AnomalyCollector:
                     if self._spec.first_only:
                         break
         except BudgetExhausted as exhausted:
-            why = tr("checkers.maybe-more", spent=exhausted)
+            # This search has its own budget, so the user's steps are not what ran out.
+            why = tr("checkers.maybe-more", spent=tr("checkers.blame-limit") if self._budget.steps < 0 else exhausted)
         if not self._anomalies:
             self._blame_where_stuck(furthest)
         return tuple(anomaly for _, anomaly in sorted(self._anomalies, key=lambda entry: entry[0])), why

@@ -190,7 +190,10 @@ def _witness_heading(witness: Witness) -> str:
     text = tr("check.witness", count=count)
     if not witness.complete and count > MAX_WITNESS_OPERATIONS:
         return tr("check.witness-large", count=count)
-    if witness.base is not None:
+    if witness.base_bound:
+        message_id = "check.witness-at-most" if witness.base_bound > 0 else "check.witness-at-least"
+        text = tr(message_id, count=count, base=witness.base)
+    elif witness.base is not None:
         text = tr("check.witness-base", base=witness.base, clause=text)
     if witness.complete and count > 1:
         text = tr("check.witness-minimal", clause=text)

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from capgame.sim.call import NoQuorum
+from capgame.strategies.mechanisms import RareState, sight
 from capgame.strategies.primary_backup.knobs import FALLBACK, REPLICATION, required_acks
 from capgame.strategies.primary_backup.messages import FallbackEnd, FallbackEndAck, FallbackRequest, WitnessVote
 from capgame.strategies.primary_backup.replica import ReplicaState
@@ -35,6 +36,7 @@ class AsyncFallback:
         self._safe_when_blocked = 0  # the safe index at that time
         self._requesting = False
         self._unreported_end: tuple[int, int] | None = None  # a finished fallback that not all witnesses know about
+        self._sight()
 
     def beat(self, safe: int) -> None:
         """Start or end the fallback as needed. `safe` is the primary's highest sufficiently replicated index."""
@@ -96,6 +98,7 @@ class AsyncFallback:
         node.disk.sync()
         node.reached("fallback-to-async")
         node.note("acknowledges alone")
+        self._sight()
         self._changed()
 
     def _end_fallback(self) -> None:
@@ -104,7 +107,11 @@ class AsyncFallback:
         node.disk["alone"] = None
         node.disk.sync()
         node.note("waits for its backups again")
+        self._sight()
         self._changed()
+
+    def _sight(self) -> None:
+        sight(self._node, RareState.FALLBACK_CHANGED, "", alone=self.alone)
 
     async def _report_end(self, turn: tuple[int, int]) -> None:
         node, witnesses = self._node, self._node.cluster.geography.witnesses

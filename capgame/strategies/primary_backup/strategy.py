@@ -12,6 +12,7 @@ from capgame.sim.machine import Machine
 from capgame.sim.node import MessageWeights, Node
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.mechanisms import (
+    ASYNC_FALLBACK,
     DEPOSED_READER,
     LOSSY_FAILOVER,
     LOST_DISK,
@@ -112,6 +113,7 @@ class PrimaryBackup(Strategy):
         OUTLIVED_LEASE.at(lease="directory"),
         DEPOSED_READER,
         TWO_LEADERS,
+        ASYNC_FALLBACK,
         LOSSY_FAILOVER,
         NOT_PERSISTED.at(persistence="snapshot"),
         STALE_MODE,

@@ -25,7 +25,7 @@ from capgame.tui.engine.live_view import describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.introduction import introduction_headline
 from capgame.tui.shift.move_draft import MoveDraft
-from capgame.values.units import format_clock
+from capgame.values.units import format_clock, format_seconds
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
@@ -53,12 +53,6 @@ ARGUMENTS_WITH_PREVIEW = (
     MoveArgument.PERCENT,
 )
 
-SETTLING_HEADLINE = Headline(
-    tr_lazy("game.over"),
-    "you",
-    tr_lazy("game.settling"),
-)
-
 
 def choose_headline(
     view: ShiftView, run: LiveRun, input_state: InputState, *, coach: bool, settling: bool, brief: bool = False,
@@ -73,7 +67,7 @@ def choose_headline(
             (KeySuggestion("esc", tr("keys.leave")),),
         )
     if settling:
-        return SETTLING_HEADLINE
+        return _settling_headline(run)
     if input_state.mode is InputMode.LEAVING:
         return _leave_headline(view)
     if input_state.mode is InputMode.TYPING and input_state.refused:
@@ -290,3 +284,9 @@ class HintSequence:
         tag = tr("screens.hint-of", number=index + 1, most=len(self.texts))
         suggestions = (*more, KeySuggestion("space", tr("keys.resume")))
         return Headline(tag, "you", tr_prose(self.texts[index]), suggestions, makes_room=True)
+
+
+def _settling_headline(run: LiveRun) -> Headline:
+    past_us = run.session.now - run.session.duration
+    text = tr("game.settling-for", time=format_seconds(past_us)) if past_us > 0 else tr("game.settling")
+    return Headline(tr("game.over"), "you", text)

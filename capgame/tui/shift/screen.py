@@ -210,7 +210,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Advance the run by one frame and repaint."""
         started_at = time.perf_counter()
         if self._state.settling:  # the shift is over, or the player is leaving
-            result, left = await self.attempt.settle(), self.live.session.now < self.live.session.duration
+            result = await self.attempt.settle(self.repaint)
+            left = self.live.session.now < self.live.session.duration
             if result is not None:
                 played = PlayedRun.from_attempt(self.game, self.attempt, self._live_view)
                 went_back = self._start is not None or self._live_view.race is not self._race

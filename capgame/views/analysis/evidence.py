@@ -15,9 +15,10 @@ from capgame.history.operation import Operation
 from capgame.moves import MoveKind
 from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
-from capgame.strategies.mechanisms import LOSSES, OLD_ANSWERS, Mechanism, RareState, Scope
+from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
 from capgame.values.sequential import READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, Register
+from capgame.views.fallbacks import find_fallbacks
 
 
 class RunEvidence:
@@ -29,6 +30,7 @@ class RunEvidence:
         self.is_sum = isinstance(self.service.cluster.sequential, Counter | Bank)
         self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
         self.disk_losses = disk_losses(run.judged.nemesis)
+        self.fallbacks = find_fallbacks(self.service.cluster)
         self._moves = [record for record in run.judged.operator.records if record.done]
         self._by_identity: dict[tuple[str, int], Sighting] = {}
         self._by_key = defaultdict[tuple[str, str], list[Sighting]](list)
@@ -136,6 +138,19 @@ def _promoted_without_write(evidence: RunEvidence, mechanism: Mechanism, anomaly
     return None if any(acknowledged_us <= loss.at <= sighting.at for loss in losses) else sighting
 
 
+def _acknowledged_in_fallback(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
+    lost = _promoted_without_write(evidence, LOSSY_FAILOVER, anomaly)
+    if lost is None:
+        return None
+    acknowledger, acknowledged_us = lost.details["acknowledger"], lost.details["at_us"]
+    assert isinstance(acknowledged_us, int)
+    for fallback in evidence.fallbacks:
+        if fallback.covers(acknowledger, acknowledged_us):
+            details = {"acknowledger": acknowledger, "at_us": fallback.began}
+            return Sighting(mechanism.state, lost.at, lost.node, lost.key, lost.identity, details)
+    return None
+
+
 def _update_overwritten(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
     """A few overwrites are usual on a busy key, so they explain its losses only if there were about as many."""
     if anomaly.kind in LOSSES:
@@ -218,6 +233,7 @@ def _spent_at_several_nodes(evidence: RunEvidence, mechanism: Mechanism, anomaly
 FINDERS: dict[RareState, Callable[[RunEvidence, Mechanism, Anomaly], Sighting | None]] = {
     RareState.SUPERSEDED_READ_WITH_DRIFT: _superseded_read_with_drift,
     RareState.PROMOTED_WITHOUT_WRITE: _promoted_without_write,
+    RareState.FALLBACK_CHANGED: _acknowledged_in_fallback,
     RareState.UPDATE_OVERWRITTEN: _update_overwritten,
     RareState.DISK_LOST: _disk_lost,
     RareState.UPDATE_RESENT: _update_resent,

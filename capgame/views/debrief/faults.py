@@ -9,6 +9,7 @@ from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import Statement
 from capgame.views.analysis.fault_set import FaultSet
+from capgame.views.fallbacks import find_fallbacks
 from capgame.views.shift.cluster_map import cut_sides
 from capgame.views.wording.regions import with_region_names
 
@@ -22,11 +23,15 @@ def describe_fault_set(run: HeadlessRun, fault_set: FaultSet) -> Statement:
         return Statement("")
     if not faults:
         return Statement(tr("summary.faults-not-needed" if run.judged.nemesis.begun else "summary.no-fault"), claim)
+    events = [(active.began, _describe_fault(run, active)) for active in faults]
+    # A fallback between two faults is what lets the second do harm.
+    fallbacks = find_fallbacks(run.service.cluster) if claim.harm.kinds else []
+    events += [(item.began, item.clause) for item in fallbacks if faults[0].began <= item.began <= faults[-1].began][:1]
     sentences = []
     previous = ""
-    for active in faults:
-        at = format_clock(active.began, tenths=False)
-        if clause := _describe_fault(run, active):
+    for began, clause in sorted(events, key=lambda event: event[0]):
+        at = format_clock(began, tenths=False)
+        if clause:
             sentences.append(tr("summary.and-fault" if at == previous else "summary.fault", at=at, fault=clause))
             previous = at
     if claim.is_minimal and len(faults) > 1:

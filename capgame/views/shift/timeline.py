@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from capgame.game.session import Session
-from capgame.i18n import punctuate
+from capgame.i18n import punctuate, tr
 from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
+from capgame.views.fallbacks import find_fallbacks
 from capgame.views.shift.cluster_map import fault_start
 from capgame.views.shift.view import FaultSpan, SecondView
+from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.cuts import timeline_labels
 
 
@@ -24,7 +26,7 @@ def second_views(session: Session, until: int) -> tuple[SecondView, ...]:
 
 
 def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda _: True) -> tuple[FaultSpan, ...]:
-    """Return the faults that have begun and pass `shown`, followed by those announced by a warning."""
+    """Return the faults that have begun and pass `shown`, the fallbacks to async, and the announced faults."""
     known = [*filter(shown, session.nemesis.begun)]
     started = [
         FaultSpan(
@@ -47,7 +49,15 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
         for fault in session.level.faults
         if fault.warn_us is not None and fault.at - fault.warn_us <= session.now < fault.at
     ]
-    return (*started, *warned)
+    # A fallback would give away a fault that the player has not found.
+    with_fallbacks = len(known) == len(session.nemesis.begun) and (
+        session.over or VisibilityFilter(session).shows_protocol
+    )
+    fallbacks = [
+        FaultSpan(fallback.clause, "link", fallback.began, fallback.ended, tr("mechanisms.fell-back-tag"))
+        for fallback in (find_fallbacks(session.cluster) if with_fallbacks else ())
+    ]
+    return (*started, *fallbacks, *warned)
 
 
 def fault_claim(active: ActiveFault, now: int) -> FaultActive:
