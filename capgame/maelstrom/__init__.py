@@ -7,6 +7,7 @@ Real processes cannot be forked or replayed, so this runs in real time and takes
 - `plan`, `challenges`, `workloads` and `faults`: what a test consists of.
 - `runner` drives a test over `transport`, and `recorder` writes the recording.
 - `recording` reads it back, for `analysis` (the verdict), `playback` (the screen) and `export` (Jepsen histories).
+- `viewer`: the screen and its drawings. It alone uses the game's `render` and `tui`, which never import this package.
 - `tutorial` and `starter_node`: help for a first test.
 
 A new workload needs a class in `workloads` and a check in `analysis/checks.py`.

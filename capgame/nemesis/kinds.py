@@ -47,6 +47,21 @@ class FaultKind(Keyword):
     STALE_PLAN = "stale-plan"
 
 
+class FaultStyle(Keyword):
+    """How a fault is drawn on the timeline."""
+
+    CUT = "cut"
+    CRASH = "crash"
+    PAUSE = "pause"
+    SLOW = "slow"
+    LINK = "link"
+    CLOCK = "clock"
+    DISK = "disk"
+    LOAD = "load"
+    ORDER = "order"
+    WARNING = "warning"  # any fault that is announced but has not begun
+
+
 class TargetKind(Enum):
     """What a fault's keyword takes as its value."""
 
@@ -104,7 +119,7 @@ class FaultSpec:
     _: KW_ONLY
     key: str  # its keyboard shortcut: upper case, because lower case is for moves
     symptom: str  # the text of its early warning
-    drawn_as: str  # on the timeline: "cut", "crash", "pause", "slow", "link", "clock", "disk", "load", "order"
+    drawn_as: FaultStyle
     options: tuple[FaultOption, ...] = ()
     needs_one: bool = False  # at least one option is required
     may_flap: bool = False
@@ -152,7 +167,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="C",
             example="n3 | n1 n2",
             symptom=tr_lazy("faults.cut-symptom"),
-            drawn_as="cut",
+            drawn_as=FaultStyle.CUT,
             may_flap=True,
         ),
         FaultSpec(
@@ -162,7 +177,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="L",
             example="n1 <-> n3",
             symptom=tr_lazy("faults.link-symptom"),
-            drawn_as="link",
+            drawn_as=FaultStyle.LINK,
             options=(
                 FaultOption(
                     "delay",
@@ -189,7 +204,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="X",
             example="n1",
             symptom=tr_lazy("faults.crash-symptom"),
-            drawn_as="crash",
+            drawn_as=FaultStyle.CRASH,
             options=(
                 FaultOption(
                     "disk",
@@ -210,7 +225,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="B",
             example="n1",
             symptom=tr_lazy("faults.restart-symptom"),
-            drawn_as="crash",
+            drawn_as=FaultStyle.CRASH,
             lasts=False,
             workers=True,
             revealed_by=MoveKind.RESTART,
@@ -222,7 +237,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="P",
             example="leader",
             symptom=tr_lazy("faults.pause-symptom"),
-            drawn_as="pause",
+            drawn_as=FaultStyle.PAUSE,
             stops=True,
             workers=True,
             explains_anomalies=True,
@@ -234,7 +249,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="S",
             example="n3",
             symptom=tr_lazy("faults.slow-symptom"),
-            drawn_as="slow",
+            drawn_as=FaultStyle.SLOW,
             slows=True,
             options=(
                 FaultOption(
@@ -255,7 +270,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="K",
             example="n2",
             symptom=tr_lazy("faults.clock-symptom"),
-            drawn_as="clock",
+            drawn_as=FaultStyle.CLOCK,
             shifts_clock=True,
             revealed_by=MoveKind.CLOCK,
             options=(
@@ -290,7 +305,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="D",
             example="n2",
             symptom=tr_lazy("faults.disk-full-symptom"),
-            drawn_as="disk",
+            drawn_as=FaultStyle.DISK,
             harms_disk=True,
             explains_anomalies=True,
             weigh=lambda machine, faults: machine.set_disk_full(bool(faults)),
@@ -302,7 +317,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="Y",
             example="n2",
             symptom=tr_lazy("faults.lose-sync-symptom"),
-            drawn_as="disk",
+            drawn_as=FaultStyle.DISK,
             harms_disk=True,
             delays=False,
             defies=tr_lazy("faults.lose-sync-defies"),
@@ -315,7 +330,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="O",
             example="n1",
             symptom=tr_lazy("faults.load-symptom"),
-            drawn_as="load",
+            drawn_as=FaultStyle.LOAD,
             loads=True,
             options=(FaultOption("rate", OptionKind.RATE, tr_lazy("faults.load-rate"), range=(5, 200, 1_000)),),
             needs_one=True,
@@ -329,7 +344,7 @@ FAULTS: dict[str, FaultSpec] = {
             example="n4",
             symptom=tr_lazy("faults.transfer-symptom"),
             revealed_by=MoveKind.TRANSFER,
-            drawn_as="order",
+            drawn_as=FaultStyle.ORDER,
             lasts=False,
         ),
         FaultSpec(
@@ -339,7 +354,7 @@ FAULTS: dict[str, FaultSpec] = {
             key="Z",
             example="18s",
             symptom=tr_lazy("faults.stale-plan-symptom"),
-            drawn_as="order",
+            drawn_as=FaultStyle.ORDER,
             lasts=False,
             defies=tr_lazy("faults.stale-plan-defies"),
         ),

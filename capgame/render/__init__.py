@@ -11,7 +11,7 @@ Start with `canvas.py`, then `shift/screen.py`.
 - `state`, `animation`: the player's view state and its changes between frames.
 - `screen`, `footer`, `indicators`: the page frame, key hints, budget bars and stars that all screens share.
 - `map`, `charts`: the cluster map and the diagrams that screens embed.
-- `shift`, `maelstrom`, `pages`: the screens that are one drawing.
+- `shift`, `pages`: the screens that are one drawing.
 - `briefing`, `debrief`, `week`: the drawings on pages that are made of widgets.
 
 Conventions:

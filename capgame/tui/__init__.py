@@ -3,7 +3,7 @@
 Start with `app/application.py` (the app and its shared services), `app/navigation.py` (which screen follows which) and
 `shift/screen.py` (a running shift). The subpackages, from top to bottom:
 
-- `viewers`: standalone screens for `capgame test`, `check --look` and `replay --look`.
+- `viewers`: standalone screens for `check --look` and `replay --look`.
 - `app`: the Textual app, navigation, the command palette and the settings screen.
 - `home`, `briefing`, `attack`, `week`, `playground`, `editor`, `debrief`, `shift`, `sharing`, `lookback`: one
   feature each. They ask the app for another screen by posting one of `messages`.

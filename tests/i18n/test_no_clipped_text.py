@@ -25,6 +25,7 @@ from capgame.i18n import PSEUDO_LANGUAGE, tr
 from capgame.levels.catalogue import find_level, load_all_puzzles
 from capgame.levels.editing.open_file import DRAFTS_FOLDER, OpenFile
 from capgame.levels.template import new_level_text
+from capgame.maelstrom.viewer.screen import MaelstromScreen
 from capgame.records.achievements import ACHIEVEMENTS
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
@@ -40,7 +41,6 @@ from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.viewers.history_screen import HistoryScreen
-from capgame.tui.viewers.maelstrom_screen import MaelstromScreen
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, opening_screen
 from capgame.tui.week.tonight_screen import TonightScreen
 from capgame.tui.widgets.confirm_screen import ConfirmScreen

@@ -11,15 +11,15 @@ from quotes import QuotableText, quote
 from capgame import maelstrom
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.maelstrom.viewer.pages import PAGES, draw_maelstrom
+from capgame.maelstrom.viewer.screen import MaelstromScreen
+from capgame.maelstrom.viewer.state import MaelstromViewState
 from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
-from capgame.render.maelstrom.screen import PAGES, draw_maelstrom
-from capgame.render.maelstrom.state import MaelstromViewState
 from capgame.render.state import RenderState
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.engine.frame_clock import ManualFrameClock
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.tui.viewers.maelstrom_screen import MaelstromScreen
 from tests.maelstrom.programs import Story, lost_in_a_cut
 
 

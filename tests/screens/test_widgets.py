@@ -11,6 +11,7 @@ from textual.widgets import Input
 from capgame.i18n import tr, using_language
 from capgame.levels.template import new_level_text
 from capgame.maelstrom import VerdictLine
+from capgame.maelstrom.viewer.screen import MaelstromScreen
 from capgame.nemesis.kinds import TargetKind
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.own_levels import register_own_level
@@ -24,7 +25,6 @@ from capgame.tui.playground.my_levels_screen import MyLevelsScreen
 from capgame.tui.playground.target_text import describe_target
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.terminal.capabilities import Platform
-from capgame.tui.viewers.maelstrom_screen import MaelstromScreen
 from tests.maelstrom.programs import lost_in_a_cut
 
 SMALL = (80, 24)

@@ -214,7 +214,7 @@ def _run_with_screen(
     ink = _parse_ink(options)
     with run_in_subprocess(plan, path, script) as (orders, errors):
         with gc.gc_paused():
-            from capgame.tui.viewers.maelstrom_screen import RunnerPipes, watch_test
+            from capgame.maelstrom.viewer.screen import RunnerPipes, watch_test
         report = watch_test(path, RunnerPipes(orders, errors), saves=options.saves, ink=ink)
     return report or maelstrom.analyze_recording(MaelstromRecording(path))
 
@@ -229,7 +229,7 @@ def _view_recording(options: argparse.Namespace, recording: MaelstromRecording) 
         report = maelstrom.analyze_recording(recording)
     if _look_uses_screen(options):
         with gc.gc_paused():
-            from capgame.tui.viewers.maelstrom_screen import inspect_report
+            from capgame.maelstrom.viewer.screen import inspect_report
         inspect_report(report, saves=options.saves, ink=_parse_ink(options))
     return _report_result(options, report, ran=False)
 

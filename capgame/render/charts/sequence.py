@@ -18,18 +18,26 @@ from __future__ import annotations
 
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.text import clip, clip_middle, text_width
-from capgame.views.sequence.view import SequenceHop, SequenceStep, SequenceView, format_step_times
+from capgame.views.sequence.view import SequenceHop, SequenceStep, SequenceView, StepKind, format_step_times
 
 _MAX_NAME_WIDTH = 12
 _STEP_COLOURS = {
-    "fault": "fault",
-    "move": "you",
-    "takes over": "data",
-    "missed": "unanswered",
-    "wrong": "wrong",
-    "lost": "wrong",
+    StepKind.FAULT: "fault",
+    StepKind.MOVE: "you",
+    StepKind.TAKES_OVER: "data",
+    StepKind.MISSED: "unanswered",
+    StepKind.WRONG: "wrong",
+    StepKind.LOST: "wrong",
 }
-_STEP_GLYPHS = {"ok": "●", "wrong": "≠", "missed": "?", "lost": "✕", "fault": "✕", "move": "♛", "takes over": "♛"}
+_STEP_GLYPHS = {
+    StepKind.OK: "●",
+    StepKind.WRONG: "≠",
+    StepKind.MISSED: "?",
+    StepKind.LOST: "✕",
+    StepKind.FAULT: "✕",
+    StepKind.MOVE: "♛",
+    StepKind.TAKES_OVER: "♛",
+}
 
 
 def sequence_height(view: SequenceView, spacing: int) -> int:

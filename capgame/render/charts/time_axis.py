@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from capgame.i18n import tr
+from capgame.nemesis.kinds import FaultStyle
 from capgame.render.canvas import Canvas
 from capgame.render.text import text_width
 from capgame.values.units import SECOND_US
@@ -16,9 +17,16 @@ BAR_BLOCKS = "▁▂▃▄▅▆▇█"
 _BLIP_RATIO = 4  # a fault this many times shorter than a simultaneous one is left out of their label
 # The glyph at the start of a fault, by `drawn_as`. A cut needs none: the jagged pattern looks like a wall.
 FAULT_GLYPHS = {
-    "cut": "", "crash": "✕", "pause": "‖", "slow": "≈", "load": "≈", "link": "╳", "clock": "▏", "disk": "▏",
-    "order": "▸",
-}  # fmt: skip
+    FaultStyle.CUT: "",
+    FaultStyle.CRASH: "✕",
+    FaultStyle.PAUSE: "‖",
+    FaultStyle.SLOW: "≈",
+    FaultStyle.LOAD: "≈",
+    FaultStyle.LINK: "╳",
+    FaultStyle.CLOCK: "▏",
+    FaultStyle.DISK: "▏",
+    FaultStyle.ORDER: "▸",
+}
 
 
 class TimeAxis(NamedTuple):

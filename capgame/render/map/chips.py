@@ -19,13 +19,19 @@ from capgame.render.map.layout import MapLayout
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip, clip_middle, first_that_fits, text_width
 from capgame.values.units import format_seconds
-from capgame.views.shift.view import NodeView, ResyncProgress, ShiftView
+from capgame.views.shift.view import NodeState, NodeView, ResyncProgress, ShiftView
 
 ROLE_GLYPHS = {
     "primary": "♛", "leader": "♛", "backup": "○", "follower": "○", "middle": "○", "candidate": "◇", "witness": "△",
     "holder": "◐", "head": "◂", "tail": "▸", "resource": "▣",
 }  # fmt: skip
-STATE_GLYPHS = {"down": "✕", "paused": "‖", "fenced": "⊘", "frozen": "□", "slow": "≈"}
+STATE_GLYPHS = {
+    NodeState.DOWN: "✕",
+    NodeState.PAUSED: "‖",
+    NodeState.FENCED: "⊘",
+    NodeState.FROZEN: "□",
+    NodeState.SLOW: "≈",
+}
 DRAINED_GLYPH = "▽"
 OPERATOR_FLAGS = ("drained", "stale", "strong")  # set by the player's moves on a running node
 # Roles for which the glyph is enough.
@@ -181,7 +187,7 @@ def _draw_status(canvas: Canvas, inside: Rect, node: NodeView, status_word: str,
     if node.resync and status_word == _resync_label(node.resync) and not _fits_beside_name(status_word, node, inside):
         status_word = f"{node.resync.percent}%"
     if status_word == "slow" and _operator_flag(node) and inside.height < 3:  # taller chips show the flag in row 3
-        combined = f"{STATE_GLYPHS[status_word]} {tr_term(_operator_flag(node))}"
+        combined = f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}"
         status_word = combined if _fits_beside_name(combined, node, inside) else status_word
     if status_word in UNLABELLED_ROLES or not _fits_beside_name(tr_term(status_word), node, inside):
         return

@@ -8,10 +8,10 @@ from capgame.render.map.chips import node_colour, node_glyph, sparkline
 from capgame.render.shift.replica_logs import first_difference, log_end
 from capgame.render.text import clip_middle, text_width, wrap
 from capgame.values.units import MILLISECOND_US, format_seconds
-from capgame.views.shift.view import NodeView, ResyncProgress, ShiftView
+from capgame.views.shift.view import DiskState, NodeView, ResyncProgress, ShiftView
 
 INSPECTOR_ROWS = 16
-DISK_FAULT_TEXTS = {"full": tr_lazy("screens.disk-full"), "lies": tr_lazy("screens.disk-lies")}
+DISK_FAULT_TEXTS = {DiskState.FULL: tr_lazy("screens.disk-full"), DiskState.LIES: tr_lazy("screens.disk-lies")}
 _LABEL_WIDTH = 9
 
 

@@ -14,9 +14,15 @@ from capgame.render.shift.replica_logs import draw_replica_logs, replica_logs_he
 from capgame.render.state import RenderState
 from capgame.render.text import pad, text_width, wrap, wrap_whole_sentences
 from capgame.values.units import format_clock
-from capgame.views.shift.view import KnobView, PagerLine, ShiftView
+from capgame.views.shift.view import KnobView, PagerKind, PagerLine, ShiftView
 
-_PAGER_GLYPHS = {"fault": "✕", "late": "–", "wrong": "≠", "you": "▸", "info": "·"}
+_PAGER_GLYPHS = {
+    PagerKind.FAULT: "✕",
+    PagerKind.LATE: "–",
+    PagerKind.WRONG: "≠",
+    PagerKind.YOU: "▸",
+    PagerKind.INFO: "·",
+}
 _KNOB_ROWS = 7  # tunable knobs are listed even beyond this
 _PAGER_GLYPH_WIDTH = 3  # including a space on each side
 
@@ -112,7 +118,7 @@ def _draw_pager(canvas: Canvas, x: int, width: int, rows: int, log: tuple[PagerL
         text = wrap_whole_sentences(line.text, *limits) or wrap(line.text, *limits)
         if y + len(text) > rows and y > 1:
             return
-        mark = Span(f" {_PAGER_GLYPHS.get(line.kind, '·')} ", colours.get(line.kind), True)
+        mark = Span(f" {_PAGER_GLYPHS[line.kind]} ", colours.get(line.kind), True)
         canvas.put_spans(x, y, Span(f"{format_clock(line.at):>{time_width}}", palette.muted), mark)
         for row in text:
             canvas.put(

@@ -30,7 +30,6 @@ SCREEN_MODULES = (
     "briefing.screen",
     "attack.screens",
     "briefing.demo_screen",
-    "viewers.maelstrom_screen",
     "playground.form_screen",
     "debrief.screen",
     "debrief.detail_screens",
@@ -95,7 +94,7 @@ def _listed_screens() -> Iterator[type[GameScreen]]:
         except ModuleNotFoundError as error:
             if not f"capgame.tui.{name}".startswith(error.name or "?"):
                 raise
-            continue  # the static site ships without the editor, the viewers and real servers
+            continue  # the static site ships without the editor and real servers
         screens += [
             value
             for value in vars(module).values()

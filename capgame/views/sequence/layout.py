@@ -20,7 +20,7 @@ from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US, TRACEABLE_UPDATES, OperationTrail
-from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView
+from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView, StepKind
 
 
 class SequenceBuilder:
@@ -189,7 +189,10 @@ class SurroundingEvents:
                 touched = tuple(between)
                 names[0] = punctuate("{} ({})", between[0], names[0])
             yield SequenceStep(
-                active.began, "fault", punctuate("{}.", describe_past_fault(active, names, tr_capitalized)), touched
+                active.began,
+                StepKind.FAULT,
+                punctuate("{}.", describe_past_fault(active, names, tr_capitalized)),
+                touched,
             )
 
     def takeover_steps(self, since: int, last: int) -> list[SequenceStep]:
@@ -206,9 +209,9 @@ class SurroundingEvents:
         player_move = next((move.text for move in reversed(recent_moves) if node in move.args), "")
         if player_move:
             return SequenceStep(
-                at, "move", tr("story.ordered-takeover", move=player_move, node=node), (node,), move=player_move
+                at, StepKind.MOVE, tr("story.ordered-takeover", move=player_move, node=node), (node,), move=player_move
             )
-        return SequenceStep(at, "takes over", tr("story.takeover", node=node), (node,))
+        return SequenceStep(at, StepKind.TAKES_OVER, tr("story.takeover", node=node), (node,))
 
     def move_steps(
         self, names: Collection[str], since: int, last: int, shown_steps: Sequence[SequenceStep]
@@ -221,4 +224,4 @@ class SurroundingEvents:
             if since <= played.at_us <= last and any(arg in names for arg in played.move.args)
         ]
         for move in [move for move in matching if move.text not in shown_moves][-1:]:
-            yield SequenceStep(move.at_us, "move", tr("story.move", move=move.text))
+            yield SequenceStep(move.at_us, StepKind.MOVE, tr("story.move", move=move.text))

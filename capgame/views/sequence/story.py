@@ -37,7 +37,7 @@ from capgame.views.sequence.tracing import (
     OperationTrail,
     trace_operations,
 )
-from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView
+from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView, StepKind
 
 MAX_PROOF_OPERATIONS = 4  # an anomaly's further operations are not shown
 # updates that were acknowledged and later undone
@@ -142,7 +142,7 @@ class SequenceNarrator:
         touched = (session_name(op), op.node or op.asked or "")
         return SequenceStep(
             at,
-            "wrong" if wrong else "ok",
+            StepKind.WRONG if wrong else StepKind.OK,
             join_sentences(sentence, spread),
             touched,
             short_operation_label(op, self._versions),
@@ -167,7 +167,7 @@ class SequenceNarrator:
             return
         last = trail.holder_changes[-2][1]
         message_id = "story.show-again" if write.f in REMOVING_OPERATIONS else "story.give-up"
-        yield SequenceStep(trail.lost_at, "lost", tr(message_id, count=len(last), nodes=join_names(last)), last)
+        yield SequenceStep(trail.lost_at, StepKind.LOST, tr(message_id, count=len(last), nodes=join_names(last)), last)
 
     def narrate_unserved(self, number: int, cause: RefusalCause) -> SequenceView:
         """Return the diagram of one unserved operation and of the recovery that followed."""
@@ -177,7 +177,7 @@ class SequenceNarrator:
         asks = tr("story.asks" if op.asked else "story.asks-nobody", who=session_name(op), node=asked, what=what)
         steps = [
             SequenceStep(
-                op.at, "ok", join_sentences(asks, self._describe_forwarding(op)), (session_name(op), asked), what
+                op.at, StepKind.OK, join_sentences(asks, self._describe_forwarding(op)), (session_name(op), asked), what
             ),
             self._outcome_step(op, asked),
             *self._recovery_steps(op, cause),
@@ -204,8 +204,8 @@ class SequenceNarrator:
         elif op.why:
             sentence = tr("story.says-later", node=asked, took=took, why=tr_reason(op.why))
         else:
-            return SequenceStep(ended, "missed", tr("story.gives-up", took=took), (session_name(op),))
-        return SequenceStep(ended, "missed", sentence, (asked, session_name(op)))
+            return SequenceStep(ended, StepKind.MISSED, tr("story.gives-up", took=took), (session_name(op),))
+        return SequenceStep(ended, StepKind.MISSED, sentence, (asked, session_name(op)))
 
     def _recovery_steps(self, op: Operation, cause: RefusalCause) -> Iterator[SequenceStep]:
         """Yield the first similar request that was served in time after the cause ended, if any."""
@@ -217,7 +217,7 @@ class SequenceNarrator:
             touched = (session_name(op), after.node or "")
             yield SequenceStep(
                 after.at,
-                "ok",
+                StepKind.OK,
                 tr("story.served-again", group=region_name(op.group), what=what, node=after.node),
                 touched,
             )

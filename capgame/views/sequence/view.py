@@ -6,7 +6,18 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
+from capgame.values.keyword import Keyword
 from capgame.values.units import SECOND_US
+
+
+class StepKind(Keyword):
+    FAULT = "fault"
+    MOVE = "move"
+    TAKES_OVER = "takes over"
+    OK = "ok"
+    MISSED = "missed"
+    WRONG = "wrong"
+    LOST = "lost"
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,7 +25,7 @@ class SequenceStep:
     """One event. `participants` are the names of the lifelines that it passed through, in order."""
 
     at_us: int
-    kind: str  # "fault", "move", "takes over", "ok", "missed", "wrong", "lost"
+    kind: StepKind
     sentence: str
     participants: tuple[str, ...] = ()
     label: str = ""  # a short label: "w v163"

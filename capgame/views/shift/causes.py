@@ -34,6 +34,7 @@ from capgame.views.shift.state import (
     Statement,
     Traffic,
 )
+from capgame.views.shift.view import NodeState
 
 LONG_QUEUE_LENGTH = 10
 FREQUENT_LEADER_CHANGES = 3
@@ -135,7 +136,7 @@ def _cut(state: ObservedState, end: str, other: str) -> CutOff | None:
 def _outage(state: ObservedState, name: str) -> NodeDown | NodeImpaired | None:
     """Return what makes a machine turn requests away or ignore them."""
     node = state.nodes[name]
-    if node.state in (Condition.FENCED, Condition.FROZEN):
+    if node.state in (NodeState.FENCED, NodeState.FROZEN):
         return NodeImpaired(state.product, name, state.now, Condition(node.state))
     if node.state not in STOPPED_STATES and node.disk == "full":
         return NodeImpaired(state.product, name, state.now, Condition.DISK_FULL)

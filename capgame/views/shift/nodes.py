@@ -21,7 +21,7 @@ from capgame.strategies.strategy import NodeStatus
 from capgame.values.log import first_divergence
 from capgame.values.units import SECOND_US
 from capgame.views.shift.load import describe_load_parts, with_resync_pace
-from capgame.views.shift.view import NodeView, ResyncProgress
+from capgame.views.shift.view import DiskState, NodeState, NodeView, ResyncProgress
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import count_unspread_updates, describe_holdings
 
@@ -72,15 +72,15 @@ def _reference_snapshot(statuses: dict[str, NodeStatus]) -> NodeStatus | None:
     return max(statuses.values(), key=lambda status: (status.leads, status.epoch, _log_length(status)), default=None)
 
 
-def _machine_view(session: Session, machine: Machine, state: str, load: tuple[int, ...]) -> partial[NodeView]:
+def _machine_view(session: Session, machine: Machine, state: NodeState, load: tuple[int, ...]) -> partial[NodeView]:
     """Return a `NodeView` constructor that has the machine's own fields; the caller adds the replica's.
 
     Building a view and copying it with `replace` would cost twice as much, for each node in each frame.
     """
     name, strategy = machine.name, session.service.config.strategy
-    disk = "lies" if machine.disk.lies else ""
+    disk = DiskState.LIES if machine.disk.lies else DiskState.HEALTHY
     if machine.disk.full:
-        disk = "full"
+        disk = DiskState.FULL
     return partial(
         NodeView,
         name=name,
@@ -104,7 +104,7 @@ def _machine_view(session: Session, machine: Machine, state: str, load: tuple[in
 def _node_view(session: Session, name: str, status: NodeStatus | None, reference: NodeStatus | None) -> NodeView:
     machine = session.cluster.machines[name]
     load = tuple(session.judge.served_by.get((name, second), 0) for second in _recent_seconds(session.now))
-    state = "down" if status is None else _machine_state(machine)
+    state = NodeState.DOWN if status is None else _machine_state(machine)
     view = _machine_view(session, machine, state, load)
     if status is None:
         return view(hears=())
@@ -157,13 +157,13 @@ def _recent_seconds(now: int) -> range:
     return range(second - LOAD_HISTORY_S + 1, second + 1)
 
 
-def _machine_state(machine: Machine) -> str:
+def _machine_state(machine: Machine) -> NodeState:
     if machine.paused:
-        return "paused"
+        return NodeState.PAUSED
     if machine.fenced or machine.frozen:
-        return "fenced" if machine.fenced else "frozen"
+        return NodeState.FENCED if machine.fenced else NodeState.FROZEN
     overloaded = machine.queue is not None and machine.queue.overloaded
-    return "slow" if machine.slowness > 1 or overloaded else "ok"
+    return NodeState.SLOW if machine.slowness > 1 or overloaded else NodeState.OK
 
 
 def _operator_flags(machine: Machine) -> tuple[str, ...]:

@@ -23,7 +23,7 @@ from capgame.nemesis.descriptions import describe_fault, describe_fault_end, fau
 from capgame.nemesis.runner import NOBODY, ActiveFault
 from capgame.values.units import format_clock
 from capgame.views.claims import ErrorReceived, FaultActive, TookOver
-from capgame.views.shift.view import PagerLine
+from capgame.views.shift.view import PagerKind, PagerLine
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.anomalies import describe_anomaly
 from capgame.views.wording.regions import capitalize_regions, describe_error
@@ -50,19 +50,22 @@ def describe_event(event: events.Event, regions: Sequence[str] = ()) -> PagerLin
         case events.LeaderChanged():
             return _describe_takeover(event)
         case events.MoveCompleted():
-            return PagerLine(at, "you", _describe_completed_move(event))
+            return PagerLine(at, PagerKind.YOU, _describe_completed_move(event))
         case events.MoveFailed(text=text, why=why):
-            return PagerLine(at, "you", tr("console.move-failed", text=text, why=why))
+            return PagerLine(at, PagerKind.YOU, tr("console.move-failed", text=text, why=why))
         case events.ConsoleReport(text=text):
-            return PagerLine(at, "you", punctuate("{}.", tr_reason(text)))
+            return PagerLine(at, PagerKind.YOU, punctuate("{}.", tr_reason(text)))
         case events.RequestFailed(group=group, error=error):
             received = ErrorReceived(product, group, at - 1, at, error)
             text = tr("refusals.group-reason", group=region_name(received.group), why=describe_error(received.error))
-            return PagerLine(at, "late", _prefix(product, text), product=product, why=error, claims=(received,))
+            return PagerLine(at, PagerKind.LATE, _prefix(product, text), product=product, why=error, claims=(received,))
         case events.AnomalyCharged(anomaly=anomaly):
-            return PagerLine(at, "wrong", _prefix(product, punctuate("{}.", anomaly.sentence)), anomaly, product)
+            return PagerLine(
+                at, PagerKind.WRONG, _prefix(product, punctuate("{}.", anomaly.sentence)), anomaly, product
+            )
         case events.Notice():
-            return PagerLine(at, event.kind, _prefix(product, event.text), event.anomaly, product, event.why)
+            kind = next((kind for kind in PagerKind if kind == event.kind), PagerKind.INFO)  # a script may log any
+            return PagerLine(at, kind, _prefix(product, event.text), event.anomaly, product, event.why)
     return _describe_fault_event(event, regions)
 
 
@@ -86,19 +89,21 @@ def _describe_fault_event(event: events.Event, regions: Sequence[str]) -> PagerL
     at = event.at
     match event:
         case events.PageRang(line=str(text)):
-            return PagerLine(at, "fault", tr_prose(text))
+            return PagerLine(at, PagerKind.FAULT, tr_prose(text))
         case events.PageRang(line=ActiveFault() as active):
-            return PagerLine(at, "fault", _describe_fault(active, regions), claims=(_began(active),))
+            return PagerLine(at, PagerKind.FAULT, _describe_fault(active, regions), claims=(_began(active),))
         case events.FaultsDiscovered(faults=faults):
-            return PagerLine(at, "fault", describe_discovery(faults, regions), claims=tuple(map(_began, faults)))
+            return PagerLine(
+                at, PagerKind.FAULT, describe_discovery(faults, regions), claims=tuple(map(_began, faults))
+            )
         case events.FaultRejected(fault=active):
             label = capitalize_regions(fault_label(active.fault, active.target), active.target, regions)
-            return PagerLine(at, "info", tr("console.fault-failed", fault=label, why=tr_reason(active.why)))
+            return PagerLine(at, PagerKind.INFO, tr("console.fault-failed", fault=label, why=tr_reason(active.why)))
         case events.FaultEnded(fault=active, still_cut=still_cut):
             text = describe_fault_end(active, still_cut=still_cut)
-            return PagerLine(at, "info", capitalize_regions(text, active.target, regions))
+            return PagerLine(at, PagerKind.INFO, capitalize_regions(text, active.target, regions))
         case events.NodeBooted(node=node):
-            return PagerLine(at, "info", tr("week.booted", node=node))
+            return PagerLine(at, PagerKind.INFO, tr("week.booted", node=node))
     raise TypeError(event)
 
 
@@ -118,7 +123,7 @@ def _describe_takeover(event: events.LeaderChanged) -> PagerLine:
     message_id = "console.leads-product" if leader.product else "console.leads"
     text = tr(message_id, node=leader.node, product=leader.product, word=tr_term(event.epoch_word), epoch=leader.epoch)
     cause = tr("console.handed-over") if event.by_script else ""
-    return PagerLine(event.at, "info", join_sentences(text, cause), claims=(leader,))
+    return PagerLine(event.at, PagerKind.INFO, join_sentences(text, cause), claims=(leader,))
 
 
 def _describe_completed_move(event: events.MoveCompleted) -> str:

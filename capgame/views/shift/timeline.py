@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
 from capgame.nemesis.descriptions import fault_tag
+from capgame.nemesis.kinds import FaultStyle
 from capgame.nemesis.runner import ActiveFault
 from capgame.values.units import SECOND_US
 from capgame.views.claims import FaultActive
@@ -42,7 +43,7 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
     warned = [
         FaultSpan(
             punctuate("{}?", fault_tag(fault)),
-            "warning",
+            FaultStyle.WARNING,
             fault.at,
             None if fault.for_us is None else fault.at + fault.for_us,
         )
@@ -54,7 +55,7 @@ def fault_spans(session: Session, shown: Callable[[ActiveFault], bool] = lambda 
         session.over or VisibilityFilter(session).shows_protocol
     )
     fallbacks = [
-        FaultSpan(fallback.clause, "link", fallback.began, fallback.ended, tr("mechanisms.fell-back-tag"))
+        FaultSpan(fallback.clause, FaultStyle.LINK, fallback.began, fallback.ended, tr("mechanisms.fell-back-tag"))
         for fallback in (find_fallbacks(session.cluster) if with_fallbacks else ())
     ]
     return (*started, *fallbacks, *warned)

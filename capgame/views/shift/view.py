@@ -16,7 +16,32 @@ from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind
 from capgame.moves.attention import UNLIMITED_ATTENTION
+from capgame.nemesis.kinds import FaultStyle
+from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
+
+
+class NodeState(Keyword):
+    OK = "ok"
+    DOWN = "down"
+    PAUSED = "paused"
+    FENCED = "fenced"
+    FROZEN = "frozen"
+    SLOW = "slow"  # includes overloaded
+
+
+class DiskState(Keyword):
+    HEALTHY = ""
+    FULL = "full"
+    LIES = "lies"  # it drops synced writes
+
+
+class PagerKind(Keyword):
+    FAULT = "fault"
+    LATE = "late"
+    WRONG = "wrong"
+    YOU = "you"
+    INFO = "info"
 
 
 class ResyncProgress(NamedTuple):
@@ -71,7 +96,7 @@ class NodeView:
     epoch_letter: str  # "t" for a term, "e" for an epoch
     newest: int | None  # entries of the authoritative log that it holds; None if down or a witness
     lag: int  # negative: entries missing; positive: entries on a fork
-    state: str = "ok"  # "ok", "down", "paused", "fenced", "frozen" or "slow" (which includes overloaded)
+    state: NodeState = NodeState.OK
     catching_up: bool = False  # fetching missed data, which explains any slowness
     resync: ResyncProgress | None = None
     forked: bool = False  # holds entries that are not in the authoritative log
@@ -91,7 +116,7 @@ class NodeView:
     notes: tuple[str, ...] = ()  # lines of text for the node inspector
     flags: tuple[str, ...] = ()  # the operator's settings: "frozen", "fenced", "drained", "stale", "strong"
     clock_us: int = 0  # how far its wall clock is ahead of true time
-    disk: str = ""  # "full", "lies" (drops synced writes) or empty if healthy
+    disk: DiskState = DiskState.HEALTHY
     waiting: int = 0  # operations queued or in progress
     seen_us_ago: int = 0  # time since the node was last seen; 0 while it is in sight
     age_us: int = 0  # age of these figures, if they come from the monitor
@@ -240,7 +265,7 @@ class Headline(NamedTuple):
 
 class PagerLine(NamedTuple):
     at: int
-    kind: str  # "fault", "late", "wrong", "you", "info"
+    kind: PagerKind
     text: str
     anomaly: Anomaly | None = None  # set if the line reports a wrong answer
     product: str = ""  # set if the level has several products
@@ -262,7 +287,7 @@ class FaultSpan(NamedTuple):
     """A fault on the timeline, which has either begun or been announced by a warning."""
 
     label: str
-    kind: str  # "warning", or how the fault is drawn: "cut", "crash", "pause", "slow", "link", "clock", ...
+    kind: FaultStyle
     begins: int
     ends: int | None  # None while it lasts
     tag: str = ""  # a shorter label for narrow spans

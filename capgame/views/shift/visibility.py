@@ -39,7 +39,7 @@ from capgame.sim.cluster import CONSOLE_ENDPOINT
 from capgame.sim.monitor import REPORT_TTL_US, PingResult, SiteMonitor, console_monitor
 from capgame.sim.node import Node
 from capgame.strategies.strategy import NodeStatus
-from capgame.views.shift.view import FlightView, GroupView, NodeView, PagerLine, WorkloadPanel
+from capgame.views.shift.view import DiskState, FlightView, GroupView, NodeState, NodeView, PagerLine, WorkloadPanel
 from capgame.views.shift.workload_state import describe_share, monitored_shares_panel, workload_panel
 
 SAME_START_TOLERANCE_US = 5_000_000  # faults that begin closer together than this look alike on the timeline
@@ -112,7 +112,7 @@ class VisibilityFilter:
             for node in nodes
         )
         seen = (replace(node, links_known=False) if self.unseen_faults else node for node in seen)
-        return tuple(replace(node, disk="full") if self._is_known_full(node.name) else node for node in seen)
+        return tuple(replace(node, disk=DiskState.FULL) if self._is_known_full(node.name) else node for node in seen)
 
     def visible_statuses(self) -> dict[str, NodeStatus]:
         """Return the status of each node whose part in the protocol is visible."""
@@ -258,10 +258,12 @@ class VisibilityFilter:
         specs = [active.fault.spec for active in faults]
         return replace(
             node,
-            state="ok" if any(spec.slows for spec in specs) and node.state == "slow" and not overloaded else node.state,
+            state=NodeState.OK
+            if any(spec.slows for spec in specs) and node.state == "slow" and not overloaded
+            else node.state,
             clock_us=0 if any(spec.shifts_clock for spec in specs) else node.clock_us,
             links_known=False,
-            disk="" if any(spec.harms_disk for spec in specs) else node.disk,
+            disk=DiskState.HEALTHY if any(spec.harms_disk for spec in specs) else node.disk,
             hears=tuple(
                 peer
                 for peer in session.cluster.members
@@ -313,7 +315,7 @@ def _node_from_monitor(node: NodeView, monitor: SiteMonitor | None, session: Ses
     return replace(
         hidden,
         role=vitals.role or node.role if node.role == "resource" else vitals.role,
-        state=next((flag for flag in ("fenced", "frozen") if flag in node.flags), "ok"),
+        state=next((flag for flag in (NodeState.FENCED, NodeState.FROZEN) if flag in node.flags), NodeState.OK),
         leads=vitals.leads,
         epoch=vitals.epoch,
         epoch_letter=node.epoch_letter,

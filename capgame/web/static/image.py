@@ -36,9 +36,9 @@ from capgame.web.static.paths import GAME_ROOT, LEVEL_FOLDERS
 OUTPUT_FOLDER = Path("/out")
 # Modules and packages that the site never uses.
 EXCLUDED_MODULES = (
-    "capgame.__main__", "capgame.cli", "capgame.maelstrom", "capgame.pytest_plugin", "capgame.render.maelstrom",
+    "capgame.__main__", "capgame.cli", "capgame.maelstrom", "capgame.pytest_plugin",
     "capgame.sim.live", "capgame.soak", "capgame.tui.app.launch", "capgame.tui.editor",
-    "capgame.tui.engine.trio_guest", "capgame.tui.viewers.history_screen", "capgame.tui.viewers.maelstrom_screen",
+    "capgame.tui.engine.trio_guest", "capgame.tui.viewers.history_screen",
     "capgame.tui.viewers.recorded", "capgame.web.server", "capgame.tui.compat.socket_driver",
     "capgame.api", "capgame.real", "capgame.tui.real", "pygments.lexers",
 )  # fmt: skip

@@ -8,13 +8,14 @@ from collections.abc import Iterator, Sequence
 from capgame import maelstrom
 from capgame.i18n import tr
 from capgame.maelstrom import PlaybackFrame, RecordedOperation, VerdictLine, format_seconds
+from capgame.maelstrom.viewer.node_map import MIN_COLUMN_WIDTH
+from capgame.maelstrom.viewer.state import MaelstromViewState, render_text_lines
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import draw_sequence, sequence_height
 from capgame.render.charts.space_time import SpaceTimeDiagram
-from capgame.render.maelstrom.node_map import MIN_COLUMN_WIDTH
-from capgame.render.maelstrom.state import MaelstromViewState, render_text_lines
 from capgame.render.state import RenderState
 from capgame.views.sequence import view
+from capgame.views.sequence.view import StepKind
 
 _MAX_MESSAGES = 1_500  # the latest that are considered for a space-time diagram
 _WINDOW_ROWS = 40  # it reaches back this many times `row_us`
@@ -111,7 +112,7 @@ def _trail_to_sequence(view_state: MaelstromViewState, *, labels: bool) -> view.
     trail = view_state.trail.steps
     for index, step in enumerate(trail):
         if step.op is not None:
-            kind = {"unanswered": "missed"}.get(step.kind, step.kind)
+            kind = StepKind.MISSED if step.kind == "unanswered" else StepKind(step.kind)
             steps.append(
                 view.SequenceStep(
                     step.at,
@@ -122,11 +123,15 @@ def _trail_to_sequence(view_state: MaelstromViewState, *, labels: bool) -> view.
                 )
             )
         elif step.message is not None:
-            steps.append(view.SequenceStep(step.at, "ok", "", (step.message.src,)))
+            steps.append(view.SequenceStep(step.at, StepKind.OK, "", (step.message.src,)))
             hops.append(view.SequenceHop(index, step.message.src, step.message.dest, bool(step.message.lost)))
         else:
             affected = step.fault.nodes if step.fault and step.fault.kind not in ("cut", "ring") else ()
-            steps.append(view.SequenceStep(step.at, "fault" if step.kind == "fault" else "ok", "", tuple(affected[:1])))
+            steps.append(
+                view.SequenceStep(
+                    step.at, StepKind.FAULT if step.kind == "fault" else StepKind.OK, "", tuple(affected[:1])
+                )
+            )
     clients = dict.fromkeys(_client_name(step.op) for step in trail if step.op)
     participants = {*(name for step in steps for name in step.participants), *(hop.target for hop in hops)}
     servers = [

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from capgame import maelstrom
 from capgame.i18n import tr
 from capgame.maelstrom import PlaybackFrame, VerdictLine, format_seconds
+from capgame.maelstrom.viewer.state import MaelstromViewState, render_text_lines
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.maelstrom.state import MaelstromViewState, render_text_lines
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
 

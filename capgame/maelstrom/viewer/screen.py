@@ -20,11 +20,11 @@ from capgame import maelstrom
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.maelstrom import MaelstromPlayback, MaelstromRecording, MaelstromReport
+from capgame.maelstrom.viewer.pages import PAGES, draw_maelstrom, draw_maelstrom_help
+from capgame.maelstrom.viewer.state import MaelstromViewState
 from capgame.records.progress import Progress
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.glyphs import RenderMode
-from capgame.render.maelstrom.screen import PAGES, draw_maelstrom, draw_maelstrom_help
-from capgame.render.maelstrom.state import MaelstromViewState
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints

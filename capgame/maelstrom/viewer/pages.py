@@ -15,11 +15,11 @@ from collections.abc import Callable, Sequence
 from capgame import maelstrom
 from capgame.i18n import join_sentences, tr, tr_term
 from capgame.maelstrom import PlaybackFrame, VerdictLine, format_seconds
+from capgame.maelstrom.viewer.diagrams import draw_space_time_page, draw_why_page
+from capgame.maelstrom.viewer.node_map import draw_map_page
+from capgame.maelstrom.viewer.state import LOOK_BACK_US, MaelstromViewState, render_text_lines, tone_colour
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.footer import draw_footer
-from capgame.render.maelstrom.diagrams import draw_space_time_page, draw_why_page
-from capgame.render.maelstrom.node_map import draw_map_page
-from capgame.render.maelstrom.state import LOOK_BACK_US, MaelstromViewState, render_text_lines, tone_colour
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
 from capgame.render.text import clip, clip_middle, text_width, wrap

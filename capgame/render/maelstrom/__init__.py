@@ -1,5 +1,0 @@
-"""The viewer for Maelstrom-style tests of external node programs, live or recorded.
-
-`screen` draws the frame and the text pages, `node_map` and `diagrams` draw the graphical pages, and `state` holds the
-viewer's position.
-"""

@@ -1,0 +1,24 @@
+"""Each table that a view's field selects from has a row for every value of that field."""
+
+import pytest
+
+from capgame.nemesis.kinds import FaultStyle
+from capgame.render.charts import sequence, time_axis
+from capgame.render.map import chips
+from capgame.render.shift import inspector, side_panel
+from capgame.views.sequence.view import StepKind
+from capgame.views.shift.view import DiskState, NodeState, PagerKind
+
+TABLES = [
+    (inspector, "DISK_FAULT_TEXTS", {*DiskState} - {DiskState.HEALTHY}),
+    (chips, "STATE_GLYPHS", {*NodeState} - {NodeState.OK}),
+    (time_axis, "FAULT_GLYPHS", {*FaultStyle} - {FaultStyle.WARNING}),
+    (side_panel, "_PAGER_GLYPHS", {*PagerKind}),
+    (sequence, "_STEP_GLYPHS", {*StepKind}),
+    (sequence, "_STEP_COLOURS", {*StepKind} - {StepKind.OK}),
+]
+
+
+@pytest.mark.parametrize(("module", "name", "members"), TABLES, ids=[name for _, name, _ in TABLES])
+def test_a_table_has_a_row_for_each_member(module, name, members):
+    assert members - getattr(module, name).keys() == set(), f"add these to {module.__name__}.{name}"
