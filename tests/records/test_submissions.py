@@ -236,7 +236,7 @@ def test_a_bad_submission_is_listed_with_its_reason_and_the_rest_rank(name):
     content, reason = BAD_SUBMISSIONS[name]
     write({"ada.txt": code(), name: content()})
     assert names(".") == ["ada"]
-    assert quote(reason) in QuotableText(capgame("rank", ".", "--jobs=1").stderr)
+    assert ": " + quote(reason) in QuotableText(capgame("rank", ".", "--jobs=1").stderr)
     assert "ada" in capgame("rank", "ada.txt", name, "--jobs=1").stdout
 
 
@@ -300,3 +300,9 @@ def test_a_reply_stands_for_its_own_run_and_does_not_fail_for_a_damaged_quote():
     write({"bo.eml": mail("Bo", f"> {code()}\n> {code('FERN')[:50]}\n\n{code('PEAR')}")})
     assert [seed for _, seed in rank("bo.eml")[0]] == ["PEAR", "KIWI"]
     assert json.loads(capgame("replay", "bo.eml", "--json").stdout)["seed"] == "PEAR"
+
+
+def test_names_in_an_archive_are_utf_8_whether_or_not_it_says_so():
+    unmarked = zipped({"Zoxx.txt": code()}).replace(b"Zoxx", "Zoë".encode())
+    write({"a.zip": unmarked, "b.zip": zipped({"李雷.txt": code()})})
+    assert names(".") == ["Zoë", "李雷"]
