@@ -53,10 +53,11 @@ async def test_every_cause_of_a_long_list_scrolls_into_view_and_can_be_clicked(t
         screen = DebriefScreen(FixedAnalysis(report(result(refusals=tuple(causes)))))
         await player.app.push_screen(screen)
         await player.press("d")
+        assert tr("common.uptime") in player.text.splitlines()[1]
         for index in range(15):
             assert f"sentence number {index}." in player.text
             await player.press("down")
-        await player.click("sentence number 12.")
+        await player.click("28 – ")
         await player.press("o")
         assert player.app.screen.cause_index == 12
 
@@ -123,7 +124,8 @@ def test_the_summary_has_the_latest_hint_on_top_and_scrolls_to_the_longest_lesso
     view = debrief_view(lost_by_truth(), level, WinScore(1, 600), lines=LONG)
     top = words(debrief_text(view, SMALL, "h", "h"))
     assert top.index(hints[1].strip()) < top.index(hints[0].strip()) < top.index(LONG.happened.strip())
-    assert words(level.debrief.aha) in words(debrief_text(view, SMALL, "w", *["down"] * 10))
+    assert words(level.debrief.aha) not in top
+    assert words(level.debrief.aha) in words(debrief_text(view, SMALL, "h", "h", *["down"] * 14))
 
 
 def test_two_runs_are_compared_with_a_chart_each_on_a_small_screen():

@@ -12,9 +12,9 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.views.analysis.claims import claims_of
-from capgame.views.debrief.mistake import MAX_RUNS
+from capgame.views.debrief.mistake import MAX_RUNS, Change, find_mistake
 from capgame.views.debrief.plays import measure_play
-from capgame.views.debrief.what_if import DecisionKind
+from capgame.views.debrief.what_if import Decision, DecisionKind
 
 pytestmark = pytest.mark.slow
 
@@ -136,3 +136,25 @@ def test_losses_with_equal_scores_are_ordered_by_how_near_they_came():
     assert 499 > near.merit > far.merit
     assert near.overspent == pytest.approx(60 / 59 - 1, abs=0.02)  # oversold seats, and those allowed
     assert replace(near, broken_count=1).merit < far.merit
+
+
+def test_a_near_miss_counts_only_on_the_way_to_a_known_win():
+    won = measure_play(find_level("overbooked"), RunChoices("crdt", "FARE", (), ("22s freeze n3",)), "")
+
+    def lost(second, overspent):
+        choices = replace(won.choices, moves=(f"{second}s freeze n1",))
+        return replace(won, choices=choices, stars=0, score=499, overspent=overspent)
+
+    own, dead_end, step, no_help = lost(4, 2), lost(5, 0.1), lost(6, 1), lost(6, 2)
+    changes = [
+        Change(2, Decision(DecisionKind.TIME, ""), dead_end.choices, is_suggested=False),
+        Change(1, Decision(DecisionKind.MOVE, ""), step.choices, is_suggested=True),
+    ]
+
+    def found(*points):
+        mistake = find_mistake(changes, own, {point.choices: point for point in points})
+        return mistake.change.row, mistake.better
+
+    assert found(dead_end, step) == (2, dead_end)
+    assert found(dead_end, step, won) == (1, step)
+    assert found(dead_end, no_help, won) == (1, None)

@@ -32,7 +32,8 @@ def unserved_note(report: DebriefView) -> str:
     )
 
 
-def cause_row(cause: CauseView, selected: CauseView | None) -> StyledText:
+def cause_row(cause: CauseView, selected: CauseView | None, *, brief: bool) -> StyledText:
+    """With `brief`, only the selected cause has its explanation."""
     colour = _cause_colour(cause)
     first, last = (format_clock(at, tenths=False) for at in (cause.first_us, cause.last_us))
     when, points = first if first == last else f"{first}–{last}", f"−{cause.points}" if cause.points else "0"
@@ -44,7 +45,7 @@ def cause_row(cause: CauseView, selected: CauseView | None) -> StyledText:
         SPACER,
         Span(f"{cause.attribution if cause.is_wrong_answer else ''}  {when:>9}", "muted"),
         Span(f"{points:>7}", colour, True),
-        Span(f"\n\t{cause.sentence}"),
+        "" if brief and cause is not selected else f"\n\t{cause.sentence}",
     ]
 
 

@@ -40,6 +40,7 @@ class PageState:
     selected_play: PlayPoint | None = None
     selected_cause: int = 0
     hints_shown: int = 0
+    is_tall: bool = True  # otherwise only the selected cause is explained
 
 
 class TradeOffPage:
@@ -126,12 +127,12 @@ class DetailsPage:
         cause = report.causes[index] if report.causes else None
         rows: list[StyledText] = [
             heading(tr("report.wrong-answers"), wrong_answers_note(report)),
-            *(cause_row(other, cause) for other in report.wrong),
+            *(cause_row(other, cause, brief=not state.is_tall) for other in report.wrong),
             heading(tr("report.not-served"), unserved_note(report)),
-            *(cause_row(other, cause) for other in report.unanswered),
+            *(cause_row(other, cause, brief=not state.is_tall) for other in report.unanswered),
         ]
         selected = self._cause_rows[index] if report.causes else None
-        if selected != self._causes.highlighted:
+        if self._causes.highlighted not in (None, selected):
             self._causes.call_after_refresh(self._causes.scroll_page_to_highlight)
         self._causes.show(rows, selected, headings=(0, len(report.wrong) + 1))
         self._overview.update(overview(report, cause))

@@ -146,7 +146,10 @@ class DebriefScreen(WidgetScreen):
     @property
     def _page_state(self) -> PageState:
         view = self._findings.trade_off
-        return PageState(self.report, view, self._selected_play, self._selected_cause, self._hints_shown)
+        return PageState(self.report, view, self._selected_play, self._selected_cause, self._hints_shown, self.is_tall)
+
+    def layout_changed(self) -> None:
+        self._update()
 
     def _update(self) -> None:
         with contain_errors(Extra.PAGE):
@@ -157,6 +160,8 @@ class DebriefScreen(WidgetScreen):
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         """Hint at the likely next steps, and at the keys of this page. The help lists the other ways to play again."""
         name, on_first_page = str(binding.id).removeprefix("debrief."), self.page is self._pages[0]
+        if not self._has_rows and name in ("down", "page.page_down"):
+            return ("↑↓", tr("keys.scroll")) if name == "down" and self.body.show_vertical_scrollbar else None
         hint = super().key_hint(binding)
         if hint is None or not self._is_worth_a_hint(name):
             return None
@@ -219,9 +224,6 @@ class DebriefScreen(WidgetScreen):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         if action == "play_on_servers":
             return bool(self._backend)
-        if action == "select":  # otherwise the arrows scroll
-            has_plays = self.page is DebriefPage.TRADE_OFF and bool(self._findings.trade_off.listed)
-            return has_plays or (self.page is DebriefPage.DETAILS and bool(self.report.causes))
         return not (self._in_playground and action in LEVEL_ONLY_ACTIONS) and super().check_action(action, parameters)
 
     def action_continue(self) -> None:
@@ -328,13 +330,21 @@ class DebriefScreen(WidgetScreen):
         self._show_page(self._pages[(self._pages.index(self.page) + 1) % len(self._pages)])
 
     @property
+    def _has_rows(self) -> bool:
+        if self.page is DebriefPage.TRADE_OFF:
+            return bool(self._findings.trade_off.listed)
+        return self.page is DebriefPage.DETAILS and bool(self.report.causes)
+
+    @property
     def _selected_cause(self) -> int:
         """The index of the selected cause; by default the worst one."""
         return self.report.worst_cause_index if self._selected is None else self._selected
 
     def action_select(self, delta: int) -> None:
-        """Select another play or cause."""
-        if self.page is DebriefPage.DETAILS:
+        """Select another play or cause, or scroll a page that has none."""
+        if not self._has_rows:
+            self.action_scroll_lines(delta)
+        elif self.page is DebriefPage.DETAILS:
             self._selected = max(0, min(len(self.report.causes) - 1, self._selected_cause + delta))
             self._update()
         else:

@@ -22,7 +22,7 @@ from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, timed_moves
 from capgame.views.debrief.what_if import Decision, DecisionKind, Measurements, WhatIf
 
 EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
-MIN_RUNS, MAX_RUNS = 12, 40
+MIN_RUNS, MAX_RUNS = 12, 24
 _ORDERED_DIALS = (DecisionKind.SETTING, DecisionKind.TIME, DecisionKind.AMOUNT)
 
 
@@ -92,7 +92,9 @@ def find_mistake(changes: Sequence[Change], own: PlayPoint, measured: Measuremen
     single = [change for change in changes if change.decision.kind is not DecisionKind.STRATEGY]
     strategies = [change for change in changes if change.choices.offer != own.choices.offer]
     tried = ((change, point) for change in (*single, *strategies) if (point := measured.get(change.choices)))
-    if gains := [(change, point) for change, point in tried if _is_better(point, baseline(point))]:
+    # A near miss in a direction that no winning play takes may be a dead end.
+    promising = ((change, point) for change, point in tried if point.stars or change.is_suggested or not own_best.stars)
+    if gains := [(change, point) for change, point in promising if _is_better(point, baseline(point))]:
         return Mistake(*max(gains, key=rank))
     departures = [change for change in single if change.is_suggested]
     if departures and _is_better(own_best, own):

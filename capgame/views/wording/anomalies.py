@@ -24,7 +24,7 @@ def name_operations(ops: Iterable[Operation], noun: Callable[[str], str], most: 
 
 
 def anomaly_name(kind: str, count: int) -> str:
-    """Return the name for `count` anomalies of a kind: "lost writes", "new-old inversion", "oversold"."""
+    """Return the name for `count` anomalies of a kind: "lost writes", "stale read", "oversold"."""
     return tr(f"harm.{kind}.name", count=count)
 
 
