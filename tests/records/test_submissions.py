@@ -305,4 +305,4 @@ def test_a_reply_stands_for_its_own_run_and_does_not_fail_for_a_damaged_quote():
 def test_names_in_an_archive_are_utf_8_whether_or_not_it_says_so():
     unmarked = zipped({"Zoxx.txt": code()}).replace(b"Zoxx", "Zoë".encode())
     write({"a.zip": unmarked, "b.zip": zipped({"李雷.txt": code()})})
-    assert names(".") == ["Zoë", "李雷"]
+    assert [*names("a.zip"), *names("b.zip")] == ["Zoë", "李雷"]
