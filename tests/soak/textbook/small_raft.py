@@ -6,7 +6,6 @@ from capgame.strategies import NodeStatus, NoQuorum, Ok, Read, Refused, Register
 
 HEARTBEAT_US = 150_000
 ELECTION_US = 600_000
-BATCH = 200
 
 
 class Entry(NamedTuple):
@@ -51,7 +50,7 @@ class SmallRaft(Strategy):
         self.deadline = 0
         self.commit = 0
         self.data, self.answers = {}, {}
-        self.sent, self.matched = {}, {}
+        self.next, self.matched, self.awaited = {}, {}, {}
 
     def save(self):
         self.disk["term"] = self.term
@@ -75,7 +74,8 @@ class SmallRaft(Strategy):
         while True:
             if self.leader == self.name:
                 self.postpone_election()
-                self.replicate(self.peers)
+                for peer in self.peers:
+                    self.send(peer, Append(self.term, self.position(self.next[peer]), (), self.commit))
                 await self.sleep(HEARTBEAT_US)
             elif self.now < self.deadline:
                 await self.sleep(self.deadline - self.now)
@@ -93,7 +93,8 @@ class SmallRaft(Strategy):
             return
         if self.term == request.term:
             self.leader = self.name
-            self.sent = dict.fromkeys(self.peers, len(self.log))
+            self.next = dict.fromkeys(self.peers, len(self.log))
+            self.awaited = dict.fromkeys(self.peers, False)
             self.matched = dict.fromkeys(self.peers, 0)
 
     @on(RequestVote)
@@ -107,11 +108,11 @@ class SmallRaft(Strategy):
             self.postpone_election()
         return Vote(self.term, granted)
 
-    def replicate(self, peers):
-        for peer in peers:
-            entries = self.log.slice(self.sent[peer], self.sent[peer] + BATCH)
-            self.send(peer, Append(self.term, self.position(self.sent[peer]), entries, self.commit))
-            self.sent[peer] += len(entries)
+    def replicate(self, peer):
+        if not self.awaited[peer] and self.next[peer] < len(self.log):
+            self.awaited[peer] = True
+            entries = self.log.slice(self.next[peer], len(self.log))
+            self.send(peer, Append(self.term, self.position(self.next[peer]), entries, self.commit))
 
     @on(Append)
     def append(self, source, message):
@@ -137,12 +138,12 @@ class SmallRaft(Strategy):
         self.see_term(reply.term)
         if reply.term < self.term or self.leader != self.name:
             return
-        if not reply.ok:
-            self.sent[source] = min(self.sent[source], reply.length)
-            return
-        self.matched[source] = max(self.matched[source], reply.length)
+        if reply.ok:
+            self.matched[source] = max(self.matched[source], reply.length)
+        self.next[source], self.awaited[source] = max(self.matched[source], min(reply.length, len(self.log))), False
+        self.replicate(source)
         stored = sorted([len(self.log), *self.matched.values()])[-self.majority]
-        if self.position(stored)[0] == self.term:
+        if stored > self.commit and self.position(stored)[0] == self.term:
             self.apply(stored)
 
     def apply(self, length):
@@ -169,7 +170,8 @@ class SmallRaft(Strategy):
         term, index = self.term, len(self.log)
         self.log.append(Entry(term, request.f, request.key, value))
         self.disk.sync()
-        self.replicate(self.peers)
+        for peer in self.peers:
+            self.replicate(peer)
         await self.wait_until(lambda: self.commit > index or self.term != term)
         if self.term != term:
             return Unsure("no longer the leader")
