@@ -93,7 +93,7 @@ def _check_messages(run, step, op, nodes, flights):
 
 def _check_tally(run, text):
     judge = run.judged.services[0].judge
-    wrong = quote("case.wrong-answers", count=len(judge.charges))
+    wrong = quote("case.wrong-answers", count=sum(not charge.refunded for charge in judge.charges))
     unserved = quote("case.unserved-requests", count=sum(not op.in_time for op in judge.offered))
     if quote("case.tally") in text and quote("case.tally", wrong=wrong, unserved=unserved) not in text:
         yield "the history has other totals"
