@@ -98,7 +98,7 @@ COMMAND_GROUPS = (
 )
 # `load_command` finds each command's `NAME_COMMAND` in `commands/NAME.py`.
 COMMANDS = {name: summary for _, group in COMMAND_GROUPS for name, summary in group.items()}
-COMMAND_MODULES = {"break": "attack", "try": "try_run"}  # these two names are Python keywords
+COMMAND_MODULES = {"break": "break_claim", "try": "try_run"}  # these two names are Python keywords
 GAME_ARGUMENTS = (arguments.SAVES, arguments.LEVELS, arguments.LOAD, arguments.INK, arguments.LANG)
 EXAMPLES = ("capgame", "capgame play sold-out", 'capgame run first-cut --move "16s route eu n1"')
 

@@ -7,13 +7,13 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from capgame.attack.defence import original_puzzle
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar, RunProgress
 from capgame.errors import BadInput, CapgameError, Problem
 from capgame.game.headless import SessionHook, no_hook
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.puzzles.defence import original_puzzle
 from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, merge_copies, without_suffix
 from capgame.records.extraction import Submission, Unreadable, extract_recordings, failed_submission, read_submissions
 from capgame.records.recording import NothingSubmitted, Recording

@@ -1,4 +1,4 @@
-"""Translatable messages, looked up by id: `tr("chair.holds", price=4)`.
+"""Translatable messages, looked up by id: `tr("puzzles.par", price=4)`.
 
 The messages are in the gettext PO files of this folder, and their translations in a subfolder per language. An entry's
 `msgctxt` is its id and its `msgid` is the English text. Fluent would keep more of the grammar in the files, but it

@@ -7,7 +7,7 @@
    moves often repeat.
 3. A code claims less than a replay file: only the outcome, stars, score and the digest of the whole run, which implies
    the rest. The level's text is included only if it is not shipped; an attack on a shipped puzzle has the short form
-   from `attack/defence.py`.
+   from `puzzles/defence.py`.
 4. The bytes are untrusted. Anything that does not fit this format raises `MalformedCode`.
 """
 
@@ -55,7 +55,7 @@ def write_body(result: RunResult, level: Level, went_back: bool | None = None) -
 
 def _embedded_level_text(level: Level) -> str:
     if level.is_attack:
-        from capgame.attack.defence import to_short_form
+        from capgame.puzzles.defence import to_short_form
 
         return to_short_form(level)
     return "" if level.shipped else level.source

@@ -17,7 +17,6 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple
 
-from capgame.attack import defence as attack_defence
 from capgame.errors import CapgameError, Undecided
 from capgame.game.decisions import describe_decisions, unoffered_knobs
 from capgame.game.headless import plan_knob_values
@@ -26,6 +25,7 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import is_earlier_edition
 from capgame.levels.level import Level
+from capgame.puzzles import defence as attack_defence
 from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
 from capgame.records.senders import NAME_WORDS_MAX
@@ -284,11 +284,11 @@ def _label_attacks_and_defences(judged: Sequence[JudgedRecording]) -> Iterator[J
     }
     for entry in judged:
         if attack := entry.attack:
-            yield replace(entry, level=tr("chair.rank-attack", puzzle=entry.level, price=attack.price))
+            yield replace(entry, level=tr("puzzles.rank-attack", puzzle=entry.level, price=attack.price))
         elif entry.attacked and entry.result:
             edition = entry.result.level.hash
-            attacker = attackers.get(edition) or tr("chair.rank-stranger", edition=edition[:4])
-            yield replace(entry, level=tr("chair.rank-defence", puzzle=entry.level, attacker=attacker))
+            attacker = attackers.get(edition) or tr("puzzles.rank-stranger", edition=edition[:4])
+            yield replace(entry, level=tr("puzzles.rank-defence", puzzle=entry.level, attacker=attacker))
         else:
             yield entry
 

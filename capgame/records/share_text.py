@@ -76,9 +76,9 @@ def format_share_text(
 
 
 def _format_attack_challenge(attacked: Level) -> str:
-    from capgame.attack.defence import attack_price
+    from capgame.puzzles.defence import attack_price
 
-    return f"#capgame {tr('chair.chat-dare', puzzle=sanitize(attacked.title), price=attack_price(attacked))}"
+    return f"#capgame {tr('puzzles.chat-dare', puzzle=sanitize(attacked.title), price=attack_price(attacked))}"
 
 
 def homepage_lines(home: str) -> list[str]:

@@ -16,7 +16,6 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from capgame.attack import defence as attack_defence
 from capgame.errors import BadInput, NotVerified, Problem, Undecided, shorten
 from capgame.game.headless import SessionHook, no_hook
 from capgame.game.results.comparison import first_difference
@@ -26,6 +25,7 @@ from capgame.i18n import join_names, tr
 from capgame.levels.catalogue import find_edition
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.puzzles import defence as attack_defence
 from capgame.records.replay_file import ASSISTED_KEY, PLAIN_SPACES, Replay, claims_of_result
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.runtime import shell

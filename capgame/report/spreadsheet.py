@@ -81,7 +81,7 @@ def join_lines(note: str) -> str:
 def outcome_label(entry: RankingEntry, result: RunResult) -> str:
     """Return the outcome for display. For an attack, this is whether it broke the claim."""
     if attack := entry.judged.attack:
-        return tr("chair.rank-broke") if attack.broke else tr("chair.rank-held")
+        return tr("puzzles.rank-broke") if attack.broke else tr("puzzles.rank-held")
     return str(OUTCOME_LABELS[result.outcome])
 
 

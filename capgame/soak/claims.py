@@ -5,7 +5,7 @@
    membership that it is reconfigured to.
 3. Retries without a request identity look like new updates, so they void every claim.
 
-`capgame.attack.claims` defines which anomalies violate a claim.
+`capgame.puzzles.claims` defines which anomalies violate a claim.
 """
 
 from __future__ import annotations
@@ -13,12 +13,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from capgame.attack.claims import SafetyClaim, claim_of_model
 from capgame.game.config import RunConfig, build_workload, configure_run
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.moves import Move, MoveKind
 from capgame.nemesis.kinds import WIPE
+from capgame.puzzles.claims import SafetyClaim, claim_of_model
 from capgame.soak.case import case_moves
 from capgame.strategies import STRATEGIES
 from capgame.workloads.base import Workload

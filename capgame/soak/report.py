@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from capgame.attack.claims import ClaimViolation
 from capgame.game.config import configure_run
 from capgame.game.shared_state import shared_state_notice
 from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
+from capgame.puzzles.claims import ClaimViolation
 from capgame.runtime import shell
 from capgame.soak.case import PLAY_NAME, has_traffic
 from capgame.soak.claims import claim_for

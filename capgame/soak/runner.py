@@ -18,8 +18,8 @@ from hashlib import sha256
 from itertools import count
 from typing import NamedTuple
 
-from capgame.attack.claims import ClaimViolation
 from capgame.levels.level import Level
+from capgame.puzzles.claims import ClaimViolation
 from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, submit_in_order
 from capgame.soak.case import has_traffic, without_retries
 from capgame.soak.generation.case import generate_case

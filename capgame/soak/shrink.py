@@ -17,12 +17,12 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
-from capgame.attack.claims import ClaimViolation
 from capgame.errors import BadInput
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.faults import Fault
+from capgame.puzzles.claims import ClaimViolation
 from capgame.soak.case import case_moves, has_traffic, with_moves
 from capgame.soak.explicit import explicit_cases
 from capgame.soak.level_file import to_level_file

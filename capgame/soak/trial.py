@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
-from capgame.attack.claims import CRASH_VIOLATION, ClaimViolation, violation_from_crash
 from capgame.checkers.messages.operations import describe_operation
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import run_level
@@ -13,6 +12,7 @@ from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
 from capgame.i18n import tr
 from capgame.levels.level import Level
+from capgame.puzzles.claims import CRASH_VIOLATION, ClaimViolation, violation_from_crash
 from capgame.sim.stepped import run_headless
 from capgame.soak.case import case_moves, case_script, without_retries
 from capgame.soak.claims import claim_for

@@ -5,7 +5,7 @@ Start with `app/application.py` (the app and its shared services), `app/navigati
 
 - `viewers`: standalone screens for `check --look` and `replay --look`.
 - `app`: the Textual app, navigation, the command palette and the settings screen.
-- `home`, `briefing`, `attack`, `week`, `playground`, `editor`, `debrief`, `shift`, `sharing`, `lookback`: one
+- `home`, `briefing`, `puzzles`, `week`, `playground`, `editor`, `debrief`, `shift`, `sharing`, `lookback`: one
   feature each. They ask the app for another screen by posting one of `messages`.
 - `widgets`: base screens, the canvas widget, themes and the clipboard.
 - `engine`: advancing, pausing and rewinding a run in real time, and the worker processes.

@@ -10,7 +10,7 @@ The sentences themselves are in the `capgame.i18n` catalogues; search there for 
 - `debrief`: the pages after a shift, built on `analysis`.
 - `sequence`: a sequence diagram for each debrief cause.
 - `case`: one concrete case from a night, played like the tutorial; `replica_pair` is the picture of both.
-- `attack`: the screens of attack mode.
+- `puzzles`: a puzzle and the list of puzzles.
 - `home`, `share_code`: the home screen and the share-code dialog.
 - `wording`: names and phrases that several of the above use.
 

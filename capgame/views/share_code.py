@@ -74,7 +74,7 @@ def own_code_view(
         line = ""
         sentences = (str(error),)
     if _is_attack(level, result):
-        return CodeView(tr("chair.share-title"), CodeState.SHARED, sentences, _attack_facts(level, result), line)
+        return CodeView(tr("puzzles.share-title"), CodeState.SHARED, sentences, _attack_facts(level, result), line)
     facts = result_facts(result, level, went_back, is_own=True)
     return CodeView(tr("shared.title"), CodeState.SHARED, sentences, facts, line)
 
@@ -102,11 +102,11 @@ def verify_pasted_code(text: str) -> CodeView:
             return replayed_code_view(error.replay, error.today, verified=False)
         return code_verdict_view(error.exit_code, None, error.beside(PASTED_CODE_NAME))
     if _is_attack(run.level, run.result):
-        from capgame.attack.defence import original_puzzle
+        from capgame.puzzles.defence import original_puzzle
 
-        dare = (tr("chair.dare"), *(() if original_puzzle(run.level) else (tr("chair.own-puzzle"),)))
+        dare = (tr("puzzles.dare"), *(() if original_puzzle(run.level) else (tr("puzzles.own-puzzle"),)))
         facts = _attack_facts(run.level, run.result)[:-1]
-        return CodeView(tr("chair.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
+        return CodeView(tr("puzzles.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
     custom_level_note = tr("shared.own-level", id=run.level.id)
     return replayed_code_view(replay, run.result, message="" if run.level.shipped else custom_level_note)
 
@@ -135,16 +135,16 @@ def _is_attack(level: Level, result: RunResult) -> bool:
 
 def _attack_facts(level: Level, result: RunResult) -> tuple[tuple[str, str], ...]:
     """Return an attack's facts. The faults come last, so that they can be hidden from a defender."""
-    from capgame.attack.defence import describe_attack  # imported late to keep start-up fast
+    from capgame.puzzles.defence import describe_attack  # imported late to keep start-up fast
 
     assert level.chair is not None, "an attack has the chair of its puzzle"
     what, outcome = describe_attack(level, result)
     return (
-        (tr("chair.fact-what"), what),
-        (tr("chair.fact-claim"), tr_prose(level.chair.claim)),
-        (tr("chair.fact-alone"), outcome),
+        (tr("puzzles.fact-what"), what),
+        (tr("puzzles.fact-claim"), tr_prose(level.chair.claim)),
+        (tr("puzzles.fact-alone"), outcome),
         (
-            tr("chair.fact-faults"),
+            tr("puzzles.fact-faults"),
             " · ".join(f"{format_duration(fault.at)} {fault_label(fault)}" for fault in level.faults),
         ),
     )

@@ -16,12 +16,12 @@ import sys
 import time
 from dataclasses import replace
 
-from capgame.attack.puzzle import Puzzle, build_puzzle
-from capgame.attack.runner import run_attack
-from capgame.attack.search import AttackSearch, AttackSearchResult
 from capgame.game.config import build_topology
 from capgame.levels.catalogue import find_level, load_all_puzzles
 from capgame.nemesis.swarm import FAULT_MAKERS, FaultMix, fault_keyword, generate_faults
+from capgame.puzzles.puzzle import Puzzle, build_puzzle
+from capgame.puzzles.runner import run_attack
+from capgame.puzzles.search import AttackSearch, AttackSearchResult
 from capgame.sim.rng import RandomStreams
 
 PUZZLES = ("one-answer", "confirmed", "seen-then-gone", "the-slow-watch", "two-hands", "one-weak-link")

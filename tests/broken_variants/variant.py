@@ -11,12 +11,12 @@ from dataclasses import dataclass, field, replace
 
 from fault_runs import SECOND, Scenario, build_case, random_faults, run_case
 
-from capgame.attack.claims import ClaimViolation
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.errors import CapgameError
 from capgame.levels.level import Level
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.swarm import FaultMix
+from capgame.puzzles.claims import ClaimViolation
 from capgame.strategies.strategy import Strategy
 
 

@@ -111,6 +111,6 @@ def test_resumed_search_reports_only_the_range_that_it_covered(capsys):
     sound = ["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5"]
     assert broken(capsys, *sound[4:], "--from", "2", "--runs", "1")[1]["place"] == 3
     assert run([*sound, "--from", "999999"]) == 2
-    assert quote("errors.is-not", expected=quote("chair.a-place")) in QuotableText(capsys.readouterr().err)
+    assert quote("errors.is-not", expected=quote("puzzles.a-place")) in QuotableText(capsys.readouterr().err)
     assert run([*sound, "--from", "2"]) == 0
-    assert quote("chair.holds-from", place=2) in QuotableText(capsys.readouterr().out)
+    assert quote("puzzles.holds-from", place=2) in QuotableText(capsys.readouterr().out)

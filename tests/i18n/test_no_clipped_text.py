@@ -31,7 +31,6 @@ from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.text import clip, wrap
 from capgame.runtime.pools.base import InlinePool
-from capgame.tui.attack.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.editor.screen import EditorScreen
@@ -39,6 +38,7 @@ from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import OpenLevel
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.preferences.options import PlayerOptions
+from capgame.tui.puzzles.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekListScreen, opening_screen
@@ -280,7 +280,7 @@ def test_puzzle_screens_are_not_clipped(tour: Tour) -> None:
         await look_at(player, "?")
         await player.app.switch_screen(PuzzleScreen(find_level("one-answer")))
         await player.press("3")
-        await player.until(lambda: tr("chair.tag-broken") in player.text)
+        await player.until(lambda: tr("puzzles.tag-broken") in player.text)
 
     tour(way)
 

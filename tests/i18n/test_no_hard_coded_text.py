@@ -22,7 +22,7 @@ DONE = (
     "errors.py",
     "runtime/files.py",
     "cli/app.py",
-    "cli/commands/attack.py",
+    "cli/commands/break_claim.py",
     "cli/commands/soak.py",
     "cli/checking/summary.py",
     "cli/checking/text_report.py",

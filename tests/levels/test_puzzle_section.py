@@ -130,6 +130,6 @@ def test_hash_covers_puzzle_prices_but_not_puzzle_prose() -> None:
 
 
 def test_puzzle_with_causes_is_rejected():
-    assert quote("errors.is-not-at-all", expected=quote("chair.no-causes")) in complaint(
+    assert quote("errors.is-not-at-all", expected=quote("puzzles.no-causes")) in complaint(
         "chair:\n", "causes: {x: {was: One.}, y: {was: Two.}}\nchair:\n"
     )

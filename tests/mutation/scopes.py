@@ -56,7 +56,7 @@ SCOPES = {
     "interface": Scope(
         sources=[f"{name}/**/*.py" for name in ("tui", "views", "records", "search", "playground", "cli")],
         tests=["screens", "views", "cli", "tui", "records", "search", "playground", "render", "rewind", "week"],
-        quick_tests=["i18n", "report", "oracle", "lint", "attack", "levels", "maelstrom", "real", "site", "web"],
+        quick_tests=["i18n", "report", "oracle", "lint", "puzzles", "levels", "maelstrom", "real", "site", "web"],
         counts_goldens=True,
     ),
 }

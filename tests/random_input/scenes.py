@@ -12,7 +12,7 @@ from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.lookback.screen import LOADING_TEXT
 from capgame.tui.messages import CodePasted, OpenBriefing, OpenEnding, OpenLevel, StartShift
 from capgame.tui.viewers.recorded import replay_screen
-from tests.attack.clusters import LEASE
+from tests.puzzles.clusters import LEASE
 
 PUZZLE = load_text(f"{LEASE}  par: 5\n")
 CODE = "the code of a run"

@@ -12,9 +12,6 @@ import pytest
 from quotes import QuotableText, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 
-from capgame.attack.attempt import restore_attempt
-from capgame.attack.puzzle import build_puzzle
-from capgame.attack.runner import run_attack
 from capgame.cli.app import run
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RULES_VERSION
@@ -23,6 +20,9 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
 from capgame.playground.drafts import DraftStore
+from capgame.puzzles.attempt import restore_attempt
+from capgame.puzzles.puzzle import build_puzzle
+from capgame.puzzles.runner import run_attack
 from capgame.records import puzzle_progress
 from capgame.records.daily import DailyBest, daily_best
 from capgame.records.extraction import extract_recordings

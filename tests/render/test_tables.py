@@ -5,7 +5,10 @@ import pytest
 from capgame.nemesis.kinds import FaultStyle
 from capgame.render.charts import sequence, time_axis
 from capgame.render.map import chips
+from capgame.render.pages import puzzles
 from capgame.render.shift import inspector, side_panel
+from capgame.views.puzzles.runs import LaneState
+from capgame.views.puzzles.view import StatusMood
 from capgame.views.sequence.view import StepKind
 from capgame.views.shift.view import DiskState, NodeState, PagerKind
 
@@ -16,6 +19,8 @@ TABLES = [
     (side_panel, "_PAGER_GLYPHS", {*PagerKind}),
     (sequence, "_STEP_GLYPHS", {*StepKind}),
     (sequence, "_STEP_COLOURS", {*StepKind} - {StepKind.OK}),
+    (puzzles, "_OUTCOME_COLOURS", {*StatusMood}),
+    (puzzles, "_STOPPED_GLYPHS", {*LaneState} - {LaneState.LEADS, LaneState.RUNS}),
 ]
 
 

@@ -21,18 +21,18 @@ from capgame.records.progress import Progress
 from capgame.records.puzzle_progress import puzzle_stars, record_puzzle_stars
 from capgame.tui.app import launch
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.attack import screens
-from capgame.tui.attack.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.detail_screens import SequenceScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import CodePasted, OpenLevel
 from capgame.tui.playground.screen import PlaygroundScreen
+from capgame.tui.puzzles import screens
+from capgame.tui.puzzles.screens import PuzzleListScreen, PuzzleScreen
 from capgame.tui.sharing import screens as sharing_screens
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.clipboard import CopyResult
-from capgame.views.attack.view import puzzle_views
-from tests.attack.clusters import ASKS, LEASE
+from capgame.views.puzzles.view import puzzle_list_entries
+from tests.puzzles.clusters import ASKS, LEASE
 
 BREAKS = load_text(f"{LEASE}  par: 5\n  afterwards: By its own watch.\n")
 HOLDS = load_text(f"{ASKS}  holds: 3\n".replace("id: small", "id: sound"))
@@ -44,9 +44,9 @@ def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int =
     async def play() -> None:
         async with playing(folder, won=True, **how) as player:
             await player.press("o")
-            await player.until(lambda: quote("chair.introduction") in player.text or "It holds." in player.text)
+            await player.until(lambda: quote("puzzles.introduction") in player.text or "It holds." in player.text)
             await player.press(*["down"] * place, "enter")
-            await player.until(lambda: quote("chair.quiet") in player.text)
+            await player.until(lambda: quote("puzzles.quiet") in player.text)
             await then(player)
 
     asyncio.run(play())
@@ -72,10 +72,12 @@ def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp
 
     async def play(player: Player) -> None:
         await player.press("3", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: quote("chair.tag-true") in player.text and quote("chair.took-over") in player.text)
+        await player.until(
+            lambda: quote("puzzles.tag-true") in player.text and quote("puzzles.took-over") in player.text
+        )
         await player.press("up", "tab", "tab")
         await player.until(
-            lambda: quote("chair.par") in player.text and quote("chair.nights", broken=5, nights=5) in player.text
+            lambda: quote("puzzles.par") in player.text and quote("puzzles.nights", broken=5, nights=5) in player.text
         )
         assert "≠" in player.text
         assert "By its own watch." in player.text
@@ -85,7 +87,7 @@ def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp
         await player.press("escape", "escape")
         await player.until(lambda: isinstance(player.app.screen, PuzzleListScreen) and "★★★" in player.text)
         await player.press("enter")
-        await player.until(lambda: tr("chair.tag-broken") in player.text)
+        await player.until(lambda: tr("puzzles.tag-broken") in player.text)
         await player.press("escape", "escape")
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
 
@@ -114,16 +116,16 @@ def test_fault_can_be_dragged_and_retargeted_by_mouse(tmp_path: Path) -> None:
 def test_declaring_that_a_claim_holds_needs_confirmation_and_costs_a_star_if_wrong(tmp_path: Path) -> None:
     async def play(player: Player) -> None:
         await player.press("H")
-        await player.until(lambda: quote("chair.tag-sure") in player.text)
+        await player.until(lambda: quote("puzzles.tag-sure") in player.text)
         await player.press("H")
-        await player.until(lambda: quote("chair.it-breaks") in player.text)
+        await player.until(lambda: quote("puzzles.it-breaks") in player.text)
         await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
+        await player.until(lambda: quote("puzzles.nights", broken=5, nights=5) in player.text)
         assert puzzle_stars(player.app.progress) == {"small": 2}
         await player.press("n")
-        await player.until(lambda: quote("chair.quiet") in player.text)
+        await player.until(lambda: quote("puzzles.quiet") in player.text)
         await player.press("H", "H")
-        await player.until(lambda: quote("chair.tried-up-to", price=3) in player.text)
+        await player.until(lambda: quote("puzzles.tried-up-to", price=3) in player.text)
         assert puzzle_stars(player.app.progress) == {"small": 2, "sound": 3}
 
     sit(tmp_path, play)
@@ -135,9 +137,10 @@ def test_one_script_is_tried_on_every_strategy(tmp_path: Path) -> None:
         await player.press("w")  # there is nothing to try yet
         assert isinstance(player.app.screen, PuzzleScreen)
         await player.press("2", "w")
-        await player.until(lambda: "Quorum" in player.text and quote("chair.table-more") not in player.text)
+        await player.until(lambda: "Quorum" in player.text and quote("puzzles.table-more") not in player.text)
         assert all(
-            name in player.text for name in ("Raft", "Chain", "CRDT", quote("chair.survives"), quote("chair.by-itself"))
+            name in player.text
+            for name in ("Raft", "Chain", "CRDT", quote("puzzles.survives"), quote("puzzles.by-itself"))
         )
 
     sit(tmp_path, play, size=(80, 24))
@@ -166,7 +169,7 @@ def test_puzzle_given_to_play_opens_directly_outside_the_campaign(
 
 
 def test_puzzle_without_par_is_rejected_before_the_tui_starts(tmp_path: Path) -> None:
-    with refusal("chair.unscored-advice"):
+    with refusal("puzzles.unscored-advice"):
         launch.launch_game(load_text(LEASE), saves=str(tmp_path))
 
 
@@ -196,14 +199,18 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
     async def play(player: Player) -> None:
         await player.press("y")  # nothing is broken yet
         await player.press("3", "tab", "tab", "2", "tab", "tab", "greater_than_sign")
-        await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
+        await player.until(lambda: quote("puzzles.nights", broken=5, nights=5) in player.text)
         await player.press("delete", "ctrl+r")  # the best script was kept
-        await player.until(lambda: quote("chair.nights", broken=5, nights=5) in player.text)
+        await player.until(lambda: quote("puzzles.nights", broken=5, nights=5) in player.text)
         await player.press("y")
         await player.until(lambda: sent)
-        assert sent[0].startswith("#capgame " + tr("chair.chat-dare", puzzle="Small", price=5) + "\ncapgame try cap1:")
+        assert sent[0].startswith(
+            "#capgame " + tr("puzzles.chat-dare", puzzle="Small", price=5) + "\ncapgame try cap1:"
+        )
         player.app.post_message(CodePasted(sent[0]))
-        await player.until(lambda: quote("chair.defend-it") in player.text and tr("shared.tag-verified") in player.text)
+        await player.until(
+            lambda: quote("puzzles.defend-it") in player.text and tr("shared.tag-verified") in player.text
+        )
         assert "clock n1" not in player.text
         await player.press("v")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
@@ -224,7 +231,9 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
 def test_puzzles_unlock_by_solved_puzzles_and_acts_reached() -> None:
     def open_ones(won: dict[str, int], met: set[int]) -> list[int]:
         return [
-            number for number, one in enumerate(puzzle_views(load_all_puzzles(), won, met), 1) if not one.unlock_hint
+            number
+            for number, one in enumerate(puzzle_list_entries(load_all_puzzles(), won, met), 1)
+            if not one.unlock_hint
         ]
 
     assert open_ones({}, set()) == [1, 2, 3]
@@ -238,8 +247,8 @@ def test_the_playground_tries_its_faults_on_every_strategy(tmp_path: Path) -> No
         await player.press("2", "b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
         await player.press("f3")
-        await player.until(lambda: "Quorum" in player.text and quote("chair.table-more") not in player.text)
-        assert all(name in player.text for name in ("Raft", "CRDT", quote("chair.survives"), quote("chair.broke")))
+        await player.until(lambda: "Quorum" in player.text and quote("puzzles.table-more") not in player.text)
+        assert all(name in player.text for name in ("Raft", "CRDT", quote("puzzles.survives"), quote("puzzles.broke")))
 
     sit(tmp_path, play)
 
@@ -266,7 +275,7 @@ async def test_every_shipped_puzzle_gives_three_stars_by_keys(tmp_path, place):
 
     async with playing(tmp_path, won=True) as player:
         player.app.post_message(OpenLevel(level))
-        await player.until(lambda: quote("chair.quiet") in player.text)
+        await player.until(lambda: quote("puzzles.quiet") in player.text)
         for fault in level.chair.script:
             await put(player, fault)
         await player.press(*"HH" * bool(level.chair.holds))

@@ -88,7 +88,7 @@ def test_level_and_puzzle_links_open_and_can_be_copied_back(visit) -> None:
         await page.shows("Two Rooms")
         await copies(page, night)
         page.tab.handle_message("follow", puzzle)
-        await page.shows(quote("chair.claim"))
+        await page.shows(quote("puzzles.claim"))
         await copies(page, puzzle)
 
     visit(play, night)

@@ -6,12 +6,12 @@ from itertools import pairwise
 
 import pytest
 
-from capgame.attack.claims import FORBIDDEN_BY_MODEL
 from capgame.game.config import build_workload, configure_run
 from capgame.levels.hashing import compute_level_hash
 from capgame.levels.loader import load_text
 from capgame.moves import VERBS
 from capgame.nemesis.kinds import FAULTS
+from capgame.puzzles.claims import FORBIDDEN_BY_MODEL
 from capgame.soak.case import case_moves
 from capgame.soak.claims import RETRY, WIPE, claim_for, voiding_candidates
 from capgame.soak.generation.case import generate_case

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.attack.claims import ClaimViolation, violation_from_crash
 from capgame.errors import SimulationError
+from capgame.puzzles.claims import ClaimViolation, violation_from_crash
 from capgame.soak.generation.case import generate_case
 from capgame.soak.runner import SoakPlan, SoakTotals
 from capgame.soak.shrink import Shrinker

@@ -8,7 +8,6 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from capgame.attack.defence import describe_attack
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
 from capgame.cli.output import print_error, print_json
@@ -25,6 +24,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.levels.level import Level
+from capgame.puzzles.defence import describe_attack
 from capgame.records.recording import Recording
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import encode_run
@@ -87,7 +87,7 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
     else:
         print(_verified_line(run.result, recording.replay))
         if run.level.is_attack:
-            print(*map(sanitize, describe_attack(run.level, run.result)), tr("chair.attack-try"), sep="\n")
+            print(*map(sanitize, describe_attack(run.level, run.result)), tr("puzzles.attack-try"), sep="\n")
         print(tr("cli.digest", digest=run.result.digest))
         if recording.replay.whole:
             _print_code(run.result, run.level, recording.replay.went_back)

@@ -102,7 +102,7 @@ def _knob_problem(knob: str, text: str, names: DeclaredNames) -> Problem | None:
 def _check_puzzle_has_no_causes(tree: YamlMapping) -> Iterator[MarkedProblem]:
     """Reject `causes` in a puzzle: drawing a cause would replace the player's fault script with the level's."""
     if "chair" in tree and "causes" in tree:
-        yield tree["causes"].mark, Problem("causes", "", tr("chair.no-causes"), tr("chair.no-causes-advice"))
+        yield tree["causes"].mark, Problem("causes", "", tr("puzzles.no-causes"), tr("puzzles.no-causes-advice"))
 
 
 def check_third_stars(level: Level, tree: YamlMapping, name: str) -> None:

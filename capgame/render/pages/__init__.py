@@ -1,1 +1,1 @@
-"""Standalone pages: help, settings, tutorial, share codes, the level editor and attack mode."""
+"""Standalone pages: help, settings, tutorial, share codes, the level editor and puzzles."""

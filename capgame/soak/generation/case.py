@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.attack.claims import checker_model_for
 from capgame.game.config import build_workload, configure_run
 from capgame.levels.level import Level
 from capgame.levels.sections.cluster import ClusterSpec
 from capgame.levels.sections.offers import Offer
 from capgame.levels.sections.rules import MoveRules, ScoreRules
+from capgame.puzzles.claims import checker_model_for
 from capgame.sim.rng import RandomStreams
 from capgame.soak.case import with_moves
 from capgame.soak.claims import RETRY, max_wipes, voiding_conditions

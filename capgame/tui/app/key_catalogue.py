@@ -28,7 +28,7 @@ SCREEN_MODULES = (
     "home.ending_screen",
     "app.settings_screen",
     "briefing.screen",
-    "attack.screens",
+    "puzzles.screens",
     "briefing.demo_screen",
     "playground.form_screen",
     "debrief.screen",

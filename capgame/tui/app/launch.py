@@ -51,7 +51,7 @@ def launch_game(
     if level or offer or seed:
         configure_run(chosen, offer=offer, seed=seed)  # reject bad arguments before taking over the terminal
     if chosen.is_puzzle:
-        from capgame.attack.attempt import check_scored
+        from capgame.puzzles.attempt import check_scored
 
         check_scored(chosen)
     mode = RenderMode(ink) if ink else None
@@ -88,7 +88,7 @@ def _find_opening_level(name: str | None, folders: Sequence[Path]) -> Level:
 
 
 def _puzzle_screen(level: Level, _: GameContext) -> Screen[None]:
-    from capgame.tui.attack.screens import PuzzleScreen
+    from capgame.tui.puzzles.screens import PuzzleScreen
 
     return PuzzleScreen(level)
 

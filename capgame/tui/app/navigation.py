@@ -221,8 +221,8 @@ class Navigator:
 
     def _screen_for_link(self, link: ShareLink) -> Screen[None] | None:
         """Return the briefing, puzzle or week screen for a link; None if it names none or is invalid."""
-        from capgame.attack.attempt import check_scored
-        from capgame.tui.attack.screens import PuzzleScreen
+        from capgame.puzzles.attempt import check_scored
+        from capgame.tui.puzzles.screens import PuzzleScreen
 
         if not (link.level or link.puzzle or link.week):
             return None
@@ -261,8 +261,8 @@ class Navigator:
     def current_link(self) -> ShareLink:
         """A link to what is on screen. It points to the game's start if others could not open that."""
         from capgame.records.links import ShareLink
-        from capgame.tui.attack.screens import PuzzleScreen
         from capgame.tui.debrief.screen import DebriefScreen
+        from capgame.tui.puzzles.screens import PuzzleScreen
         from capgame.tui.shift.screen import ShiftScreen
         from capgame.tui.week.screens import DayScreen, NightScreen
 
@@ -386,8 +386,8 @@ class Navigator:
         if (message.level.is_puzzle or message.against is not None) and self.has_unsaved_shift:
             self._app.notify(SHIFT_RUNNING_TEXT, markup=False)
         elif message.level.is_puzzle:
-            from capgame.attack.attempt import check_scored
-            from capgame.tui.attack.screens import PuzzleScreen
+            from capgame.puzzles.attempt import check_scored
+            from capgame.tui.puzzles.screens import PuzzleScreen
 
             try:
                 check_scored(message.level)

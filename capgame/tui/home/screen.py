@@ -192,7 +192,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.app.switch_screen(open_new_playground(self.game))
 
     def action_puzzles(self) -> None:
-        from capgame.tui.attack.screens import PuzzleListScreen
+        from capgame.tui.puzzles.screens import PuzzleListScreen
 
         self.app.switch_screen(PuzzleListScreen())
 

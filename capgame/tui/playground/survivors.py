@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.attack.puzzle import FaultScript, Puzzle
 from capgame.i18n import tr
+from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.render.canvas import Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.scrolling_page import TextPageScreen
-from capgame.views.attack.runs import StrategyTrial, candidate_strategies, try_script_on
+from capgame.views.puzzles.runs import StrategyTrial, candidate_strategies, try_script_on
 
 
 def survivors_screen(game: GameContext, puzzle: Puzzle, script: FaultScript) -> TextPageScreen:
@@ -26,18 +26,18 @@ def survivors_screen(game: GameContext, puzzle: Puzzle, script: FaultScript) -> 
             pending.remove(name)
             screen.repaint()
 
-    return TextPageScreen("survivors", tr("chair.table"), lambda: describe_trials(trials, more=bool(pending)), fill)
+    return TextPageScreen("survivors", tr("puzzles.table"), lambda: describe_trials(trials, more=bool(pending)), fill)
 
 
 def describe_trials(trials: Sequence[StrategyTrial], *, more: bool) -> StyledText:
     """Set `more` while further trials are running."""
-    introduction = Span(tr("chair.table-introduction"), "data")
-    waiting = Span(tr("chair.table-more"), "muted") if more else ""
+    introduction = Span(tr("puzzles.table-introduction"), "data")
+    waiting = Span(tr("puzzles.table-more"), "muted") if more else ""
     return join_styled("\n\n", (introduction, join_styled("\n", map(_describe_trial, trials)), waiting))
 
 
 def _describe_trial(trial: StrategyTrial) -> StyledText:
     name = Span(f"{trial.name} {trial.knobs}".strip(), bold=True)
     if not trial.wrong:
-        return [name, "\t", Span(tr("chair.survives"), "ok", bold=True)]
-    return [name, "\t", Span(tr("chair.broke"), "wrong", bold=True), "  ", Span(trial.wrong, "data")]
+        return [name, "\t", Span(tr("puzzles.survives"), "ok", bold=True)]
+    return [name, "\t", Span(tr("puzzles.broke"), "wrong", bold=True), "  ", Span(trial.wrong, "data")]

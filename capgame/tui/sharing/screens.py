@@ -166,7 +166,7 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
         view = await verify_code(text, screen.game.platform)
         if view.is_attack:
             defend = OpenLevel(load_replay_level(read_first_recording(text, CODE_SOURCE_NAME)), view.result)
-            screen.set_extra_action(tr("chair.defend-it"), partial(_post, screen, defend))
+            screen.set_extra_action(tr("puzzles.defend-it"), partial(_post, screen, defend))
         elif view.result is not None:
             screen.set_extra_action(
                 tr("keys.look-at-it"), partial(open_replay, screen, read_first_recording(text, CODE_SOURCE_NAME), view)

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from capgame.attack.claims import ClaimViolation
-from capgame.attack.puzzle import FaultScript, Puzzle, build_puzzle
-from capgame.attack.runner import run_attack
-from capgame.attack.search import AttackSearch
 from capgame.levels.catalogue import find_level, load_all_levels, load_all_puzzles
 from capgame.levels.sections.puzzle import PuzzleSpec
+from capgame.puzzles.claims import ClaimViolation
+from capgame.puzzles.puzzle import FaultScript, Puzzle, build_puzzle
+from capgame.puzzles.runner import run_attack
+from capgame.puzzles.search import AttackSearch
 
 PUZZLES = [level.id for level in load_all_puzzles()]
 

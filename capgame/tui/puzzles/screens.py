@@ -15,21 +15,21 @@ from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
-from capgame.attack.attempt import (
-    EXTRA_NIGHT_SEEDS,
-    TIME_GRID_US,
-    AttackAttempt,
-    restore_attempt,
-    serialize_attempt,
-    stars_for_attack,
-)
-from capgame.attack.puzzle import FaultScript, Puzzle, build_puzzle, script_to_level_text
-from capgame.attack.runner import run_attack
 from capgame.errors import BadInput, sanitize
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import load_all_levels, load_all_puzzles
 from capgame.levels.level import ON_CALL_CAMPAIGN, Level
+from capgame.puzzles.attempt import (
+    EXTRA_NIGHT_SEEDS,
+    TIME_GRID_US,
+    PuzzleAttempt,
+    restore_attempt,
+    serialize_attempt,
+    stars_for_attack,
+)
+from capgame.puzzles.puzzle import FaultScript, Puzzle, build_puzzle, script_to_level_text
+from capgame.puzzles.runner import run_attack
 from capgame.records.puzzle_progress import (
     BEST_SCRIPT_KEY,
     DRAFT_SCRIPT_KEY,
@@ -41,7 +41,7 @@ from capgame.records.puzzle_progress import (
 from capgame.records.save_entries import WRONG_GUESS_KEY
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.flow import StyledText
-from capgame.render.pages.attack import attack_time_at, draw_attack
+from capgame.render.pages.puzzles import draw_puzzle, puzzle_time_at
 from capgame.render.text import pad, text_width
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import GoHome
@@ -52,8 +52,8 @@ from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
 from capgame.tui.widgets.text import Text, stars
 from capgame.values.units import SECOND_US
-from capgame.views.attack.runs import record_attack_timeline, run_as_level, run_undefended
-from capgame.views.attack.view import AttemptStatus, PuzzleView, attack_view, puzzle_views
+from capgame.views.puzzles.runs import record_attack_timeline, run_as_level, run_undefended
+from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_list_entries, puzzle_view
 
 T = TypeVar("T")
 
@@ -146,9 +146,9 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
     def __init__(self, level: Level) -> None:
         super().__init__()
         self._level = level
-        self.attempt = AttackAttempt(build_puzzle(level))  # replaced by the saved draft on mount
+        self.attempt = PuzzleAttempt(build_puzzle(level))  # replaced by the saved draft on mount
         self.evaluator = ScriptEvaluator(self)
-        self._undo_stack: list[AttackAttempt] = []
+        self._undo_stack: list[PuzzleAttempt] = []
         self._drag: DraggedFault | None = None
         self._dragged = False  # the click that ends a drag must be ignored
 
@@ -164,12 +164,12 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
             update_puzzle_entry(self.game.progress, self._level.id, {DRAFT_SCRIPT_KEY: serialize_attempt(self.attempt)})
 
     def paint(self, size: ScreenSize) -> Canvas:
-        view = attack_view(
+        view = puzzle_view(
             self.attempt, self.evaluator.results, puzzle_stars(self.game.progress).get(self._level.id, 0)
         )
-        return draw_attack(size, view, self.render_state(KEYS if view.wrong_at is None else BROKEN_KEYS))
+        return draw_puzzle(size, view, self.render_state(KEYS if view.wrong_at is None else BROKEN_KEYS))
 
-    def _apply_edit(self, attempt: AttackAttempt, *, merge_undo: bool = False) -> None:
+    def _apply_edit(self, attempt: PuzzleAttempt, *, merge_undo: bool = False) -> None:
         """Switch to an edited attempt and evaluate it. With `merge_undo`, it shares an undo step with the last edit."""
         before, self.attempt = self.attempt, attempt
         if attempt.placed != before.placed:
@@ -181,7 +181,7 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
     def action_add_fault(self, number: int) -> None:
         menu = self.attempt.puzzle.menu
         if number <= len(menu) and menu[number - 1][1].price > self.attempt.budget_left:
-            self.notify(tr("chair.too-dear", left=self.attempt.budget_left), markup=False)
+            self.notify(tr("puzzles.too-dear", left=self.attempt.budget_left), markup=False)
         self._apply_edit(self.attempt.add_fault(number - 1))
 
     def action_select_fault(self, delta: int) -> None:
@@ -214,7 +214,7 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         if best.placed:
             self._apply_edit(best)
         else:
-            self.notify(tr("chair.no-best"), markup=False)
+            self.notify(tr("puzzles.no-best"), markup=False)
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
         kind, name = target
@@ -247,13 +247,13 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         self._drag = None
 
     def _time_under_pointer(self, event: events.MouseEvent) -> int:
-        return attack_time_at(self.size.width, self._level.duration_us, int(event.screen_x))
+        return puzzle_time_at(self.size.width, self._level.duration_us, int(event.screen_x))
 
     def action_declare_unbreakable(self) -> None:
         """Declare the claim unbreakable. This needs a second press, because a wrong guess costs a star."""
         status, progress = self.evaluator.results, self.game.progress
         if status.violation is not None:
-            self.notify(tr("chair.already-broken"), markup=False)
+            self.notify(tr("puzzles.already-broken"), markup=False)
         elif not status.confirming_give_up:
             self.evaluator.update(status._replace(confirming_give_up=True, given_up=""))
         elif self.attempt.spec.holds:
@@ -271,13 +271,13 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
                 )
             )
         else:
-            self.notify(tr("chair.no-hint"), markup=False)
+            self.notify(tr("puzzles.no-hint"), markup=False)
 
     def action_show(self) -> None:
         """Show how the first wrong answer came about."""
         violation = self.evaluator.results.violation
         if violation is None:
-            self.notify(tr("chair.nothing-to-show"), markup=False)
+            self.notify(tr("puzzles.nothing-to-show"), markup=False)
         else:
             self.run_worker(show_violation(self, violation.kind), group="story", exclusive=True, exit_on_error=False)
 
@@ -285,12 +285,12 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         if self.attempt.placed:
             self.app.push_screen(survivors_screen(self.game, self.attempt.puzzle, self.attempt.script))
         else:
-            self.notify(tr("chair.nothing-to-try"), markup=False)
+            self.notify(tr("puzzles.nothing-to-try"), markup=False)
 
     def action_share(self) -> None:
         """Share a successful attack as a code, which opens as a night to defend."""
         if self.evaluator.results.violation is None or self.evaluator.results.waiting:
-            self.notify(tr("chair.nothing-to-share"), markup=False)
+            self.notify(tr("puzzles.nothing-to-share"), markup=False)
         else:
             self.run_worker(share_attack(self), group="story", exclusive=True, exit_on_error=False)
 
@@ -331,7 +331,7 @@ async def share_attack(screen: PuzzleScreen) -> None:
 
     night = await run_on_script(screen.game.analysis, run_undefended, screen.attempt.puzzle, screen.attempt.script)
     if night is None:
-        screen.notify(tr("chair.cannot-share"), severity="warning", markup=False)
+        screen.notify(tr("puzzles.cannot-share"), severity="warning", markup=False)
     elif screen.app.screen is screen:
         screen.app.push_screen(share_screen(*night))
 
@@ -367,11 +367,11 @@ class ScriptEvaluator:
             self._script_changed.clear()
             await self._evaluate(self._screen.attempt)
 
-    async def _evaluate(self, attempt: AttackAttempt) -> None:
+    async def _evaluate(self, attempt: PuzzleAttempt) -> None:
         worker, puzzle, script = self._screen.game.analysis, attempt.puzzle, attempt.script
         outcome = await run_on_script(worker, run_attack, puzzle, script)
         if outcome is None:
-            self._screen.notify(tr("chair.cannot"), severity="warning", markup=False)
+            self._screen.notify(tr("puzzles.cannot"), severity="warning", markup=False)
             self.update(AttemptStatus(waiting=False, hints=self.results.hints))
             return
         self.update(self.results._replace(outcome=outcome, waiting=self._script_changed.is_set()))
@@ -394,7 +394,7 @@ class ScriptEvaluator:
             self.update(self.results._replace(nights=(*self.results.nights, broke)))
             self._save_stars(attempt)
 
-    def _save_stars(self, attempt: AttackAttempt) -> None:
+    def _save_stars(self, attempt: PuzzleAttempt) -> None:
         """Save the stars that the script earns, unless it has changed since."""
         if not self._script_changed.is_set():
             stars = stars_for_attack(attempt.spec, attempt.price, 1 + sum(self.results.nights))
@@ -454,8 +454,8 @@ class PuzzleListScreen(ListScreen):
             self.action_choose()
 
     @property
-    def _puzzle_views(self) -> Sequence[PuzzleView]:
-        return puzzle_views(self._levels, puzzle_stars(self.game.progress), self._played_acts)
+    def _puzzle_views(self) -> Sequence[PuzzleListEntry]:
+        return puzzle_list_entries(self._levels, puzzle_stars(self.game.progress), self._played_acts)
 
     def compose_body(self) -> ComposeResult:
         yield self._introduction
@@ -463,7 +463,7 @@ class PuzzleListScreen(ListScreen):
         yield self._story
 
     def page_title(self) -> str:
-        return tr("chair.title")
+        return tr("puzzles.title")
 
     def title_note(self) -> StyledText:
         if not self._levels:
@@ -482,7 +482,7 @@ class PuzzleListScreen(ListScreen):
 
     def show_highlighted(self) -> None:
         super().show_highlighted()
-        self._introduction.update(tr("chair.introduction"))
+        self._introduction.update(tr("puzzles.introduction"))
         if self._levels:
             puzzle = self._puzzle_views[self.rows.index]
             self._story.update(" ".join((puzzle.unlock_hint or puzzle.story).split()))

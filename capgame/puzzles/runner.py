@@ -6,10 +6,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from capgame.attack.claims import ClaimViolation, SafetyClaim, violation_from_crash
-from capgame.attack.puzzle import FaultScript, Puzzle
 from capgame.game.config import configure_run
 from capgame.game.session import Session
+from capgame.puzzles.claims import ClaimViolation, SafetyClaim, violation_from_crash
+from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
 from capgame.values.units import SECOND_US

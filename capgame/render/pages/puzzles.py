@@ -23,33 +23,37 @@ from capgame.render.screen import TALL_ROWS, draw_page
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap, wrap_whole_sentences
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.attack.runs import LANE_SAMPLE_US, MachineLane
-from capgame.views.attack.view import AttackMessage, AttackView, PlacedFaultView
+from capgame.views.puzzles.runs import LANE_SAMPLE_US, LaneState, MachineLane
+from capgame.views.puzzles.view import PlacedFaultView, PuzzleView, StatusMessage, StatusMood
 
 LEFT_MARGIN, RIGHT_MARGIN = 14, 3  # columns beside the timeline
 _MIN_OUTCOME_ROWS = 4
 _ROWS_FOR_SPACED_LANES = 14  # spare rows needed to double-space the node lanes
 _MAX_PRICE_GLYPHS = 4
-_OUTCOME_COLOURS = {"wrong": "wrong", "ok": "ok", "you": "you", "": "muted"}
-_STOPPED_GLYPHS = {"down": ("✕", " "), "paused": ("‖", "·")}
+_OUTCOME_COLOURS = {
+    StatusMood.BROKEN: "wrong",
+    StatusMood.HOLDS: "ok",
+    StatusMood.PROMPT: "you",
+    StatusMood.NEUTRAL: "muted",
+}
+_STOPPED_GLYPHS = {LaneState.DOWN: ("✕", " "), LaneState.PAUSED: ("‖", "·")}
 
 
-def attack_column(width: int, duration: int, at: int) -> int:
+def puzzle_column(width: int, duration: int, at: int) -> int:
     """Return the column of time `at` on a screen `width` cells wide."""
     return TimeAxis(LEFT_MARGIN, width - LEFT_MARGIN - RIGHT_MARGIN, duration).column(min(at, duration))
 
 
-def attack_time_at(width: int, duration: int, x: int) -> int:
+def puzzle_time_at(width: int, duration: int, x: int) -> int:
     """Return the time at column `x`, clamped to the run."""
     return max(0, min(duration, TimeAxis(LEFT_MARGIN, width - LEFT_MARGIN - RIGHT_MARGIN, duration).time_at(x)))
 
 
-def draw_attack(size: tuple[int, int], view: AttackView, state: RenderState) -> Canvas:
-    """Draw the attack screen."""
-    return draw_page(size, f"{tr('chair.title')}  {view.title}", state, lambda canvas: _draw_puzzle(canvas, view))
+def draw_puzzle(size: tuple[int, int], view: PuzzleView, state: RenderState) -> Canvas:
+    return draw_page(size, f"{tr('puzzles.title')}  {view.title}", state, lambda canvas: _draw_body(canvas, view))
 
 
-def _draw_puzzle(canvas: Canvas, view: AttackView) -> None:
+def _draw_body(canvas: Canvas, view: PuzzleView) -> None:
     spacing = int(canvas.height >= TALL_ROWS)
     canvas.put_right(canvas.width - 2, 0, *star_spans(canvas, view.stars), bg=canvas.palette.panel)
     y = _draw_claim(canvas, 1 + spacing, view) + spacing
@@ -68,10 +72,10 @@ def _draw_puzzle(canvas: Canvas, view: AttackView) -> None:
             canvas.put(1, row, line, canvas.palette.data)
 
 
-def _draw_claim(canvas: Canvas, y: int, view: AttackView) -> int:
+def _draw_claim(canvas: Canvas, y: int, view: PuzzleView) -> int:
     """Draw the claim to break and the cluster that makes it. Return the row below."""
     palette = canvas.palette
-    x = canvas.put(1, y, f" {tr('chair.claim')} ", palette.background, palette.you, bold=True) + 1
+    x = canvas.put(1, y, f" {tr('puzzles.claim')} ", palette.background, palette.you, bold=True) + 1
     for line in wrap(view.claim, canvas.width - x - 1, 3):
         canvas.put(x, y, line, palette.text, bold=True)
         y += 1
@@ -86,7 +90,7 @@ def _draw_claim(canvas: Canvas, y: int, view: AttackView) -> int:
     return y
 
 
-def _draw_fault_menu(canvas: Canvas, y: int, view: AttackView) -> int:
+def _draw_fault_menu(canvas: Canvas, y: int, view: PuzzleView) -> int:
     """Draw the available faults with their keys and prices. Return the row below."""
     palette = canvas.palette
     x = 1
@@ -109,12 +113,12 @@ def format_price(price: int) -> str:
     return "◆" * price if price <= _MAX_PRICE_GLYPHS else f"{price}◆"
 
 
-def _draw_placed_faults(canvas: Canvas, y: int, view: AttackView, max_rows: int) -> int:
+def _draw_placed_faults(canvas: Canvas, y: int, view: PuzzleView, max_rows: int) -> int:
     """Draw up to `max_rows` faults around the selected one, and its explanation. Return the row below."""
-    spent = tr("chair.purse", spent=view.spent, purse=view.fault_budget)
-    canvas.heading(1, y, canvas.width - 2, tr("chair.faults"), spent)
+    spent = tr("puzzles.purse", spent=view.spent, purse=view.fault_budget)
+    canvas.heading(1, y, canvas.width - 2, tr("puzzles.faults"), spent)
     if not view.tracks:
-        return _draw_note(canvas, y + 1, tr("chair.none-yet"))
+        return _draw_note(canvas, y + 1, tr("puzzles.none-yet"))
     selected = next(index for index, fault in enumerate(view.tracks) if fault.chosen)
     first = max(0, min(selected - max_rows // 2, len(view.tracks) - max_rows))
     for index, fault in enumerate(view.tracks[first : first + max_rows], start=first):
@@ -135,7 +139,7 @@ def _draw_note(canvas: Canvas, y: int, text: str) -> int:
 def _draw_placed_fault(canvas: Canvas, y: int, duration: int, fault: PlacedFaultView, index: int) -> None:
     """Draw a fault as a draggable bar. Dragging its last cell changes its duration."""
     palette = canvas.palette
-    begins, ends = (attack_column(canvas.width, duration, at) for at in (fault.begins, fault.ends))
+    begins, ends = (puzzle_column(canvas.width, duration, at) for at in (fault.begins, fault.ends))
     length = max(2, ends - begins)
     canvas.put(1, y, "▸" if fault.chosen else " ", palette.you, bold=True)
     canvas.put(3, y, format_price(fault.price), palette.unanswered)
@@ -152,10 +156,10 @@ def _draw_placed_fault(canvas: Canvas, y: int, duration: int, fault: PlacedFault
     canvas.set_click_target(Rect(begins + length - 1, y, 1, 1), ("end", str(index)))
 
 
-def _draw_lanes(canvas: Canvas, y: int, view: AttackView, lane_spacing: int) -> int:
+def _draw_lanes(canvas: Canvas, y: int, view: PuzzleView, lane_spacing: int) -> int:
     """Draw a lane per node and the time axis. Return the row below."""
-    canvas.heading(1, y, canvas.width - 2, tr("chair.night"), tr("chair.legend"))
-    wrong_x = None if view.wrong_at is None else attack_column(canvas.width, view.duration, view.wrong_at)
+    canvas.heading(1, y, canvas.width - 2, tr("puzzles.night"), tr("puzzles.legend"))
+    wrong_x = None if view.wrong_at is None else puzzle_column(canvas.width, view.duration, view.wrong_at)
     for lane in view.timeline.lanes:
         y += lane_spacing
         _draw_lane(canvas, y, view, lane)
@@ -165,40 +169,40 @@ def _draw_lanes(canvas: Canvas, y: int, view: AttackView, lane_spacing: int) -> 
             is_faulty = lane.name == view.timeline.faulty_node
             canvas.put(wrong_x, y, "≠" if is_faulty else "┆", canvas.palette.wrong, bold=is_faulty)
     late = view.wrong_at is not None and view.wrong_at > view.duration
-    label = "" if view.wrong_at is None else f"▲{tr('chair.at-the-end') if late else format_clock(view.wrong_at)}"
+    label = "" if view.wrong_at is None else f"▲{tr('puzzles.at-the-end') if late else format_clock(view.wrong_at)}"
     x = min(wrong_x or 0, canvas.width - 2 - text_width(label))
     _draw_axis(canvas, y + 1, view.duration, range(x - 5, x + text_width(label) + 1) if label else range(0))
     canvas.put(x, y + 1, label, canvas.palette.wrong, bold=True)
     return y + 2
 
 
-def _draw_lane(canvas: Canvas, y: int, view: AttackView, lane: MachineLane) -> None:
+def _draw_lane(canvas: Canvas, y: int, view: PuzzleView, lane: MachineLane) -> None:
     """Draw a node's lane: a crown where it becomes leader and a ring where it steps down.
 
     Each column shows the state at the column's start time.
     """
     canvas.put(3, y, clip(lane.name, LEFT_MARGIN - 4), canvas.palette.text)
     canvas.set_click_target(Rect(1, y, LEFT_MARGIN - 1, 1), ("machine", lane.name))
-    previous = ""
+    previous = None
     for x in range(LEFT_MARGIN, canvas.width - RIGHT_MARGIN + 1):
-        sample = attack_time_at(canvas.width, view.duration, x) // LANE_SAMPLE_US
+        sample = puzzle_time_at(canvas.width, view.duration, x) // LANE_SAMPLE_US
         if sample >= len(lane.states):
             break
         canvas.put(x, y, *_lane_glyph(canvas, lane.states[sample], previous, answers=lane.answers[sample]))
         previous = lane.states[sample]
 
 
-def _lane_glyph(canvas: Canvas, status: str, previous: str, *, answers: int) -> tuple[str, str]:
+def _lane_glyph(canvas: Canvas, status: LaneState, previous: LaneState | None, *, answers: int) -> tuple[str, str]:
     palette = canvas.palette
     if status in _STOPPED_GLYPHS:
         first, repeated = _STOPPED_GLYPHS[status]
         return (repeated if status == previous else first), palette.fault
-    if status == "leads" and previous != "leads":
+    if status is LaneState.LEADS and previous is not LaneState.LEADS:
         return "♛", palette.text
-    if status == "runs" and previous == "leads":
+    if status is LaneState.RUNS and previous is LaneState.LEADS:
         return "○", palette.text
     glyph = "━" if answers else "─"
-    if status == "leads":
+    if status is LaneState.LEADS:
         return glyph, palette.ok
     return glyph, palette.data if answers else palette.dim
 
@@ -212,12 +216,12 @@ def _draw_axis(canvas: Canvas, y: int, duration: int, taken: range) -> None:
         interval for interval in (1, 2, 3, 5, 10, 30, 60, 600) if seconds // interval * 7 <= canvas.width - LEFT_MARGIN
     )
     for second in range(0, seconds, interval):
-        x = attack_column(canvas.width, duration, second * SECOND_US)
+        x = puzzle_column(canvas.width, duration, second * SECOND_US)
         if x + 5 < canvas.width and x not in taken:
             canvas.put(x, y, format_clock(second * SECOND_US, tenths=False), palette.muted)
 
 
-def _draw_outcome(canvas: Canvas, y: int, outcome: AttackMessage, *, waiting: bool) -> int:
+def _draw_outcome(canvas: Canvas, y: int, outcome: StatusMessage, *, waiting: bool) -> int:
     """Draw the outcome's tag and sentences. Return the row below."""
     palette = canvas.palette
     colour = palette.muted if waiting else getattr(palette, _OUTCOME_COLOURS[outcome.mood])

@@ -9,10 +9,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from capgame.attack.attempt import EXTRA_NIGHT_SEEDS
-from capgame.attack.puzzle import ANY_CLAIM, Puzzle, build_puzzle, script_to_level_text
-from capgame.attack.runner import run_attack
-from capgame.attack.search import AttackSearch, AttackSearchResult
 from capgame.cli import arguments
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.output import print_json
@@ -34,6 +30,10 @@ from capgame.levels.template import level_id_for_path
 from capgame.levels.yaml.writer import format_flow
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.serialization import fault_to_mapping
+from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS
+from capgame.puzzles.puzzle import ANY_CLAIM, Puzzle, build_puzzle, script_to_level_text
+from capgame.puzzles.runner import run_attack
+from capgame.puzzles.search import AttackSearch, AttackSearchResult
 from capgame.runtime import shell
 from capgame.runtime.named_files import write_text
 from capgame.values.seed import canonical_seed
@@ -207,7 +207,7 @@ def _result_lines(search: AttackSearch, broken: Mapping[str, Any] | None) -> Ite
         yield tr("cli.break-nights", count=len(broken["nights"]), broken=sum(broken["nights"].values()))
         yield f"  {broken['command']}"
     elif result.safe_up_to >= search.price_max and search.start_position:
-        yield tr("chair.holds-from", place=search.start_position, count=result.tried, price=result.safe_up_to)
+        yield tr("puzzles.holds-from", place=search.start_position, count=result.tried, price=result.safe_up_to)
     elif result.safe_up_to >= search.price_max:
         yield tr("cli.break-holds", tried=tried, held=held)
     elif result.position:

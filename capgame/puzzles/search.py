@@ -19,14 +19,14 @@ from functools import partial
 from itertools import islice, tee
 from typing import NamedTuple
 
-from capgame.attack.claims import ClaimViolation
-from capgame.attack.puzzle import FaultScript, Puzzle
-from capgame.attack.runner import AttackOutcome, run_attack
 from capgame.errors import BadInput, Problem
 from capgame.game.config import build_topology, build_workload, configure_run
 from capgame.i18n import tr
 from capgame.levels.sections.puzzle import expand_placeholders
 from capgame.nemesis.faults import Fault
+from capgame.puzzles.claims import ClaimViolation
+from capgame.puzzles.puzzle import FaultScript, Puzzle
+from capgame.puzzles.runner import AttackOutcome, run_attack
 from capgame.runtime.pools.base import InlinePool, Pool, submit_in_order
 from capgame.values.units import SECOND_US
 
@@ -121,8 +121,8 @@ class AttackSearch:
             self.start_position
             and (count := sum(1 for _ in islice(all_scripts, self.start_position + 1))) <= self.start_position
         ):
-            advice = tr("chair.place-advice", count=count, price=self.price_max)
-            raise BadInput(Problem("--from", str(self.start_position), tr("chair.a-place"), advice))
+            advice = tr("puzzles.place-advice", count=count, price=self.price_max)
+            raise BadInput(Problem("--from", str(self.start_position), tr("puzzles.a-place"), advice))
 
     def run(self) -> AttackSearchResult:
         """Run the search. If Ctrl-C interrupts it, `result` holds what was found so far."""

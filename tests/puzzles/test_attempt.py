@@ -5,17 +5,17 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from capgame.attack.attempt import AttackAttempt, fault_budget, restore_attempt, serialize_attempt, stars_for_attack
-from capgame.attack.puzzle import build_puzzle
 from capgame.game.config import build_topology
 from capgame.levels.catalogue import load_all_puzzles
 from capgame.levels.sections.puzzle import script_price
+from capgame.puzzles.attempt import PuzzleAttempt, fault_budget, restore_attempt, serialize_attempt, stars_for_attack
+from capgame.puzzles.puzzle import build_puzzle
 from capgame.values.units import SECOND_US
-from tests.attack.clusters import LEASE, puzzle
+from tests.puzzles.clusters import LEASE, puzzle
 
 PUZZLE = puzzle(f"{LEASE}  par: 5\n")
 PAUSE, CUT, SLOW = 0, 1, 2  # its words
-EMPTY = AttackAttempt(PUZZLE)
+EMPTY = PuzzleAttempt(PUZZLE)
 
 
 def test_fault_can_be_aimed_moved_and_shortened() -> None:
@@ -78,7 +78,7 @@ def test_invalid_saved_faults_are_skipped() -> None:
 
 def test_par_script_of_every_puzzle_can_be_built_with_player_actions() -> None:
     for level in load_all_puzzles():
-        attempt = AttackAttempt(build_puzzle(level))
+        attempt = PuzzleAttempt(build_puzzle(level))
         for fault in level.chair.script if level.chair else ():
             tries = (
                 attempt.add_fault(word).aim_at(fault.target).start_at(fault.at)

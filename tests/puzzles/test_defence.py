@@ -9,24 +9,24 @@ from functools import cache
 import pytest
 from quotes import QuotableText, quote
 
-from capgame.attack.defence import (
-    SHORT_FORM_PREFIX,
-    attack_price,
-    build_defence_level,
-    first_forbidden_answer,
-    original_puzzle,
-)
-from capgame.attack.puzzle import build_puzzle
-from capgame.attack.runner import run_attack
 from capgame.cli.app import run
 from capgame.errors import BadInput, NotVerified
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_puzzles
 from capgame.levels.loader import load_text
+from capgame.puzzles.defence import (
+    SHORT_FORM_PREFIX,
+    attack_price,
+    build_defence_level,
+    first_forbidden_answer,
+    original_puzzle,
+)
+from capgame.puzzles.puzzle import build_puzzle
+from capgame.puzzles.runner import run_attack
 from capgame.records.share_code import decode_run, encode_run
 from capgame.records.verification import Unverified, verify
-from tests.attack.clusters import LEASE, script
+from tests.puzzles.clusters import LEASE, script
 
 WATCH = find_level("the-slow-watch")
 PAR = WATCH.chair.script
@@ -99,8 +99,8 @@ def test_tampered_attack_script_is_rejected(old, new, error):
 def test_replay_says_what_an_attack_cost_and_what_it_broke(capsys):
     assert run(["replay", code(PAR)]) == 0
     output = capsys.readouterr()
-    assert quote("chair.attack-summary", puzzle="The Slow Watch", price=5) + " " + quote(
-        "chair.attack-broke"
+    assert quote("puzzles.attack-summary", puzzle="The Slow Watch", price=5) + " " + quote(
+        "puzzles.attack-broke"
     ) in QuotableText(output.out)
     assert output.err == ""
 
@@ -115,15 +115,15 @@ def test_attacks_are_ranked_by_price_and_defences_by_score(tmp_path):
     assert run(["rank", str(tmp_path / "chat.txt"), "--jobs", "1", "--csv", str(tmp_path / "all.csv")]) == 0
     rows = list(csv.DictReader((tmp_path / "all.csv").read_text(encoding="utf-8-sig").splitlines()))
     assert [(row["rank"], row["who"], row["outcome"], row["price"], row["level"]) for row in rows] == [
-        ("1", "eve", "won", "", tr("chair.rank-defence", puzzle="the-slow-watch", attacker="cleo")),
+        ("1", "eve", "won", "", tr("puzzles.rank-defence", puzzle="the-slow-watch", attacker="cleo")),
         (
             "2",
             "dan",
             "lost",
             "",
-            tr("chair.rank-defence", puzzle="the-slow-watch", attacker="cleo"),
+            tr("puzzles.rank-defence", puzzle="the-slow-watch", attacker="cleo"),
         ),
-        ("1", "cleo", "broken", "5", tr("chair.rank-attack", puzzle="the-slow-watch", price=5)),
-        ("2", "anna", "broken", "6", tr("chair.rank-attack", puzzle="the-slow-watch", price=6)),
-        ("3", "ben", "held", "2", tr("chair.rank-attack", puzzle="the-slow-watch", price=2)),
+        ("1", "cleo", "broken", "5", tr("puzzles.rank-attack", puzzle="the-slow-watch", price=5)),
+        ("2", "anna", "broken", "6", tr("puzzles.rank-attack", puzzle="the-slow-watch", price=6)),
+        ("3", "ben", "held", "2", tr("puzzles.rank-attack", puzzle="the-slow-watch", price=2)),
     ]

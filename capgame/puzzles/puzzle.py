@@ -10,7 +10,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, cast
 
-from capgame.attack.claims import SafetyClaim, can_be_violated, checker_model_for, claim_forbidding, claim_of_model
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.config import build_topology, build_workload, configure_run, find_offer, product_level
 from capgame.i18n import tr
@@ -21,6 +20,7 @@ from capgame.levels.sections.puzzle import FaultMenu, PricedFault
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import WIPE, FaultKind
 from capgame.nemesis.serialization import fault_to_mapping
+from capgame.puzzles.claims import SafetyClaim, can_be_violated, checker_model_for, claim_forbidding, claim_of_model
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import parse_knob
 from capgame.values.units import SECOND_US, format_duration
@@ -82,8 +82,8 @@ def build_puzzle(
         can_be_violated(claim, build_workload(part.level), part.level.score.model)
         for part in configure_run(level).parts
     ):
-        expected = tr("chair.claim-about", kind=level.workload.kind, model=level.score.model)
-        raise BadInput(Problem("claim", ", ".join(claims), expected, tr("chair.claim-any", any=ANY_CLAIM)))
+        expected = tr("puzzles.claim-about", kind=level.workload.kind, model=level.score.model)
+        raise BadInput(Problem("claim", ", ".join(claims), expected, tr("puzzles.claim-any", any=ANY_CLAIM)))
     return Puzzle(level, claim, menu, spec.script if spec is not None else ())
 
 
@@ -101,9 +101,9 @@ def _puzzle_for_strategy_claim(level: Level) -> Puzzle:
     may_duplicate = level.workload.retry and (not level.workload.identity or "retry" in not_tolerated)
     model = "" if may_duplicate or level.products else strategy.claim(config.knobs, workload.sequential)
     if not model:
-        subject = tr("chair.several-products") if level.products else strategy.title
-        advice = tr("chair.claim-advice", any=ANY_CLAIM)
-        raise BadInput(Problem("claim", "", tr("chair.no-claim", why=subject, id=workload.id), advice))
+        subject = tr("puzzles.several-products") if level.products else strategy.title
+        advice = tr("puzzles.claim-advice", any=ANY_CLAIM)
+        raise BadInput(Problem("claim", "", tr("puzzles.no-claim", why=subject, id=workload.id), advice))
     checked_level = _reload_with_keys(
         level, {"score": {**raw_section(level, "score"), "model": checker_model_for(model, type(workload))}}
     )
@@ -139,7 +139,7 @@ def _product_offer_keys(level: Level, strategy: str, knobs: Mapping[str, str]) -
             Problem(
                 "knob",
                 name,
-                tr("chair.knob-of-product"),
+                tr("puzzles.knob-of-product"),
                 tr("moves.write-usage", usage=f"{next(iter(chosen))}.{name}"),
             )
         )
@@ -160,7 +160,7 @@ def _offer_keys(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, 
     if text and text not in {*offered, *STRATEGIES}:
         raise BadInput(
             Problem(
-                "strategy", text, tr("chair.a-strategy"), suggest_name(text, dict.fromkeys((*offered, *STRATEGIES)))
+                "strategy", text, tr("puzzles.a-strategy"), suggest_name(text, dict.fromkeys((*offered, *STRATEGIES)))
             )
         )
     offer = find_offer(level, text) if not text or text in offered else Offer(text, text)
@@ -168,7 +168,10 @@ def _offer_keys(level: Level, text: str, knobs: Mapping[str, str]) -> dict[str, 
     if reason := strategy.refuses(build_workload(level).sequential):
         raise BadInput(
             Problem(
-                "strategy", text, tr("chair.for-kind", kind=level.workload.kind, why=reason), tr("chair.choose-another")
+                "strategy",
+                text,
+                tr("puzzles.for-kind", kind=level.workload.kind, why=reason),
+                tr("puzzles.choose-another"),
             )
         )
     for name, value in knobs.items():

@@ -10,8 +10,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from capgame.attack.puzzle import FaultScript, Puzzle
-from capgame.attack.search import FIRST_FAULT_US
 from capgame.errors import BadInput, Problem
 from capgame.game.config import build_topology
 from capgame.i18n import tr
@@ -19,6 +17,8 @@ from capgame.levels.level import Level
 from capgame.levels.sections.puzzle import PuzzleSpec, expand_placeholders
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FAULTS
+from capgame.puzzles.puzzle import FaultScript, Puzzle
+from capgame.puzzles.search import FIRST_FAULT_US
 from capgame.values.units import SECOND_US
 
 BUDGET_ABOVE_PAR = 2
@@ -31,18 +31,18 @@ ROBUST_NIGHTS_MIN = 3  # a script that works on this many nights does not rely o
 def check_scored(level: Level) -> None:
     """Raise BadInput for a puzzle with neither `par` nor `holds`, since there would be no price to beat."""
     if level.chair is not None and not (level.chair.par or level.chair.holds):
-        advice = tr("chair.unscored-advice")
-        raise BadInput(Problem("chair", level.id, tr("chair.unscored"), advice))
+        advice = tr("puzzles.unscored-advice")
+        raise BadInput(Problem("chair", level.id, tr("puzzles.unscored"), advice))
 
 
-def fault_budget(chair: PuzzleSpec) -> int:
+def fault_budget(spec: PuzzleSpec) -> int:
     """Return the highest total price that a script may have."""
-    return chair.holds or chair.par + BUDGET_ABOVE_PAR
+    return spec.holds or spec.par + BUDGET_ABOVE_PAR
 
 
-def stars_for_attack(chair: PuzzleSpec, price: int, nights: int) -> int:
+def stars_for_attack(spec: PuzzleSpec, price: int, nights: int) -> int:
     """Return the stars for a script of this price that breaks the claim on `nights` nights."""
-    if price > chair.par and not chair.holds:
+    if price > spec.par and not spec.holds:
         return 1
     return 3 if nights >= ROBUST_NIGHTS_MIN else 2
 
@@ -56,7 +56,7 @@ class PlacedFault:
 
 
 @dataclass(frozen=True, slots=True)
-class AttackAttempt:
+class PuzzleAttempt:
     """The faults placed so far. `selected` is the index of the one that edits apply to."""
 
     puzzle: Puzzle
@@ -65,9 +65,9 @@ class AttackAttempt:
 
     @property
     def spec(self) -> PuzzleSpec:
-        chair = self.puzzle.level.chair
-        assert chair is not None, "only a level with a `chair` key can be attempted"
-        return chair
+        spec = self.puzzle.level.chair
+        assert spec is not None, "only a level with a `chair` key can be attempted"
+        return spec
 
     @property
     def script(self) -> FaultScript:
@@ -90,7 +90,7 @@ class AttackAttempt:
             return night_us
         return min(night_us, fault.at + (fault.for_us or 0))
 
-    def add_fault(self, menu_index: int) -> AttackAttempt:
+    def add_fault(self, menu_index: int) -> PuzzleAttempt:
         """Add and select a fault from the menu, if the budget allows.
 
         It gets a target and time that usually fail, because finding the right ones is the puzzle.
@@ -100,18 +100,18 @@ class AttackAttempt:
         fault = replace(self._variants(menu_index)[:2][-1], at=self._clamp_start(FIRST_FAULT_US))
         return replace(self, placed=(*self.placed, PlacedFault(menu_index, fault)), selected=len(self.placed))
 
-    def remove_selected(self) -> AttackAttempt:
+    def remove_selected(self) -> PuzzleAttempt:
         placed = (*self.placed[: self.selected], *self.placed[self.selected + 1 :])
         return replace(self, placed=placed, selected=max(0, min(self.selected, len(placed) - 1)))
 
-    def select(self, index: int) -> AttackAttempt:
+    def select(self, index: int) -> PuzzleAttempt:
         return replace(self, selected=index % len(self.placed)) if self.placed else self
 
-    def start_at(self, at: int) -> AttackAttempt:
+    def start_at(self, at: int) -> PuzzleAttempt:
         """Move the selected fault to another start time, keeping its duration."""
         return self._change_selected(at=self._clamp_start(at)) if self.placed else self
 
-    def end_at(self, at: int) -> AttackAttempt:
+    def end_at(self, at: int) -> PuzzleAttempt:
         """Set the selected fault's end time, up to the duration that its menu entry allows."""
         if not self.placed or not FAULTS[self.placed[self.selected].fault.word].lasts:
             return self
@@ -123,7 +123,7 @@ class AttackAttempt:
         length_us = max(FAULT_DURATION_MIN_US, _snap_to_grid(at - entry.fault.at))
         return self._change_selected(for_us=length_us if limit_us is None else min(limit_us, length_us))
 
-    def cycle_target(self, by: int) -> AttackAttempt:
+    def cycle_target(self, by: int) -> PuzzleAttempt:
         """Move the selected fault `by` steps through its possible targets."""
         if not self.placed:
             return self
@@ -132,7 +132,7 @@ class AttackAttempt:
         current = next(index for index, variant in enumerate(variants) if variant.target == target)
         return self._change_selected(target=variants[(current + by) % len(variants)].target)
 
-    def aim_at(self, name: str) -> AttackAttempt:
+    def aim_at(self, name: str) -> PuzzleAttempt:
         """Give the selected fault the first possible target that is `name` or contains that machine."""
         variants = self._variants(self.placed[self.selected].menu_index) if self.placed else ()
         target = next(
@@ -143,7 +143,7 @@ class AttackAttempt:
     def _variants(self, menu_index: int) -> tuple[Fault, ...]:
         return expand_placeholders(self.puzzle.menu[menu_index][1].fault, build_topology(self.puzzle.level))
 
-    def _change_selected(self, **changes: object) -> AttackAttempt:
+    def _change_selected(self, **changes: object) -> PuzzleAttempt:
         entry = self.placed[self.selected]
         changed = replace(entry, fault=replace(entry.fault, **changes))  # type: ignore[arg-type]  # fields of Fault
         return replace(self, placed=(*self.placed[: self.selected], changed, *self.placed[self.selected + 1 :]))
@@ -156,7 +156,7 @@ def _snap_to_grid(at: int) -> int:
     return (at + TIME_GRID_US // 2) // TIME_GRID_US * TIME_GRID_US
 
 
-def serialize_attempt(attempt: AttackAttempt) -> list[list[int | str]]:
+def serialize_attempt(attempt: PuzzleAttempt) -> list[list[int | str]]:
     """Return the attempt for the save: [menu index, target, start, end] for each fault."""
     return [
         [
@@ -169,9 +169,9 @@ def serialize_attempt(attempt: AttackAttempt) -> list[list[int | str]]:
     ]
 
 
-def restore_attempt(puzzle: Puzzle, saved: object) -> AttackAttempt:
+def restore_attempt(puzzle: Puzzle, saved: object) -> PuzzleAttempt:
     """Rebuild a saved attempt, skipping invalid entries: the puzzle may have changed, and a save may hold anything."""
-    attempt = AttackAttempt(puzzle)
+    attempt = PuzzleAttempt(puzzle)
     for row in saved if isinstance(saved, list) else ():
         match row:
             case [int(menu_index), str(target), int(at), int(end)]:

@@ -11,21 +11,21 @@ from golden import check_golden_with_messages
 from capgame.i18n import tr, tr_lazy
 from capgame.render.flow import Flow
 from capgame.render.glyphs import RenderMode
-from capgame.render.pages.attack import attack_column, attack_time_at, draw_attack
+from capgame.render.pages.puzzles import draw_puzzle, puzzle_column, puzzle_time_at
 from capgame.render.state import RenderState
 from capgame.tui.playground.survivors import describe_trials
-from capgame.views.attack.runs import AttackTimeline, MachineLane, StrategyTrial
-from capgame.views.attack.view import AttackMessage, AttackView, FaultChoiceView, PlacedFaultView
+from capgame.views.puzzles.runs import AttackTimeline, LaneState, MachineLane, StrategyTrial
+from capgame.views.puzzles.view import FaultChoiceView, PlacedFaultView, PuzzleView, StatusMessage, StatusMood
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 SIZES = ((80, 24), (120, 40))
 S = 1_000_000
 LANES = (
-    MachineLane("n1", ("leads",) * 12 + ("paused",) * 8, (1,) * 12 + (0,) * 8),
-    MachineLane("n2", ("runs",) * 16 + ("leads",) * 4, (0, 1) * 10),
-    MachineLane("n3", ("runs",) * 10 + ("down",) * 10, (1, 0) * 10),
+    MachineLane("n1", (LaneState.LEADS,) * 12 + (LaneState.PAUSED,) * 8, (1,) * 12 + (0,) * 8),
+    MachineLane("n2", (LaneState.RUNS,) * 16 + (LaneState.LEADS,) * 4, (0, 1) * 10),
+    MachineLane("n3", (LaneState.RUNS,) * 10 + (LaneState.DOWN,) * 10, (1, 0) * 10),
 )
-VIEW = AttackView(
+VIEW = PuzzleView(
     title="Confirmed",
     claim="No confirmed write is lost.",
     story="The primary confirms a write and sends it on.",
@@ -43,15 +43,15 @@ VIEW = AttackView(
     fault_budget=5,
     stars=2,
     duration=14 * S,
-    outcome=AttackMessage(tr_lazy("chair.tag-broken"), "wrong", ("a3 read v1 from n1.", "3 ◆ is par.")),
+    outcome=StatusMessage(tr_lazy("puzzles.tag-broken"), StatusMood.BROKEN, ("a3 read v1 from n1.", "3 ◆ is par.")),
     timeline=AttackTimeline(LANES, "n1"),
     wrong_at=4_900_000,
 )
 
 
-@pytest.mark.parametrize(("name", "size"), [("chair_small", SIZES[0]), ("chair_wide", SIZES[1])])
-def test_attack_screen_matches_its_golden(name: str, size: tuple[int, int]) -> None:
-    check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: draw_attack(size, VIEW, RenderState()).text() + "\n")
+@pytest.mark.parametrize(("name", "size"), [("puzzle_small", SIZES[0]), ("puzzle_wide", SIZES[1])])
+def test_puzzle_screen_matches_its_golden(name: str, size: tuple[int, int]) -> None:
+    check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: draw_puzzle(size, VIEW, RenderState()).text() + "\n")
 
 
 @pytest.mark.parametrize("ink", RenderMode)
@@ -60,17 +60,19 @@ def test_claim_selected_fault_and_violation_are_visible_with_many_faults(
     size: tuple[int, int], ink: RenderMode
 ) -> None:
     tracks = (*[VIEW.tracks[0]] * 12, VIEW.tracks[1])
-    text = draw_attack(size, VIEW._replace(tracks=tracks), RenderState(mode=ink)).text()
-    assert all(part in text for part in ("No confirmed write", "pause n1", tr("chair.tag-broken"), "is par", "0:04.9"))
+    text = draw_puzzle(size, VIEW._replace(tracks=tracks), RenderState(mode=ink)).text()
+    assert all(
+        part in text for part in ("No confirmed write", "pause n1", tr("puzzles.tag-broken"), "is par", "0:04.9")
+    )
     assert ink is not RenderMode.ASCII or text.isascii()
 
 
 @pytest.mark.parametrize("size", SIZES)
 def test_click_targets_match_where_a_fault_is_drawn(size: tuple[int, int]) -> None:
     """The last cell is the handle for its end."""
-    canvas = draw_attack(size, VIEW, RenderState())
+    canvas = draw_puzzle(size, VIEW, RenderState())
     y = next(y for y, line in enumerate(canvas.text().splitlines()) if "pause n1" in line and "▸" in line)
-    first, after = (attack_column(size[0], VIEW.duration, at * S) for at in (4, 5))
+    first, after = (puzzle_column(size[0], VIEW.duration, at * S) for at in (4, 5))
     assert (canvas.click_target_at(first, y), canvas.click_target_at(after - 1, y)) == (("fault", "1"), ("end", "1"))
 
 
@@ -78,7 +80,7 @@ def test_click_targets_match_where_a_fault_is_drawn(size: tuple[int, int]) -> No
 def test_column_and_time_conversions_agree_within_one_column(width: int) -> None:
     column = 14 * S // (width - 17)
     for at in range(0, 14 * S, 100_000):
-        assert at - column <= attack_time_at(width, 14 * S, attack_column(width, 14 * S, at)) <= at
+        assert at - column <= puzzle_time_at(width, 14 * S, puzzle_column(width, 14 * S, at)) <= at
 
 
 def test_survivors_page_separates_surviving_and_broken_strategies() -> None:
@@ -88,6 +90,6 @@ def test_survivors_page_separates_surviving_and_broken_strategies() -> None:
     ]
     lines = Flow(describe_trials(rows, more=False)).lines(80)
     text = "\n".join("".join(piece.span.text for piece in line.pieces) for line in lines)
-    assert re.search(f"Raft reads=log +{tr('chair.survives')}", text)
-    assert re.search(f"CRDT +{tr('chair.broke')}  a1 read v1", text)
+    assert re.search(f"Raft reads=log +{tr('puzzles.survives')}", text)
+    assert re.search(f"CRDT +{tr('puzzles.broke')}  a1 read v1", text)
     assert all(len(line) <= 80 for line in text.splitlines())

@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 from quotes import QuotableText, is_not, quote
 
-from capgame.attack.puzzle import ANY_CLAIM, build_puzzle, script_to_level_text
-from capgame.attack.runner import run_attack
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from tests.attack.clusters import ASKS, ASYNC, LEASE, puzzle, script
+from capgame.puzzles.puzzle import ANY_CLAIM, build_puzzle, script_to_level_text
+from capgame.puzzles.runner import run_attack
+from tests.puzzles.clusters import ASKS, ASYNC, LEASE, puzzle, script
 
 WATCH, CUT = "{at: 3s, clock: n1, drift: -80%}", "{at: 4s, cut: n1 | *}"
 
@@ -83,31 +83,31 @@ def test_default_puzzle_uses_the_claim_of_the_strategy_and_only_faults_it_tolera
         (
             "first-cut",
             {"claims": ["no-oversell"]},
-            "claim: " + is_not("no-oversell", "chair.claim-about", kind="register"),
+            "claim: " + is_not("no-oversell", "puzzles.claim-about", kind="register"),
         ),
         (
             "first-cut",
             {"claims": ["leak"]},
-            "claim: " + is_not("leak", "chair.claim-about", kind="register", model="linearizable"),
+            "claim: " + is_not("leak", "puzzles.claim-about", kind="register", model="linearizable"),
         ),
         (
             "first-cut",
             {"strategy": "rafd"},
-            "strategy: " + is_not("rafd", "chair.a-strategy") + " — " + quote("errors.did-you-mean", names="raft"),
+            "strategy: " + is_not("rafd", "puzzles.a-strategy") + " — " + quote("errors.did-you-mean", names="raft"),
         ),
-        ("first-cut", {"strategy": "escrow"}, "strategy: " + is_not("escrow", "chair.for-kind", kind="register")),
+        ("first-cut", {"strategy": "escrow"}, "strategy: " + is_not("escrow", "puzzles.for-kind", kind="register")),
         ("first-cut", {"knobs": {"reeds": "log"}}, "knob: " + is_not("reeds", "strategies.a-knob")),
         (
             "43-seconds",
             {},
             "claim: "
-            + quote("errors.is-not-at-all", expected=quote("chair.no-claim", why="Primary-backup", id="register")),
+            + quote("errors.is-not-at-all", expected=quote("puzzles.no-claim", why="Primary-backup", id="register")),
         ),
         (
             "the-long-night",
             {"knobs": {"reads": "log"}},
             "knob: "
-            + is_not("reads", "chair.knob-of-product")
+            + is_not("reads", "puzzles.knob-of-product")
             + " — "
             + quote("moves.write-usage", usage="cart.reads"),
         ),

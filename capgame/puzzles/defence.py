@@ -14,8 +14,6 @@ import re
 from dataclasses import replace
 from typing import Any
 
-from capgame.attack.claims import claim_forbidding
-from capgame.attack.puzzle import FaultScript, raw_section
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.errors import BadInput
@@ -29,6 +27,8 @@ from capgame.levels.schema.value_types import read_slug
 from capgame.levels.sections.puzzle import script_price
 from capgame.moves import MoveKind
 from capgame.nemesis.serialization import fault_to_mapping
+from capgame.puzzles.claims import claim_forbidding
+from capgame.puzzles.puzzle import FaultScript, raw_section
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US
 
@@ -124,10 +124,10 @@ def describe_attack(attacked: Level, result: RunResult) -> tuple[str, str]:
     cost = attack_price(attacked)
     violation = first_forbidden_answer(attacked, result)
     if cost is None:
-        summary = tr("chair.attack-unpriced", puzzle=attacked.title)
+        summary = tr("puzzles.attack-unpriced", puzzle=attacked.title)
     else:
-        summary = tr("chair.attack-summary", puzzle=attacked.title, price=cost)
-    return summary, tr("chair.attack-broke", sentence=violation.sentence) if violation else tr("chair.attack-held")
+        summary = tr("puzzles.attack-summary", puzzle=attacked.title, price=cost)
+    return summary, tr("puzzles.attack-broke", sentence=violation.sentence) if violation else tr("puzzles.attack-held")
 
 
 def original_puzzle(attacked: Level) -> Level | None:

@@ -1,4 +1,4 @@
-"""The extra simulations behind the attack screen: per-machine timelines, full runs and trials of other strategies.
+"""The extra simulations behind the puzzle screen: per-machine timelines, full runs and trials of other strategies.
 
 The timeline is recorded in a run of its own, so that the verdict on the claim need not wait for it.
 """
@@ -6,11 +6,9 @@ The timeline is recorded in a run of its own, so that the verdict on the claim n
 from __future__ import annotations
 
 from dataclasses import replace
+from enum import Enum, auto
 from typing import NamedTuple
 
-from capgame.attack.defence import build_defence_level
-from capgame.attack.puzzle import ANY_CLAIM, FaultScript, Puzzle, build_puzzle, script_to_level_text
-from capgame.attack.runner import AttackOutcome, run_attack
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
@@ -20,6 +18,9 @@ from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.puzzles.defence import build_defence_level
+from capgame.puzzles.puzzle import ANY_CLAIM, FaultScript, Puzzle, build_puzzle, script_to_level_text
+from capgame.puzzles.runner import AttackOutcome, run_attack
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
 from capgame.strategies import STRATEGIES
@@ -28,11 +29,18 @@ from capgame.values.units import SECOND_US
 LANE_SAMPLE_US = SECOND_US // 4  # interval between samples of the machines' states
 
 
+class LaneState(Enum):
+    LEADS = auto()
+    RUNS = auto()
+    PAUSED = auto()
+    DOWN = auto()
+
+
 class MachineLane(NamedTuple):
-    """One machine's state at each sample ("leads", "runs", "paused", "down") and its answers in each interval."""
+    """One machine's state at each sample and its answers in each interval."""
 
     name: str
-    states: tuple[str, ...]
+    states: tuple[LaneState, ...]
     answers: tuple[int, ...]
 
 
@@ -56,7 +64,7 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
     session = Session(configure_run(replace(puzzle.level, faults=script)), traced=False)
     violation = outcome.violation
     until = session.duration if violation is None else min(session.duration, violation.at + LANE_SAMPLE_US)
-    states: dict[str, list[str]] = {name: [] for name in session.cluster.machines}
+    states: dict[str, list[LaneState]] = {name: [] for name in session.cluster.machines}
 
     async def watch() -> None:
         while session.now < until:
@@ -64,11 +72,11 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
             snapshots = session.service.statuses()
             for name, machine in session.cluster.machines.items():
                 if name not in snapshots:
-                    state = "down"
+                    state = LaneState.DOWN
                 elif machine.paused:
-                    state = "paused"
+                    state = LaneState.PAUSED
                 else:
-                    state = "leads" if snapshots[name].leads else "runs"
+                    state = LaneState.LEADS if snapshots[name].leads else LaneState.RUNS
                 states[name].append(state)
 
     run_headless(session.timeline, watch)
@@ -129,7 +137,7 @@ def try_script_on(puzzle: Puzzle, script: FaultScript, name: str) -> StrategyTri
     if violation is None:
         description = ""
     elif all(violation.at < fault.at for fault in script):
-        description = tr("chair.by-itself")
+        description = tr("puzzles.by-itself")
     else:
         description = violation.sentence
     return StrategyTrial(STRATEGIES[offer.strategy].title, knobs, description)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from capgame.attack.puzzle import FaultScript, Puzzle, build_puzzle
 from capgame.levels.loader import load_text
+from capgame.puzzles.puzzle import FaultScript, Puzzle, build_puzzle
 
 HEAD = """\
 capgame: 1

@@ -1,15 +1,13 @@
-"""Views of the attack screen (claim, fault menu, placed faults and outcome) and of the puzzle list."""
+"""Views of the puzzle screen (claim, fault menu, placed faults and outcome) and of the puzzle list."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
+from enum import Enum, auto
 from itertools import pairwise
 from typing import NamedTuple
 
-from capgame.attack.attempt import EXTRA_NIGHT_SEEDS, AttackAttempt, fault_budget
-from capgame.attack.claims import ClaimViolation
-from capgame.attack.runner import AttackOutcome
 from capgame.i18n import join_sentences, punctuate, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.nemesis.descriptions import describe_fault, fault_clause, fault_label
@@ -17,10 +15,13 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.partitions.topology import HOLDER
 from capgame.nemesis.serialization import format_option
+from capgame.puzzles.attempt import EXTRA_NIGHT_SEEDS, PuzzleAttempt, fault_budget
+from capgame.puzzles.claims import ClaimViolation
+from capgame.puzzles.runner import AttackOutcome
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies import STRATEGIES
 from capgame.values.units import format_clock, format_duration
-from capgame.views.attack.runs import LANE_SAMPLE_US, AttackTimeline, MachineLane
+from capgame.views.puzzles.runs import LANE_SAMPLE_US, AttackTimeline, LaneState, MachineLane
 
 CLIENT_ENDPOINT_PATTERN = re.compile(rf"\b{CLIENT_PREFIX}(\S+)")
 
@@ -42,15 +43,20 @@ class PlacedFaultView(NamedTuple):
     explanation: str = ""  # what this kind of fault does
 
 
-class AttackMessage(NamedTuple):
-    """The status message. `mood` selects its colour: "wrong", "ok", "you" or ""."""
+class StatusMood(Enum):
+    BROKEN = auto()
+    HOLDS = auto()
+    PROMPT = auto()  # the player is asked to confirm, or to try again
+    NEUTRAL = auto()
 
+
+class StatusMessage(NamedTuple):
     tag: str
-    mood: str
+    mood: StatusMood
     sentences: tuple[str, ...]
 
 
-class AttackView(NamedTuple):
+class PuzzleView(NamedTuple):
     title: str
     claim: str
     story: str
@@ -61,7 +67,7 @@ class AttackView(NamedTuple):
     fault_budget: int
     stars: int
     duration: int
-    outcome: AttackMessage
+    outcome: StatusMessage
     timeline: AttackTimeline
     wrong_at: int | None = None
     waiting: bool = False  # the displayed outcome still belongs to the previous script
@@ -86,13 +92,13 @@ class AttemptStatus(NamedTuple):
         return None if self.outcome is None else self.outcome.violation
 
 
-def attack_view(attempt: AttackAttempt, status: AttemptStatus, stars: int) -> AttackView:
+def puzzle_view(attempt: PuzzleAttempt, status: AttemptStatus, stars: int) -> PuzzleView:
     puzzle = attempt.puzzle
     spec = attempt.spec
     choices = (FaultChoiceView(name, choice.price, choice.price <= attempt.budget_left) for name, choice in puzzle.menu)
     tracks = (_placed_fault_view(attempt, index) for index in range(len(attempt.placed)))
     wrong = status.violation
-    return AttackView(
+    return PuzzleView(
         tr_prose(puzzle.level.title),
         tr_prose(spec.claim),
         tr_prose(puzzle.level.story),
@@ -103,7 +109,7 @@ def attack_view(attempt: AttackAttempt, status: AttemptStatus, stars: int) -> At
         fault_budget(spec),
         stars,
         puzzle.level.duration_us,
-        _attack_message(attempt, status),
+        _status_message(attempt, status),
         status.timeline or _empty_timeline(puzzle.level),
         wrong.at if wrong else None,
         status.waiting,
@@ -115,7 +121,7 @@ def _empty_timeline(level: Level) -> AttackTimeline:
     return AttackTimeline(tuple(MachineLane(name, (), ()) for name in level.cluster.nodes))
 
 
-def _placed_fault_view(attempt: AttackAttempt, index: int) -> PlacedFaultView:
+def _placed_fault_view(attempt: PuzzleAttempt, index: int) -> PlacedFaultView:
     """Return the view of one placed fault, labelled with its menu name and its target."""
     placed = attempt.placed[index]
     name, choice = attempt.puzzle.menu[placed.menu_index]
@@ -123,9 +129,9 @@ def _placed_fault_view(attempt: AttackAttempt, index: int) -> PlacedFaultView:
     if set(target) & set("|*<>/~("):
         label = punctuate("{}: {}", name, fault_label(placed.fault))
     else:
-        target = target.replace(HOLDER, tr("chair.holder"))
+        target = target.replace(HOLDER, tr("puzzles.holder"))
         label = join_sentences(
-            name, CLIENT_ENDPOINT_PATTERN.sub(lambda match: tr("chair.customers", group=match[1]), target)
+            name, CLIENT_ENDPOINT_PATTERN.sub(lambda match: tr("puzzles.customers", group=match[1]), target)
         )
     return PlacedFaultView(
         label,
@@ -141,17 +147,17 @@ def _explain_fault(fault: Fault) -> str:
     """Explain a fault to a new player. Kinds that the shipped puzzles do not use get the manual's description."""
     match fault.word, fault.disk_fate or "keep":
         case FaultKind.CUT, _:
-            return tr("chair.means-one-way") if fault.is_one_way_cut else tr("chair.means-cut")
+            return tr("puzzles.means-one-way") if fault.is_one_way_cut else tr("puzzles.means-cut")
         case FaultKind.PAUSE, _:
-            return tr("chair.means-pause")
+            return tr("puzzles.means-pause")
         case FaultKind.CRASH, "keep":
-            return tr("chair.means-crash")
+            return tr("puzzles.means-crash")
         case FaultKind.CRASH, "lose":
-            return tr("chair.means-power-cut")
+            return tr("puzzles.means-power-cut")
         case FaultKind.CRASH, _:
-            return tr("chair.means-wipe")
+            return tr("puzzles.means-wipe")
         case FaultKind.LOSE_SYNC, _:
-            return tr("chair.means-lying-disk")
+            return tr("puzzles.means-lying-disk")
         case kind, _:
             options = ", ".join(f"{name} {format_option(kind, name, value)}" for name, value in fault.options)
             return punctuate("{}: {}.", fault_clause(fault), options) if options else describe_fault(fault)
@@ -163,38 +169,46 @@ def describe_cluster(level: Level) -> tuple[str, ...]:
     monitor = level.cluster.monitor
     knobs = ", ".join(f"{name}={value}" for name, value in offer.presets)
     title = STRATEGIES[offer.strategy].title
-    lines = [tr("chair.runs-with", strategy=title, knobs=knobs) if knobs else tr("chair.runs", strategy=title)]
+    lines = [tr("puzzles.runs-with", strategy=title, knobs=knobs) if knobs else tr("puzzles.runs", strategy=title)]
     if monitor is not None and monitor.auto:
-        lines.append(tr("chair.monitor", after=format_duration(monitor.detect_us)))
+        lines.append(tr("puzzles.monitor", after=format_duration(monitor.detect_us)))
     return tuple(lines)
 
 
-def _attack_message(attempt: AttackAttempt, status: AttemptStatus) -> AttackMessage:
+def _status_message(attempt: PuzzleAttempt, status: AttemptStatus) -> StatusMessage:
     """Return the most important message about the attempt's current status."""
     spec = attempt.spec
     wrong = status.violation
     if status.given_up == "right":
-        tried = tr("chair.tried-up-to", price=spec.holds)
-        return AttackMessage(tr("chair.tag-holds"), "ok", (tr("chair.it-holds"), tried, tr_prose(spec.afterwards)))
+        tried = tr("puzzles.tried-up-to", price=spec.holds)
+        return StatusMessage(
+            tr("puzzles.tag-holds"), StatusMood.HOLDS, (tr("puzzles.it-holds"), tried, tr_prose(spec.afterwards))
+        )
     if wrong:
-        return AttackMessage(
-            tr("chair.tag-broken"), "wrong", (punctuate("{}.", wrong.sentence), *_describe_success(attempt, status))
+        return StatusMessage(
+            tr("puzzles.tag-broken"),
+            StatusMood.BROKEN,
+            (punctuate("{}.", wrong.sentence), *_describe_success(attempt, status)),
         )
     if status.confirming_give_up:
-        return AttackMessage(tr("chair.tag-sure"), "you", (tr("chair.sure"),))
+        return StatusMessage(tr("puzzles.tag-sure"), StatusMood.PROMPT, (tr("puzzles.sure"),))
     if status.given_up:
-        return AttackMessage(tr("chair.tag-breaks"), "you", (tr("chair.it-breaks"),))
+        return StatusMessage(tr("puzzles.tag-breaks"), StatusMood.PROMPT, (tr("puzzles.it-breaks"),))
     if status.outcome is None:
-        return AttackMessage(tr("chair.tag-playing"), "", (tr("chair.playing"),))
-    hints = [tr("chair.hint", hint=tr_prose(hint).strip()) for hint in attempt.puzzle.level.hints[: status.hints][-1:]]
+        return StatusMessage(tr("puzzles.tag-playing"), StatusMood.NEUTRAL, (tr("puzzles.playing"),))
+    hints = [
+        tr("puzzles.hint", hint=tr_prose(hint).strip()) for hint in attempt.puzzle.level.hints[: status.hints][-1:]
+    ]
     if not attempt.placed:
-        return AttackMessage(tr("chair.tag-quiet"), "", (tr("chair.quiet"), *hints))
-    return AttackMessage(tr("chair.tag-true"), "ok", (" ".join(_describe_survival(attempt, status)), *hints))
+        return StatusMessage(tr("puzzles.tag-quiet"), StatusMood.NEUTRAL, (tr("puzzles.quiet"), *hints))
+    return StatusMessage(
+        tr("puzzles.tag-true"), StatusMood.HOLDS, (" ".join(_describe_survival(attempt, status)), *hints)
+    )
 
 
-def _describe_survival(attempt: AttackAttempt, status: AttemptStatus) -> Iterator[str]:
+def _describe_survival(attempt: PuzzleAttempt, status: AttemptStatus) -> Iterator[str]:
     """Yield sentences on what the cluster did instead of answering wrongly, to show why the attack failed."""
-    yield tr("chair.true")
+    yield tr("puzzles.true")
     timeline = status.timeline
     if timeline is None or status.waiting or not timeline.asked:
         return
@@ -203,35 +217,35 @@ def _describe_survival(attempt: AttackAttempt, status: AttemptStatus) -> Iterato
         (sample, lane.name)
         for lane in timeline.lanes
         for sample, (before, now) in enumerate(pairwise(lane.states), start=1)
-        if sample > first_fault_sample and now == "leads" and before == "runs"
+        if sample > first_fault_sample and now is LaneState.LEADS and before is LaneState.RUNS
     )
-    leaders = [lane.name for lane in timeline.lanes if "leads" in lane.states]
+    leaders = [lane.name for lane in timeline.lanes if LaneState.LEADS in lane.states]
     if takeovers and len(leaders) > 1:
-        yield tr("chair.took-over", node=takeovers[0][1], at=format_clock((takeovers[0][0] + 1) * LANE_SAMPLE_US))
+        yield tr("puzzles.took-over", node=takeovers[0][1], at=format_clock((takeovers[0][0] + 1) * LANE_SAMPLE_US))
     elif len(leaders) == 1:
         monitor = attempt.puzzle.level.cluster.monitor
         watched = monitor is not None and monitor.auto
-        yield tr("chair.monitor-kept", node=leaders[0]) if watched else tr("chair.led-on", node=leaders[0])
+        yield tr("puzzles.monitor-kept", node=leaders[0]) if watched else tr("puzzles.led-on", node=leaders[0])
     failed = timeline.asked - timeline.served
-    yield tr("chair.went-without", count=failed, asked=timeline.asked) if failed else tr("chair.all-served")
+    yield tr("puzzles.went-without", count=failed, asked=timeline.asked) if failed else tr("puzzles.all-served")
 
 
-def _describe_success(attempt: AttackAttempt, status: AttemptStatus) -> tuple[str, ...]:
+def _describe_success(attempt: PuzzleAttempt, status: AttemptStatus) -> tuple[str, ...]:
     """Rate a successful attack's price against par, and add the puzzle's lesson."""
     spec = attempt.spec
     price = attempt.price
     if spec.holds:
-        return (tr("chair.unheard-of", price=price),)
+        return (tr("puzzles.unheard-of", price=price),)
     if price > spec.par:
-        return (tr("chair.cheaper", price=price), tr_prose(spec.afterwards))
+        return (tr("puzzles.cheaper", price=price), tr_prose(spec.afterwards))
     broken = 1 + sum(status.nights)
     counted = len(status.nights) == len(EXTRA_NIGHT_SEEDS)
-    nights = tr("chair.nights", broken=broken, nights=1 + len(EXTRA_NIGHT_SEEDS)) if counted else tr("chair.dawn")
-    at_par = tr("chair.below-par", price=price, par=spec.par) if price < spec.par else tr("chair.par", price=price)
+    nights = tr("puzzles.nights", broken=broken, nights=1 + len(EXTRA_NIGHT_SEEDS)) if counted else tr("puzzles.dawn")
+    at_par = tr("puzzles.below-par", price=price, par=spec.par) if price < spec.par else tr("puzzles.par", price=price)
     return (join_sentences(at_par, nights), tr_prose(spec.afterwards))
 
 
-class PuzzleView(NamedTuple):
+class PuzzleListEntry(NamedTuple):
     title: str
     claim: str
     stars: int
@@ -242,7 +256,9 @@ class PuzzleView(NamedTuple):
 OPEN_UNSOLVED_PUZZLES = 3  # several are open at once, so that a player who is stuck has others to try
 
 
-def puzzle_views(levels: Sequence[Level], won: Mapping[str, int], met: Container[int]) -> tuple[PuzzleView, ...]:
+def puzzle_list_entries(
+    levels: Sequence[Level], won: Mapping[str, int], met: Container[int]
+) -> tuple[PuzzleListEntry, ...]:
     """Return the puzzle list. `won` maps the id of each attempted puzzle to its stars.
 
     Open puzzles are the next few unsolved ones, all attempted ones, and those of the campaign acts in `met`.
@@ -251,10 +267,10 @@ def puzzle_views(levels: Sequence[Level], won: Mapping[str, int], met: Container
 
     def unlock_hint(level: Level) -> str:
         is_open = level.id in won or level.id in next_unsolved or level.act in met
-        return "" if is_open else tr("chair.closed", act=level.act)
+        return "" if is_open else tr("puzzles.closed", act=level.act)
 
     return tuple(
-        PuzzleView(
+        PuzzleListEntry(
             tr_prose(level.title),
             tr_prose(level.chair.claim),
             won.get(level.id, 0),

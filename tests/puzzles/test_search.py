@@ -7,9 +7,9 @@ from itertools import pairwise
 
 import pytest
 
-from capgame.attack.search import AttackSearch, AttackSearchResult, candidate_faults, enumerate_scripts
+from capgame.puzzles.search import AttackSearch, AttackSearchResult, candidate_faults, enumerate_scripts
 from capgame.runtime.pools.processes import ProcessPool
-from tests.attack.clusters import LEASE, puzzle
+from tests.puzzles.clusters import LEASE, puzzle
 
 SMALL = LEASE.replace("    pause: {price: 1, is: {pause: X, for: 6s}}\n", "").replace("clock: X", "clock: n1")
 

@@ -1,5 +1,0 @@
-"""Views for attack mode, in which the player scripts faults to break a system's claim.
-
-- `view`: the attack screen and the list of puzzles.
-- `runs`: the extra simulations that the screen runs in a worker.
-"""
