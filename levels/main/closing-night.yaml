@@ -31,13 +31,13 @@ causes:
       north: {0s: 1/s, 24s: 14/s, 48s: 14/s, 68s: 4/s}
       south: {0s: 14/s, 24s: 1/s, 48s: 14/s, 68s: 4/s}
   south-calm:
-    was: The crowd came to the south gate, moved north, and thinned out.
+    was: The crowd came to the south gate, moved north, and came back south at the end.
     third-star: 790
     clients:
       north: {0s: 1/s, 24s: 14/s, 48s: 4/s}
       south: {0s: 14/s, 24s: 1/s, 48s: 12/s, 68s: 4/s}
   north-calm:
-    was: The crowd came to the north gate, moved south, and thinned out.
+    was: The crowd came to the north gate, moved south, and stayed there.
     third-star: 855
     clients:
       north: {0s: 11/s, 24s: 1/s, 48s: 4/s}
@@ -63,7 +63,7 @@ faults:
   - {at: 50s, for: 18s, cut: south | north stage, page: never}
 pages:
   - {at: 21s, say: "From 0:28 to 0:42 the replicas won't hear each other, but customers can reach all three. The crowd is on the move."}
-  - {at: 43s, say: "From 0:50 to 1:08 the south gate will be unplugged, with its customers. That is the last cut."}
+  - {at: 43s, say: "Last cut: the south gate, with its customers, from 0:50 to 1:08. It will be busy by then, and the north may be too."}
 
 moves: {budget: 7, refill: 15m, allow: [route, promote, freeze, reconcile, refund], from: page}
 

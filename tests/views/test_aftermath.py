@@ -8,6 +8,8 @@ from previews import instant_preview, tried_preview
 
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
+from capgame.render.shift.screen import draw_shift
+from capgame.render.state import CommandLineState, RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.alert_moves import moves_for_alert
@@ -135,6 +137,18 @@ def test_a_skip_does_not_pass_a_second_decision():
     assert [verb.brief for verb in moves_for_alert(view) if verb.verb == "reads"] == ["forbid stale reads"]
     spent = at("opening-bell", 24, "3s reads n3 stale", "23s reads n3 strong", offer="raft")
     assert may_skip(spent, build_shift_view(spent))
+
+
+@pytest.mark.parametrize(("name", "seconds"), [("cash-in-hand", 10), ("closing-night", 10)])
+def test_every_move_stays_on_the_smallest_screen_beside_a_note(name, seconds):
+    view = build_shift_view(at(name, seconds, "5s freeze n1", offer="primary-backup"))
+    state = RenderState(command=CommandLineState(note="At risk"))
+    (bar,) = [row for row in draw_shift((80, 24), view, state).text().splitlines() if "promote ◆◆" in row]
+    assert all(verb.verb in bar for verb in view.verbs if not verb.undoes)
+
+
+def test_a_promotion_with_money_is_not_called_final_either():
+    assert "for good" not in tried_preview(at("cash-in-hand", 5, offer="primary-backup"), "promote n2").sentence
 
 
 def test_no_move_is_lit_before_the_console_opens():

@@ -23,7 +23,8 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
             1, 0, title, *_action_spans(palette, skip_key, tr("display.skip-to-result")), bg=palette.surface
         )
         return
-    canvas.put_spans(1, 0, *_attention_spans(palette, view), bg=palette.surface)
+    verb_layout = _layout_verbs(view, canvas.width, wide=canvas.width >= 100 and canvas.height >= 2)
+    canvas.put_spans(1, 0, *_attention_spans(palette, view, labelled=not verb_layout.terse), bg=palette.surface)
     if view.attention.most and not view.verbs:
         canvas.put_right(
             canvas.width - 2,
@@ -31,9 +32,8 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
             Span(tr("screens.no-verbs"), palette.muted),
             bg=palette.surface,
         )
-    verb_layout = _layout_verbs(view, canvas.width, wide=canvas.width >= 100 and canvas.height >= 2)
     end = 0
-    for verb, (x, y) in zip(view.verbs, verb_layout.positions, strict=True):
+    for verb, (x, y) in zip(verb_layout.verbs, verb_layout.positions, strict=True):
         verb = verb._replace(key=state.key_labels.get(verb.key, verb.key))
         if y < canvas.height:
             spans = _verb_spans(palette, _simplify_verb(verb, view), with_help=verb_layout.with_help)
@@ -56,9 +56,11 @@ def move_bar_height(view: ShiftView, width: int, *, wide: bool) -> int:
 class _VerbLayout:
     """The (x, y) position of each verb in the move bar."""
 
+    verbs: tuple[VerbView, ...]
     positions: tuple[tuple[int, int], ...]
     with_help: bool  # each verb is followed by its help text
     rows: int
+    terse: bool = False  # without the attention's label and the undoing verbs
 
 
 def _layout_verbs(view: ShiftView, width: int, *, wide: bool) -> _VerbLayout:
@@ -75,10 +77,16 @@ def _layout_verbs(view: ShiftView, width: int, *, wide: bool) -> _VerbLayout:
 
 
 def _layout_simple_verbs(view: ShiftView, width: int) -> _VerbLayout:
-    """Lay the verbs out beside the attention, with short help texts if one row holds them."""
+    """Lay the verbs out beside the attention, in as much detail as one row holds: a note hides a second row."""
     inline_x = 1 + spans_width(_attention_spans(DARK_PALETTE, view)) + 2
-    verb_layout = _flow_verbs(view, width, inline_x, 0, 2, with_help=True)
-    return verb_layout if verb_layout.rows == 1 else _flow_verbs(view, width, inline_x, 0, 1, with_help=False)
+    for gap, with_help in ((2, True), (1, False)):
+        verb_layout = _flow_verbs(view, width, inline_x, 0, gap, with_help=with_help)
+        if verb_layout.rows == 1:
+            return verb_layout
+    paid = replace(view, verbs=tuple(verb for verb in view.verbs if not verb.undoes))
+    inline_x = 1 + spans_width(_attention_spans(DARK_PALETTE, view, labelled=False)) + 1
+    terse = replace(_flow_verbs(paid, width, inline_x, 0, 1, with_help=False), terse=True)
+    return terse if terse.rows == 1 else verb_layout
 
 
 def _attention_width(view: ShiftView) -> int:
@@ -101,10 +109,10 @@ def _flow_verbs(view: ShiftView, width: int, x: int, y: int, gap: int, *, with_h
             x, y = 1, y + 1
         positions.append((x, y))
         x += verb_width + gap
-    return _VerbLayout(tuple(positions), with_help, y + 1)
+    return _VerbLayout(view.verbs, tuple(positions), with_help, y + 1)
 
 
-def _attention_spans(palette: Palette, view: ShiftView) -> list[Span]:
+def _attention_spans(palette: Palette, view: ShiftView, *, labelled: bool = True) -> list[Span]:
     attention = view.attention
     if not attention.most:  # the player can only watch this level
         return []
@@ -112,7 +120,7 @@ def _attention_spans(palette: Palette, view: ShiftView) -> list[Span]:
         return [Span(tr("display.moves"), palette.you, bold=True)]
     missing = max(0, attention.most - attention.have)
     spans = [
-        Span(tr("screens.attention-head") + " ", palette.you, bold=True),
+        Span(tr("screens.attention-head") + " " if labelled else "", palette.you, bold=True),
         Span("◆" * attention.have, palette.you, bold=True),
         Span("◇" * missing, palette.dim),
     ]

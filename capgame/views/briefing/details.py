@@ -73,7 +73,7 @@ class AttentionRulesView:
 
     verbs: tuple[tuple[str, int], ...]  # (verb, cost)
     budget: int
-    refill_us: int
+    refill_us: int  # 0 if no attention returns during the shift
     from_page: bool = False  # no move is allowed before the first page
 
 
@@ -138,8 +138,8 @@ def briefing_view(
         keys=level.workload.keys,
         contract=contract_view(level),
         attention=AttentionRulesView(
-            tuple((verb, VERBS[verb].cost) for verb in verbs), level.moves.budget, level.moves.refill_us,
-            level.moves.from_page,
+            tuple((verb, VERBS[verb].cost) for verb in verbs), level.moves.budget,
+            level.moves.refill_us if level.moves.refill_us < level.duration_us else 0, level.moves.from_page,
         ),
         presets=tuple(map(describe_presets, config.parts)) if picked else (),
         knobs=plan_knobs(config, tried=tried) if picked else (),

@@ -15,6 +15,7 @@ from capgame.i18n import join_names, tr
 from capgame.moves import Move, MoveKind
 from capgame.values.sequential import Bank, Tickets
 from capgame.views.preview.known import KnownState, MoveArgs
+from capgame.views.shift.aftermath import can_replay
 from capgame.views.shift.budgets import budget_status, no_projection
 
 # Primary-backup's knobs that can let a held-back failover proceed, or make a replaced primary give up its writes.
@@ -52,7 +53,8 @@ def describe_stake(known: KnownState) -> str:
 
 
 def _appointment_risk(known: KnownState, args: MoveArgs) -> str:
-    return tr("preview.risk-missing", nodes=join_names(args), updates=known.updates)
+    message_id = "aftermath.risk-missing" if can_replay(known.session) else "preview.risk-missing"
+    return tr(message_id, nodes=join_names(args), updates=known.updates)
 
 
 def _describe_rival(known: KnownState, successor: str) -> str:
