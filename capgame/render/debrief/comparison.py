@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from capgame.i18n import tr
 from capgame.render.canvas import Span
 from capgame.render.debrief.figures import stars_text
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import StyledText, join_styled, unbroken
 from capgame.render.indicators import format_percent
 from capgame.views.debrief.comparison import CauseOutcome
 from capgame.views.debrief.view import DebriefView
@@ -26,7 +26,7 @@ def cause_outcomes_text(outcomes: Sequence[CauseOutcome], *, rewound: bool) -> S
             "\t",
             [Span(f" {tr('verdict.tonight')} ", "background", True, "you"), " "] if outcome.tonight else "",
             outcome.cause,
-            Span(f"  {threshold}", "muted") if outcome.third_star else "",
+            ["  ", unbroken(Span(threshold, "muted"))] if outcome.third_star else "",
             Span(outcome.cost and f"\n\t\t{outcome.cost}", "muted"),
         ]
 

@@ -31,9 +31,8 @@ from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
-BACK_SUGGESTION, AGAIN_SUGGESTION, HINT_SUGGESTION = (
+BACK_SUGGESTION, HINT_SUGGESTION = (
     KeySuggestion("←", tr_lazy("keys.go-back")),
-    KeySuggestion("ctrl+r", tr_lazy("keys.again")),
     KeySuggestion("h", tr_lazy("keys.hint")),
 )
 CONFIRM_SUGGESTION = KeySuggestion("↵", tr_lazy("game.do-it"))
@@ -265,7 +264,7 @@ def loss_headline(view: ShiftView) -> Headline:
     else:
         outlook = tr("game.cannot-win")
         debrief, watch = KeySuggestion("↵", tr("whatif.to-debrief")), KeySuggestion("space", tr("game.watch-on"))
-        suggestions = (debrief, BACK_SUGGESTION, AGAIN_SUGGESTION, watch)
+        suggestions = (debrief, BACK_SUGGESTION, watch)
     return Headline(describe_loss(view).upper(), "trouble", outlook, suggestions)
 
 
