@@ -158,3 +158,26 @@ def test_a_near_miss_counts_only_on_the_way_to_a_known_win():
     assert found(dead_end, step) == (2, dead_end)
     assert found(dead_end, step, won) == (1, step)
     assert found(dead_end, no_help, won) == (1, None)
+
+
+@pytest.mark.parametrize(
+    ("moved", "own_best", "other", "blamed"),
+    [
+        (600, 900, 700, DecisionKind.MOVE),  # the strategy is the best one, and more than one move is wrong
+        (520, 520, 950, DecisionKind.STRATEGY),
+        (490, 490, 600, DecisionKind.STRATEGY),  # the move gains more, but only the other strategy wins
+    ],
+)
+def test_another_strategy_gains_only_what_it_adds_to_the_best_of_the_players_own(moved, own_best, other, blamed):
+    base = measure_play(find_level("sold-out"), RunChoices("raft", "FARE"), "")
+
+    def point(name, offer, merit):
+        stars = int(merit > 499)
+        choices = RunChoices(offer, "FARE", (), (name,))
+        return replace(base, choices=choices, stars=stars, score=merit, overspent=0 if stars else 499 / merit - 1)
+
+    points = point("moved", "crdt", moved), point("other", "raft", other), point("best", "crdt", own_best)
+    kinds = DecisionKind.MOVE, DecisionKind.STRATEGY
+    changes = [Change(0, Decision(kind, ""), each.choices, True) for kind, each in zip(kinds, points, strict=False)]
+    mistake = find_mistake(changes, point("own", "crdt", 200), {each.choices: each for each in points})
+    assert mistake.change.decision.kind is blamed
