@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import sys
 from collections import deque
-from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import count, islice
 from pathlib import Path
-from types import FunctionType, ModuleType
+from types import CodeType, FunctionType, ModuleType
 
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
@@ -49,31 +50,61 @@ def shared_state_notice(name: str) -> str:
     return tr("authoring.shared-state", name=name)
 
 
-def _variables(classes: Collection[type]) -> Iterator[tuple[str, object]]:
-    """Yield the data of the classes, of their modules, and of the modules beside those that they import."""
-    modules = dict.fromkeys(sys.modules[cls.__module__] for cls in classes if cls.__module__ in sys.modules)
-    for module in list(modules):
-        imported = (value for value in vars(module).values() if isinstance(value, ModuleType))
-        modules |= dict.fromkeys(other for other in imported if _file(other).parent == _file(module).parent)
-    names = [module.__name__ for module in modules]
-    defined = (value for module in modules for value in vars(module).values() if isinstance(value, type))
-    for cls in dict.fromkeys((*classes, *(cls for cls in defined if cls.__module__ in names))):
-        yield from _attributes(cls.__name__, vars(cls))
-    for module in modules:
-        yield from _attributes(_file(module).stem, vars(module))
+def _variables(classes: Sequence[type]) -> Iterator[tuple[str, object]]:
+    """Yield the data of the classes, and whatever their code reaches by name in the modules of their folders.
+
+    Other variables are left out, because a script or test in the same file may change them during a game.
+    """
+    folders = [_folder(cls.__module__) for cls in classes]
+    pending: list[type | FunctionType] = [*dict.fromkeys(classes)]
+    for holder in pending:  # grows on the way
+        for name, value in _attributes(holder) if isinstance(holder, type) else _globals(holder, folders):
+            if not isinstance(value, type | FunctionType):
+                yield name, value
+            elif value not in pending and _folder(value.__module__) in folders:
+                pending.append(value)
 
 
-def _file(module: ModuleType) -> Path:
-    return Path(vars(module).get("__file__") or f"{module.__name__}/{module.__name__}")
+def _attributes(cls: type) -> Iterator[tuple[str, object]]:
+    for name, value in list(vars(cls).items()):
+        value = value.fget if isinstance(value, property) else getattr(value, "__func__", value)
+        if isinstance(value, FunctionType) or not name.startswith("__"):
+            yield f"{cls.__name__}.{name}", value
 
 
-def _attributes(owner: str, namespace: Mapping[str, object]) -> Iterator[tuple[str, object]]:
-    for name, value in list(namespace.items()):
-        if isinstance(value, FunctionType):
-            if value.__defaults__ or value.__kwdefaults__:  # as in `def __init__(self, *args, data={})`
-                yield f"{owner}.{name}()", (value.__defaults__, value.__kwdefaults__)
-        elif not name.startswith("__") and not isinstance(value, type | ModuleType):
-            yield f"{owner}.{name}", value
+def _globals(function: FunctionType, folders: Sequence[str]) -> Iterator[tuple[str, object]]:
+    yield f"{function.__qualname__}()", (function.__defaults__, function.__kwdefaults__)  # as in `cache={}`
+    namespace = function.__globals__
+    global_names, all_names = _names(function.__code__)
+    for name in filter(namespace.__contains__, global_names):
+        value = namespace[name]
+        if not isinstance(value, ModuleType):
+            yield f"{_module_label(namespace)}.{name}", value
+        elif _folder(value.__name__) in folders:
+            members = vars(value)
+            yield from ((f"{_module_label(members)}.{used}", members[used]) for used in all_names if used in members)
+
+
+@lru_cache(maxsize=1024)
+def _names(code: CodeType) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return the globals that the code uses, and those together with its attribute names. Nested code counts."""
+    from dis import get_instructions  # imported late: built-in strategies don't need it
+
+    global_names = tuple(step.argval for step in get_instructions(code) if step.opname.endswith("_GLOBAL"))
+    all_names = code.co_names
+    for inner_globals, inner_names in (_names(inner) for inner in code.co_consts if isinstance(inner, CodeType)):
+        global_names, all_names = global_names + inner_globals, all_names + inner_names
+    return tuple(dict.fromkeys(global_names)), tuple(dict.fromkeys(all_names))
+
+
+def _folder(module: str) -> str:
+    """Return the folder of a module's file. One without a file, such as a notebook, counts as its own folder."""
+    path = getattr(sys.modules.get(module), "__file__", None)
+    return str(Path(path).parent) if path else module
+
+
+def _module_label(namespace: Mapping[str, object]) -> str:
+    return Path(str(namespace.get("__file__") or namespace.get("__name__"))).stem
 
 
 def _summary(value: object, visits: Iterator[int], depth: int) -> Hashable:

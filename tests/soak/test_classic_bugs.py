@@ -135,6 +135,7 @@ def test_sparse_case_is_a_repeatable_level_without_traffic(strategy: str) -> Non
     assert not has_traffic(case)
 
 
+@pytest.mark.slow
 def test_no_case_has_retries_if_the_plan_excludes_them() -> None:
     for retries in (True, False):
         with loaded(ABD.read_text()) as name, mock.patch("capgame.soak.runner.run_case", side_effect=run_case) as run:
@@ -167,6 +168,15 @@ def test_soak_prints_the_messages_and_both_commands_of_a_saved_case_run(
     unshrunk = run(*arguments, "--shrink", "0").stdout
     assert quote("soak.not-small") in unshrunk
     assert "Store(key=" in unshrunk
+
+
+def test_counterexample_in_the_manual_is_real() -> None:
+    page = (Path(__file__).parents[2] / "docs" / "soak.md").read_text(encoding="utf-8")
+    (text,) = re.findall(r"```yaml\n(.*?)```", page, re.DOTALL)
+    with loaded(BUGS["no-write-back"].source):
+        case = load_text(text)
+        lines = message_lines(case, run_case(case).violation)
+    assert "\n".join(f"  {line}".rstrip() for line in lines) in page
 
 
 @pytest.mark.soak

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 import json
+import sys
 from pathlib import Path
 from unittest import mock
 
 import pytest
 from command import capgame
 
+from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.session import Session
 from capgame.game.shared_state import shared_state_notice, unreported_notices
 from capgame.levels.loader import load_text
 from capgame.runtime.user_errors import print_notice
 from capgame.strategies import STRATEGIES
+from capgame.strategies.user_strategies import load_strategies
 from tests.soak.classic_bugs import ABD, RAFT, loaded
 
 pytest_plugins = ["pytester"]
@@ -101,6 +105,26 @@ def test_changed_class_or_module_data_is_named(change: str, name: str) -> None:
 )
 def test_constants_and_a_nodes_own_state_get_no_notice(source: str) -> None:
     assert changed_by(source) == ()
+
+
+def test_variable_that_only_a_script_in_the_same_file_changes_gets_no_notice() -> None:
+    with loaded(SOURCE.replace("CHANGE", "pass")) as name:
+        session = Session(configure_run(load_text(LEVEL.replace("NAME", name))))
+        namespace = vars(sys.modules[STRATEGIES[name].__module__])
+    namespace["SEEN"].append(1)
+    namespace["key"] = "an attribute has this name too"
+    assert session.shared_state.changed_names() == ()
+
+
+def test_data_of_a_neighbouring_module_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "shared_store.py").write_text("DATA, LOG = {}, []\ndef note(value): LOG.append(value)\n")
+    change = "shared_store.DATA[1] = 2; shared_store.note(1)"
+    (tmp_path / "mine.py").write_text("import shared_store\n" + SOURCE.replace("CHANGE", change))
+    with mock.patch.dict(STRATEGIES), mock.patch.dict(unreported_notices):
+        (name,) = load_strategies(str(tmp_path / "mine.py"))
+        session = run_level(load_text(LEVEL.replace("NAME", name))).session
+        assert session.shared_state.changed_names() == ("shared_store.DATA", "shared_store.LOG")
 
 
 def test_run_and_soak_name_the_attribute(tmp_path: Path) -> None:

@@ -112,6 +112,18 @@ def test_lost_write_is_followed_by_a_final_read() -> None:
     assert [line for line in lines if tr("messages.auditor") in line] == ["final>n1 Read", "n1>final Ok"]
 
 
+def test_read_that_ends_after_the_shift_needs_no_final_read() -> None:
+    assert outline(explained(NO_SYNC, [POWER_LOSS], [WRITE, READ.replace("500ms", "2999ms")]), "") == []
+
+
+def test_retry_of_a_request_is_reported_as_unused_if_the_workload_has_none() -> None:
+    text = LEVEL.format(strategy="raft", rate=0, faults="", requests=WRITE.replace("}", ", retry: on}"))
+    assert not load_text(text).warnings
+    assert [warning.thing for warning in load_text(text.replace("retry: 1", "retry: 0")).warnings] == [
+        "requests[0].retry"
+    ]
+
+
 def test_recording_does_not_change_the_run() -> None:
     level = load_text(LEVEL.format(strategy="raft", rate=30, faults="{at: 1s, for: 1s, pause: leader}", requests=WRITE))
     run = run_level(level)

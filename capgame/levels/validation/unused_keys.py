@@ -42,6 +42,7 @@ def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Proble
     candidates = [
         *_unused_in_cluster(level),
         *_unused_in_faults(level),
+        *_unused_in_requests(level),
         *_unused_in_moves(level),
         *_rates_after_shift(level, tree),
     ]
@@ -211,6 +212,13 @@ def _unused_in_moves(level: Level) -> Iterator[UnusedKey]:
         yield UnusedKey(("moves", "refund-window", "from"), reason, Notice)
     if level.moves.knobs and MoveKind.TUNE not in level.moves.allow:
         yield UnusedKey(("moves", "knobs"), tr("unused.without", key="allow: [tune]"))
+
+
+def _unused_in_requests(level: Level) -> Iterator[UnusedKey]:
+    retrying = [product.name for product in _products_of(level) if product.workload.retry]
+    for index, request in enumerate(level.requests):
+        if request.retry and request.product not in retrying:
+            yield UnusedKey(("requests", index, "retry"), tr("unused.without", key="workload.retry"))
 
 
 def _unused_in_show(level: Level) -> Iterator[UnusedKey]:

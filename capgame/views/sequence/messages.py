@@ -97,7 +97,9 @@ class MessageRecording:
         """Return the messages of `ops` up to the anomaly. `with_rare` adds those, such as votes, that none caused."""
         messages = [message for message in self._messages if message.sent_us <= anomaly.at]
         lettered = list(zip(ascii_uppercase, ops, strict=False))
-        labels = dict.fromkeys((*self._final_reads(anomaly.key), *(_rare_messages(messages) if with_rare else ())), "")
+        labels = dict.fromkeys(_rare_messages(messages) if with_rare else (), "")
+        if all(op.ended != anomaly.at for op in ops):  # no answer revealed it
+            labels |= dict.fromkeys(self._final_reads(anomaly.key), "")
         for letter, op in lettered:
             for message in self._related(op, messages):
                 if not labels.get(message) or self.attempts.caused(op, message):
