@@ -17,6 +17,7 @@ from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.sections.offers import Offer
 from capgame.render.glyphs import RenderMode
 from capgame.tui.messages import OpenLevel
+from capgame.tui.preferences.keys import Keymap
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.briefing.details import briefing_view
 from tests.screens.briefing_levels import LEVELS, SMALL, WIDE
@@ -155,16 +156,19 @@ def test_briefing_says_when_moves_must_wait_for_the_first_page(from_page):
     assert (quote("screens.from-page") in text) is from_page
 
 
-async def test_a_change_of_ink_or_language_reaches_every_part_of_the_page(tmp_path):
+async def test_a_change_of_ink_keys_or_language_reaches_every_part_of_the_page(tmp_path):
     async with playing(tmp_path, level=find_level("payday"), skip_home=True, offer="escrow") as player:
-        await player.press("i", "ctrl+o")
-        screen, options = player.app.screen_stack[-2], player.app.options
-        options.language = "zh_CN"
-        player.app.apply_language()
-        await player.press("escape")
-        assert all(tr(f"chooser.{name}") in player.text for name in ("choose", "moves", "tab"))
-        options.ink = RenderMode.ASCII
-        player.app.apply_language()
-        await player.look()
-        assert player.app.screen is screen
+
+        async def change(**settings):
+            await player.press("ctrl+o")
+            for name, value in settings.items():
+                setattr(player.app.options, name, value)
+            player.app.apply_language()
+            await player.press("escape")
+
+        await player.press("i")
+        await change(ink=RenderMode.ASCII, keymap=Keymap({"d": "x"}))
         assert player.text.isascii()
+        assert f"x {tr('keys.details')}" in player.text
+        await change(ink=RenderMode.FULL, language="zh_CN")
+        assert all(text in player.text for text in ("选一个策略", "操作", "提示 1/", "─"))

@@ -60,7 +60,7 @@ class Text(Widget):
 
     def scroll_to_target(self, target: ClickTarget) -> None:
         """If the text has this click target, scroll to as much of the text as fits with the target in view."""
-        lines = self._wrapped.flow.lines(self.size.width)
+        lines = self._wrapped.flow.lines(self.size.width) if self.size.width else []
         rows = [y for y, line in enumerate(lines) if any(piece.span.meta == target for piece in line.pieces)]
         area = next((node for node in self.ancestors if isinstance(node, ScrollArea)), None)
         if rows and area is not None:

@@ -20,6 +20,7 @@ from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH, TALL_ROWS, WIDE_COLUMNS
 from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.preferences.keys import KeyHints, key_label
+from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.tui.widgets.group import background_lines
 from capgame.tui.widgets.scrolling import ScrollArea
@@ -60,7 +61,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         self._title_row, self._hint_row = Text(id="title"), Text(id="keys")
         self.body = _Body(id="body")
         self._shape = False, False  # `is_wide` and `is_tall` at the last resize
-        self._is_new = True
+        self._seen_appearance: Appearance | None = None
 
     def page_title(self) -> StyledText:
         raise NotImplementedError
@@ -143,9 +144,13 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         self.watch(self, "selections", self.repaint_frame, init=False)
 
     @on(events.ScreenResume)
-    def _skip_first_restyling(self, event: events.ScreenResume) -> None:
-        event.refresh_styles &= not self._is_new  # the widgets have just been styled
-        self._is_new = False
+    def _catch_up(self, event: events.ScreenResume) -> None:
+        """Apply the ink and the keys that the player may have changed while the settings covered this page."""
+        seen, self._seen_appearance = self._seen_appearance, self.game.appearance
+        if seen is None:
+            event.refresh_styles = False  # the widgets have just been styled
+        elif seen != self._seen_appearance:
+            self.repaint()
 
     def on_resize(self, _: events.Resize) -> None:
         if self._shape != (self.is_wide, self.is_tall):
