@@ -15,12 +15,19 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.puzzles.defence import original_puzzle
 from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, merge_copies, without_suffix
-from capgame.records.extraction import Submission, Unreadable, extract_recordings, failed_submission, read_submissions
+from capgame.records.extraction import (
+    FALLBACK_ENCODING,
+    Submission,
+    Unreadable,
+    extract_recordings,
+    failed_submission,
+    read_submissions,
+)
 from capgame.records.recording import NothingSubmitted, Recording
-from capgame.records.replay_file import REPLAY_SUFFIX, Replay
+from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.share_code import WEEK_CODE_FORMAT, code_format, contains_code
 from capgame.records.verification import VerifiedRun, verify
-from capgame.runtime.named_files import read_bytes
+from capgame.runtime.named_files import decode_named_file, read_bytes
 
 STDIN = "-"
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code
@@ -91,6 +98,11 @@ def narrow_to_one(recordings: list[Recording]) -> list[Recording]:
     return required
 
 
+def find_unreadable(words: Sequence[str], recordings: Sequence[Recording]) -> Unreadable | None:
+    """Return the error of the first file that is itself an argument and could not be read."""
+    return next((run.found for run in recordings if isinstance(run.found, Unreadable) and run.name in words), None)
+
+
 def names_a_file(word: str) -> bool:
     """Return whether an argument is meant as a path. A known suffix is enough, so that a missing file is reported."""
     try:
@@ -114,10 +126,8 @@ def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence
     if not runs:
         raise BadInput(Problem("replay", words[0], tr("cli.a-folder-of-replays", suffix=REPLAY_SUFFIX)))
     # In a ranking, one such file must not keep the others from being ranked.
-    must_be_readable = [] if checked_suffixes and len(words) > 1 else words
-    for run in runs:
-        if isinstance(run.found, Unreadable) and run.name in must_be_readable:
-            raise run.found
+    if (error := find_unreadable(words, runs)) and not (checked_suffixes and len(words) > 1):
+        raise error
     return groups
 
 
@@ -125,17 +135,32 @@ def _load_path(word: str, on_skip: SkipHandler, checked_suffixes: Sequence[str])
     if word != STDIN and Path(word).is_dir():
         return _sort_out(list(_read_folder(Path(word))), on_skip, checked_suffixes)
     try:
-        submissions = read_submissions(_read(word), word, expects_run=True)
+        data = _read(word)
     except BadInput as error:
         if not os.path.isfile(word):  # noqa: PTH113 (this one takes any name)
             raise
         return [failed_submission(word, Unreadable(*error.problems))]
+    submissions = read_submissions(data, word, expects_run=True)
     if submissions[0].name.startswith(f"{word}/"):  # an archive is read like a folder
         files = [(submission.recordings[0].file.suffix, submission) for submission in submissions]
-        return _sort_out(files, on_skip, checked_suffixes)
-    if all(isinstance(run.found, NothingSubmitted) for submission in submissions for run in submission.recordings):
-        return submissions
+        submissions = _sort_out(files, on_skip, checked_suffixes)
+        if any(submission.recordings for submission in submissions):
+            return submissions
+        submissions = [failed_submission(word, NothingSubmitted.because(word, tr("records.no-run")))]
+    found = [run.found for submission in submissions for run in submission.recordings]
+    notices = [error for error in found if isinstance(error, NothingSubmitted)]
+    if len(notices) == len(found):
+        return submissions if _is_text(data) else [failed_submission(word, Unreadable(*notices[0].problems))]
     return [_skip_errors(submission, NothingSubmitted, on_skip) for submission in submissions]
+
+
+def _is_text(data: bytes) -> bool:
+    """Return whether a file is a text within the size limit, and not an archive or a large mail."""
+    try:
+        decode_named_file(data, "", "replay", FALLBACK_ENCODING)
+    except BadInput:
+        return False
+    return len(data) <= BYTES_MAX
 
 
 def _read_folder(folder: Path) -> Iterator[tuple[str, Submission]]:

@@ -240,6 +240,29 @@ def test_a_bad_submission_is_listed_with_its_reason_and_the_rest_rank(name):
     assert "ada" in capgame("rank", "ada.txt", name, "--jobs=1").stdout
 
 
+NAMED_FILES = {  # with the exit code of version 0.4.0
+    "photo.png": (lambda: b"\x89PNG\0\xff", 2),
+    "long.txt": (lambda: "a" * 4_200_000, 2),
+    "cut.zip": (lambda: zipped({"a.txt": code()})[:-30], 2),
+    "notes.zip": (lambda: zipped({"notes.txt": "hello" * 9}), 2),
+    "empty.zip": (lambda: zipped({}), 1),
+    "notes.txt": (lambda: "hello", 1),
+    "hello.eml": (lambda: f"{HEADERS}\nhello", 1),
+}
+
+
+@pytest.mark.parametrize("name", NAMED_FILES)
+def test_a_named_file_without_a_run_keeps_its_released_exit_code_and_the_rest_rank(name):
+    content, exit_code = NAMED_FILES[name]
+    write({"ada.txt": code(), name: content()})
+    assert [row["rank"] for row in rows("ada.txt", name, exit_code=exit_code)] == [1, ""]
+
+
+def test_an_unreadable_file_in_a_named_folder_is_a_rejected_run():
+    write({"ada.txt": code(), "bo.txt": b"\x89PNG\0\xff"})
+    assert [row["rank"] for row in rows(".", exit_code=1)] == [1, ""]
+
+
 def test_the_limits_of_an_archive_cover_the_archives_in_it(monkeypatch):
     inner = zipped({"1.txt": code().ljust(5_000), "2.txt": code().ljust(5_000)})
     write({"a.zip": zipped({"x.zip": inner, "y.zip": inner})})

@@ -12,7 +12,7 @@ from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
-from capgame.cli.recordings import load_class_recordings, print_skipped
+from capgame.cli.recordings import find_unreadable, load_class_recordings, print_skipped
 from capgame.cli.run_options import DASK, allow_partial_results, make_pool
 from capgame.errors import BadInput, Problem, Undecided, sanitize
 from capgame.game.results.schema import RunResult
@@ -54,7 +54,10 @@ TABLE_COLUMNS = ("score", "ended", "level", "night", "strategy", "moves", "who")
 
 
 def run_rank(options: argparse.Namespace) -> int:
-    """Return 1 if any run is rejected, else 3 if any cannot be verified here, else 0. Ctrl-C ranks those done."""
+    """Return 2 if a named file can't be read, else 1 if any run is rejected, else 3 if any can't be verified, else 0.
+
+    Ctrl-C ranks those done.
+    """
     skipped: list[str] = []
 
     def skip(reason: str) -> None:
@@ -67,8 +70,13 @@ def run_rank(options: argparse.Namespace) -> int:
         if path and not options.replace:
             _refuse_to_overwrite(option, Path(path))
     if assignment == Assignment() and week_codes.has_mostly_weeks(recordings):
-        return week_codes.rank_weeks(recordings, skipped, options)
-    return _rank_runs(recordings, assignment, skipped, options)
+        exit_code = week_codes.rank_weeks(recordings, skipped, options)
+    else:
+        exit_code = _rank_runs(recordings, assignment, skipped, options)
+    if exit_code != EXIT_INTERRUPTED and (error := find_unreadable(options.file_or_dir_or_code, recordings)):
+        print_error(str(error))
+        return error.exit_code
+    return exit_code
 
 
 def _read_assignment(options: argparse.Namespace) -> Assignment:
