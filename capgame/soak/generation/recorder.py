@@ -55,11 +55,9 @@ class CaseRecorder:
         ends = (*(fault.at + (fault.for_us or 0) for fault in faults), *(request.at for request in requests))
         return replace(self._setup, faults=faults, requests=requests, duration_us=max((self.soon, *ends)) + tail_us)
 
-    def add_request(self, request: ManualRequest) -> int:
-        """Return the request's index."""
+    def add_request(self, request: ManualRequest) -> None:
         self.session.service.requests.schedule(len(self._requests), request)
         self._requests.append(request)
-        return len(self._requests) - 1
 
     def add_fault(self, fault: Fault) -> None:
         self.session.nemesis.add(fault)
@@ -78,13 +76,11 @@ class CaseRecorder:
     def wait(self, duration_us: int) -> None:
         run_stepped(self.session.timeline.advance(self.session.now + duration_us))
 
-    def wait_for_answer(self, index: int, limit_us: int) -> Operation:
-        """Return a request's operation once it has completed, or as it is after `limit_us`."""
+    def wait_for_answer(self, limit_us: int) -> Operation:
+        """Return the last request's operation once it has completed, or as it is after `limit_us`."""
         operations = self.session.judge.history.operations
-        self.wait(max(0, self._requests[index].at - self.session.now))
-        report = self.session.service.requests.report(index)
-        assert report is not None, "the request has been sent"
-        operation = operations[report.operation.id - 1]
+        self.wait(max(0, self._requests[-1].at - self.session.now))
+        operation = next(op for op in reversed(operations) if not op.part_of)
         self._wait_until(lambda: operation.completion is not None, limit_us)
         return operation
 

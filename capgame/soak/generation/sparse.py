@@ -179,8 +179,8 @@ class _Episodes:
             recorder.end_faults()
 
     def _ask(self, node: str, *, is_read: bool) -> Operation:
-        index = self._requests.send(node, self._recorder.soon, is_read=is_read)
-        return self._recorder.wait_for_answer(index, self._patience_us)
+        self._requests.send(node, self._recorder.soon, is_read=is_read)
+        return self._recorder.wait_for_answer(self._patience_us)
 
     def _inject(self, *faults: Fault) -> None:
         for fault in faults:
@@ -206,8 +206,7 @@ class _RequestSource:
         self._key = stocks[number % len(stocks)] if stocks else f"{self._workload.letter}{number}"
         self._written.clear()
 
-    def send(self, node: str, at: int, *, is_read: bool) -> int:
-        """Add a request and return its index."""
+    def send(self, node: str, at: int, *, is_read: bool) -> None:
         numbers = [
             self._workload.number_in(request.operation, request.value) or 0
             for request in self._written
@@ -217,7 +216,7 @@ class _RequestSource:
         request = ManualRequest(at, node, f, self._key, self._draw_argument(f, numbers), retry=self._retry)
         if self._workload.number_in(f, request.value) is not None:
             self._written.append(request)
-        return self._recorder.add_request(request)
+        self._recorder.add_request(request)
 
     def _draw_operation(self, *, is_read: bool, may_remove: bool) -> str:
         """Favour the operations that have succeeded, since a strategy may refuse all of a kind."""
