@@ -39,7 +39,7 @@ class Drawing(CanvasWidget):
         return self._draw_on(self._blank(width, 0))
 
     def render_lines(self, crop: Region) -> list[Strip]:
-        if self._drawn_size != self.size:
+        if self.size and self._drawn_size != self.size:  # a widget that was just removed has no size
             self._drawn_size, canvas = self.size, self._blank(*self.size)
             self._draw_on(canvas)
             self.invalidate()
