@@ -52,8 +52,8 @@ score:
 
 show:
   settings:
-    w: {say: "Confirm a scan once {} of 5 have it"}
-    r: {say: "Ask {} of 5 replicas for a lookup"}
+    w: {say: "Confirm a scan once {} of 5 have it (W)"}
+    r: {say: "Ask {} of 5 replicas for a lookup (R)"}
   details: [attention]
   values: [scan]
 

@@ -91,7 +91,7 @@ def test_changes_to_two_settings_add_up_and_are_in_the_levels_words():
     what_if.select(what_if.row + 1)
     what_if.turn_to(1)
     assert what_if.play.knobs == (("r", "2"), ("w", "1"))
-    assert what_if.decisions[1].text == "Confirm a scan once 1 of 5 have it"
+    assert what_if.decisions[1].text == "Confirm a scan once 1 of 5 have it (W)"
 
 
 @pytest.mark.slow
