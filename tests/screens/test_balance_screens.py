@@ -87,9 +87,9 @@ async def test_the_debrief_shows_earlier_attempts_and_lets_only_a_winner_watch(t
 
 async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp_path):
     async with playing(tmp_path, size=(80, 24), home=True) as player:
-        await open_briefing(player, "overbooked")
+        await open_briefing(player, "two-out-of-three")
         await player.press("escape")
-        await player.until(lambda: "OVERBOOKED" in player.text)
+        await player.until(lambda: "TWO OUT OF THREE" in player.text)
         assert tr("verdict.next-elsewhere", level="") not in player.text
 
 

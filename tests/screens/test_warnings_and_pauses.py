@@ -302,8 +302,9 @@ async def test_the_whole_warning_for_force_is_shown_on_the_smallest_screen(tmp_p
     async with playing(tmp_path, level=level, skip_home=True, offer="raft", size=(80, 24), options=options) as player:
         await player.press("enter", "space")
         await player.until_it_stops()
-        await player.press(*":force", "space", *"n3", "enter")
-        await player.frames(1)
-        warning = player.shift.move_input.state.current_preview.sentence
-        assert quote("preview.stake") in QuotableText(warning) or language != "en"
-        assert "".join(warning.split()) in "".join(player.text.split())
+        for keys in ((*":force", "space", *"n3"), ("enter",)):
+            await player.press(*keys)
+            await player.frames(1)
+            warning = player.shift.move_input.state.current_preview.sentence
+            assert "".join(warning.split()) in "".join(player.text.split())
+        assert language != "en" or quote("preview.stake") in QuotableText(warning)

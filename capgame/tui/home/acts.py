@@ -62,7 +62,8 @@ def _path_rows(levels: ActLevels, numbered: bool) -> Iterator[StyledText]:
     yield Span(levels.act.trouble + "\n", "muted")
     for station, following in zip(levels.stations, (*levels.stations[1:], None), strict=True):
         yield _title(station, numbered)
-        yield [_connector(station, following), "\t", _score(station, in_words=True)]
+        if following or station.score is not None:
+            yield [_connector(station, following), "\t", _score(station, in_words=True)]
 
 
 def _heading(levels: ActLevels) -> StyledText:

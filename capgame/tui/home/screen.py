@@ -97,10 +97,11 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         return ("m", tr("keys.yours")) if binding.action == "my_levels" else super().key_hint(binding)
 
     def footer_keys(self) -> KeyHints:
-        """Also name the app's own keys, which other screens leave to the help."""
+        """Also name the app's own keys, which other screens leave to the help. The ending's key takes one's place."""
         keys = super().footer_keys()
-        paste = [("ctrl+v", tr("keys.paste-a-code"))] if self.is_wide and not self._has_ending else []
-        return *keys[:-2], SETTINGS_KEY, *paste, *keys[-2:]
+        app_keys = [SETTINGS_KEY, ("ctrl+v", tr("keys.paste-a-code"))]
+        count = (2 if self.is_wide else 1) - self._has_ending
+        return *keys[:-2], *app_keys[:count], *keys[-2:]
 
     def hint_text(self, key: str, label: str) -> StyledText:
         hint = super().hint_text(key, label)

@@ -206,6 +206,7 @@ def _typed_move_headline(move: Move, input_state: InputState) -> Headline:
         move.text.upper(),
         "you",
         (input_state.describe_knob_range(move) or as_sentence(move.row.help)) + _preview_text(input_state),
+        makes_room=input_state.current_preview is not None and input_state.current_preview.harmful,
     )
 
 
