@@ -51,9 +51,9 @@ class CausalTimeline(SteppedTimeline):
         self._trigger: SentMessage | None = None
         self._task_requests: dict[int, SentMessage] = {}  # by task number
         self._calls: dict[tuple[int, str], SentMessage] = {}  # by call id and target
-        # These are keyed by the body's identity, because equal messages may belong to different requests.
-        self._contexts: dict[int, tuple[Any, SentMessage | None, SentMessage | None]] = {}
-        self._sent: dict[tuple[int, str, str], list[SentMessage]] = {}
+        # These are searched from the end with `is`, because equal bodies may belong to different requests.
+        self._emitted: list[tuple[Any, SentMessage | None, SentMessage | None]] = []  # body, request, trigger
+        self._sent: dict[tuple[type, str, str], list[SentMessage]] = {}  # by the body's type, source and target
         super().__init__(seed, Trace(wanted=False))  # last, because it calls `at`
 
     def observe(self, cluster: Cluster) -> None:
@@ -75,8 +75,8 @@ class CausalTimeline(SteppedTimeline):
         return task
 
     def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
-        copies = self._sent.get((id(body), source, node), ())
-        message = next((copy for copy in reversed(copies) if copy.arrives_us <= self.now and not copy.dropped), None)
+        copies = (sent for sent in reversed(self._sent.get((type(body), source, node), ())) if sent.body is body)
+        message = next((copy for copy in copies if copy.arrives_us <= self.now and not copy.dropped), None)
         if message is not None:
             message.is_late = message.is_late or (is_late and not message.received)
             message.received += (self.now,)
@@ -110,13 +110,13 @@ class CausalTimeline(SteppedTimeline):
             self._watched_links = len(links)
             for link in links.values():
                 link.watcher = self._on_carry
-        self._contexts[id(body)] = body, *self._context()
+        self._emitted.append((body, *self._context()))
         return ""
 
     def _on_carry(self, flight: MessageInFlight) -> None:
         assert self._cluster is not None
         source, target, sent_us, arrives_us, dropped, call_id, body = flight
-        _, request, trigger = self._contexts.get(id(body), (None, None, None))
+        _, request, trigger = next((entry for entry in reversed(self._emitted) if entry[0] is body), (body, None, None))
         message = SentMessage(source, target, sent_us, arrives_us, dropped, body, request, trigger)
         if type(body) in (Read, Write) and source not in self._cluster.machines:
             message.request, message.trigger = message, None
@@ -124,5 +124,5 @@ class CausalTimeline(SteppedTimeline):
             self._calls[call_id, target] = message
         elif call := self._calls.get((-call_id, source)):
             message.call, message.request = call, call.request
-        self._sent.setdefault((id(body), source, target), []).append(message)
+        self._sent.setdefault((type(body), source, target), []).append(message)
         self.messages.append(message)
