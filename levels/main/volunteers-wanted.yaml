@@ -21,7 +21,7 @@ cluster:
 strategies:
   crdt: {gossip: 100ms}
   raft: {leader: n2}
-  escrow: {shares: "us:15 eu:85"}
+  escrow: {shares: "us:5 eu:95"}
 
 workload: {kind: tickets, seats: 320, reserve: 60%, cancel: 10%, list: 30%}
 deadline: 400ms
@@ -41,10 +41,10 @@ moves: {budget: 2, refill: 15m, allow: [freeze, refund], from: page, refund-wind
 
 score:
   model: eventual
-  uptime: 88%
+  uptime: 89%
   correctness: 83%
   prices: {refund: 2, no-seat: 6}
-  stars: [580, 655]
+  stars: [580, 650]
 
 show: {details: [attention, clock], far-side: off}
 
