@@ -79,10 +79,12 @@ def _layout_verbs(view: ShiftView, width: int, *, wide: bool) -> _VerbLayout:
 def _layout_simple_verbs(view: ShiftView, width: int) -> _VerbLayout:
     """Lay the verbs out beside the attention, in as much detail as one row holds: a note hides a second row."""
     inline_x = 1 + spans_width(_attention_spans(DARK_PALETTE, view)) + 2
-    for gap, with_help in ((2, True), (1, False)):
-        verb_layout = _flow_verbs(view, width, inline_x, 0, gap, with_help=with_help)
-        if verb_layout.rows == 1:
-            return verb_layout
+    described = _flow_verbs(view, width, inline_x, 0, 2, with_help=True)
+    if described.rows == 1:
+        return described
+    verb_layout = _flow_verbs(view, width, inline_x, 0, 1, with_help=False)
+    if verb_layout.rows == 1:
+        return verb_layout
     paid = replace(view, verbs=tuple(verb for verb in view.verbs if not verb.undoes))
     inline_x = 1 + spans_width(_attention_spans(DARK_PALETTE, view, labelled=False)) + 1
     terse = replace(_flow_verbs(paid, width, inline_x, 0, 1, with_help=False), terse=True)
