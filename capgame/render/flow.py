@@ -91,7 +91,7 @@ class Flow:
     def _wrap_row(self, paragraph: _Paragraph, width: int) -> Iterator[list[Piece]]:
         *labels, rest = paragraph.text.split("\t")
         indent = sum(self._column_widths[: len(labels)])
-        if indent + min(text_width(rest), width // 3) > width:  # the labels leave no room beside them
+        if indent + min(text_width(rest), max(2, width // 3)) > width:  # the labels leave no room beside them
             yield from _wrap(paragraph, 0, width)
             return
         head: list[Piece] = []
