@@ -18,6 +18,7 @@ from quotes import QuotableText, Quote
 from results import make_result
 from textual import _wait, events
 from textual.css.stylesheet import Stylesheet
+from textual.message_pump import MessagePump
 from textual.pilot import Pilot
 
 from capgame.game.headless import run_level
@@ -32,7 +33,7 @@ from capgame.runtime.pools.base import Pool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.debrief.screen import DebriefScreen
-from capgame.tui.engine.frame_clock import ManualFrameClock
+from capgame.tui.engine.frame_clock import FrameCallback, FrameClock
 from capgame.tui.home.screen import HomeScreen, SplashScreen
 from capgame.tui.messages import OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.options import PlayerOptions
@@ -72,6 +73,28 @@ def _parsed_once(sheet: Stylesheet, *given: Any, **named: Any) -> Any:
 
 
 Stylesheet._parse_rules = _parsed_once
+
+
+class ManualFrameClock(FrameClock):
+    """A clock that ticks only when `tick` is awaited."""
+
+    reaction_time_s = 0.0
+
+    def __init__(self, fps: int = 15) -> None:
+        super().__init__(fps)
+        self._on_frame: FrameCallback | None = None
+
+    def start(self, pump: MessagePump, on_frame: FrameCallback) -> None:
+        self._pump, self._on_frame = pump, on_frame
+
+    def stop(self, pump: MessagePump | None = None) -> None:
+        if pump in (None, self._pump):
+            self._on_frame = self._pump = None
+
+    async def tick(self, real_us: int | None = None) -> None:
+        """Run one frame of `real_us`, by default 1/fps seconds, and wait for it to finish."""
+        if self._on_frame is not None:
+            await self._on_frame(real_us if real_us is not None else 1_000_000 // self.fps)
 
 
 @dataclass

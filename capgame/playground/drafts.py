@@ -37,12 +37,8 @@ class DraftStore:
         self._last_saved: PlaygroundState | None = None
         self._file_digests: dict[str, str] = {}  # digests by path, used until the draft has a row in the file
 
-    @property
-    def all(self) -> list[tuple[int, PlaygroundState]]:
-        """The readable drafts with their numbers, most recent first."""
-        return list(self)
-
     def __iter__(self) -> Iterator[tuple[int, PlaygroundState]]:
+        """Yield the readable drafts with their numbers, most recent first."""
         for row in self._read_rows():
             with suppress(ValueError, TypeError, KeyError, BadInput):
                 yield row["number"], _state_from_row(row)

@@ -66,18 +66,14 @@ def cap_label_text(label: CapLabel, *, long: bool = False) -> str:
     return tr("chooser.neither") if long and label is CapLabel.NEITHER else tr(f"cards.label.{label.value}")
 
 
-def cap_label_spans(canvas: Canvas, label: CapLabel, *, long: bool = False) -> tuple[Span, ...]:
+def cap_label_spans(canvas: Canvas, label: CapLabel) -> tuple[Span, ...]:
     """Return CP, AP or neither; nothing if the label is unknown."""
     if label is CapLabel.UNKNOWN:
         return ()
-    return (Span(cap_label_text(label, long=long), getattr(canvas.palette, CAP_LABEL_COLOURS[label]), bold=True),)
+    return (Span(cap_label_text(label), getattr(canvas.palette, CAP_LABEL_COLOURS[label]), bold=True),)
 
 
-def star_spans(canvas: Canvas, stars: int, separator: str = "", *, hollow: int = 0) -> list[Span]:
-    """Return three stars, `stars` of them earned. Of those, `hollow` are drawn hollow: they were won by rewinding."""
-    palette = canvas.palette
+def star_spans(canvas: Canvas, stars: int) -> list[Span]:
+    """Return three stars, `stars` of them earned."""
     won = max(0, min(3, stars))
-    return [
-        Span(f"★{separator}" * (won - hollow) + f"✧{separator}" * hollow, palette.text, bold=True),
-        Span(f"☆{separator}" * (3 - won), palette.dim),
-    ]  # fmt: skip
+    return [Span("★" * won, canvas.palette.text, bold=True), Span("☆" * (3 - won), canvas.palette.dim)]

@@ -118,7 +118,6 @@ class RenderState:
     # keyed by client group
     wrong_mark_progress: Mapping[str, float] = field(default_factory=dict)
     tag_progress: float = 1.0  # of the headline's tag sliding in
-    desktop: bool = True  # False in a browser, where shell commands are no use
 
     @property
     def active_key_labels(self) -> Mapping[str, str]:

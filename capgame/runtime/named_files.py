@@ -15,16 +15,12 @@ from capgame.runtime.files import decode_text, write_atomically
 ZIP_MAGIC = b"PK"  # the start of an .xlsx or .ods file
 
 
-def read_text(path: str, argument: str, max_bytes: int = 1_000_000, fallback_encoding: str = "") -> str:
-    """Read a text file of at most `max_bytes`; `-` is standard input. Raises BadInput, naming `argument`.
-
-    A file that is not Unicode is decoded with `fallback_encoding`, or rejected if there is none.
-    """
-    return decode_named_file(read_bytes(path, argument, max_bytes), path, argument, fallback_encoding)
+def read_text(path: str, argument: str, max_bytes: int = 1_000_000) -> str:
+    """Read a text file of at most `max_bytes`; `-` is standard input. Raises BadInput, naming `argument`."""
+    return decode_named_file(read_bytes(path, argument, max_bytes), path, argument)
 
 
 def read_bytes(path: str, argument: str, max_bytes: int) -> bytes:
-    """The first half of `read_text`."""
     try:
         content = _read_bytes(path, max_bytes + 1)
     except OSError as error:
@@ -35,7 +31,7 @@ def read_bytes(path: str, argument: str, max_bytes: int) -> bytes:
 
 
 def decode_named_file(content: bytes, path: str, argument: str, fallback_encoding: str = "") -> str:
-    """The second half of `read_text`."""
+    """A file that is not Unicode is decoded with `fallback_encoding`, or rejected if there is none."""
     try:
         return decode_text(content)
     except UnicodeDecodeError as error:

@@ -6,6 +6,7 @@ import asyncio
 from pathlib import Path
 
 import pytest
+from players import ManualFrameClock
 from quotes import QuotableText, quote
 
 from capgame import maelstrom
@@ -18,7 +19,6 @@ from capgame.records.progress import Progress
 from capgame.render.glyphs import RenderMode
 from capgame.render.state import RenderState
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.engine.frame_clock import ManualFrameClock
 from capgame.tui.preferences.options import PlayerOptions
 from tests.maelstrom.programs import Story, lost_in_a_cut
 

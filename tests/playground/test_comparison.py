@@ -137,7 +137,7 @@ def test_pins_are_kept_with_the_draft(tmp_path: Path) -> None:
     drafts = DraftStore(tmp_path)
     drafts.save(PlaygroundState(CUT))
     drafts.save(PlaygroundState(CUT, pins=(ONE_AND_ONE,)))
-    assert [state.pins for _, state in DraftStore(tmp_path).all] == [(ONE_AND_ONE,)]
+    assert [state.pins for _, state in list(DraftStore(tmp_path))] == [(ONE_AND_ONE,)]
 
 
 @pytest.mark.parametrize("target", [("border", "eu | us"), ("link", "n1 | n4"), ("cut", "eu | us")])

@@ -237,10 +237,10 @@ def test_drafts_persist_newest_first_and_a_broken_file_gives_none(tmp_path: Path
     first.save(stage)
     second = DraftStore(tmp_path)
     second.save(PlaygroundState(level_text_from_form({"strategy": "quorum"})))
-    assert [number for number, _ in DraftStore(tmp_path).all] == [second.number, first.number]
-    assert DraftStore(tmp_path).all[1][1] == stage
+    assert [number for number, _ in list(DraftStore(tmp_path))] == [second.number, first.number]
+    assert list(DraftStore(tmp_path))[1][1] == stage
     next(tmp_path.glob("*.json")).write_text("{", encoding="utf-8")
-    assert DraftStore(tmp_path).all == []
+    assert list(DraftStore(tmp_path)) == []
 
 
 def test_draft_from_another_release_is_kept_but_not_offered(tmp_path: Path) -> None:
@@ -249,7 +249,7 @@ def test_draft_from_another_release_is_kept_but_not_offered(tmp_path: Path) -> N
     newer.save(PlaygroundState(level_text_from_form({}).replace("capgame: 1", "capgame: 2")))
     for drafts in (one, other):
         drafts.save(PlaygroundState(level_text_from_form({})))
-    assert [number for number, _ in one.all] == [3, 2]
+    assert [number for number, _ in list(one)] == [3, 2]
     assert "capgame: 2" in next(tmp_path.glob("*.json")).read_text(encoding="utf-8")
 
 

@@ -86,7 +86,7 @@ def test_import_appends_playground_drafts_without_duplicates(
     assert capsys.readouterr().out.endswith(
         tr("building.runs-and-playgrounds-in", runs=tr("building.runs", count=0), count=6, place=there) + "\n"
     )
-    assert [stage for _, stage in DraftStore(there).all] == [ours, *reversed(theirs)]
+    assert [stage for _, stage in list(DraftStore(there))] == [ours, *reversed(theirs)]
     mine = DraftStore(there)
     mine.save(next_one)
     assert [stage for _, stage in mine.all] == [next_one, ours, *reversed(theirs)]
@@ -102,9 +102,9 @@ def test_drafts_imported_by_an_older_version_are_found_in_the_save(tmp_path: Pat
     there.mkdir()
     file.rename(there / SAVE_FILE_NAME)
     Progress(there).choose(theme="nord")
-    assert [stage for _, stage in DraftStore(there).all] == [old]
+    assert [stage for _, stage in list(DraftStore(there))] == [old]
     DraftStore(there).save(new)
-    assert [stage for _, stage in DraftStore(there).all] == [new, old]
+    assert [stage for _, stage in list(DraftStore(there))] == [new, old]
     assert run(["save", "export", str(file), "--saves", str(there)]) == 0
     assert len(json.loads(file.read_text())["playgrounds"]) == 2
 

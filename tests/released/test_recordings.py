@@ -210,7 +210,7 @@ def test_released_preferences_daily_results_and_drafts_still_load() -> None:
     assert (options.reduced_motion, options.map_fps, options.stop_at_pages) == (True, 30, False)
     assert options.keymap.to_player_key("r") == "f12"
     assert daily_best(progress, date(2026, 12, 5)) == DailyBest(stars=3, score=875, moves=1, tries=1)
-    drafts = DraftStore(folder).all
+    drafts = list(DraftStore(folder))
     assert [(number, stage.level.seed, len(stage.moves), stage.at) for number, stage in drafts] == [
         (2, "MOON", 1, 6_000_000),
         (1, "KIWI", 0, 4_000_000),
@@ -233,7 +233,7 @@ def test_released_draft_still_knows_its_file(tmp_path: Path) -> None:
     (tmp_path / "playground.json").write_text(
         kept.replace("/games/ann/", json.dumps(f"{tmp_path}{os.sep}")[1:-1]), encoding="utf-8"
     )
-    ((number, stage),) = DraftStore(tmp_path).all
+    ((number, stage),) = list(DraftStore(tmp_path))
     file = tmp_path / "mine.yaml"
     file.write_text(stage.text, encoding="utf-8", newline="\n")
     assert DraftStore(tmp_path, number).is_file_unchanged(file)
@@ -243,7 +243,7 @@ def test_released_export_still_imports_runs_and_drafts(tmp_path: Path) -> None:
     archive = Path(__file__).parent / "85a7d0d" / "save" / "archive.json"
     assert run(["save", "import", str(archive), "--saves", str(tmp_path)]) == 0
     assert Progress(tmp_path).played == 3
-    assert [stage.level.seed for _, stage in DraftStore(tmp_path).all] == ["MOON"]
+    assert [stage.level.seed for _, stage in list(DraftStore(tmp_path))] == ["MOON"]
 
 
 def test_released_best_run_can_still_be_replayed() -> None:

@@ -23,7 +23,6 @@ def test_runs_diverge_at_the_first_move_that_only_one_has() -> None:
     old = moved((16, "route eu n1"), (20, "shed eu 50"), (40, "shed eu 0"))
     new = moved((16, "route eu n1"), (30, "route us n2"))
     view = comparison_view(old, new, LEVEL, "the run before")
-    assert view.diverged_us == 20 * S
     assert QuotableText(view.changes[0]).startswith(
         quote(
             "comparison.alike-until",

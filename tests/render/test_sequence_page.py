@@ -25,7 +25,6 @@ GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 S = 1_000_000
 
 VIEW = SequenceView(
-    is_wrong_answer=True,
     key="k7",
     steps=(
         SequenceStep(12 * S, "fault", "n3 was cut off from n1 and n2."),
@@ -87,7 +86,7 @@ def stories(draw: st.DrawFn) -> SequenceView:
     has = st.lists(st.booleans(), min_size=len(steps), max_size=len(steps)).map(tuple)
     lines = tuple(Lifeline(name, name.startswith("n"), draw(has)) for name in names)
     hops = st.builds(SequenceHop, st.integers(0, len(steps) - 1), NAMES, NAMES, st.booleans())
-    return SequenceView(True, "k", steps, lines, tuple(draw(st.lists(hops, max_size=4))), (0, None))
+    return SequenceView("k", steps, lines, tuple(draw(st.lists(hops, max_size=4))), (0, None))
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 import pytest
-from players import Player
+from players import ManualFrameClock, Player
 from quotes import quote
 from textual import events
 
@@ -20,7 +20,6 @@ from capgame.runtime.pools.base import InlinePool
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.editor.text_area import LevelTextArea
-from capgame.tui.engine.frame_clock import ManualFrameClock
 from capgame.tui.shift.screen import ShiftScreen
 
 

@@ -91,7 +91,7 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
         await form(player, "ctrl+s")
         await player.until((tmp_path / "my-shift.yaml").exists)
     assert run_level(load_file(tmp_path / "my-shift.yaml")).result.counts == {"stale-read": 1}
-    ((_, draft),) = DraftStore(tmp_path).all
+    ((_, draft),) = list(DraftStore(tmp_path))
     assert len(draft.level.requests) == 2
 
 

@@ -162,7 +162,6 @@ def test_comparison_gives_the_divergence_and_its_effect_on_the_score() -> None:
     level = find_level("first-cut")
     old, new = run_level(level).result, run_level(level, moves=["16s route eu n1"]).result
     both = comparison_view(old, new, level, OLD_RUN_NAME)
-    assert both.diverged_us == 16 * S
     first, served, points = both.changes
     assert first == tr(
         "comparison.alike-until",

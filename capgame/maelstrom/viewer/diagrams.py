@@ -140,7 +140,7 @@ def _trail_to_sequence(view_state: MaelstromViewState, *, labels: bool) -> view.
     lines = (*(view.Lifeline(name, False) for name in clients), *(view.Lifeline(name, True) for name in servers))
     begin, end = (next(_indices_of_kind(trail, kind), None) for kind in ("fault", "repair"))
     wall = None if begin is None else (begin, end)
-    return view.SequenceView(True, "", tuple(steps), lines, tuple(hops), wall)
+    return view.SequenceView("", tuple(steps), lines, tuple(hops), wall)
 
 
 def _indices_of_kind(steps: Sequence[maelstrom.TrailStep], kind: str) -> Iterator[int]:

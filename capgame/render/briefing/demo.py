@@ -64,9 +64,9 @@ def _draw_title_row(canvas: Canvas, offer: OfferCard) -> None:
     canvas.put_right(canvas.width - 2, 0, *cap_label_spans(canvas, offer.card.label))
 
 
-def _draw_paragraph(canvas: Canvas, y: int, lines: Sequence[str], colour: str, *, bold: bool = False) -> int:
+def _draw_paragraph(canvas: Canvas, y: int, lines: Sequence[str], colour: str) -> int:
     for row, line in enumerate(lines, y):
-        canvas.put(2, row, line, colour, bold=bold)
+        canvas.put(2, row, line, colour)
     return y + len(lines)
 
 

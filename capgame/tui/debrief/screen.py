@@ -37,7 +37,7 @@ LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_
 class DebriefScreen(WidgetScreen):
     """The debrief of one run.
 
-    `next_level` is the id of the level to continue with, if any. `planned` offers a way back to the briefing.
+    `next_level` is the id of the level to continue with, if any.
     `in_playground` disables the actions that need a saved level. `backend` names real servers to offer, if any.
     With `ends_act`, a win leads to the act's ending.
     """
@@ -75,7 +75,6 @@ class DebriefScreen(WidgetScreen):
         analysis: DebriefAnalysis,
         *,
         next_level: str = "",
-        planned: bool = True,
         played: PlayedRun | None = None,
         in_playground: bool = False,
         backend: str = "",
@@ -85,7 +84,7 @@ class DebriefScreen(WidgetScreen):
         self._played, self._backend, self._ends_act = played, backend, ends_act
         self._race = Race() if played is None else played.race
         self._findings, self._result = analysis, analysis.result
-        self._next_level, self._planned, self._in_playground = next_level, planned, in_playground
+        self._next_level, self._in_playground = next_level, in_playground
         self._selected: int | None = None
         self._selected_play: PlayPoint | None = None
         self._hints_shown = 0
@@ -183,7 +182,7 @@ class DebriefScreen(WidgetScreen):
             "same_night": self._returns_to_move,
             "again": bool(level.causes),
             "look_back": can_go_back and not self._returns_to_move,
-            "plan": self._planned and bool(level.plan_knobs) and not self._returns_to_choice,
+            "plan": bool(level.plan_knobs) and not self._returns_to_choice,
             "next": bool(self._next_level) and not self._result.won,
             "both": self._race.rival_run is not None,
             "causes": page is DebriefPage.SUMMARY and bool(self.report.other_causes),
@@ -260,7 +259,7 @@ class DebriefScreen(WidgetScreen):
     def _play_with(self, offer: str) -> None:
         """Play the same night with an offer. One with settings goes to the choice page first, which shows them."""
         level, campaign = self._findings.level, self.game.campaign
-        if self._planned and plan_knobs(configure_run(level, offer=offer)):
+        if plan_knobs(configure_run(level, offer=offer)):
             campaign.request_level(level, "", self._result.seed)
             campaign.set_plan(offer, campaign.knobs(offer))
             self.post_message(OpenBriefing())

@@ -66,25 +66,3 @@ class FrameClock:
         if self._ticking is not None and pump in (None, self._pump):
             self._ticking.cancel()
             self._ticking = self._pump = None
-
-
-class ManualFrameClock(FrameClock):
-    """A clock for tests that ticks only when `tick` is awaited."""
-
-    reaction_time_s = 0.0
-
-    def __init__(self, fps: int = 15) -> None:
-        super().__init__(fps)
-        self._on_frame: FrameCallback | None = None
-
-    def start(self, pump: MessagePump, on_frame: FrameCallback) -> None:
-        self._pump, self._on_frame = pump, on_frame
-
-    def stop(self, pump: MessagePump | None = None) -> None:
-        if pump in (None, self._pump):
-            self._on_frame = self._pump = None
-
-    async def tick(self, real_us: int | None = None) -> None:
-        """Run one frame of `real_us`, by default 1/fps seconds, and wait for it to finish."""
-        if self._on_frame is not None:
-            await self._on_frame(real_us if real_us is not None else 1_000_000 // self.fps)

@@ -125,9 +125,9 @@ class MapActions:
         ]
         self.open_menu(tr("playground.all-actions"), entries)
 
-    def open_menu(self, title: str, entries: Sequence[MenuEntry], *, focus: str = "", highlighted: int = -1) -> None:
+    def open_menu(self, title: str, entries: Sequence[MenuEntry], *, focus: str = "") -> None:
         self._state.tip = ""
-        self._shift.app.push_screen(MenuScreen(title, entries, replace(self._backdrop, focus=focus), highlighted))
+        self._shift.app.push_screen(MenuScreen(title, entries, replace(self._backdrop, focus=focus)))
 
     def _apply(self, change: FaultChange) -> None:
         self._state.tip = ""

@@ -25,9 +25,9 @@ def key_label(key: str) -> str:
 
 KeyHints = tuple[tuple[str, str], ...]
 
-HELP_KEY, QUIT_KEY = ("?", tr_lazy("keys.help")), ("q", tr_lazy("keys.quit"))
+HELP_KEY = ("?", tr_lazy("keys.help"))
 HOME_KEY, BACK_KEY = ("esc", tr_lazy("keys.home")), ("esc", tr_lazy("keys.back"))
-SHOW_KEY, SHARE_KEY = ("v", tr_lazy("keys.show-me")), ("y", tr_lazy("keys.share"))
+SHOW_KEY = ("v", tr_lazy("keys.show-me"))
 SETTINGS_KEY = ("ctrl+o", tr_lazy("keys.settings"))
 
 # Textual's names for the keys whose labels differ from them.

@@ -133,12 +133,6 @@ class MoveDraft:
         """The draft as displayed, such as `route eu `."""
         return " ".join((self.effective_verb.name, *self.args)) + ("" if self.is_complete else f" {self.typed}")
 
-    @property
-    def cost(self) -> int:
-        """The move's cost if the marked or typed argument is accepted."""
-        last = (self.typed or self.marked_candidate,) if not self.is_complete else ()
-        return Move(self.verb.name, (*self.args, *last)).cost
-
     def choose(self, name: str) -> MoveDraft:
         """Add an argument and go on to the next."""
         verb = VERBS[self.move_with(name).verb]

@@ -47,9 +47,7 @@ class PageScreen(GameScreen, inherit_bindings=False):
 
     def render_state(self, keys: KeyHints = ()) -> RenderState:
         appearance = self.game.appearance
-        return RenderState(
-            appearance.palette, appearance.ink, appearance.key_labels, keys=keys, desktop=self.game.platform.desktop
-        )
+        return RenderState(appearance.palette, appearance.ink, appearance.key_labels, keys=keys)
 
     def compose(self) -> ComposeResult:
         self._paint_at(self.app.size)  # paint before the first layout to avoid a blank frame

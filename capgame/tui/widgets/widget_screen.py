@@ -118,9 +118,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def render_state(self) -> RenderState:
         """Return what the functions in `capgame.render` need to draw for this player."""
         appearance = self.game.appearance
-        return RenderState(
-            appearance.palette, appearance.ink, appearance.key_labels, desktop=self.game.platform.desktop
-        )
+        return RenderState(appearance.palette, appearance.ink, appearance.key_labels)
 
     def hint_text(self, key: str, label: str) -> StyledText:
         """Return a clickable hint, with the key that the player has bound."""

@@ -81,7 +81,6 @@ class AttentionRulesView:
 class BriefingView:
     title: str
     level_number: str  # "1·1"
-    story: str
     lesson: str  # what the level teaches; empty until it is won
     novelties: tuple[tuple[str, str], ...]  # (name, explanation) of each new feature; empty once it is won
     best: LevelRecord | None
@@ -122,7 +121,6 @@ def briefing_view(
     return BriefingView(
         title=tr_prose(level.title),
         level_number=position_label(level),
-        story=tr_prose(level.story).strip(),
         lesson=tr_prose(level.teaches).strip() if won else "",
         novelties=() if won else _novelty_rows(new),
         best=best,

@@ -24,7 +24,6 @@ class ComparisonView(NamedTuple):
 
     old: DebriefView
     new: DebriefView
-    diverged_us: int  # the runs are identical up to this time
     changes: tuple[str, ...]  # sentences on what differs and what that changed
     name: str
 
@@ -32,7 +31,7 @@ class ComparisonView(NamedTuple):
 def comparison_view(old: RunResult, new: RunResult, level: Level, name: str) -> ComparisonView:
     runs = RunComparison(old, new)
     before, after = (debrief_view(run, level) for run in (old, new))
-    return ComparisonView(before, after, runs.parted_us, _describe_changes(runs, name), name)
+    return ComparisonView(before, after, _describe_changes(runs, name), name)
 
 
 def _describe_changes(runs: RunComparison, name: str) -> tuple[str, ...]:

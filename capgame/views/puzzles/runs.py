@@ -47,12 +47,11 @@ class MachineLane(NamedTuple):
 class AttackTimeline(NamedTuple):
     """The machines' lanes, and either the source of the violation or the request totals.
 
-    `faulty_node` gave the wrong answer, or acknowledged the lost update, at `answered_us`.
+    `faulty_node` gave the wrong answer, or acknowledged the lost update.
     """
 
     lanes: tuple[MachineLane, ...]
     faulty_node: str = ""
-    answered_us: int = 0
     # Requests whose deadline has passed. Counted only if there was no violation.
     asked: int = 0
     served: int = 0  # how many of those were served in time
@@ -92,7 +91,7 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
         else None
     )
     if culprit is not None:
-        return AttackTimeline(lanes, culprit.node or "", culprit.ended or culprit.at)
+        return AttackTimeline(lanes, culprit.node or "")
     due = [op for op in operations if op.at + op.deadline_us <= until]
     return AttackTimeline(lanes, asked=len(due), served=sum(op.in_time for op in due))
 

@@ -69,7 +69,6 @@ class SequenceBuilder:
             for op in ops
         }
         return SequenceView(
-            is_wrong_answer,
             ops[0].key,
             tuple(all_steps),
             self._lifelines(ops, nodes, all_steps, step_indices, write),

@@ -53,7 +53,6 @@ class Lifeline:
 
 @dataclass(frozen=True, slots=True)
 class SequenceView:
-    is_wrong_answer: bool
     key: str
     steps: tuple[SequenceStep, ...]
     lifelines: tuple[Lifeline, ...]
