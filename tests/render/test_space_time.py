@@ -106,6 +106,7 @@ def test_undiscovered_fault_and_its_lost_messages_are_hidden() -> None:
     seen, unseen = (recent_rows(load_text(CUT_OFF.format(fog="off", unseen=key))) for key in ("", ", unseen: 3s"))
     assert {RowKind.FAULT, RowKind.LOST} <= {row.kind for row in seen}
     assert {row.kind for row in unseen} == {RowKind.MESSAGE}
+    assert not [row for row in unseen if row.source == "n1" and "n3" in row.targets]
 
 
 def test_fog_leaves_only_what_the_clients_send_and_receive() -> None:

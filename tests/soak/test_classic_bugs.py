@@ -88,8 +88,9 @@ def test_retry_that_is_applied_twice_is_named_and_survives_shrinking() -> None:
     assert any(f"v{request.value}," in small.violation.resent for request in small.case.requests if request.retry)
 
 
-def test_bug_that_needs_no_retry_is_not_blamed_on_one() -> None:
-    """The first write is resent, and its value is read after the second write is lost."""
+@pytest.mark.parametrize("retry_held", ["1ms", "2.5s"])
+def test_bug_that_needs_no_retry_is_not_blamed_on_one(retry_held: str) -> None:
+    """The first write is resent to n2, before or after the second write, which the replicas drop."""
     with loaded(BUGS["no-write-back"].source.replace("if message.tag > ", "if message.value != 2 and message.tag > ")):
         case = load_text(
             """
@@ -99,13 +100,13 @@ def test_bug_that_needs_no_retry_is_not_blamed_on_one() -> None:
             strategies: [abd]
             workload: {kind: register, retry: 1}
             duration: 4s
-            faults: [{at: 1ms, for: 700ms, pause: n1}]
+            faults: [{at: 1ms, for: 700ms, pause: n1}, {at: 1ms, for: HELD, pause: n2}]
             requests:
               - {at: 100ms, to: n1, op: write, key: k0, value: 1, retry: on}
-              - {at: 2s, to: n2, op: write, key: k0, value: 2}
-              - {at: 3s, to: n2, op: read, key: k0}
+              - {at: 2s, to: n3, op: write, key: k0, value: 2}
+              - {at: 3s, to: n3, op: read, key: k0}
             score: {uptime: 50%}
-            """
+            """.replace("HELD", retry_held)
         )
         violation = run_case(case).violation
     assert violation is not None
