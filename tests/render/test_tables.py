@@ -2,13 +2,16 @@
 
 import pytest
 
+from capgame.checkers.explanation.diagram import OperationStatus
 from capgame.nemesis.kinds import FaultStyle
-from capgame.render.charts import sequence, time_axis
+from capgame.render import replica_pair
+from capgame.render.charts import history_slice, sequence, time_axis
 from capgame.render.map import chips
 from capgame.render.pages import puzzles
 from capgame.render.shift import inspector, side_panel
 from capgame.views.puzzles.runs import LaneState
 from capgame.views.puzzles.view import StatusMood
+from capgame.views.replica_pair import ExchangeOutcome
 from capgame.views.sequence.view import StepKind
 from capgame.views.shift.view import DiskState, NodeState, PagerKind
 
@@ -21,6 +24,8 @@ TABLES = [
     (sequence, "_STEP_COLOURS", {*StepKind} - {StepKind.OK}),
     (puzzles, "_OUTCOME_COLOURS", {*StatusMood}),
     (puzzles, "_STOPPED_GLYPHS", {*LaneState} - {LaneState.LEADS, LaneState.RUNS}),
+    (history_slice, "STATUS_GLYPHS", {*OperationStatus}),
+    (replica_pair, "OUTCOME_GLYPHS", {*ExchangeOutcome}),
 ]
 
 
