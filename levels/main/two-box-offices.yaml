@@ -41,7 +41,7 @@ score:
   model: eventual
   uptime: 76%
   correctness: 85%
-  prices: {lost-seat: 3, oversold: 0}
+  prices: {lost-seat: 3, no-seat: 0}  # with a price for `no-seat`, a sale beyond the seats is not a wrong answer
   stars: [700, 785]
 
 show: {details: [attention, clock]}
