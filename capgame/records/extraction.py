@@ -165,7 +165,8 @@ class _Reader:
         if not found:
             reason = tr("records.mail-without-run", sender=mail.sender)
             notices.append(Recording(name, NothingSubmitted.because(name, reason)))
-        named = [replace(run, sender=_name_in_mail(run, mail, is_alone=len(runs) == 1)) for run in runs]
+        is_alone = len(runs) == 1
+        named = [replace(run, sender=_name_in_mail(run, mail, is_alone=is_alone), address=mail.address) for run in runs]
         if not all(map(_is_quoted, named)):  # the sender doesn't answer for a run that they only quote
             named = [replace(run, is_optional=_is_quoted(run)) for run in sorted(named, key=_is_quoted)]
         if len(named) == 1:

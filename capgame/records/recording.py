@@ -36,6 +36,7 @@ class Recording:
     sender: str = ""  # the name to show, which may be a guess
     code: str = ""  # the code and the text after it, from which a week's code is read
     before: str = ""  # the text between the previous code and this one
+    address: str = ""  # the sender's, if it came by mail
     label: str = ""  # the name that the text gives it, if any; copies with different labels never count as one
     is_optional: bool = False  # if it doesn't verify, it is listed as skipped and the command still succeeds
 

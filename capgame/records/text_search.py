@@ -59,7 +59,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
             place = next(names)
             replay = _read_match(match, place if match.is_code or passages else name)
             code = match.content if match.is_code else ""
-            recordings.append(Recording(place, replay, sender, code, match.before, sender if author else label))
+            recordings.append(Recording(place, replay, sender, code, match.before, label=sender if author else label))
     return recordings
 
 

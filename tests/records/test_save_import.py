@@ -89,7 +89,7 @@ def test_import_appends_playground_drafts_without_duplicates(
     assert [stage for _, stage in list(DraftStore(there))] == [ours, *reversed(theirs)]
     mine = DraftStore(there)
     mine.save(next_one)
-    assert [stage for _, stage in mine.all] == [next_one, ours, *reversed(theirs)]
+    assert [stage for _, stage in mine] == [next_one, ours, *reversed(theirs)]
     assert "playgrounds" not in (there / SAVE_FILE_NAME).read_text()
 
 
