@@ -287,6 +287,14 @@ def test_a_save_from_before_the_campaign_was_reordered_keeps_its_unlocked_levels
             assert required_level(find_level(name), load_all_levels(), record) is None, name
 
 
+def test_the_save_of_the_last_release_before_the_reordering_keeps_its_wins_and_its_next_level() -> None:
+    progress = Progress(Path(__file__).parents[1] / "released" / "0cbf77f6" / "save")
+    scores = {"sold-out": 836, "the-like-button": 910, "nothing-is-broken": 913, "just-looking": 853}
+    assert {name: progress.best(name).score for name in scores} == scores
+    record = CampaignRecord(dict.fromkeys(scores, 3), progress.opened)
+    assert required_level(find_level("two-out-of-three"), load_all_levels(), record) is None
+
+
 def test_a_win_in_a_new_save_unlocks_only_the_next_level_in_the_present_order(tmp_path: Path) -> None:
     Progress(tmp_path).record(ending("won", 2, 700, level="the-like-button"))
     assert Progress(tmp_path).opened == frozenset()
