@@ -173,6 +173,6 @@ async def test_a_change_of_ink_keys_or_language_reaches_every_part_of_the_page(t
         await change(ink=RenderMode.FULL, language="zh_CN")
         assert all(text in player.text for text in ("选一个策略", "操作", "提示 1/", "─"))
         await change(language="en")
-        await player.press("d")
+        await player.press("x")
         await change(ink=RenderMode.LINE)
         assert "╭─" in player.text  # the cluster's drawing has outlines instead of colours
