@@ -56,6 +56,10 @@ class PlaySpace:
         self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
         self._first_moves = cache(self._list_first_moves)
 
+    def instants_for(self, move: Move) -> list[int]:
+        """Return those of `instants` at which the level accepts the move."""
+        return [at for at in self.instants if self._nearest_time(move, at) == at]
+
     def script(self, candidate: Candidate) -> tuple[str, ...]:
         """Return the moves as a play writes them, counted from the latest page so that they fit other nights."""
         return tuple(f"{format_page_instant(move.at or 0, self.pages)} {move.text}" for move in candidate.moves)
@@ -117,7 +121,7 @@ class PlaySpace:
         for name in self._plans[candidate.offer]:
             yield list(self.knob_dial(candidate, name).values())
         for index, move in enumerate(candidate.moves):
-            yield [candidate.with_move_replaced(index, replace(move, at=at)) for at in self.instants]
+            yield [candidate.with_move_replaced(index, replace(move, at=at)) for at in self.instants_for(move)]
             if amounts := self.amounts(candidate.offer, move):
                 variants = (replace(move, args=(*move.args[:-1], amount)) for amount in amounts)
                 yield [candidate.with_move_replaced(index, variant) for variant in variants]
@@ -149,7 +153,13 @@ class PlaySpace:
         """Return each move that the candidate doesn't make yet, at each page."""
         made = [move.text for move in candidate.moves]
         others = [move for move in self._first_moves(candidate.offer, candidate.knobs) if move.text not in made]
-        return [replace(move, at=at) for at in self.pages or (0,) for move in others]
+        moves = (replace(move, at=self._nearest_time(move, at)) for at in self.pages or (0,) for move in others)
+        return list(dict.fromkeys(moves))
+
+    def _nearest_time(self, move: Move, at: int) -> int:
+        """Return `at`, or the nearest time to it at which the level accepts the move."""
+        window = self.level.moves.refund_window if move.verb == MoveKind.REFUND else None
+        return at if window is None else min(max(at, window.from_us), window.until_us)
 
     def with_one_move_less(self, candidate: Candidate) -> Iterator[Candidate]:
         for index in range(len(candidate.moves)):

@@ -7,6 +7,7 @@ from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
 from capgame.search.space import Candidate, PlaySpace
+from capgame.views.briefing.chooser import LevelExperience, chooser_view
 
 LEVEL = """
 capgame: 1
@@ -146,3 +147,28 @@ def test_the_api_makes_the_move():
         game.advance("8s")
         game.move("refund 40")
         assert game.finish().counts == {"refund": 40}
+
+
+def test_the_search_and_the_choice_page_keep_to_the_window():
+    windowed = level(window=", refund-window: {from: 7s, until: 9s}")
+    space = PlaySpace(windowed, "KIWI")
+    refunds = [move for move in space.new_moves(Candidate("it")) if move.verb == "refund"]
+    assert {move.at for move in refunds} == {7_000_000}
+    assert space.instants_for(refunds[0]) == [7_000_000, 8_000_000, 9_000_000]
+    assert [move.note for move in chooser_view(windowed, {}, LevelExperience()).moves] == ["from 0:07 to 0:09", ""]
+
+
+def test_a_refund_that_takes_effect_at_the_very_end_gives_a_result():
+    assert play("11500ms refund 5").result.moves[0].why == ""
+
+
+def test_more_tickets_than_seats_can_lack_a_seat_where_overselling_is_charged_too():
+    regions = "eu: {nodes: n2, clients: 10/s}, ap: {nodes: n3, clients: 10/s}}"
+    text = LEVEL.format(**DEFAULTS | {"score": "prices: {no-seat: 5, oversold: 1}", "seats": 20})
+    text = text.replace("n1 n2", "n1").replace("eu: {nodes: n3, clients: 10/s}}", regions)
+    result = run_level(load_text(text.replace("us | eu", "us | eu | ap"))).result
+    assert (result.counts, result.truth.spent) == ({"oversold": 40, "no-seat": 40}, 40 + 5 * 40)
+
+
+def test_a_weight_for_cancellations_has_an_effect_where_only_refunds_cancel():
+    assert level(mix="reserve: 100%, cancel: 0%", score="weights: {cancel: 3}").warnings == ()

@@ -82,6 +82,14 @@ def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
     assert instant_preview(at("volunteers-wanted", 49, offer="crdt"), "refund 30").is_noop
 
 
+def test_the_preview_of_a_refund_counts_no_seats_before_the_replicas_have_caught_up():
+    (cut,) = at("volunteers-wanted", 33, offer="crdt").level.faults
+    level = find_level("volunteers-wanted")
+    level = replace(level, moves=replace(level.moves, refund_window=None))
+    session = at("", (cut.at + cut.for_us) / 1_000_000 + 0.01, offer="crdt", level=level)
+    assert instant_preview(session, "refund 30").sentence == "30 refunds × 2 = 60."
+
+
 def test_the_far_side_looks_the_same_however_busy_it_is():
     level = find_level("volunteers-wanted")
     views = []

@@ -1,6 +1,7 @@
 """The error budgets for uptime and truth, and the score that follows from them.
 
-1. Each budget is fixed at the start: (1 - SLO) x V, where V is the total weight of the operations that the seed offers.
+1. Each budget is (1 - SLO) x V, where V is the total weight of the operations that the seed offers. Only a request that
+   is made by hand, or by the `refund` move, adds to V during a shift.
 2. With s = spent / budget, each SLO earns 1000 x 2^-s points. The score is their harmonic mean, 2000 / (2^s_uptime +
    2^s_truth). During a shift both budgets only drain. The final check then adds its own charges, and refunds the reads
    that only showed a lost or doubled update (`judge.py`), so the final score can be above or below the last live one.

@@ -27,14 +27,14 @@ def refund_anomaly(cancel: Operation) -> Anomaly:
 def unseated_anomalies(ending: FinalState, seats: int, is_charged: Callable[[Operation], bool]) -> Iterator[Anomaly]:
     """Yield one anomaly for each ticket beyond the seats in an event's longest final list.
 
-    Seats have no identity, so the newest reservations are blamed, leaving out those that were charged already.
+    Seats have no identity, so the newest reservations are blamed, those that were charged already last.
     """
     for key, replicas in ending.finals.items():
         tickets = {*max(replicas.values(), key=len, default=())}
         if len(tickets) <= seats:
             continue
         sales = (op for op in reversed(ending.operations) if (op.f, op.key) == (RESERVE, key) and op.value in tickets)
-        for sale in [op for op in sales if not is_charged(op)][: len(tickets) - seats]:
+        for sale in sorted(sales, key=is_charged)[: len(tickets) - seats]:
             update = phrases.describe_update(sale)
             message = timed_text.tr("judge.unseated", update=update, tickets=len(tickets), seats=seats)
             yield make_anomaly(AnomalyKind.NO_SEAT, message, sale, at=ending.at)

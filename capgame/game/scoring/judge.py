@@ -273,7 +273,16 @@ class Judge:
         self._refund_reads_of_diverged_writes(self.charges[earlier:])
         if AnomalyKind.NO_SEAT in self.prices and isinstance(tickets := self.workload.sequential, Tickets):
             for anomaly in unseated_anomalies(final_state, tickets.seats, self.meters.is_charged):
-                self._charge(anomaly, self._price(anomaly))
+                self._charge_unseated(anomaly)
+
+    def _charge_unseated(self, anomaly: Anomaly) -> None:
+        """Charge for a ticket without a seat, even if its sale was charged as oversold."""
+        price = self._price(anomaly)
+        if self.meters.is_charged(self._parent_operation(anomaly.operations[0])):
+            self.charges.append(Charge(anomaly, price))
+            self.meters.tally.truth.spend(price)
+        else:
+            self._charge(anomaly, price)
 
     def _refund_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
         """Refund the reads that were wrong only because an update was lost or doubled."""

@@ -172,7 +172,7 @@ class Meters:
         self._uptime_burn.put(at, weight)
 
     def _row(self, op: Operation) -> OperationCounts:
-        return self._rows[op.at // SECOND_US]
+        return self._rows[min(op.at // SECOND_US, len(self._rows) - 1)]  # a move may send one at the very end
 
 
 def _failure_reason(op: Operation, status: ResponseStatus) -> str:

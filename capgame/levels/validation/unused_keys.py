@@ -24,6 +24,7 @@ from capgame.nemesis.partitions.topology import ROLE_NAMES
 from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import find_capped_counts
 from capgame.strategies.strategy import Strategy
+from capgame.values.sequential import CANCEL
 from capgame.values.units import WHOLE_PPM, format_duration, parse_instant
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
@@ -49,7 +50,8 @@ def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Proble
     candidates += _unused_in_show(level)
     for product in _products_of(level):
         prefix = ("products", product.name) if level.products else ()
-        in_product = (*_unused_in_score(product), *_unused_in_workload(product), *_unused_in_offers(level, product))
+        in_score = _unused_in_score(product, has_refunds=MoveKind.REFUND in level.moves.allow)
+        in_product = (*in_score, *_unused_in_workload(product), *_unused_in_offers(level, product))
         candidates += [replace(unused, path=(*prefix, *unused.path)) for unused in in_product]
     located = [(mark, unused) for unused in candidates if (mark := _position_of(tree, unused.path)) is not None]
     located.sort(key=lambda pair: (pair[0].line, pair[0].column))
@@ -98,7 +100,7 @@ def possible_anomalies(product: Product | Level) -> frozenset[AnomalyKind]:
     return possible
 
 
-def _unused_in_score(product: Product) -> Iterator[UnusedKey]:
+def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedKey]:
     score, workload = product.score, WORKLOADS[product.workload.kind]
     model = workload.checked_as(score.model)
     if model != score.model:
@@ -117,7 +119,7 @@ def _unused_in_score(product: Product) -> Iterator[UnusedKey]:
             yield UnusedKey(("score", "contracts", index), reason)
     shares = dict(product.workload.shares)
     for operation, _ in score.weights:
-        if not shares.get(operation):
+        if not shares.get(operation) and not (has_refunds and operation == CANCEL):
             yield UnusedKey(("score", "weights", operation), tr("unused.weight", operation=operation))
 
 

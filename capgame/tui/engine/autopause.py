@@ -29,7 +29,7 @@ from capgame.moves import MoveKind
 from capgame.moves.verbs import NodeDuty
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
-from capgame.views.shift.aftermath import describe_aftermath
+from capgame.views.shift.aftermath import CATCH_UP_US, describe_aftermath
 from capgame.views.shift.decisions import no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
@@ -42,7 +42,6 @@ PAGE_LOOKAHEAD_US = 2_500_000  # a fault with immediate effects pages 2 s after 
 SMALL_GROUP_DIVISOR = 8  # groups with at most 1/8 of all requests are ignored
 SAME_INCIDENT_US = 3_000_000
 PERSISTENT_OUTAGE_US = 8_000_000
-CATCH_UP_US = 300_000  # after a fault, replicas need a moment to find out what they have missed
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
-from capgame.values.units import SECOND_US, WHOLE_PPM, format_ms, format_share
+from capgame.values.units import SECOND_US, WHOLE_PPM, format_clock, format_ms, format_share
 from capgame.views.briefing.cards import (
     StrategyCard,
     display_order,
@@ -124,7 +124,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         products,
         _hints(level, products),
         tuple(
-            AllowedMove(verb, _move_help(verb, knobs, config), verb in verbs, _move_note(verb, knobs))
+            AllowedMove(verb, _move_help(verb, knobs, config), verb in verbs, _move_note(level, verb, knobs))
             for verb in level.moves.allow
         ),
         _describe_attention(level, verbs),
@@ -175,7 +175,10 @@ def _move_help(verb: str, knobs: Sequence[str], config: RunConfig) -> str:
     return str(VERBS[verb].help)
 
 
-def _move_note(verb: str, knobs: Sequence[str]) -> str:
+def _move_note(level: Level, verb: str, knobs: Sequence[str]) -> str:
+    if verb == MoveKind.REFUND and (window := level.moves.refund_window):
+        start, end = window.from_us, min(window.until_us, level.duration_us)
+        return tr("chooser.window", start=format_clock(start), end=format_clock(end))
     if verb == MoveKind.TUNE:
         return tr("chooser.tunes", knobs=join_names([*map(knob_label, knobs)], "or")) if knobs else ""
     takes_us = VERBS[verb].takes_us

@@ -240,11 +240,13 @@ class WhatIf:
                 yield Stop((other.verb, " ".join(other.args)), _with_move(play, slot, other), other in known)
 
     def _time_stops(self, play: Candidate, slot: int) -> Iterator[Stop]:
-        instants, move = self._space.instants, play.moves[slot]
+        move = play.moves[slot]
+        instants = self._space.instants_for(move)
         own = [other.at for other in timed_moves(self.own) if other.text == move.text]
         known = [other.at or 0 for other in self._counterparts(play, move)]
-        step = -(-len(instants) // TIME_STOPS)
-        kept = [time for time in (*self._space.pages, *known, *own, move.at) if time is not None]
+        step = max(1, -(-len(instants) // TIME_STOPS))
+        pages = (page for page in self._space.pages if page in instants)
+        kept = [time for time in (*pages, *known, *own, move.at) if time is not None]
         grid = (time for time in instants[::step] if all(2 * abs(time - other) >= step * SECOND_US for other in kept))
         by_second = {time // SECOND_US: time for time in (*grid, *kept)}  # so that labels differ
         for time in (*sorted(by_second.values()), None):

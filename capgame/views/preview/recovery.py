@@ -11,7 +11,7 @@ from capgame.nemesis.kinds import FaultKind
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.aftermath import REPLAY_POLICY, awaiting_replay, name_updates, seats_left
+from capgame.views.shift.aftermath import REPLAY_POLICY, awaiting_replay, is_catching_up, name_updates, seats_left
 from capgame.views.wording.correctness import format_cost
 
 MERGE_MESSAGE_IDS = {"lww": "preview.merged-lww", "merge": "preview.merged-all", REPLAY_POLICY: "preview.replayed"}
@@ -34,7 +34,8 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
 def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
     """State the price, and how tickets and seats would compare now. Later cancellations are not predicted."""
     service, count = known.session.service, int(args[0])
-    seats, node = None if known.through_monitor else seats_left(service), refunding_node(service)
+    is_unknown = known.through_monitor or is_catching_up(known.session)
+    seats, node = None if is_unknown else seats_left(service), refunding_node(service)
     if seats is not None and node is not None:
         count = min(count, len(refundable_tickets(service, node)))
     price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)

@@ -23,6 +23,7 @@ from capgame.views.shift.state import Statement
 from capgame.views.shift.visibility import VisibilityFilter
 
 REPLAY_POLICY = "replay"
+CATCH_UP_US = 300_000  # after a fault, replicas need a moment to find out what they have missed
 
 
 def describe_aftermath(session: Session, visibility: VisibilityFilter) -> Statement | None:
@@ -67,6 +68,12 @@ def seats_left(service: Service) -> SeatsLeft | None:
             epoch = statuses[name].epoch if statuses[name].leads else -1
             counts.append((epoch, SeatsLeft(service.name, name, service.timeline.now, free, excess)))
     return max(counts, key=lambda item: (item[0], item[1].excess, -item[1].free))[1] if counts else None
+
+
+def is_catching_up(session: Session) -> bool:
+    """Return whether a fault has only just ended, so that no replica's count is the cluster's yet."""
+    ends = (active.ended for active in session.nemesis.begun)
+    return any(ended is not None and session.now - ended < CATCH_UP_US for ended in ends)
 
 
 def can_replay(session: Session) -> bool:
