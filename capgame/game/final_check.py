@@ -12,6 +12,7 @@ from capgame.errors import SimulationError
 from capgame.game.scoring.judge import MISSING_DATA_KINDS
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
+from capgame.sim.auditor import as_final_value
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import READ_OPERATIONS, State, is_read_result
 
@@ -94,7 +95,7 @@ def _healthy_copies(service: ServiceState, finals: FinalValues) -> FinalValues:
         for key in unanswered:
             value = _local_value(service, name, key, lambda node, part: node.copy_of(part))
             if is_read_result(service.workload.sequential, value):
-                copies[key][name] = value
+                copies[key][name] = as_final_value(value)
             elif key in updated:  # a follower need not show a copy, but a node that accepts updates must
                 copies[key][name] = _empty_value(service, key)
     return copies

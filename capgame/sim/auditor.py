@@ -18,6 +18,13 @@ ONE_WAY_US = 1_000
 FinalValues = dict[str, dict[str, Any]]  # key -> node -> value returned
 
 
+def as_final_value(value: Any) -> Any:
+    """Return a value that can be hashed. A user's strategy may hold a cart or tickets in a list or a set."""
+    if isinstance(value, set):
+        return frozenset(value)
+    return tuple(value) if isinstance(value, list) else value
+
+
 class Auditor:
     """Sends the final reads and collects the results in `finals`. Replicas that do not answer `Ok` are omitted."""
 
@@ -47,4 +54,4 @@ class Auditor:
         node, call_id, reply = envelope
         key = self._key_by_call.pop(-call_id, None)
         if key is not None and type(reply) is Ok:
-            self.finals[key][node] = reply.value
+            self.finals[key][node] = as_final_value(reply.value)

@@ -115,3 +115,14 @@ def test_copies_of_nodes_that_refuse_the_final_reads_break_the_contract(monkeypa
     monkeypatch.setattr(RefusesFinalReads, "shift_us", 20_000_000)
     result = capgame.run(str(LEVELS / "cartc.yaml"), strategy=RefusesFinalReads)
     assert (result.outcome, result.contracts["no-lost-writes"]) == ("lost", "broken")
+
+
+@pytest.mark.parametrize("container", [list, set])
+def test_a_copy_in_a_list_or_a_set_is_judged_like_a_tuple(container):
+    class OtherContainer(RefusesFinalReads):
+        def copy_of(self, key):
+            return container(super().copy_of(key))
+
+    level = make_level("cart, carts: 2, add: 60%, view: 40%", "raft", score="model: eventual", seconds=3)
+    expected, found = (capgame.run(level, strategy=strategy) for strategy in (RefusesFinalReads, OtherContainer))
+    assert found.counts == expected.counts != {}
