@@ -10,6 +10,7 @@ from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.records.progress import Progress
+from capgame.records.save_file import FORMER_ACTS
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.messages import OpenBriefing
@@ -59,3 +60,15 @@ async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_it
         await player.press("e")
         assert isinstance(player.app.screen, EndingScreen)
         assert player.text.count("★★✧") == 1
+
+
+async def test_a_save_that_finished_the_former_first_act_keeps_its_ending(tmp_path):
+    progress = Progress(tmp_path)
+    for name in FORMER_ACTS[0]:
+        offer = find_level(name).offers[0].name
+        progress.record(make_result(level={"id": name, "hash": "", "title": ""}, offer=offer, stars=2))
+    async with playing(tmp_path, home=True) as player:
+        await open_briefing(player, "sold-out")
+        await player.press("escape", "e")
+        await player.until(lambda: isinstance(player.app.screen, EndingScreen))
+        assert find_level("sold-out").teaches.strip() in player.page_text

@@ -7,6 +7,7 @@ from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import has_acts, is_main_level
+from capgame.records.save_file import FORMER_ACTS
 from capgame.render.canvas import ClickTarget
 from capgame.render.flow import StyledText, flatten, join_styled
 from capgame.tui.home.acts import ActList, group_by_act
@@ -220,10 +221,11 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     @property
     def _has_ending(self) -> bool:
-        """Whether the selected level is in an act of the main campaign that is all won."""
-        level = self._campaign.level
-        act = (station for station in self._home.stations if station.act == level.act)
-        return is_main_level(level) and not any(station.is_owed for station in act)
+        """Whether the selected level is in an act of the main campaign that is all won, as it is now or once was."""
+        level, stations = self._campaign.level, self._home.stations
+        owed = {station.id for station in stations if station.is_owed}
+        act = [station.id for station in stations if station.act == level.act]
+        return is_main_level(level) and any(level.id in ids and owed.isdisjoint(ids) for ids in (act, *FORMER_ACTS))
 
     def action_achievements(self) -> None:
         from capgame.tui.home.achievements_screen import AchievementsScreen
