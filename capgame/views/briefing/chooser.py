@@ -177,8 +177,9 @@ def _move_help(verb: str, knobs: Sequence[str], config: RunConfig) -> str:
 
 def _move_note(level: Level, verb: str, knobs: Sequence[str]) -> str:
     if verb == MoveKind.REFUND and (window := level.moves.refund_window):
-        start, end = window.from_us, min(window.until_us, level.duration_us)
-        return tr("chooser.window", start=format_clock(start), end=format_clock(end))
+        times = window.from_us, min(window.until_us, level.duration_us)
+        start, end = (format_clock(at, tenths=bool(at % SECOND_US)) for at in times)
+        return tr("chooser.window", start=start, end=end)
     if verb == MoveKind.TUNE:
         return tr("chooser.tunes", knobs=join_names([*map(knob_label, knobs)], "or")) if knobs else ""
     takes_us = VERBS[verb].takes_us
