@@ -14,7 +14,7 @@ from capgame.game.headless import SessionHook, no_hook
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.puzzles.defence import original_puzzle
-from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, merge_copies, without_suffix
+from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
 from capgame.records.extraction import (
     FALLBACK_ENCODING,
     Submission,
@@ -59,7 +59,10 @@ def load_recordings(words: Sequence[str], on_skip: SkipHandler = print_skipped) 
 
 def load_class_recordings(words: Sequence[str], on_skip: SkipHandler) -> list[Recording]:
     """Like `load_recordings`, but keep every person's copy of a run, and only one."""
-    submissions = [submission for group in _load(words, on_skip, SUBMISSION_SUFFIXES) for submission in group]
+    try:
+        submissions = [submission for group in _load(words, on_skip, SUBMISSION_SUFFIXES) for submission in group]
+    except BadInput as error:
+        raise BadInput(*map(_as_rank_problem, error.problems)) from None
     merged = merge_copies(
         (submission.author or _source(submission), submission.recordings) for submission in submissions
     )
@@ -111,6 +114,15 @@ def names_a_file(word: str) -> bool:
         return False
 
 
+def _as_rank_problem(problem: Problem) -> Problem:
+    """Reword a problem with an argument for `rank`, which is usually given a folder."""
+    if problem.thing != "replay":
+        return problem
+    if problem.value and problem.value != STDIN and not os.path.lexists(problem.value):
+        problem = replace(problem, expected=tr("records.a-submission"))
+    return replace(problem, thing="rank")
+
+
 def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence[str]) -> list[list[Submission]]:
     """Return the submissions of each path, and then the pasted text, which the shell has split at its spaces."""
     pasted = [word for word in words if not names_a_file(word)]
@@ -123,7 +135,7 @@ def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence
     if pasted:
         groups.append([Submission(PASTED_CODE_NAME, tuple(extract_recordings(pasted_text, PASTED_CODE_NAME)))])
     runs = [run for group in groups for submission in group for run in submission.recordings]
-    if not runs:
+    if not any(map(_is_usable, runs)):
         raise BadInput(Problem("replay", words[0], tr("cli.a-folder-of-replays", suffix=REPLAY_SUFFIX)))
     # In a ranking, one such file must not keep the others from being ranked.
     if (error := find_unreadable(words, runs)) and not (checked_suffixes and len(words) > 1):
@@ -144,7 +156,7 @@ def _load_path(word: str, on_skip: SkipHandler, checked_suffixes: Sequence[str])
     if submissions[0].name.startswith(f"{word}/"):  # an archive is read like a folder
         files = [(submission.recordings[0].file.suffix, submission) for submission in submissions]
         submissions = _sort_out(files, on_skip, checked_suffixes)
-        if any(submission.recordings for submission in submissions):
+        if any(_is_usable(run) for submission in submissions for run in submission.recordings):
             return submissions
         submissions = [failed_submission(word, NothingSubmitted.because(word, tr("records.no-run")))]
     found = [run.found for submission in submissions for run in submission.recordings]
@@ -185,21 +197,38 @@ def _sort_out(
     """Decide which runs of a folder must verify: those of replay files and texts with codes, if there are any.
 
     In other files, damage is only listed. So is a run that doesn't verify, unless its file has a checked suffix.
+    A ranking also keeps a damaged run that was handed in, as an optional one, so that its sender gets a row.
     """
     sorted_out = []
     for suffix, submission in files:
         is_strict = _is_strict(suffix.lower(), submission)
         readable = _skip_errors(submission, NothingSubmitted if is_strict else CapgameError, on_skip)
-        sorted_out.append((readable, is_strict or suffix.lower() in checked_suffixes))
-    has_required = any(submission.recordings and is_required for submission, is_required in sorted_out)
-    return [
-        submission if is_required or not has_required else _as_optional(submission)
-        for submission, is_required in sorted_out
-    ]
+        damaged = [*filter(_is_damaged_entry, submission.recordings)] if checked_suffixes and not is_strict else []
+        sorted_out.append((readable, damaged, is_strict or suffix.lower() in checked_suffixes))
+    has_required = any(submission.recordings and is_required for submission, _, is_required in sorted_out)
+    submissions = []
+    for submission, damaged, is_required in sorted_out:
+        runs = submission.recordings if is_required or not has_required else _as_optional(submission.recordings)
+        submissions.append(replace(submission, recordings=(*runs, *_as_optional(damaged))))
+    return submissions
 
 
-def _as_optional(submission: Submission) -> Submission:
-    return replace(submission, recordings=tuple(replace(run, is_optional=True) for run in submission.recordings))
+def _as_optional(runs: Sequence[Recording]) -> list[Recording]:
+    return [replace(run, is_optional=True) for run in runs]
+
+
+def _is_usable(run: Recording) -> bool:
+    """Return False for a damaged run that was skipped, and is only kept for its row in a ranking."""
+    return not (run.is_optional and _has_error(run, CapgameError))
+
+
+def _is_damaged_entry(run: Recording) -> bool:
+    return _has_error(run, CapgameError) and not isinstance(run.found, NothingSubmitted) and is_handed_in(run)
+
+
+def _has_error(run: Recording, kind: type[CapgameError]) -> bool:
+    """A week's code always has an error, since it was read as a run's."""
+    return isinstance(run.found, kind) and code_format(run.code) != WEEK_CODE_FORMAT
 
 
 def _is_strict(suffix: str, submission: Submission) -> bool:
@@ -210,7 +239,7 @@ def _is_strict(suffix: str, submission: Submission) -> bool:
 def _skip_errors(submission: Submission, kind: type[CapgameError], on_skip: SkipHandler) -> Submission:
     kept = []
     for run in submission.recordings:
-        if isinstance(run.found, kind) and code_format(run.code) != WEEK_CODE_FORMAT:
+        if _has_error(run, kind):
             on_skip(str(run.found))
         else:
             kept.append(run)

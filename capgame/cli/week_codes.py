@@ -15,6 +15,7 @@ from capgame.cli.run_options import allow_partial_results, make_pool
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
 from capgame.i18n import tr
 from capgame.records.recording import Recording, assign_unique_names
+from capgame.records.replay_file import Replay
 from capgame.render.text import hanging_indent
 from capgame.report.html import escape_html, html_document
 from capgame.report.ranking_page import RANKING_GENERATOR
@@ -28,11 +29,6 @@ RANKING_COLUMNS = ("rank", "who", "score", "outcome", "week", "nights", "note", 
 
 def has_week_codes(recordings: Sequence[Recording]) -> bool:
     return any(weeks.is_week_code(recording.code) for recording in recordings if not recording.is_optional)
-
-
-def has_mostly_weeks(recordings: Sequence[Recording]) -> bool:
-    """One student who sends a week instead of a run must not get everybody else refused."""
-    return 2 * sum(weeks.is_week_code(recording.code) for recording in recordings) >= len(recordings)
 
 
 class CheckedWeek(NamedTuple):
@@ -108,6 +104,8 @@ def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options:
         print_table(("", *column_headings("score", "ended", "week", "nights", "who")), shown)
         for row in refused:
             print(tr("cli.refused", why=sanitize(row[6])))
+    if runs := [recording.found for recording in recordings if isinstance(recording.found, Replay)]:
+        print_error(tr("records.runs-among-weeks", level=runs[0].level if runs[0].source is None else "FILE"))
     if options.csv:
         write_text(options.csv, "--csv", map(csv_line, (RANKING_COLUMNS, *rows, *refused)))
     if options.html:

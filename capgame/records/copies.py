@@ -52,6 +52,12 @@ def merge_copies(texts: Iterable[tuple[Hashable, Sequence[Recording]]]) -> Merge
     return merged
 
 
+def is_handed_in(recording: Recording) -> bool:
+    """Return whether someone sent this run to be ranked, as opposed to a quote or a file that was put aside."""
+    has_known_source = bool(recording.address) or recording.file.suffix.lower() in SUBMISSION_SUFFIXES
+    return has_known_source and not recording.is_quoted
+
+
 def without_suffix(file: str) -> str:
     """Remove only a known suffix, since `anna.wang` and `anna.lee` are two people's files."""
     suffix = PurePath(file).suffix

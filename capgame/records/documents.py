@@ -4,18 +4,20 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from html import unescape
 from html.parser import HTMLParser
 from typing import NamedTuple
 
-from capgame.records.share_code import contains_code
+from capgame.errors import CapgameError
+from capgame.records.share_code import code_format, contains_code, decode_frame, find_codes
 
 JSON_DEPTH_MAX = 100
 MARKUP_SUFFIXES = (".html", ".htm", ".svg")
 
-_MARKUP_START = re.compile(r"\s*<(?:[!?]|(?:html|head|meta|body|div|p|span|pre|table|svg)[\s>])", re.IGNORECASE)
+_MARKUP_START = re.compile(r"\s*<(?:!doctype|\?xml|html|head|meta|body|div|p|span|pre|table|svg)[\s>]", re.IGNORECASE)
 _LINE_BREAK_TAGS = frozenset({"br", "div", "p", "pre", "tr", "li", "h1", "h2", "h3", "h4", "blockquote", "title"})
 _AUTHOR_CLASS = re.compile(r"(?:\b|_)(?:author|sender|from.?name|user.?name)(?:.?name)?(?:\s|$)", re.IGNORECASE)
 _BLANKS = re.compile(r"\s*")
@@ -42,7 +44,10 @@ def is_markup(text: str, name: str) -> bool:
 
 
 def read_markup(markup: str) -> list[Passage]:
-    """Return the text of HTML or SVG, with any code that is only in a link, an attribute or a comment."""
+    """Return the text of HTML or SVG, with any code that is only in a link, a tag or a comment.
+
+    Whatever the parser makes of the source, each intact code in it is in the result, or repeats its link's text.
+    """
     reader = _MarkupReader()
     try:
         reader.feed(markup)  # `close` is not called: it takes quadratic time on unfinished tags
@@ -50,7 +55,8 @@ def read_markup(markup: str) -> list[Passage]:
         return [Passage(markup)]
     reader.end_link()
     reader.passages[-1][1].append(unescape(reader.rawdata))
-    return [Passage("".join(pieces), author) for author, pieces in reader.passages]
+    passages = [Passage("".join(pieces), author) for author, pieces in reader.passages]
+    return [*passages, *_missed_codes(markup, [*(passage.text for passage in passages), *reader.repeated_links])]
 
 
 def read_json(text: str) -> list[Passage] | None:
@@ -66,6 +72,21 @@ def read_json(text: str) -> list[Passage] | None:
             position = _skip_blanks(text, end)
         return list(_json_passages(values, "", 0))
     return None
+
+
+def _missed_codes(source: str, parsed: Sequence[str]) -> Iterator[Passage]:
+    """Yield a passage for each copy of an intact code that the source has and the parsed texts lack."""
+    unmatched = Counter(frame for text in parsed for frame, _ in _intact_codes(text))
+    for frame, code in _intact_codes(source):
+        unmatched[frame] -= 1
+        if unmatched[frame] < 0:
+            yield Passage(code)
+
+
+def _intact_codes(text: str) -> Iterator[tuple[tuple[int, bytes], str]]:
+    for _, code in find_codes(text):
+        with suppress(CapgameError):
+            yield decode_frame(code, "", code_format(code)), code
 
 
 def _skip_blanks(text: str, position: int) -> int:
@@ -106,11 +127,15 @@ class _MarkupReader(HTMLParser):
     def __init__(self) -> None:
         super().__init__()
         self.passages: list[tuple[str, list[str]]] = [("", [])]  # the author, and the pieces of the text
+        self.repeated_links: list[str] = []  # the addresses that were left out
         self._expects_author = False
         self._is_between_cells = False
         self._link, self._link_text = "", list[str]()
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        if contains_code(" ".join([tag, *(name for name, _ in attrs)])):  # not a tag, but `<CODE>` or `<ADDRESS#CODE>`
+            self.handle_data(self.get_starttag_text() or "")
+            return
         self._mark_boundary(tag)
         self._is_between_cells = tag == "tr"
         for name, value in attrs:
@@ -151,7 +176,9 @@ class _MarkupReader(HTMLParser):
     def end_link(self) -> None:
         """Write the link's address, unless its text was the whole code, as that of a bare link is."""
         text = "".join(self._link_text).strip()
-        if not (self._link.endswith(text) and contains_code(text)):
+        if self._link.endswith(text) and contains_code(text):
+            self.repeated_links.append(self._link)
+        else:
             self.handle_comment(self._link)
         self._link, self._link_text = "", []
 

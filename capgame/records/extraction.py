@@ -168,7 +168,8 @@ class _Reader:
         is_alone = len(runs) == 1
         named = [replace(run, sender=_name_in_mail(run, mail, is_alone=is_alone), address=mail.address) for run in runs]
         if not all(map(_is_quoted, named)):  # the sender doesn't answer for a run that they only quote
-            named = [replace(run, is_optional=_is_quoted(run)) for run in sorted(named, key=_is_quoted)]
+            quoted = [replace(run, is_optional=True, is_quoted=True) for run in named if _is_quoted(run)]
+            named = [*(run for run in named if not _is_quoted(run)), *quoted]
         if len(named) == 1:
             named[0] = replace(named[0], name=name)
         author = (mail.address, mail.sender) if mail.address else None

@@ -106,7 +106,7 @@ def judge_recording(recording: Recording) -> JudgedRecording:
         with _time_limit():
             verified = _verify_if_small(recording.replay)
     except CapgameError as error:
-        return JudgedRecording(recording, None, why=str(error), exit_code=error.exit_code)
+        return JudgedRecording(recording, None, why=recording.describe_error(error), exit_code=error.exit_code)
     except JudgingTimeout:
         return JudgedRecording(
             recording, None, why=str(_too_long_error(recording.replay)), exit_code=Undecided.exit_code

@@ -10,11 +10,12 @@ from dataclasses import dataclass, replace
 from pathlib import PurePath
 
 from capgame.compat.members import aliased
-from capgame.errors import BadInput, CapgameError, Problem
+from capgame.errors import BadInput, CapgameError, Problem, sanitize
+from capgame.i18n import tr
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import code_format, decode_frame
 
-_POSITION = re.compile(r"(?::\d{1,9}){1,2}\Z")  # a line, a mail's number, or both
+_POSITION = re.compile(r"(?::\d{1,9}){1,3}\Z")  # any of a mail's number, a line, and a place in the line
 _COURSE_FOLDER = re.compile(r"([^_]+)_\d+_\w*")  # as course systems export them: `Ada Lovelace_4100_onlinetext`
 
 
@@ -39,6 +40,7 @@ class Recording:
     address: str = ""  # the sender's, if it came by mail
     label: str = ""  # the name that the text gives it, if any; copies with different labels never count as one
     is_optional: bool = False  # if it doesn't verify, it is listed as skipped and the command still succeeds
+    is_quoted: bool = False  # in a reply that also has a run of its own
 
     @property
     def who(self) -> str:
@@ -59,6 +61,12 @@ class Recording:
     @property
     def went_back(self) -> bool | None:
         return self.found.went_back if isinstance(self.found, Replay) else None
+
+    def describe_error(self, error: CapgameError) -> str:
+        """Return the message with this recording's name, which an error in its level or moves lacks."""
+        if sanitize(str(self.file)) in str(error):
+            return str(error)
+        return tr("errors.of-thing", thing=sanitize(self.name), problem=str(error))
 
 
 def run_identity(recording: Recording) -> tuple[object, ...]:

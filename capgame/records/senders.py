@@ -19,7 +19,7 @@ from capgame.records.share_code import contains_code
 NAME_LENGTH_MAX, SEARCHED_LINE_MAX = 60, 200  # in characters
 NAME_WORDS_MAX = 5
 # Stripped from around a name: e-mail quoting, and the punctuation that joins it to a code.
-LEADING_JUNK, TRAILING_JUNK = " \t\r>\"'", " \t\r,;:|\"'`“‘(["
+LEADING_JUNK, TRAILING_JUNK = " \t\r>\"'", " \t\r,;:|\"'`“‘([<"
 
 _TIME = r"\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?"
 _DATE = r"(?:\d{1,4}(?P<sep>[./-])\d{1,2}(?P=sep)\d{1,4},?[\sT]+)?"

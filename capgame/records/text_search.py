@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -45,7 +46,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
         lines = find_lines(text)
     if len(lines) != count:
         lines = range(1, count + 1) if passages else [match.line for match in matches[0]]
-    names = iter([f"{name}:{line}" for line in lines] if count > 1 else [name])
+    names = _name_places(name, lines) if count > 1 else iter([name])
     is_named_by_file = count == 1 and (is_page or name.endswith(REPLAY_SUFFIX) or is_report(text))
     recordings = []
     for passage, found in zip(passages or [Passage(text)], matches, strict=True):
@@ -75,6 +76,14 @@ def is_report(text: str) -> bool:
 def read_replay(text: str, name: str) -> Recording:
     """Return a text that should be a replay file as a recording, with the error if it is not."""
     return Recording(name, _read_match(_Match(1, text, False, ""), name))
+
+
+def _name_places(name: str, lines: Sequence[int]) -> Iterator[str]:
+    """Yield `name:line` for each run, or `name:line:1`, `name:line:2` and so on for those that share a line."""
+    totals, seen = Counter(lines), Counter[int]()
+    for line in lines:
+        seen[line] += 1
+        yield f"{name}:{line}:{seen[line]}" if totals[line] > 1 else f"{name}:{line}"
 
 
 def _find_matches(text: str) -> Iterator[_Match]:

@@ -87,7 +87,11 @@ def _older_rules_error(replay: Replay, today: RunResult | None = None) -> Unveri
 def load_replay_level(replay: Replay) -> Level:
     """Return the embedded level, or the shipped edition that was played. Raises like `verify`."""
     if replay.source is None:
-        edition = find_edition(replay.level, replay.level_hash)
+        try:
+            edition = find_edition(replay.level, replay.level_hash)
+        except BadInput:
+            reason, advice = tr("records.level-missing", level=replay.level), tr("records.level-missing-advice")
+            raise BadInput(Problem(replay.name, "", reason, advice, missing=True)) from None
         if edition is None:
             raise Unverified(replay, tr("records.other-edition", level=replay.level, level_hash=replay.level_hash))
         return edition

@@ -21,6 +21,10 @@ def lines(runs):
     return "".join(f"{name}: {run}\n" if name else f"{run}\n" for name, run in runs)
 
 
+def bracketed(runs, prefix=""):
+    return [(name, f"<{prefix}{run}>") for name, run in runs]
+
+
 def mail_to_teacher(sender, address, text):
     message = EmailMessage()
     message["From"], message["To"] = f'"{sender}" <{address}>', "teacher@example.org"
@@ -59,6 +63,11 @@ WRAPPERS = {
     "form.csv": lambda runs, *_: "".join(f'"{name}",{run}\n' for name, run in runs),
     "chat.json": lambda runs, *_: json.dumps([{"from": name, "text": run} for name, run in runs]),
     "page.html": lambda runs, *_: "".join(f"<p>{name}</p><pre>{run}\n</pre>" for name, run in runs),
+    "slack.txt": lambda runs, *_: "<!here> send your runs\n" + lines(bracketed(runs, "https://example.org/a#")),
+    "notes.md": lambda runs, *_: "<!-- class 4b -->\n" + lines(bracketed(runs)),
+    "tags.html": lambda runs, *_: "<html><p>" + lines(bracketed(runs)).replace("\n", "</p><p>"),
+    "links.txt": lambda runs, *_: "<div>\n" + lines(bracketed(runs, "https://example.org/a#")),
+    "hidden.xml": lambda runs, *_: "<?xml version='1.0'?>" + lines(bracketed(runs, "?run ")),
     "outlook.txt": lambda runs, sender, _: f"From:\t{sender}\nSent:\tMonday\nTo:\tProf\n\n{lines(runs)}",
     "box.mbox": lambda runs, *_: "".join(f"From x 10:00\nFrom: {name}\nTo: Prof\n\n{run}\n\n" for name, run in runs),
     "files.zip": lambda runs, *_: zipped({f"{name}.{number}": run for number, (name, run) in enumerate(runs)}),
@@ -67,6 +76,7 @@ WRAPPERS = {
     "forwarded.eml": forwarded,
     "reply.eml": quoting,
 }
+CODES_ONLY = ("form.csv", "slack.txt", "notes.md", "tags.html", "links.txt", "hidden.xml")
 PEOPLE = st.lists(st.tuples(st.sampled_from(NAMES), st.sampled_from(SEEDS)), min_size=1, max_size=4)
 GROUPS = st.tuples(PEOPLE, st.sampled_from(NAMES), st.sampled_from(list(WRAPPERS)), st.booleans(), st.booleans())
 
@@ -77,7 +87,7 @@ GROUPS = st.tuples(PEOPLE, st.sampled_from(NAMES), st.sampled_from(list(WRAPPERS
 def test_every_persons_run_is_kept_once(groups, is_zipped):
     files = {}
     for number, (people, sender, wrapper, as_replay, is_repeated) in enumerate(groups):
-        form = replay if as_replay and wrapper != "form.csv" else code
+        form = replay if as_replay and wrapper not in CODES_ONLY else code
         content = WRAPPERS[wrapper]([(name, form(seed)) for name, seed in people], sender, f"{number}@example.org")
         files[f"{number}-{wrapper}"] = content
         if is_repeated and wrapper.endswith((".txt", ".log", ".eml")):

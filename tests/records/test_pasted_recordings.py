@@ -144,7 +144,7 @@ def test_replay_verifies_every_code_in_a_text(
     assert run(["replay", str(chat)]) == 1
     output = capsys.readouterr()
     verified = [line.split(": ")[0] for line in output.out.splitlines()]
-    assert verified == [f"{chat}:1", f"{chat}:3", f"{chat}:3", tr("cli.verified-of", count=5, good=3)]
+    assert verified == [f"{chat}:1", f"{chat}:3:1", f"{chat}:3:2", tr("cli.verified-of", count=5, good=3)]
     assert f"{chat}:2: " + quote("records.not-verified") + " " + quote(
         "records.claim-differs", key="score", claimed=31
     ) in QuotableText(output.err)

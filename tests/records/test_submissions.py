@@ -63,8 +63,64 @@ def test_damage_in_a_file_that_releases_ignored_is_listed_and_does_not_fail_the_
     Path("ada.txt").write_text(code())
     Path(name).write_bytes(bytes(mail("Bo", code()[:40])) if name == "bo.eml" else replay()[:60].encode())
     runs, skipped = rank(".")
-    assert runs == [("ada", "KIWI")]
+    assert sorted((who.lower(), seed) for who, seed in runs) == [("ada", "KIWI"), ("bo", "")]
     assert [reason.partition(":")[0] for reason in skipped] == [name]
+
+
+def test_the_sender_of_a_truncated_code_is_named_with_the_reason():
+    write({"ada.txt": code(), "1.eml": mail("Zed", code()[:40]), "old.bak": code()[:40]})
+    done = capgame("rank", ".", "--csv=a.csv", "--jobs=1")
+    _, row = csv.DictReader(Path("a.csv").read_text("utf-8").splitlines())
+    assert (done.returncode, row["rank"], row["who"], row["source"]) == (0, "", "Zed", "1.eml")
+    assert tr("records.whole") in row["note"]
+    assert tr("cli.refused", why=f"Zed: {row['note']}") in done.stdout
+
+
+def test_a_folder_with_only_a_damaged_mail_keeps_its_released_exit_code():
+    write({"1.eml": mail("Zed", code()[:40])})
+    assert capgame("rank", ".", "--jobs=1").returncode == 2
+
+
+@pytest.mark.parametrize("command", ["rank", "replay"])
+def test_every_refusal_names_its_file(command):
+    cut, wrong = replay().partition("level_below")[0], replay().replace("offer: crdt", "offer: raft")
+    write({"ada.txt": code(), "fay.capreplay": cut, "gus.capreplay": wrong})
+    document = json.loads(capgame(command, ".", "--json").stdout)
+    _, fay, gus = (row.get("note") or row.get("why") for row in document.get("runs") or document["replays"])
+    assert fay.startswith("fay.capreplay: " + tr("records.level-missing", level="homework"))
+    assert gus.startswith("gus.capreplay: ")
+
+
+@pytest.mark.parametrize("command", ["rank", "replay"])
+def test_escape_sequences_in_names_do_not_reach_the_terminal(command):
+    runs = {"a.txt": code(), "b.txt": code("PEAR"), "c.txt": code()[:40], "d.txt": "hello"}
+    write({"a.zip": zipped({f"\x1b[31m{name}": text for name, text in runs.items()})})
+    done = capgame(command, "a.zip")
+    assert "[31mb" in done.stdout
+    assert "\x1b" not in done.stdout + done.stderr
+
+
+def test_runs_on_one_line_get_different_names():
+    write({"r.xml": f'<?xml version="1.0"?>\n<r>{code()}</r><r>{code()}</r>\n<r>{code()}</r>'})
+    assert names("r.xml") == ["r:2:1", "r:2:2", "r:3"]
+
+
+def test_a_mistyped_folder_is_reported_as_an_argument_of_rank():
+    done = capgame("rank", "clas")
+    assert done.returncode == 2
+    assert done.stderr.startswith("rank: " + tr("errors.is-not", value="'clas'", expected=tr("records.a-submission")))
+
+
+@pytest.mark.parametrize("start", ["<!here>", "<!-- 4b -->", "<html>", "<div>"])
+def test_a_code_in_angle_brackets_keeps_its_name_even_if_it_is_damaged(start):
+    write({"a.txt": f"{start}\nAda: <https://example.org/a#{code()}>\nBo <{code()}>\nCy: <{code()[:40]}>\n"})
+    assert [(row["who"], row["rank"]) for row in rows("a.txt", exit_code=1)] == [("Ada", 1), ("Bo", 1), ("Cy", "")]
+
+
+@pytest.mark.parametrize("hidden", ["</{}>", "<?run {}?>", "<!doctype {}>", '<img src="data:,{}">'])
+def test_a_code_that_the_parser_drops_is_still_found(hidden):
+    write({"a.html": f'<html><a href="#{code()}">{code()}</a>\n{hidden.format(code())}'})
+    assert len(names("a.html")) == 2
 
 
 def test_a_subject_that_cannot_be_decoded_does_not_lose_the_run():
@@ -296,10 +352,14 @@ def test_a_forged_run_fails_a_ranking_from_a_mail_but_not_from_a_file_that_was_p
     assert (checked.returncode, checked.stderr.count(tr("records.skipped", why=""))) == (0, 2)
 
 
-def test_one_week_among_runs_is_refused_alone():
+def test_one_week_among_runs_gives_the_released_ranking_of_weeks_unless_a_seed_is_assigned():
     week = (Path(__file__).parents[1] / "released/week-2.txt").read_text("utf-8")
     write({"ada.txt": code(), "bo.txt": code(), "cy.txt": week})
-    assert [row["rank"] for row in rows(".", exit_code=1)] == [1, 1, ""]
+    done = capgame("rank", ".", "--json", "--jobs=1")
+    listed = [(row["who"], row["score"] != "") for row in json.loads(done.stdout)["weeks"]]
+    assert (done.returncode, listed[1:]) == (1, [("ada", False), ("bo", False)])
+    assert tr("records.runs-among-weeks", level="FILE") in done.stderr
+    assert [row["rank"] for row in rows(".", "--seed=KIWI", exit_code=1)] == [1, 1, ""]
 
 
 def test_the_case_of_an_address_does_not_make_a_second_sender():

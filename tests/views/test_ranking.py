@@ -109,7 +109,7 @@ def test_xlsx_is_rejected_with_advice_to_export_csv(
     assert run(["rank", "class.xlsx"]) == 2
     assert (
         capsys.readouterr().err
-        == "replay: "
+        == "rank: "
         + tr("errors.is-not", value="'class.xlsx'", expected=tr("cli.text"))
         + " — "
         + tr("cli.csv-advice")

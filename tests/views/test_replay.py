@@ -355,7 +355,7 @@ def test_all_problems_are_reported_at_once(text: str) -> None:
     ("change", "thing"),
     [
         ({"offer": "paxos"}, "strategy: 'paxos'"),
-        ({"level": "no-such-level"}, "level: 'no-such-level'"),
+        ({"level": "no-such-level"}, quote("records.level-missing", level="no-such-level")),
         ({"knobs": {"reads": "local"}}, "knob: 'reads'"),
         ({"moves": ("16s route mars n1",)}, "move: 'mars'"),
         ({"moves": ("999s route eu n1",)}, quote("console.within-shift")),

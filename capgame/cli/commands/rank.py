@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -18,6 +18,7 @@ from capgame.errors import BadInput, Problem, Undecided, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
+from capgame.records.copies import is_handed_in
 from capgame.records.ranking import Assignment, JudgedRecording, RankingEntry, judge_recordings, rank_recordings
 from capgame.records.recording import Recording
 from capgame.report.ranking_page import RANKING_GENERATOR, ranking_page
@@ -69,7 +70,7 @@ def run_rank(options: argparse.Namespace) -> int:
     for option, path in (("--csv", options.csv), ("--html", options.html)):
         if path and not options.replace:
             _refuse_to_overwrite(option, Path(path))
-    if assignment == Assignment() and week_codes.has_mostly_weeks(recordings):
+    if assignment == Assignment() and week_codes.has_week_codes(recordings):
         exit_code = week_codes.rank_weeks(recordings, skipped, options)
     else:
         exit_code = _rank_runs(recordings, assignment, skipped, options)
@@ -101,17 +102,21 @@ def _rank_runs(
         for verified in judge_recordings(recordings, pool):
             judged.append(verified)
             bar.complete_item(Path(verified.recording.name).name)
-    counted = [verified for verified in judged if verified.result or not verified.recording.is_optional]
+    listed = []
+    already_skipped = set(skipped)
     for verified in judged:
-        if verified.recording.is_optional and not verified.result:
+        is_skipped = verified.recording.is_optional and not verified.result
+        if is_skipped and verified.why not in already_skipped:
             skipped.append(verified.why)
             print_skipped(verified.why)
-    entries = rank_recordings(counted, assignment)
+        if not is_skipped or is_handed_in(verified.recording):
+            listed.append(verified)
+    entries = rank_recordings(listed, assignment)
     if options.json:
         runs = [dict(zip(RANKING_COLUMNS, ranking_row(entry), strict=True)) for entry in entries]
         print_json({"format": RANK_FORMAT, "runs": runs, "skipped": skipped})
     else:
-        _print_ranking(entries)
+        _print_ranking(entries, {recording.name for recording in recordings if recording.sender})
     # Write the files last, so that the ranking is shown even if that fails.
     if options.csv:
         write_text(options.csv, "--csv", [ranking_csv(entries)])
@@ -120,21 +125,26 @@ def _rank_runs(
     if len(judged) < len(recordings):
         print_error(tr("cli.rank-interrupted", count=len(recordings), done=len(judged)))
         return EXIT_INTERRUPTED
-    codes = {verified.exit_code for verified in counted} - {0}
+    codes = {verified.exit_code for verified in judged if not verified.recording.is_optional} - {0}
     if not codes:
         return 0
     return Undecided.exit_code if codes == {Undecided.exit_code} else 1
 
 
-def _print_ranking(entries: Sequence[RankingEntry]) -> None:
+def _print_ranking(entries: Sequence[RankingEntry], with_sender: Container[str]) -> None:
+    """`with_sender` names the recordings whose player is not simply named after the file."""
     print_table(
         ("", *column_headings(*TABLE_COLUMNS)),
         (_ranking_table_row(entry, entry.judged.result) for entry in entries if entry.judged.result),
         [entry.judged.decisions for entry in entries if entry.judged.result],
     )
     for entry in entries:
-        if not entry.judged.result:
-            print(tr("records.set-apart" if entry.judged.is_set_apart else "cli.refused", why=sanitize(entry.note)))
+        recording = entry.judged.recording
+        if entry.judged.is_set_apart:
+            print(tr("records.set-apart", why=sanitize(entry.note)))
+        elif not entry.judged.result:
+            why = f"{recording.who}: {entry.note}" if recording.name in with_sender else entry.note
+            print(tr("cli.refused", why=sanitize(why)))
 
 
 def _refuse_to_overwrite(option: str, path: Path) -> None:

@@ -29,6 +29,7 @@ from capgame.records.recording import Recording
 from capgame.records.replay_file import ASSISTED_KEY, Replay, format_replay
 from capgame.records.share_code import encode_run
 from capgame.records.verification import Unverified
+from capgame.render.text import to_printable
 from capgame.runtime.named_files import write_text
 
 FORMAT = "capgame-replays-1"
@@ -113,16 +114,16 @@ def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -
             result = verify_with_progress(recording).result
         except CapgameError as error:
             if recording.is_optional:
-                print_skipped(str(error))
+                print_skipped(recording.describe_error(error))
                 continue
-            print_error(str(error))
+            print_error(recording.describe_error(error))
             codes.append(error.exit_code)
             documents.append(_refusal_json(recording, error))
             continue
         document = {"name": recording.name, "verified": True, "result": as_json(result)}
         documents.append(document | _assisted_json(recording.replay))
         if not options.json:
-            print(f"{recording.name}: {_verified_line(result, recording.replay)}", flush=True)
+            print(to_printable(f"{recording.name}: {_verified_line(result, recording.replay)}"), flush=True)
     if options.json:
         print_json({"format": FORMAT, "replays": documents})
     else:
@@ -132,7 +133,7 @@ def _replay_many(recordings: Sequence[Recording], options: argparse.Namespace) -
 
 def _refusal_json(recording: Recording, error: CapgameError) -> dict[str, Any]:
     claimed = {"recording": error.document} if isinstance(error, Unverified) else {}
-    return {"name": recording.name, "verified": False, "why": str(error), **claimed}
+    return {"name": recording.name, "verified": False, "why": recording.describe_error(error), **claimed}
 
 
 def _assisted_json(replay: Replay) -> dict[str, Any]:
