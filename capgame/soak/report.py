@@ -128,14 +128,14 @@ def summary_lines(totals: SoakTotals, failures: Sequence[FailingCase], commands:
     yield tr("soak.liveness", demanded=totals.liveness_runs, total=total or tr("pages.none"))
     if totals.interrupted:
         yield tr("soak.interrupted")
+    for name in totals.shared_state:  # first, because it may explain the failures
+        yield from ("", shared_state_notice(name))
     for failure, command in zip(failures, commands, strict=True):
         yield from _failure_lines(totals, failure, command)
         if failure is _smallest_alike(failure, failures):
             yield from _indented(message_lines(failure.case, failure.violation))
     if any(failure.violation.resent for failure in failures):
         yield from ("", tr("soak.retry-advice"))
-    for name in totals.shared_state:
-        yield from ("", shared_state_notice(name))
     yield from _coverage_gap_lines(totals)
 
 

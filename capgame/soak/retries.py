@@ -1,39 +1,89 @@
-"""Finds the update whose second application could explain a wrong answer."""
+"""Finds the update whose second application explains a wrong answer.
+
+1. At least two of its attempts were delivered. One that a node only forwarded, and that was then lost, doesn't count.
+2. For a register, the linearizability checker accepts the wrong answer once the history has a second copy of the
+   update. The copy of a write precedes every update that began after the nodes had stopped working on that write.
+   Without that limit, any read of an old value that happened to be resent would be explained.
+3. Other data types have no such check, except that a repeated add can only make a counter too high.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
+
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.registers.durability import stored_value
+from capgame.checkers.budget import unlimited_budget
+from capgame.checkers.events import had_no_effect
+from capgame.checkers.online import replay_anomalies
+from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.game.service import Service
-from capgame.history.operation import FAIL, Operation
+from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.soak.case import case_script
-from capgame.values.sequential import CAS, READ_OPERATIONS, TRANSFER, Register
-from capgame.views.sequence.messages import proof_operations, record_messages
+from capgame.values.sequential import READ, READ_OPERATIONS, TRANSFER, WRITE, Counter, Register
+from capgame.views.sequence.messages import record_messages
 
 
 def find_resent_update(service: Service, anomaly: Anomaly) -> Operation | None:
-    """Return the update of a finished run that most likely took effect twice, or None if none fits the anomaly."""
-    operations = service.judge.history.operations
-    resent = [
+    """Return the update of a finished run that most likely took effect twice, or None if the evidence fits none."""
+    suspects = [op for op in _resent_updates(service, anomaly) if _explains(service, anomaly, op, anomaly.at)]
+    if not suspects:  # spare the repeat of the run
+        return None
+    recording = record_messages(service.config, case_script(service.level), suspects[0].at, anomaly.at)
+    for op in sorted(reversed(suspects), key=lambda op: op.id not in anomaly.operations):
+        if recording.delivered_attempts(op) > 1 and _explains(service, anomaly, op, recording.last_activity_us(op)):
+            return op
+    return None
+
+
+def _resent_updates(service: Service, anomaly: Anomaly) -> list[Operation]:
+    return [
         op
-        for op in operations
+        for op in service.judge.history.operations
         if op.attempts > 1 and op.f not in READ_OPERATIONS and op.completion is not FAIL and op.at <= anomaly.at
         if anomaly.key == op.key or (op.f == TRANSFER and anomaly.key == op.value[0])
     ]
-    if not resent or anomaly.kind is AnomalyKind.DIVERGED_WRITE:  # replicas must agree however often it was applied
-        return None
-    blamed = operations[anomaly.operations[0] - 1]
-    if not isinstance(service.workload.sequential, Register) or (blamed.f == CAS and blamed.ended == anomaly.at):
-        return next((op for op in resent if op.id in anomaly.operations), resent[-1])
-    # The second application of a write brings its value back after a newer one.
-    seen = [blamed.value] if blamed.f in READ_OPERATIONS else list(service.final_values.get(anomaly.key, {}).values())
-    write = next((op for op in resent if stored_value(op) in seen), None)
-    return write if write is not None and _outlasts_another_write(service, anomaly, write) else None
 
 
-def _outlasts_another_write(service: Service, anomaly: Anomaly, write: Operation) -> bool:
-    """Return whether a node was still working on the write after another write of the proof had begun."""
-    recording = record_messages(service.config, case_script(service.level), write.at, anomaly.at)
-    proof = proof_operations(service.judge.history.operations, anomaly)
-    last_us = recording.last_activity_us(write)
-    return any(op.at <= last_us for op in proof if op is not write and op.f not in READ_OPERATIONS)
+def _explains(service: Service, anomaly: Anomaly, update: Operation, active_until_us: int) -> bool:
+    """Return whether the anomaly could come from applying the update again, by `active_until_us`."""
+    sequential = service.workload.sequential
+    if anomaly.kind is AnomalyKind.DIVERGED_WRITE:  # replicas must agree however often it was applied
+        return False
+    if isinstance(sequential, Counter):
+        return anomaly.kind is AnomalyKind.DOUBLE_ADD
+    if not isinstance(sequential, Register):
+        return True
+    history = _register_history(service, anomaly)
+    checker = CasRegisterChecker()
+    copy = _second_application(update, history, active_until_us)
+    remaining = replay_anomalies(checker, [copy, *history], unlimited_budget())
+    return all(other.at != anomaly.at for other in remaining) and not checker.unjudged
+
+
+def _register_history(service: Service, anomaly: Anomaly) -> list[Operation]:
+    """Return the key's operations up to the anomaly. For a lost write, they end with a read of each final value."""
+    operations = service.judge.history.operations
+    history = [
+        replace(op, called=2 * op.called, returned=op.returned and 2 * op.returned)  # odd events are for the copy
+        for op in operations
+        if op.key == anomaly.key and op.at <= anomaly.at
+    ]
+    if anomaly.kind is AnomalyKind.LOST_WRITE:
+        last_event = max(op.returned or op.called for op in history)
+        read = replace(history[0], f=READ, completion=OK, no="", at=anomaly.at, ended=anomaly.at)
+        read = replace(read, called=last_event + 1, returned=last_event + 2)
+        values = dict.fromkeys(service.final_values[anomaly.key].values())
+        history += [replace(read, id=number, value=value) for number, value in enumerate(values, len(operations) + 1)]
+    return history
+
+
+def _second_application(update: Operation, history: Sequence[Operation], active_until_us: int) -> Operation:
+    copy = replace(
+        update, id=-update.id, called=2 * update.called + 1, completion=INFO, no="", returned=None, ended=None
+    )
+    later = (op for op in history if op.at > active_until_us and op.f != READ and not had_no_effect(op))
+    following = next(later, None)
+    if update.f != WRITE or following is None:
+        return copy
+    return replace(copy, completion=OK, returned=following.called - 1, ended=following.at)

@@ -133,7 +133,8 @@ def test_run_and_soak_name_the_attribute(tmp_path: Path) -> None:
     print_notice.cache_clear()
     with mock.patch.dict(STRATEGIES), mock.patch.dict(unreported_notices):
         assert capgame("run", "first-cut", "--until", "1s", "--json", *load).stderr.count("Mine.data") == 1
-        assert shared_state_notice("Mine.data") in capgame(*soak, *load).stdout
+        report = capgame(*soak, *load).stdout
+        assert report.index(shared_state_notice("Mine.data")) < report.index("--case")  # before the first failure
         assert json.loads(capgame(*soak, "--json", *load).stdout)["shared_state"] == ["Mine.data"]
 
 

@@ -117,6 +117,12 @@ class MessageRecording:
             messages = [message for message in messages if _names_key((message.request or message).body, key)]
         return self._builder.build(messages, {}, since_us, self._now)
 
+    def delivered_attempts(self, update: Operation) -> int:
+        """Return how many of the update's attempts reached a node that did not forward them."""
+        hops = [hop for hop in self._messages if type(hop.body) is Write and self.attempts.caused(update, hop)]
+        forwarded = {(hop.request, hop.source) for hop in hops if hop.source != hop.target}
+        return len({hop.request for hop in hops if hop.received and (hop.request, hop.target) not in forwarded})
+
     def last_activity_us(self, op: Operation) -> int:
         """Return when a node last took a message that the operation caused, or 0."""
         caused = (message for message in self._messages if self.attempts.caused(op, message))
