@@ -17,6 +17,7 @@ from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import had_no_effect
 from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers.cas import CasRegisterChecker
+from capgame.checkers.verdict import Verdict
 from capgame.game.service import Service
 from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.soak.case import case_script
@@ -30,7 +31,7 @@ def find_resent_update(service: Service, anomaly: Anomaly) -> Operation | None:
     if not suspects:  # spare the repeat of the run
         return None
     recording = record_messages(service.config, case_script(service.level), suspects[0].at, anomaly.at)
-    for op in sorted(reversed(suspects), key=lambda op: op.id not in anomaly.operations):
+    for op in sorted(suspects, key=lambda op: (op.id not in anomaly.operations, -op.id)):
         if recording.delivered_attempts(op) > 1 and _explains(service, anomaly, op, recording.last_activity_us(op)):
             return op
     return None
@@ -55,10 +56,17 @@ def _explains(service: Service, anomaly: Anomaly, update: Operation, active_unti
     if not isinstance(sequential, Register):
         return True
     history = _register_history(service, anomaly)
-    checker = CasRegisterChecker()
     copy = _second_application(update, history, active_until_us)
-    remaining = replay_anomalies(checker, [copy, *history], unlimited_budget())
-    return all(other.at != anomaly.at for other in remaining) and not checker.unjudged
+    before, after = (_verdict_at(ops, anomaly.at) for ops in (history, [copy, *history]))
+    return before is Verdict.INVALID and after is Verdict.VALID
+
+
+def _verdict_at(history: Sequence[Operation], at_us: int) -> Verdict:
+    """Check the answers given at `at_us`. Earlier ones may be wrong in ways that a weaker claim allows."""
+    checker = CasRegisterChecker()
+    if any(anomaly.at == at_us for anomaly in replay_anomalies(checker, history, unlimited_budget())):
+        return Verdict.INVALID
+    return Verdict.UNKNOWN if checker.unjudged else Verdict.VALID
 
 
 def _register_history(service: Service, anomaly: Anomaly) -> list[Operation]:
@@ -73,7 +81,7 @@ def _register_history(service: Service, anomaly: Anomaly) -> list[Operation]:
         last_event = max(op.returned or op.called for op in history)
         read = replace(history[0], f=READ, completion=OK, no="", at=anomaly.at, ended=anomaly.at)
         read = replace(read, called=last_event + 1, returned=last_event + 2)
-        values = dict.fromkeys(service.final_values[anomaly.key].values())
+        values = dict.fromkeys(service.final_values.get(anomaly.key, {}).values())
         history += [replace(read, id=number, value=value) for number, value in enumerate(values, len(operations) + 1)]
     return history
 

@@ -75,9 +75,10 @@ def test_cas_that_its_own_first_attempt_defeats_is_named() -> None:
 
 
 @pytest.mark.parametrize("cut", [REQUEST_LOST, REPLY_LOST])
-def test_unsynced_write_is_not_blamed_on_its_retry(cut: str) -> None:
-    violation = violation_of(NO_SYNC, [cut, DISK_LOST], [RETRIED_WRITE, LATE_CAS])
-    assert (violation.kind, violation.resent) == ("stale-read", "")
+@pytest.mark.parametrize(("later", "kind"), [([LATE_CAS], "stale-read"), ([], "lost-write")])
+def test_unsynced_write_is_not_blamed_on_its_retry(cut: str, later: list[str], kind: str) -> None:
+    violation = violation_of(NO_SYNC, [cut, DISK_LOST], [RETRIED_WRITE, *later])
+    assert (violation.kind, violation.resent) == (kind, "")
 
 
 def test_attempt_that_was_forwarded_and_lost_is_not_an_application() -> None:
