@@ -33,6 +33,11 @@ class CapgameError(Exception):
         super().__init__(sanitize(tr("errors.of-thing", thing=of, problem=message)) if of else message)
         self._of, self._gist = of, gist or message
 
+    @property
+    def subjects(self) -> tuple[str, ...]:
+        """The files, positions and values that the message names."""
+        return (self._of,)
+
     def beside(self, name: str) -> str:
         """Return the message without `name`, for a context that already shows it."""
         return sanitize(self._gist) if self._of == name else str(self)
@@ -86,6 +91,10 @@ class BadInput(CapgameError):
     def __init__(self, *problems: Problem) -> None:
         super().__init__("\n".join(str(problem) for problem in problems))
         self.problems = problems
+
+    @property
+    def subjects(self) -> tuple[str, ...]:
+        return tuple(str(name) for problem in self.problems for name in (problem.where, problem.thing, problem.value))
 
     def beside(self, name: str) -> str:
         """Return the problems, one per line, without `name`, for a context that already shows it."""

@@ -64,7 +64,7 @@ class Recording:
 
     def describe_error(self, error: CapgameError) -> str:
         """Return the message with this recording's name, which an error in its level or moves lacks."""
-        if sanitize(str(self.file)) in str(error):
+        if any(str(self.file) in subject for subject in error.subjects):
             return str(error)
         return tr("errors.of-thing", thing=sanitize(self.name), problem=str(error))
 

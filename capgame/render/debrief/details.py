@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.game.scoring.refusals import ResponseStatus
-from capgame.i18n import join_sentences, tr, tr_term
+from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Span
 from capgame.render.debrief.figures import stars_text
 from capgame.render.flow import StyledText, join_styled
@@ -49,8 +49,7 @@ def budget_points(report: DebriefView) -> StyledText:
 def ending_text(report: DebriefView) -> StyledText:
     """Return how the run ended, in the outcome's colour, and then why."""
     colours = {"won": "ok", "lost": "wrong" if report.uptime.kept else "unanswered"}
-    why = join_sentences(report.lead, report.sentence).removeprefix(report.lead)
-    return [Span(report.lead, colours.get(report.outcome), True), Span(why, "data")]
+    return join_styled(" ", (Span(report.lead, colours.get(report.outcome), True), Span(report.sentence, "data")))
 
 
 def totals_text(report: DebriefView) -> StyledText:
