@@ -10,8 +10,9 @@ from capgame.levels.catalogue import find_level
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["overbooked", "payday", "keep-the-receipt", "opening-bell"])
-def test_only_the_digests_of_messages_differ(name):
+def test_only_the_digests_of_messages_and_the_number_of_final_reads_differ(name):
     level = find_level(name)
     for offer in level.offers:
         full, background = (run_level(level, strategy=offer.name, traced=traced).result for traced in (True, False))
-        assert replace(background, digest=full.digest, digests=full.digests) == full
+        of_final_reads = {"events": full.events, "virtual_s": full.virtual_s}  # a background run may make fewer
+        assert replace(background, digest=full.digest, digests=full.digests, **of_final_reads) == full

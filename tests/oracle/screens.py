@@ -14,6 +14,7 @@ HEADLINE_AGE_US = 5_000_000  # a headline stays long enough to be read, but no l
 WELL_FOR_US = 1_000_000
 QUIET_MISS_SHARE = 0.2  # time may be skipped over a few stray misses, but not over this share of a group's requests
 LATENCIES = re.compile(r"[\d,]+ ms\b.*?(?:\.\s|$)")  # "110 ms per read instead of 2." follows from the level's settings
+THOUSANDS_SEPARATOR = re.compile(r"(?<=\d),(?=\d{3})")
 COUNT = re.compile(r"(?<![\w.,:#-])\d[\d,]*(?<!,)(?![\w%/]|[.,:]\d)")  # not part of a name, a time, a rate or a share
 
 
@@ -49,7 +50,8 @@ def _unclaimed(view):
 def _unclaimed_counts(view):
     """The customers' request rates are settings of the level, so they need no claim."""
     rates = [group.per_second for group in view.groups]
-    known = _words(repr(view.headline.claims)) | {f"{rate:g}" for rate in (*rates, sum(rates))}
+    claims = THOUSANDS_SEPARATOR.sub("", repr(view.headline.claims))
+    known = _words(claims) | {f"{rate:g}" for rate in (*rates, sum(rates))}
     sentence = LATENCIES.sub("", view.headline.sentence)
     if counts := {count.replace(",", "") for count in COUNT.findall(sentence)} - known:
         yield f"no claim has {sorted(counts)}"

@@ -140,7 +140,7 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
             found.append(screen.moment.at / S)
         assert found == [5, 4, 5, 0, 7]
         await player.press("tab")
-        await player.until(lambda: "⌂ eu" in player.text)
+        await player.until(lambda: "AppendEntries(" in player.text)
         await player.press("k")
         assert quote("game.only") in player.text
         await player.press("k")

@@ -34,7 +34,7 @@ async def test_a_trial_replaces_the_warning_without_fork(tmp_path, monkeypatch):
     async with playing(tmp_path, level=SPLIT, won=True, skip_home=True) as player:
         await run_to_the_first_stop(player)
         await player.press("p", "4")
-        assert quote("preview.risk-missing", nodes="n4") in player.text
+        assert quote("aftermath.risk-missing", nodes="n4") in player.text
         for _ in range(3):  # the baseline, the trial and the repaint
             await player.frames(1)
         assert quote("preview.two-primaries", nodes="n1 and n4") in player.text
@@ -53,7 +53,7 @@ async def test_the_warning_and_the_keys_do_not_wait_for_the_keeper(tmp_path, mon
         records = player.shift.live.session.operator.records
         await player.burst(":promote n4\r")
         await player.frames(3, MIN_READING_US)
-        assert quote("preview.risk-missing", nodes="n4") in player.text
+        assert quote("aftermath.risk-missing", nodes="n4") in player.text
         assert not records
         await player.press("enter")
         assert [record.move.text for record in records] == ["promote n4"]

@@ -49,12 +49,13 @@ def test_the_cost_of_wrong_answers_comes_with_the_parts_that_add_up_to_it():
     level = find_level("two-rooms")
     result = run_level(level, seed="BIWA8", moves=["page 1 + 2s promote n2"], traced=False).result
     sentence = QuotableText(describe_ending(level, result).sentence)
-    parts = {"lost-write": ("139.8", 18), "diverged-write": ("196.1", 25), "stale-read": ("8.7", 87)}
+    parts = {"lost-write": (18, 8), "diverged-write": (25, 8), "stale-read": (6, 0.1)}
     assert "= 344.6 of 55" in sentence
-    assert sum(float(cost) for cost, _ in parts.values()) == pytest.approx(344.6)
-    assert all(f"{count} {tr(f'harm.{kind}.name', count=count)}" in sentence for kind, (_, count) in parts.items())
+    assert sum(count * price for count, price in parts.values()) == pytest.approx(344.6)
     page = debrief_text(debrief_view(result, level, None), (120, 40), "d")
-    assert all(cost in page for cost, _ in parts.values())
+    for kind, (count, price) in parts.items():
+        assert f"{count} {tr(f'harm.{kind}.name', count=count)} × {price}" in sentence
+        assert f"{count * price:g}" in page
 
 
 @pytest.mark.slow
