@@ -42,7 +42,9 @@ class SpaceTimeDiagram:
         self._lines: list[_Line] = []
         for row in log.rows:
             text, text_room = self._label(row), width - (self._text_x if row.source else _LANES_X)
-            parts = wrap(text, text_room) if wrapped else [clip_middle(text, text_room, text_room // 4)]
+            remark = f" {row.remark}" if row.remark else ""
+            room = text_room - text_width(remark)
+            parts = wrap(text + remark, text_room) if wrapped else [clip_middle(text, room, room // 4) + remark]
             self._lines += [_Line(row, part, index == 0) for index, part in enumerate(parts)]
 
     @property
@@ -63,7 +65,7 @@ class SpaceTimeDiagram:
 
     def _label(self, row: MessageRow) -> str:
         route = "" if self._names_fit or not row.source else f"{row.source} → {' '.join(row.targets)}:"
-        return " ".join(filter(None, (route, row.text, row.remark)))
+        return " ".join(filter(None, (route, row.text)))
 
     def _draw_line(self, canvas: Canvas, left: int, y: int, line: _Line) -> None:
         row, palette = line.row, canvas.palette
