@@ -67,7 +67,9 @@ def test_the_tutorial_works_step_by_step(tmp_path: Path, monkeypatch: pytest.Mon
     "fragment", [text for text in FRAGMENTS if text != PLAYTEST], ids=lambda text: text.split(":")[0]
 )
 def test_every_fragment_of_the_reference_loads(fragment: str) -> None:
-    assert schema_only_report(load_text(HOST + fragment, "host.yaml")).clean
+    replaced = tuple(re.findall(r"^\w+:", fragment, re.MULTILINE))
+    host = "".join(line for line in HOST.splitlines(keepends=True) if not line.startswith(replaced))
+    assert schema_only_report(load_text(host + fragment, "host.yaml")).clean
 
 
 def test_documented_playtest_passes(tmp_path: Path) -> None:

@@ -389,3 +389,14 @@ def test_names_in_an_archive_are_utf_8_whether_or_not_it_says_so():
     unmarked = zipped({"Zoxx.txt": code()}).replace(b"Zoxx", "Zoë".encode())
     write({"a.zip": unmarked, "b.zip": zipped({"李雷.txt": code()})})
     assert [*names("a.zip"), *names("b.zip")] == ["Zoë", "李雷"]
+
+
+def test_runs_in_one_mail_are_placed_by_their_lines_in_the_file():
+    Path("list.eml").write_text(f"From: Tutor <t@example.org>\nTo: Prof\n\nHello.\nAda: {code()}\nBo: {code('PEAR')}\n")
+    assert sorted(row["source"] for row in rows("list.eml")) == ["list.eml:5", "list.eml:6"]
+
+
+def test_a_folder_with_copies_of_one_run_can_be_saved_as_that_run():
+    write({"mine/run.capreplay": replay(), "mine/shared.txt": code()})
+    assert capgame("replay", "mine", "--save", "copy.capreplay").returncode == 0
+    assert "KIWI" in Path("copy.capreplay").read_text(encoding="utf-8")

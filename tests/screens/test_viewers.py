@@ -24,6 +24,7 @@ from capgame.tui.lookback.screen import LookBackScreen
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.tui.viewers.recorded import replay_screen
+from capgame.views.share_code import CodeState
 
 # Two sessions on one key, with so many reads of another one between an old answer and what proves it.
 BETWEEN = 40
@@ -115,6 +116,7 @@ async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
         assert app.screen.moment.at == 0
         await pilot.press("escape")
         assert app.screen is screen
+        assert screen.view.state is CodeState.VERIFIED
         await pilot.press("escape")
     assert app.return_code == 0
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import cache
 from itertools import permutations
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from command import capgame
@@ -19,7 +20,7 @@ from capgame.lint.trials import run_play
 from capgame.moves import Move
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
-from capgame.search.frontier import _best_by_offer, proposed_keys, search_frontier
+from capgame.search.frontier import _best_by_offer, _targets, proposed_keys, search_frontier
 from capgame.search.measurements import Runner
 from capgame.search.space import Candidate, PlaySpace
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play, propose_targets
@@ -353,3 +354,13 @@ def test_a_proposal_for_a_level_that_says_truth_can_be_pasted():
     level = load_text(LEVEL.replace("correctness", "truth"))
     keys = proposed_keys(level, Targets(Promises(0.7, 0.8), (600, 700), (), RunChoices("raft")), [])
     assert load_text(replace_keys(level.source, keys)).score.truth_ppm == 800_000
+
+
+@pytest.mark.parametrize(("third", "expected"), [(649, 720), (650, 650), (651, 651)])
+def test_a_choice_gets_a_second_try_only_if_its_third_star_is_low(third, expected):
+    plays = {RunChoices(offer): SimpleNamespace(nights=[SimpleNamespace(balance=0)]) for offer in ("refuse", "pay-all")}
+
+    def propose(idle):
+        return Targets(None, (510, third if len(idle) > 1 else 720), (), idle[0])
+
+    assert _targets(load_text(ATM, "atm.yaml"), SimpleNamespace(plays=plays, propose=propose)).stars[1] == expected

@@ -15,6 +15,7 @@ from capgame.puzzles.claims import FORBIDDEN_BY_MODEL
 from capgame.soak.case import case_moves
 from capgame.soak.claims import RETRY, WIPE, claim_for, voiding_candidates
 from capgame.soak.generation.case import generate_case
+from capgame.soak.generation.sparse import generate_sparse_case
 from capgame.soak.level_file import to_level_file
 from capgame.soak.runner import case_seed
 from capgame.strategies import STRATEGIES
@@ -95,3 +96,15 @@ def test_unusable_new_knob_does_not_change_the_case_of_a_seed() -> None:
     """A recorded seed must keep finding the same bug."""
     (offer,) = generate_case("causal", "A").offers
     assert dict(offer.presets) == {"clock-bound": "300ms", "dependency-wait": "200ms", "replication": "200ms"}
+
+
+@pytest.mark.slow
+def test_a_sparse_case_removes_only_what_it_has_added() -> None:
+    removals = 0
+    for number in range(12):
+        requests = generate_sparse_case("crdt", case_seed("CASE", number)).requests
+        added = {(request.key, request.value) for request in requests if request.operation in ("add", "reserve")}
+        removed = [(request.key, request.value) for request in requests if request.operation in ("remove", "cancel")]
+        assert added.issuperset(removed)
+        removals += len(removed)
+    assert removals

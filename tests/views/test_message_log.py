@@ -146,3 +146,12 @@ def test_long_listing_keeps_its_start_and_end_and_counts_the_rest() -> None:
     assert (lines[0].split()[-1], lines[-1].split()[-1]) == ("M0", f"M{MAX_ROWS + 6}")
     assert lines[MAX_ROWS // 2] == tr("messages.left-out", count=7)
     assert len(lines) == MAX_ROWS + 1
+
+
+def test_a_message_without_the_key_belongs_to_the_operation_that_waits_for_it() -> None:
+    source = NO_SYNC.replace("class Stored(", "class Hello(NamedTuple):\n    pass\n\n\nclass Stored(")
+    source = source.replace(
+        "    @on(Query)", "    @on(Hello)\n    def hello(self, *_):\n        return Stored()\n\n    @on(Query)"
+    )
+    source = source.replace("        return max(await", "        await self.ask(Hello())\n        return max(await")
+    assert "n1>n2,n3 Hello" in outline(explained(source, [POWER_LOSS], [WRITE, READ]), "A")

@@ -246,7 +246,7 @@ def test_in_fog_a_promotion_says_what_is_known_of_the_old_primary(faults, moves,
     text = sentence(instant_preview(at(in_fog(*faults), "", 8, *moves), "promote n3"))
     named = [id_ for id_ in ("preview.risk-primary-running", "preview.perhaps-two") if quote(id_) in text]
     assert named == ([risk] if risk else [])
-    assert quote("preview.risk-missing", nodes="n3") in text
+    assert quote("aftermath.risk-missing", nodes="n3") in text
 
 
 @pytest.mark.slow
