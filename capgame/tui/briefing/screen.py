@@ -198,6 +198,10 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._hint.update(self._hint_text() if self._is_hint_open else "")
         self.repaint_frame()
 
+    def body_resized(self) -> None:
+        for card in self._choice.query(StrategyCard) if self.page is Page.CHOICE else ():
+            card.reveal_if_selected()
+
     def _mount_details(self) -> None:
         if self._details is None and self.body.is_attached:
             self._details = ScenarioPage(), PlanPage()

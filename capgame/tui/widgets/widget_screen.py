@@ -156,6 +156,9 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             self.layout_changed()
         self.repaint_frame()
 
+    def body_resized(self) -> None:
+        """Override this to keep a selection in view."""
+
     def on_scroll_area_overflow_changed(self) -> None:
         self.repaint_frame()
 
@@ -207,6 +210,10 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
 class _Body(ScrollArea):
     def render_lines(self, crop: Region) -> list[Strip]:
         return background_lines(self, crop)
+
+    def on_resize(self) -> None:
+        assert isinstance(self.screen, WidgetScreen)
+        self.screen.body_resized()
 
     def compose(self) -> ComposeResult:
         assert isinstance(self.screen, WidgetScreen)
