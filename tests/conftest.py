@@ -8,6 +8,7 @@ import inspect
 import os
 import sys
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from random import Random
 from types import SimpleNamespace
@@ -18,6 +19,7 @@ from sampling import SHORT_SOAKS
 
 from capgame.i18n import ENGLISH, set_language
 from capgame.runtime.user_files import LOADED_FILES, match_loaded_files
+from capgame.strategies.registry import STRATEGIES
 
 os.environ["CAPGAME_LANG"] = "en"  # whatever the machine's locale is
 os.environ["TERM"] = "xterm"  # on a terminal with 256 colours, the game would round the theme's
@@ -41,12 +43,28 @@ def _english() -> None:
     set_language(ENGLISH)
 
 
-@pytest.fixture(autouse=True)
-def _unload_user_files() -> Iterator[None]:
-    """Undo a test's `--load`."""
-    before = list(LOADED_FILES.values())
+@contextmanager
+def _restored_strategies() -> Iterator[None]:
+    """Undo `--load`, and the registration of any class that was passed as a strategy."""
+    files, strategies = list(LOADED_FILES.values()), dict(STRATEGIES)
     yield
-    match_loaded_files(before)
+    match_loaded_files(files)
+    for name in STRATEGIES.keys() - strategies.keys():
+        del STRATEGIES[name]
+    STRATEGIES.update(strategies)
+
+
+@pytest.fixture(autouse=True)
+def _isolate_test_strategies() -> Iterator[None]:
+    with _restored_strategies():
+        yield
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _isolate_module_strategies() -> Iterator[None]:
+    """Module-scoped fixtures are set up before `_isolate_test_strategies` takes its copy."""
+    with _restored_strategies():
+        yield
 
 
 @pytest.fixture(autouse=True)
@@ -84,11 +102,27 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
     return True
 
 
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """With `SHORT_SOAKS=1`, keep only the first selected case of each soak test."""
-    if not SHORT_SOAKS:
-        return
+@pytest.hookimpl(wrapper=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Iterator[None]:
+    _mark_named_tests(config, items)
+    yield  # applies `-m`
+    if SHORT_SOAKS:
+        _keep_first_soak_cases(config, items)
+
+
+def _mark_named_tests(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Mark what the default `-m` selects however slow it is. A file's soak tests count only if it has no others."""
+    for argument in config.args:
+        file, _, test = argument.partition("::")
+        path = Path(os.path.normpath(config.invocation_params.dir / file))
+        named = [item for item in items if item.path == path]
+        if not test:
+            named = [item for item in named if not item.get_closest_marker("soak")] or named
+        for item in named:
+            item.add_marker("named")
+
+
+def _keep_first_soak_cases(config: pytest.Config, items: list[pytest.Item]) -> None:
     seen: set[str] = set()
     kept, dropped = [], []
     for item in items:

@@ -1,6 +1,6 @@
 """Caches runs within a test process, for modules that only inspect the results of a few runs.
 
-tests/views/test_determinism.py checks determinism, and doesn't use this cache.
+tests/game/test_determinism.py checks determinism, and doesn't use this cache.
 """
 
 from __future__ import annotations

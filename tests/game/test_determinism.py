@@ -46,7 +46,7 @@ PROGRAM = """
 import sys
 sys.path.insert(0, "tests")
 sys.path.insert(0, ".")
-from tests.views.test_determinism import digests
+from tests.game.test_determinism import digests
 print(digests())
 """
 
