@@ -94,7 +94,7 @@ def _healthy_copies(service: ServiceState, finals: FinalValues) -> FinalValues:
         updated = _keys_updated_by(service, name) if unanswered and machine.node.leaderless else ()
         for key in unanswered:
             value = _local_value(service, name, key, lambda node, part: node.copy_of(part))
-            if is_read_result(service.workload.sequential, value):
+            if value is not None and is_read_result(service.workload.sequential, value):
                 copies[key][name] = as_final_value(value)
             elif key in updated:  # a follower need not show a copy, but a node that accepts updates must
                 copies[key][name] = _empty_value(service, key)

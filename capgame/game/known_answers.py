@@ -44,7 +44,7 @@ class EarlierRead(NamedTuple):
 def can_skip_reads(service: ServiceState, keys: Sequence[str]) -> bool:
     """Return whether the verdict depends only on the replicas' copies, and not on the timing of the reads."""
     strategy, knobs = service.config.strategy, service.cluster.knobs
-    if len(keys) < MIN_KEYS or not _is_built_in(strategy):
+    if len(keys) < MIN_KEYS or not is_built_in(strategy):
         return False
     if "read-repair" in knobs and not knobs["anti-entropy-every"]:
         return False  # what a quorum returns and repairs depends on which replicas respond first
@@ -144,7 +144,7 @@ class KnownAnswers:
         self._copies_at = now
 
 
-def _is_built_in(strategy: type[Strategy]) -> bool:
+def is_built_in(strategy: type[Strategy]) -> bool:
     """A subclass is not: it may answer from anything."""
     return strategy.id in BUILTIN_STRATEGIES and strategy.__module__.startswith("capgame.strategies.")
 

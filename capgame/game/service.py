@@ -82,6 +82,7 @@ class Service:
         self.cluster.stocks = self.workload.stocks
         self.cluster.clients_retry = self.level.workload.retry > 0
         self.final_values: FinalValues = {}  # each replica's answers in the settle phase
+        self.silent_nodes: dict[str, tuple[str, ...]] = {}  # by key: the replicas that were read and gave no answer
         self.skipped_final_reads = False  # if so, the trace differs from that of a full run
         self.is_forked = False  # whether a `force` or `promote` may have left two clusters
         self.recent_messages: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)

@@ -23,6 +23,7 @@ class ServiceState(Protocol):
     cluster: Cluster
     judge: Judge
     final_values: FinalValues
+    silent_nodes: dict[str, tuple[str, ...]]
     is_forked: bool
     reported_links: set[tuple[int, str]]
 

@@ -6,7 +6,7 @@ in a row (`Workload.final_rounds`). A cluster that is left without a primary nev
 its answers stop changing.
 
 An overtime follows. It decides what is charged but is not part of the digest, because released replays of replicas that
-never agree were recorded with 30 s. It covers three cases:
+never agree were recorded with 30 s. It covers four cases:
 
 - Replicas with a long gossip or anti-entropy interval get up to `MAX_SYNC_ROUNDS` intervals in total. A write may have
   to be relayed by a third node, and finding out what a restarted node lacks may take a round.
@@ -16,6 +16,8 @@ never agree were recorded with 30 s. It covers three cases:
   reads again. The node then answers for a cluster (possibly a second one) or not at all. This happens even if all
   replicas agree, since they may all lack the last writes until a new leader commits. Such a node is never read if a
   `reconfigure` removed it, or if a `force` did and its disk was wiped.
+- A key that some node did not answer for is read again, one node at a time (`serial_reads.py`). A node that still gives
+  no answer has no entry in `final_values`, and is listed in `silent_nodes`.
 
 Every read is part of the digest. A run that needs none leaves out the reads that can tell nothing new
 (`known_answers.py`), and gets the same verdict.
@@ -27,7 +29,8 @@ import sys
 from collections.abc import Collection, Generator, Iterator, Sequence
 from dataclasses import dataclass
 
-from capgame.game.known_answers import KnownAnswers, can_skip_reads
+from capgame.game.known_answers import KnownAnswers, can_skip_reads, is_built_in
+from capgame.game.serial_reads import SerialReader
 from capgame.game.service import Service
 from capgame.moves import Move, MoveKind
 from capgame.nemesis.runner import Nemesis
@@ -45,7 +48,7 @@ MAX_OVERTIME_AUDITS = 240  # limits the reads per replica when a sync interval t
 
 @dataclass(frozen=True, slots=True)
 class SettlePhase:
-    """Runs the settle phase and stores the replicas' final answers in each service's `finals`."""
+    """Runs the settle phase and stores the replicas' final answers in each service's `final_values`."""
 
     _timeline: Timeline
     _nemesis: Nemesis
@@ -74,6 +77,8 @@ class SettlePhase:
                 break
         timeline.seal()
         yield from self._run_overtime(audits)
+        for audit in audits:
+            yield from audit.repeat_unanswered()
 
     def _run_overtime(self, audits: Sequence[ReplicaAudit]) -> Iterator[int]:
         timeline = self._timeline
@@ -186,6 +191,23 @@ class ReplicaAudit:
         if finals is not None:
             self._auditor.finals = finals
         return finals is not None
+
+    def repeat_unanswered(self) -> Iterator[int]:
+        """Read again the keys that lack an answer, and store which nodes still give none."""
+        service = self._service
+        # The reads of a built-in strategy don't compete, so its refusals are final.
+        if not is_built_in(service.config.strategy):
+            reader = SerialReader(service.timeline, self._auditor)
+            for key in self._silent_nodes():
+                service.final_values[key] |= yield from reader.read_key(key, self._nodes)
+        service.silent_nodes = self._silent_nodes()
+
+    def _silent_nodes(self) -> dict[str, tuple[str, ...]]:
+        return {
+            key: tuple(node for node in self._nodes if node not in answers)
+            for key, answers in self._service.final_values.items()
+            if len(answers) < len(self._nodes)
+        }
 
     def agrees(self) -> bool:
         """Store this round's answers, and return whether all replicas have agreed for enough rounds.

@@ -37,6 +37,11 @@ class Auditor:
             cluster.connect(AUDITOR_ENDPOINT, name, ONE_WAY_US)
         cluster.network.attach(AUDITOR_ENDPOINT, self)
 
+    @property
+    def is_waiting(self) -> bool:
+        """Whether a read of the last `ask` has had no reply yet."""
+        return bool(self._key_by_call)
+
     def ask(self, keys: Sequence[str], nodes: Sequence[str]) -> None:
         """Discard earlier results and send a read of every key to every one of `nodes`."""
         timeline = self._cluster.timeline
