@@ -14,7 +14,7 @@ from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block
-from capgame.lint.promises import THIRD_STAR_MIN, Measurement
+from capgame.lint.promises import THIRD_STAR_MIN
 from capgame.render.text import to_printable, wrap
 from capgame.report.frontier_chart import searched_frontier_svg
 from capgame.report.text import format_fraction
@@ -29,6 +29,7 @@ from capgame.search.frontier import (
     search_frontier,
 )
 from capgame.search.targets import Obstacle, Targets
+from capgame.trials.outcome import TrialOutcome
 
 FORMAT = "capgame-frontier-search-1"
 RUNS_MAX = 100_000
@@ -114,7 +115,7 @@ def _row(play: FoundPlay) -> tuple[str, ...]:
 
 
 def _wrong_answers(play: FoundPlay) -> str:
-    nights = [dict(night.counts) for night in play.nights]
+    nights = [dict(night.result.counts) for night in play.nights]
     medians = {kind: median_low(other.get(kind, 0) for other in nights) for counts in nights for kind in counts}
     return ", ".join(f"{count} {kind}" for kind, count in medians.items() if count)
 
@@ -162,6 +163,6 @@ def _targets_document(targets: Targets) -> dict[str, object]:
     }
 
 
-def _night(night: Measurement) -> dict[str, object]:
-    figures = {name: getattr(night, name) for name in ("seed", "won", "stars", "score", "uptime", "correctness")}
-    return {**figures, "counts": dict(night.counts)}
+def _night(night: TrialOutcome) -> dict[str, object]:
+    figures = {name: getattr(night, name) for name in ("won", "stars", "score", "uptime", "correctness")}
+    return {"seed": night.result.seed, **figures, "counts": dict(night.result.counts)}

@@ -1,7 +1,7 @@
 """The level linter: it plays a level in many ways to check that the level teaches what it says.
 
-Start with `rules`, the table of checks and the runs that each needs. `variations` derives those runs (`trials`) from
-the level's plays, `runner` simulates them, and `outcome_cache` keeps the results. `linter` schedules the work on a
+Start with `rules`, the table of checks and the runs that each needs. `variations` derives those runs from the
+level's plays, `capgame.trials` simulates them, and `outcome_cache` keeps the results. `linter` schedules the work on a
 pool, and `findings` and `report` hold the output. `choice_rule`, `puzzle_rules` and `pack_rules` cover levels about
 choosing a strategy, puzzles, and sets of levels. `promises` finds the numbers that advice names, and
 `score_notes` what a `score` fails to charge.

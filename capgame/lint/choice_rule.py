@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
+from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move, offered_moves, supports_verb
 from capgame.i18n import tr
 from capgame.levels.level import Level
@@ -18,10 +19,12 @@ from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import best_play_name
 from capgame.levels.sections.plays import Play
 from capgame.lint.findings import LintFinding, finding_for_run
-from capgame.lint.trials import LintTrial, TrialOutcomes, make_trial, trial_of_play
-from capgame.lint.variations import reference_play, useful_first_moves
+from capgame.lint.variations import reference_play
 from capgame.moves import Move, MoveKind
 from capgame.moves.parser import parse_timed_move
+from capgame.trials.outcome import TrialOutcomes
+from capgame.trials.plays import make_trial, trial_of_play
+from capgame.trials.space import useful_first_moves
 
 
 def best_plays(level: Level) -> dict[str, Play]:
@@ -35,7 +38,7 @@ def best_plays(level: Level) -> dict[str, Play]:
     return {offer.name: plays[offer.name] for offer in level.offers if offer.name in plays}
 
 
-def simple_trials(level: Level, offer: str) -> list[LintTrial]:
+def simple_trials(level: Level, offer: str) -> list[RunChoices]:
     """Return the offer's idle trial, and one trial for each single move at each page."""
     idle = make_trial(level, offer=offer)
     numeric_knobs = offered_moves(configure_run(level, offer=offer)).examples
@@ -44,7 +47,7 @@ def simple_trials(level: Level, offer: str) -> list[LintTrial]:
     return [idle, *(replace(idle, moves=(replace(move, at=at).line,)) for at in page_times(level) for move in moves)]
 
 
-def choice_trials(level: Level, known: TrialOutcomes) -> Iterable[LintTrial]:
+def choice_trials(level: Level, known: TrialOutcomes) -> Iterable[RunChoices]:
     if not level.lesson.choice:
         return []
     best = _best_trials(level)
@@ -81,11 +84,11 @@ def judge_choice(level: Level, outcomes: TrialOutcomes) -> Iterator[LintFinding]
             return
 
 
-def _best_trials(level: Level) -> list[LintTrial]:
+def _best_trials(level: Level) -> list[RunChoices]:
     return [trial_of_play(level, play) for play in best_plays(level).values()]
 
 
-def _shared_scripts(level: Level) -> Iterator[list[LintTrial]]:
+def _shared_scripts(level: Level) -> Iterator[list[RunChoices]]:
     """Yield each script that every offer can play, as one trial per offer: no moves, and those of the best plays."""
     names = [offer.name for offer in level.offers]
     for script in (make_trial(level), *_best_trials(level)):
@@ -103,5 +106,5 @@ def _offer_accepts_move(level: Level, offer: str, text: str) -> bool:
     return supports_verb(config, move.verb)
 
 
-def _format_moves(trial: LintTrial) -> str:
+def _format_moves(trial: RunChoices) -> str:
     return ", ".join(trial.moves) or tr("lint.choice-no-moves")

@@ -1,33 +1,28 @@
-"""Lint levels by scheduling the trials that the rules ask for on a worker pool.
-
-Trials with the same offer, seed and knobs form one task, so that `runner` simulates their common prefix once. Large
-groups are split to keep all workers busy. A task receives the level as text, and checks each run against the claims of
-every play that is identical to it.
-"""
+"""Lint levels by scheduling the trials that the rules ask for on a worker pool."""
 
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from functools import partial
-from itertools import islice
 from typing import Any, TypeAlias
 
 from capgame.errors import Undecided
+from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.loader import load_text
 from capgame.lint.findings import CRASH_RULE, SCHEMA_RULE, crash_findings
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.pack_rules import best_win_per_strategy, outclassed_strategies
 from capgame.lint.puzzle_rules import PUZZLE_RULES, audit_puzzle, skipped_puzzle_rules
 from capgame.lint.report import LintReport, unused_key_findings
 from capgame.lint.rules import GOOD_NIGHTS_MIN, LINT_RULES, delayed_reference_trials, night_statistics
-from capgame.lint.runner import run_trials
-from capgame.lint.trials import LintTrial, OutcomeDict, claims_by_trial, trial_of_play
 from capgame.lint.variations import other_night_trials, reference_play
 from capgame.runtime.pools.base import Pool, WorkerLost
+from capgame.trials.outcome import OutcomeDict
+from capgame.trials.plays import trial_of_play
+from capgame.trials.runner import submit_trials
 
 # Called with the level id, the number of finished trials and the expected total.
 ProgressCallback: TypeAlias = Callable[[str, int, int], None]
@@ -65,7 +60,7 @@ class LevelLint:
         self._pool = pool
         self._cache = cache
         self._on_progress = progress or _ignore_progress
-        self._requested: dict[LintTrial, bool] = {}  # True: run to the end even if lost
+        self._requested: dict[RunChoices, bool] = {}  # True: run to the end even if lost
         self._known = cache.load(level)
         self.pending: list[Future[OutcomeDict]] = []
         play = reference_play(level)
@@ -118,7 +113,7 @@ class LevelLint:
             }:
                 self.pending = self._submit(unknown)
 
-    def _submit(self, unknown: dict[LintTrial, bool]) -> list[Future[OutcomeDict]]:
+    def _submit(self, unknown: dict[RunChoices, bool]) -> list[Future[OutcomeDict]]:
         """Submit trials. With the reference, also submit those that will be needed if it wins."""
         if self._reference_trial in unknown:
             unknown |= {trial: True for trial in self._delayed_trials if trial not in self._known}
@@ -128,7 +123,7 @@ class LevelLint:
             return runs + self._speculative
         return submit_trials(self._pool, self._level, unknown)
 
-    def _has_outcome(self, trial: LintTrial) -> bool:
+    def _has_outcome(self, trial: RunChoices) -> bool:
         return trial in self._known and not (self._requested.get(trial, True) and self._known[trial].ended_early)
 
     @property
@@ -188,34 +183,3 @@ class PuzzleLint:
 
 def _ignore_progress(level: str, done: int, total: int) -> None:
     """Do nothing; the default progress callback."""
-
-
-TRIALS_PER_TASK_MAX = 40
-
-
-def submit_trials(
-    pool: Pool, level: Level, trials: Mapping[LintTrial, bool], per_task: int = TRIALS_PER_TASK_MAX
-) -> list[Future[OutcomeDict]]:
-    """Submit trials as pool tasks, largest first to balance the workers. True means run to the end even if lost."""
-    tasks = sorted(_group_by_setting(trials, per_task), key=len, reverse=True)
-    return [pool.submit(partial(_run_task, level.source, level.path, task)) for task in tasks]
-
-
-def _group_by_setting(trials: Mapping[LintTrial, bool], per_task: int) -> Iterator[dict[LintTrial, bool]]:
-    """Group trials by offer, seed and knobs, splitting groups larger than `per_task`."""
-    groups: dict[tuple[object, ...], dict[LintTrial, bool]] = {}
-    for trial, run_to_end in trials.items():
-        groups.setdefault((trial.offer, trial.seed, trial.knobs), {})[trial] = run_to_end
-    for group in groups.values():
-        parts = -(-len(group) // per_task)
-        for part in range(parts):  # interleaved, so that the parts take about equally long
-            yield dict(islice(group.items(), part, None, parts))
-
-
-def _run_task(source: str, name: str, trials: dict[LintTrial, bool]) -> OutcomeDict:
-    # Import these before forking; otherwise every fork would import them at the end of its run.
-    from capgame.checkers import final_read_models  # noqa: F401
-    from capgame.checkers.registers import sequential  # noqa: F401
-
-    level = load_text(source, name)
-    return run_trials(level, trials, claims_by_trial(level))

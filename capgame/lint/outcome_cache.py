@@ -14,18 +14,20 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from capgame.game.headless import RunChoices
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json, from_json
 from capgame.i18n import current_language
 from capgame.levels.disk_cache import PARSER_PACKAGES
 from capgame.levels.expectations import ClaimFailed
 from capgame.levels.level import Level
-from capgame.lint.trials import LintTrial, TrialOutcome, claims_by_trial
 from capgame.runtime import cache as cache_files
 from capgame.runtime.cache import code_digest
+from capgame.trials.outcome import TrialOutcome
+from capgame.trials.plays import claims_by_trial
 
 UNUSED_EXPIRY_S = 30 * 24 * 3600
-OUTCOME_PACKAGES = (*PARSER_PACKAGES, "game", "history", "lint")
+OUTCOME_PACKAGES = (*PARSER_PACKAGES, "game", "history", "lint", "trials")
 
 
 def default_cache_folder() -> Path | None:
@@ -38,7 +40,7 @@ class OutcomeCache:
     def __init__(self, folder: Path | None) -> None:
         self._folder = folder
 
-    def load(self, level: Level) -> dict[LintTrial, TrialOutcome]:
+    def load(self, level: Level) -> dict[RunChoices, TrialOutcome]:
         """Return the cached outcomes, except those that were checked against claims that have since changed."""
         claimed = claims_by_trial(level)
         return {
@@ -47,7 +49,7 @@ class OutcomeCache:
             if outcome.ended_early or claims == [*claimed.get(trial, ())]
         }
 
-    def store(self, level: Level, outcomes: Mapping[LintTrial, TrialOutcome]) -> None:
+    def store(self, level: Level, outcomes: Mapping[RunChoices, TrialOutcome]) -> None:
         """Replace the level's cached outcomes."""
         if self._folder is None:
             return
@@ -73,7 +75,7 @@ class OutcomeCache:
                 if time.time() - file.stat().st_mtime > UNUSED_EXPIRY_S:
                     file.unlink()
 
-    def _read(self, level: Level) -> Iterator[tuple[LintTrial, list[str], TrialOutcome]]:
+    def _read(self, level: Level) -> Iterator[tuple[RunChoices, list[str], TrialOutcome]]:
         if self._folder is None:
             return
         text = cache_files.read(self._file(level), _code_fingerprint())
@@ -82,7 +84,7 @@ class OutcomeCache:
         with suppress(OSError):
             self._file(level).touch()  # postpones its expiry
         for offer, seed, knobs, moves, claims, result, failed in json.loads(text):
-            trial = LintTrial(offer, seed, tuple((name, value) for name, value in knobs), tuple(moves))
+            trial = RunChoices(offer, seed, tuple((name, value) for name, value in knobs), tuple(moves))
             summary = None if result is None else from_json(RunResult, result)
             yield trial, claims, TrialOutcome(summary, tuple(ClaimFailed(expected, got) for expected, got in failed))
 

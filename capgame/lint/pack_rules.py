@@ -14,8 +14,9 @@ from capgame.levels.features import level_features
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.lint.findings import LintFinding
-from capgame.lint.trials import TrialOutcome, TrialOutcomes, trial_of_play
 from capgame.lint.variations import idle_trials
+from capgame.trials.outcome import TrialOutcome, TrialOutcomes
+from capgame.trials.plays import trial_of_play
 
 LEFT_ALONE_LABEL = tr_lazy("linter.by-itself")
 FREE_LUNCH_LEVELS_MIN = 3  # winning all of fewer levels is fine: two may be about that strategy

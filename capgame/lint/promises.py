@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from statistics import harmonic_mean
 
-from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr
 from capgame.levels.level import Level
+from capgame.trials.outcome import TrialOutcome, uncapped_score
 from capgame.values.units import WHOLE_PPM, format_share
 
 SHARES = (*(percent / 100 for percent in range(1, 100)), 0.995, 0.999)  # the promises that are ever proposed
@@ -17,42 +16,6 @@ PROMISE_NAMES = ("uptime", "correctness")
 STAR_STEP = 10  # thresholds are rounded down to a multiple of this
 LOWEST_THRESHOLD = MAX_LOSING_SCORE + 1
 THIRD_STAR_MIN = 650  # a lower one leaves little room for a win with fewer stars
-
-
-@dataclass(frozen=True, slots=True)
-class Measurement:
-    """What one run came to. `uptime` and `correctness` are shares from 0 to 1."""
-
-    seed: str
-    uptime: float
-    correctness: float
-    won: bool
-    score: int
-    stars: int
-    keeps_contracts: bool
-    points: tuple[int, int]  # for uptime and correctness, from 0 to 1000
-    has_refused_move: bool
-    counts: tuple[tuple[str, int], ...] = ()  # wrong answers by kind
-
-    @classmethod
-    def of_result(cls, result: RunResult) -> Measurement:
-        return cls(
-            result.seed,
-            result.uptime.value,
-            result.truth.value,
-            result.won,
-            result.score,
-            result.stars,
-            "broken" not in result.contracts.values(),
-            (result.uptime.points, result.truth.points),
-            any(move.refused for move in result.moves),
-            tuple((kind, count) for kind, count in result.counts.items() if count),
-        )
-
-    @property
-    def balance(self) -> float:
-        """The score without the cap on losses, so that it ranks lost runs too."""
-        return harmonic_mean(self.points)
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,27 +34,25 @@ class Promises:
         """The keys of `score`, as a level writes them."""
         return {name: format_share(round(getattr(self, name) * WHOLE_PPM)) for name in PROMISE_NAMES}
 
-    def spent(self, night: Measurement) -> tuple[float, float]:
+    def spent(self, night: TrialOutcome) -> tuple[float, float]:
         """Return the shares of the uptime and the correctness budget that a run would spend."""
         return (1 - night.uptime) / (1 - self.uptime), (1 - night.correctness) / (1 - self.correctness)
 
-    def load(self, night: Measurement) -> float:
+    def load(self, night: TrialOutcome) -> float:
         """Return the share of the fuller budget. Above 1, the run is lost."""
         return max(self.spent(night)) if night.keeps_contracts else float("inf")
 
-    def score(self, night: Measurement) -> int:
-        """Return `compute_score` in floating point, because a search asks for a million."""
-        uptime, correctness = self.spent(night)
-        score = round(2000 / (2 ** min(uptime, 99) + 2 ** min(correctness, 99)))
+    def score(self, night: TrialOutcome) -> int:
+        score = round(uncapped_score(*self.spent(night)))
         return score if self.load(night) <= 1 else min(score, MAX_LOSING_SCORE)
 
-    def star_thresholds(self, nights: Iterable[Measurement]) -> tuple[int, int]:
+    def star_thresholds(self, nights: Iterable[TrialOutcome]) -> tuple[int, int]:
         """Put the third star just below the worst of these wins, and the second halfway there from a bare win."""
         third = max(LOWEST_THRESHOLD + 1, min(map(self.score, nights)) // STAR_STEP * STAR_STEP)
         return (LOWEST_THRESHOLD + third) // 2 // STAR_STEP * STAR_STEP, third
 
 
-def advise_easier(level: Level, wins: Sequence[Measurement], starred: Sequence[Measurement]) -> str:
+def advise_easier(level: Level, wins: Sequence[TrialOutcome], starred: Sequence[TrialOutcome]) -> str:
     """Name the smallest change to `score` with which all these runs win, and `starred` get three stars, or ""."""
     nights = [*wins, *starred]
     if not all(night.keeps_contracts for night in nights):
@@ -106,7 +67,7 @@ def advise_easier(level: Level, wins: Sequence[Measurement], starred: Sequence[M
     return tr("linter.passes-with", keys=", ".join(keys)) if keys and promises.uptime and promises.correctness else ""
 
 
-def advise_harder(level: Level, loser: Measurement, wins: Sequence[Measurement]) -> str:
+def advise_harder(level: Level, loser: TrialOutcome, wins: Sequence[TrialOutcome]) -> str:
     """Name a promise that `loser` breaks and `wins` keep, or return "" if there is none."""
     for name in PROMISE_NAMES:
         for share in SHARES:

@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput, with_advice
 from capgame.game.config import RunConfig, configure_run
+from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move
 from capgame.i18n import join_with_and, tr, tr_lazy
 from capgame.levels.level import Level
@@ -23,8 +24,7 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
 from capgame.lint.choice_rule import choice_trials, judge_choice
 from capgame.lint.findings import LintFinding, finding_for_run, finding_for_unwanted_win
-from capgame.lint.promises import THIRD_STAR_MIN, Measurement, advise_easier, advise_harder
-from capgame.lint.trials import LintTrial, TrialOutcome, TrialOutcomes, trial_of_play
+from capgame.lint.promises import THIRD_STAR_MIN, advise_easier, advise_harder
 from capgame.lint.variations import (
     OTHER_NIGHTS,
     PLAN_LESSON,
@@ -47,6 +47,8 @@ from capgame.lint.variations import (
 )
 from capgame.moves import VERBS, parse_move
 from capgame.moves.parser import split_command
+from capgame.trials.outcome import TrialOutcome, TrialOutcomes
+from capgame.trials.plays import trial_of_play
 from capgame.values.units import SECOND_US, format_duration, format_seconds
 
 GOOD_NIGHTS_MIN = 8  # the reference must earn three stars on this many of the other nights
@@ -76,7 +78,7 @@ def winning_reference(level: Level, outcomes: TrialOutcomes) -> Play | None:
     return play if outcome is not None and outcome.won else None
 
 
-def robustness_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[LintTrial]:
+def robustness_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     """Return the fewest other nights that could satisfy the `robust` rule: one more for each below three stars."""
     play = winning_reference(level, outcomes)
     if play is None:
@@ -213,7 +215,7 @@ class LintRule:
     name: str
     promise: str
     # Called with the outcomes so far, and again after each round of trials.
-    trials: Callable[[Level, TrialOutcomes], Iterable[LintTrial]]
+    trials: Callable[[Level, TrialOutcomes], Iterable[RunChoices]]
     judge: Callable[[Level, TrialOutcomes], Iterable[LintFinding]]
     advice: str
     run_to_end: bool = True  # False if the rule only needs to know whether a trial wins
@@ -237,23 +239,19 @@ class LintRule:
 def _score_advice(level: Level, outcomes: TrialOutcomes, finding: LintFinding) -> str:
     """Name values of `score` that remove the finding and suit every run of the reference, or return ""."""
     own, late, others = (
-        [
-            Measurement.of_result(result)
-            for trial in trials(level, outcomes)
-            if trial in outcomes and (result := outcomes[trial].summary)
-        ]
+        [outcomes[trial] for trial in trials(level, outcomes) if trial in outcomes and outcomes[trial].summary]
         for trials in (_reference_trials, _late_trials, robustness_trials)
     )
     if level.products or not own:
         return ""
     starred = own + sorted(others, key=lambda night: (not night.keeps_contracts, -night.score))[:GOOD_NIGHTS_MIN]
     if finding.unwanted_win:
-        return advise_harder(level, Measurement.of_result(finding.unwanted_win), starred + late)
+        return advise_harder(level, TrialOutcome(finding.unwanted_win), starred + late)
     is_about_a_run = finding.rerun_command and finding.rule in ("winnable", "in-time", "robust")
     return advise_easier(level, late, starred) if is_about_a_run else ""
 
 
-def _reference_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _reference_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return [trial_of_play(level, play) for play in _reference_per_cause(level)]
 
 
@@ -284,11 +282,11 @@ def _judge_reference_run(level: Level, play: Play, outcome: TrialOutcome) -> Ite
             yield LintFinding("winnable", play.where, tr("linter.reference-move", line=move.line), happened)
 
 
-def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[LintTrial]:
+def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     return delayed_reference_trials(level) if winning_reference(level, outcomes) else []
 
 
-def delayed_reference_trials(level: Level) -> list[LintTrial]:
+def delayed_reference_trials(level: Level) -> list[RunChoices]:
     """Return the reference with a slow player's timing, for each cause where all moves still fit in the shift."""
     return [
         delayed_trial(level, play) for play in _reference_per_cause(level) if not _move_delayed_past_end(level, play)
@@ -313,7 +311,7 @@ def _move_delayed_past_end(level: Level, play: Play) -> str:
     return next((move.line for move in delayed_moves(level, play) if (move.at or 0) >= level.duration_us), "")
 
 
-def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return idle_trials(level) if level.lesson.without else []
 
 
@@ -323,7 +321,7 @@ def _judge_left_alone(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFin
             yield finding_for_unwanted_win(level, "left-alone", tr("linter.idle", offer=trial.offer), outcomes[trial])
 
 
-def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _lesson_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     play = reference_play(level)
     return [] if play is None or not level.lesson.without else [trial_without_lesson(level, play)]
 
@@ -343,7 +341,7 @@ def _judge_lesson(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
             )
 
 
-def _trick_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[LintTrial]:
+def _trick_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     """Return simple scripts that should not win. Those that use the lesson's own moves are allowed to."""
     tried = [*route_all_to_one_node_trials(level), *single_move_trials(level)] if level.lesson.without else []
     return [*_loss_trials(level, outcomes), *(trial for trial in tried if not uses_lesson(level, trial))]
@@ -357,7 +355,7 @@ def _judge_tricks(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
             yield finding_for_unwanted_win(level, "tricks", f"{trial.offer}: {', '.join(trial.moves)}", outcomes[trial])
 
 
-def _foresight_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _foresight_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return opening_move_trials(level) if level.lesson.without and not level.lesson.foresight else []
 
 
@@ -371,7 +369,7 @@ def _judge_foresight(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFind
             yield finding_for_unwanted_win(level, "foresight", tried, outcomes[best])
 
 
-def _cause_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[LintTrial]:
+def _cause_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     play = winning_reference(level, outcomes)
     return (
         [trial for trials in cause_blind_trials(level, play).values() for trial in trials]
@@ -395,7 +393,7 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
         yield LintFinding("causes", level.path, tr("lint.first-page"), tr("lint.tells-the-cause"), is_note=True)
 
 
-def _blind_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[LintTrial]:
+def _blind_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
     play = winning_reference(level, outcomes)
     if play is None or level.act == 1 or level.lesson.choice or not level.lesson.without:
         return []
@@ -430,7 +428,7 @@ def _judge_quiet_end(level: Level, _: TrialOutcomes) -> Iterable[LintFinding]:
             return
 
 
-def _play_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _play_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     """Return the plays that need a full result. One that claims only a loss is run by `stars`, and may end early."""
     return [trial_of_play(level, play) for play in level.plays if not {*play.expect} <= {LOSS_CLAIM}]
 
@@ -457,7 +455,7 @@ def _judge_hints(level: Level, _: TrialOutcomes) -> Iterable[LintFinding]:
         yield LintFinding("hints", level.path, f"`{text}`", reason)
 
 
-def _star_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _star_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return [*idle_trials(level), *(trial_of_play(level, play) for play in level.plays)]
 
 
@@ -490,11 +488,11 @@ def _note_low_stars(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFindi
         yield LintFinding("stars", level.path, "score.stars", happened, is_note=True)
 
 
-def _no_trials(_level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _no_trials(_level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return []
 
 
-def _ceiling_trials(level: Level, _: TrialOutcomes) -> Iterable[LintTrial]:
+def _ceiling_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
     return idle_trials(level)
 
 

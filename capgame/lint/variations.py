@@ -11,18 +11,16 @@ from dataclasses import replace
 from itertools import islice
 
 from capgame.errors import BadInput
-from capgame.game.config import RunConfig, configure_run
-from capgame.game.operator.rules import offered_moves, supports_verb
+from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, resolve_play, seeds_with_cause
 from capgame.levels.paging import console_opens_at, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
-from capgame.lint.trials import LintTrial, make_trial, trial_of_play
 from capgame.moves import Move, MoveKind
 from capgame.moves.parser import parse_timed_move
-from capgame.moves.validation import enumerate_moves
-from capgame.moves.verbs import HOME
+from capgame.trials.plays import make_trial, trial_of_play
+from capgame.trials.space import useful_first_moves
 from capgame.values.page_instants import resolve_page_instant
 from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US, format_duration
@@ -64,12 +62,12 @@ def delayed_moves(level: Level, play: Play) -> list[Move]:
     return sorted(moved, key=lambda move: move.at or 0)
 
 
-def delayed_trial(level: Level, play: Play) -> LintTrial:
+def delayed_trial(level: Level, play: Play) -> RunChoices:
     """Return the play as a slow player would play it."""
     return replace(trial_of_play(level, play), moves=tuple(move.line for move in delayed_moves(level, play)))
 
 
-def other_night_trials(level: Level, play: Play) -> list[LintTrial]:
+def other_night_trials(level: Level, play: Play) -> list[RunChoices]:
     """Return the play on `OTHER_NIGHTS` other seeds, which are the same on every call."""
     taken = {canonical_seed(level.seed), canonical_seed(play.seed or level.seed)}
     names = (name for name in _seeds_cycling_causes(level) if name not in taken)
@@ -93,13 +91,13 @@ def play_per_cause(level: Level, play: Play) -> dict[str, Play]:
     return {own_cause: play, **{name: resolve_play(level, play, seed) for name, seed in seeds.items()}}
 
 
-def fixed_timing_trials(level: Level, play: Play) -> list[LintTrial]:
+def fixed_timing_trials(level: Level, play: Play) -> list[RunChoices]:
     """Return the play on other nights, but with the exact moves and times of its own night."""
     moves = trial_of_play(level, play).moves
     return [replace(trial, moves=moves) for trial in other_night_trials(level, play)]
 
 
-def cause_blind_trials(level: Level, play: Play) -> dict[str, list[LintTrial]]:
+def cause_blind_trials(level: Level, play: Play) -> dict[str, list[RunChoices]]:
     """Return trials of a player who reads the pages but never diagnoses the cause.
 
     Each cause's name maps to the moves for that cause, tried under every cause. The key "" has all causes' moves
@@ -114,7 +112,7 @@ def cause_blind_trials(level: Level, play: Play) -> dict[str, list[LintTrial]]:
     }
 
 
-def _trial_with_playable_moves(level: Level, play: Play, moves: Sequence[str]) -> LintTrial:
+def _trial_with_playable_moves(level: Level, play: Play, moves: Sequence[str]) -> RunChoices:
     """Return the play with these moves, except those whose page does not ring or that fall after the shift."""
     pages = page_times(draw_night(level, play.seed))
     playable = []
@@ -126,7 +124,7 @@ def _trial_with_playable_moves(level: Level, play: Play, moves: Sequence[str]) -
     return trial_of_play(level, replace(play, moves=tuple(playable)))
 
 
-def trial_without_lesson(level: Level, play: Play) -> LintTrial:
+def trial_without_lesson(level: Level, play: Play) -> RunChoices:
     """Return the play without the verbs, or the plan, that `lesson.without` names."""
     trial = trial_of_play(level, play)
     if level.lesson.without == PLAN_LESSON:
@@ -135,12 +133,12 @@ def trial_without_lesson(level: Level, play: Play) -> LintTrial:
     return replace(trial, moves=kept)
 
 
-def idle_trials(level: Level) -> list[LintTrial]:
+def idle_trials(level: Level) -> list[RunChoices]:
     """Return one trial without moves for each offer."""
     return [make_trial(level, offer=offer.name) for offer in level.offers]
 
 
-def route_all_to_one_node_trials(level: Level) -> Iterator[LintTrial]:
+def route_all_to_one_node_trials(level: Level) -> Iterator[RunChoices]:
     """Yield, for each offer and node, a trial that routes all clients to that node as soon as the console opens."""
     if MoveKind.ROUTE not in level.moves.allow:
         return
@@ -151,7 +149,7 @@ def route_all_to_one_node_trials(level: Level) -> Iterator[LintTrial]:
             yield replace(idle, moves=tuple(f"{at} route {group} {node}" for group in groups))
 
 
-def single_move_trials(level: Level) -> Iterator[LintTrial]:
+def single_move_trials(level: Level) -> Iterator[RunChoices]:
     """Yield each single move at each page, for every offer, except the moves of the lesson.
 
     With several products only the reference's offer is tried, because the offers are all combinations.
@@ -167,7 +165,7 @@ def single_move_trials(level: Level) -> Iterator[LintTrial]:
                 yield replace(idle, moves=(replace(move, at=page_time).line,))
 
 
-def opening_move_trials(level: Level) -> Iterator[LintTrial]:
+def opening_move_trials(level: Level) -> Iterator[RunChoices]:
     """Yield trials that act at time 0, before any page: each single move, and all of the reference's moves.
 
     Yields nothing if the console opens only at the first page.
@@ -184,27 +182,5 @@ def opening_move_trials(level: Level) -> Iterator[LintTrial]:
         yield replace(trial, moves=tuple(replace(parse_timed_move(text), at=0).line for text in trial.moves))
 
 
-def useful_first_moves(level: Level, offer: str) -> list[Move]:
-    """Return the legal moves that could have an effect as an offer's first move."""
-    config = configure_run(level, offer=offer)
-    return [move for move in enumerate_moves(offered_moves(config)) if _may_have_effect(config, move)]
-
-
-def _may_have_effect(config: RunConfig, move: Move) -> bool:
-    """Return whether a first move could matter: it is supported, is not an undo, and changes the current state."""
-    if move.knob_change:
-        knob, text = move.knob_change
-        return config.knob_texts[knob] != text
-    if move.verb == MoveKind.MEND:
-        return _is_widest_repair(config.level, *move.args)
-    return not move.row.undoes and HOME not in move.args and supports_verb(config, move.verb)
-
-
-def _is_widest_repair(level: Level, first: str, second: str) -> bool:
-    """Return whether `mend` joins two whole regions, or two nodes in a one-region cluster. Only one order counts."""
-    regions = [region.name for region in level.cluster.regions]
-    return first < second and (len(regions) == 1 or {first, second} <= set(regions))
-
-
-def uses_lesson(level: Level, trial: LintTrial) -> bool:
+def uses_lesson(level: Level, trial: RunChoices) -> bool:
     return any(parse_timed_move(text).verb in level.lesson.without for text in trial.moves)

@@ -9,14 +9,14 @@ from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.yaml.writer import InlineMapping
-from capgame.lint.trials import trial_of_play
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.export import IDLE_PLAY, replace_generated_plays
 from capgame.runtime.pools.base import InlinePool
-from capgame.search.measurements import Runner
 from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys, written_choices
+from capgame.trials.plays import trial_of_play
+from capgame.trials.runner import Runner
 
 CALIBRATION_SEEDS = 2
 

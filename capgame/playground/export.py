@@ -18,12 +18,12 @@ from capgame.levels.schema.value_types import SLUG_MAX
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.reader import read_yaml
 from capgame.levels.yaml.writer import InlineMapping
-from capgame.lint.trials import trial_of_play
 from capgame.moves import VERBS, Move
 from capgame.moves.parser import parse_timed_move
 from capgame.playground.settings import StrategySetting, make_setting, with_setting
 from capgame.playground.state import PlaygroundState
 from capgame.strategies import STRATEGIES
+from capgame.trials.plays import trial_of_play
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US, TENTH_US
 

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 
-from capgame.errors import BadInput, SimulationError, sanitize
+from capgame.errors import BadInput, sanitize
 from capgame.game.headless import HeadlessRun, SessionHook
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
@@ -15,7 +14,8 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.records.share_code import encode_run
 from capgame.report.text import text_report
-from capgame.views.debrief.plays import known_plays, measure_play, play_point
+from capgame.trials.runner import Runner
+from capgame.views.debrief.plays import known_plays, play_point
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefSummary, offer_views
@@ -51,12 +51,11 @@ class CapturedRun:
     def trade_off(self) -> TradeOffView:
         """The level's known plays on the same night. Computing it takes a run for each."""
         level, config = self.level, self.run.service.config
-        yours, others = play_point(level, self.result, config.product), []
+        yours = play_point(level, self.result, config.product)
         offers = [offer.offer for offer in offer_views(level, self.result)]
-        for choices in known_plays(level, self.result.seed, config.product, offers):
-            if choices != yours.choices or self.result.stopped_us is not None:
-                with suppress(SimulationError):  # another strategy's crash must not cost this run its report
-                    others.append(measure_play(level, choices, config.product))
+        plays = known_plays(level, self.result.seed, config.product, offers)
+        wanted = (choices for choices in plays if choices != yours.choices or self.result.stopped_us is not None)
+        others = (play_point(level, result, config.product) for result in map(Runner(level).rerun, wanted) if result)
         return TradeOffView(level, config, yours, tuple(others))
 
     @property

@@ -12,13 +12,14 @@ The rounds don't depend on the number of workers, so the result doesn't either.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, islice, zip_longest
 
-from capgame.lint.promises import Measurement
 from capgame.moves import Move
-from capgame.search.measurements import Runner, unbeaten
-from capgame.search.space import Candidate, PlaySpace
+from capgame.trials.outcome import TrialOutcome
+from capgame.trials.runner import Runner
+from capgame.trials.space import Candidate, PlaySpace
+from capgame.values.pareto import pareto_frontier
 
 PROPOSALS_PER_ROUND = 8  # by each offer
 NOTABLE_GAIN = 0.01  # in uptime or correctness; any move shifts later events a little, and the result with them
@@ -34,7 +35,7 @@ class Explorer:
         self._tried: dict[Candidate, None] = {}  # also those that crashed or cannot be played
         self._rounds = 0
         self._gains: dict[Move, float] = {}  # the most that a move gained on its own, by the move with its time
-        self.measured: dict[Candidate, Measurement] = {}
+        self.measured: dict[Candidate, TrialOutcome] = {}
         self.exhausted = False  # no unbeaten play had an untried neighbour
 
     def explore(self, budget: int) -> None:
@@ -67,7 +68,7 @@ class Explorer:
         setting of each single move, even if they are beaten: a move that is poor at the page may be good later.
         """
         measured = self.measured
-        plays = [play for play, result in measured.items() if play.offer == offer and not result.has_refused_move]
+        plays = [play for play, result in measured.items() if play.offer == offer and not result.refusals]
         plays = [play for play in plays if len(play.moves) != 1 or self._gain(play) >= NOTABLE_GAIN]
         safe = [play for play in plays if measured[play].keeps_contracts]
         simple: dict[tuple[str, ...], Candidate] = {}
@@ -115,3 +116,9 @@ class Explorer:
 def _interleave(groups: Iterable[Iterable[Candidate]]) -> Iterator[Candidate]:
     """Yield the first of each group, then the second of each, and so on."""
     return (candidate for row in zip_longest(*groups) for candidate in row if candidate is not None)
+
+
+def unbeaten(measured: Mapping[Candidate, TrialOutcome], among: Iterable[Candidate]) -> list[Candidate]:
+    """Return the Pareto frontier, from the most correct to the most available. Of equal plays, the simplest stays."""
+    simplest_first = sorted(among, key=lambda play: play.complexity)
+    return pareto_frontier(simplest_first, lambda play: (measured[play].uptime, measured[play].correctness))

@@ -22,14 +22,15 @@ from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
-from capgame.lint.promises import THIRD_STAR_MIN, Measurement, Promises
+from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.lint.variations import OTHER_NIGHTS, reference_play
 from capgame.runtime.pools.base import Pool
-from capgame.search.explorer import Explorer
-from capgame.search.measurements import Runner, unbeaten
-from capgame.search.space import Candidate, PlaySpace
+from capgame.search.explorer import Explorer, unbeaten
 from capgame.search.targets import Obstacle, Targets, best_play
 from capgame.search.tuning import Tuner, score_keys, written_choices
+from capgame.trials.outcome import TrialOutcome
+from capgame.trials.runner import Runner
+from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.page_instants import format_page_instant
 from capgame.values.seed import canonical_seed
 
@@ -46,7 +47,7 @@ class UnbeatenPlay:
     offer: str
     knobs: tuple[tuple[str, str], ...]
     moves: tuple[str, ...]
-    result: Measurement
+    result: TrialOutcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +59,7 @@ class FoundPlay:
     knobs: tuple[tuple[str, str], ...]
     moves: tuple[str, ...]
     on_frontier: bool
-    nights: tuple[Measurement, ...]
+    nights: tuple[TrialOutcome, ...]
     expect: tuple[str, ...]  # its claims on the level's own seed, where a pasted play runs
 
     @property
@@ -112,7 +113,7 @@ def search_frontier(
     explorer.explore(budget)
     search_runs = runner.runs
 
-    measured = {play: result for play, result in explorer.measured.items() if not result.has_refused_move}
+    measured = {play: result for play, result in explorer.measured.items() if not result.refusals}
     frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
     points = tuple(UnbeatenPlay(play.offer, play.knobs, space.script(play), measured[play]) for play in frontier)
     tried = {space.choices(play, ""): result for play, result in measured.items()}
@@ -138,7 +139,7 @@ def search_frontier(
         unmet = _lint_with(level, proposed_keys(level, targets, plays), pool)
         if not _learn_from(unmet, level, tuner):
             break
-    crashes = tuple(runner.crashes)
+    crashes = tuple(map(str, runner.crashes))
     return SearchResult(seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet))
 
 
@@ -167,13 +168,13 @@ def _is_idle(play: RunChoices) -> bool:
     return not play.knobs and not play.moves
 
 
-def _best_by_offer(results: Mapping[RunChoices, Measurement], promises: Promises) -> list[RunChoices]:
+def _best_by_offer(results: Mapping[RunChoices, TrialOutcome], promises: Promises) -> list[RunChoices]:
     scores = {play: promises.score(night) if night.keeps_contracts else 0 for play, night in results.items()}
     offers = dict.fromkeys(play.offer for play in scores)
     return [best_play({play: score for play, score in scores.items() if play.offer == offer}) for offer in offers]
 
 
-def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, Measurement]) -> list[Candidate]:
+def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOutcome]) -> list[Candidate]:
     """Return both ends of the frontier, and then repeatedly the play that is farthest from those already taken."""
 
     def distance_to_taken(play: Candidate) -> float:
@@ -225,7 +226,7 @@ def _learn_from(findings: Sequence[LintFinding], level: Level, tuner: Tuner) -> 
         if run := finding.better_run:
             moves = tuple(f"{format_page_instant(move.at_us, page_times(level))} {move.text}" for move in run.moves)
             tuner.confirm([RunChoices(run.offer, moves=moves)])
-        if finding.unwanted_win and (trick := Measurement.of_result(finding.unwanted_win)) not in tuner.tricks:
+        if finding.unwanted_win and (trick := TrialOutcome(finding.unwanted_win)) not in tuner.tricks:
             tuner.tricks.append(trick)
     return known != (len(tuner.plays), len(tuner.tricks))
 

@@ -13,9 +13,10 @@ from itertools import product
 from typing import NamedTuple
 
 from capgame.game.headless import RunChoices
-from capgame.lint.promises import LOWEST_THRESHOLD, SHARES, STAR_STEP, Measurement, Promises
+from capgame.lint.promises import LOWEST_THRESHOLD, SHARES, STAR_STEP, Promises
 from capgame.lint.rules import GOOD_NIGHTS_MIN
 from capgame.lint.variations import OTHER_NIGHTS
+from capgame.trials.outcome import TrialOutcome
 
 THIRD_STAR_WANTED = 700  # leaves a hundred points each for wins with one star and with two
 ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move further from the author's promises
@@ -25,10 +26,10 @@ ENOUGH_MARGIN = 0.25  # of a budget; more room for luck is no reason to move fur
 class Vetting:
     """The runs by which the lint judges a reference play."""
 
-    starred: tuple[Measurement, ...] = ()  # on the level's seed, and with each other cause
-    late: tuple[Measurement, ...] = ()  # with a slow player's timing
-    other_nights: tuple[Measurement, ...] = ()
-    without_lesson: tuple[Measurement, ...] = ()
+    starred: tuple[TrialOutcome, ...] = ()  # on the level's seed, and with each other cause
+    late: tuple[TrialOutcome, ...] = ()  # with a slow player's timing
+    other_nights: tuple[TrialOutcome, ...] = ()
+    without_lesson: tuple[TrialOutcome, ...] = ()
     is_playable: bool = True  # False if one of those runs crashes, or has no time for a move
 
 
@@ -37,7 +38,7 @@ class ConfirmedPlay:
     """A play with its results on several seeds. Until it is vetted, it is assumed to pass as a reference."""
 
     choices: RunChoices  # without a seed
-    nights: tuple[Measurement, ...]
+    nights: tuple[TrialOutcome, ...]
     vetting: Vetting = Vetting()
 
 
@@ -48,7 +49,7 @@ class Targets:
     winning_offers: tuple[str, ...]
     reference: RunChoices  # earns the third star on every seed
 
-    def stars_for(self, night: Measurement) -> int:
+    def stars_for(self, night: TrialOutcome) -> int:
         if self.promises.load(night) > 1:
             return 0
         return 1 + sum(self.promises.score(night) >= threshold for threshold in self.stars)
@@ -77,7 +78,7 @@ class _Rating(NamedTuple):
 
 
 def propose_targets(
-    plays: Sequence[ConfirmedPlay], current: Promises, idle: Sequence[Measurement], tricks: Sequence[Measurement] = ()
+    plays: Sequence[ConfirmedPlay], current: Promises, idle: Sequence[TrialOutcome], tricks: Sequence[TrialOutcome] = ()
 ) -> Targets | Obstacle:
     """Return targets with which one of the plays wins, and `idle` lose. So do `tricks`, if possible."""
     if plays and not any(all(night.keeps_contracts for night in play.nights) for play in plays):
@@ -120,8 +121,8 @@ def _rate(
     promises: Promises,
     current: Promises,
     plays: Sequence[ConfirmedPlay],
-    idle: Sequence[Measurement],
-    tricks: Sequence[Measurement],
+    idle: Sequence[TrialOutcome],
+    tricks: Sequence[TrialOutcome],
 ) -> tuple[_Rating, Promises, ConfirmedPlay] | None:
     """Return the promises with their rating and reference play, or None if they don't separate the plays."""
     load = promises.load

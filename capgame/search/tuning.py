@@ -14,11 +14,12 @@ from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.levels.sections.plays import Play
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.writer import InlineMapping
-from capgame.lint.promises import Measurement, Promises
-from capgame.lint.trials import trial_of_play
+from capgame.lint.promises import Promises
 from capgame.lint.variations import delayed_trial, other_night_trials, play_per_cause, trial_without_lesson
-from capgame.search.measurements import Runner, trial_on_night
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets
+from capgame.trials.outcome import TrialOutcome
+from capgame.trials.plays import trial_of_play, trial_on_night
+from capgame.trials.runner import Runner
 
 
 class Tuner:
@@ -29,7 +30,7 @@ class Tuner:
         self._runner = runner
         self._seeds = seeds
         self.plays: dict[RunChoices, ConfirmedPlay] = {}
-        self.tricks: list[Measurement] = []
+        self.tricks: list[TrialOutcome] = []
 
     def confirm(self, plays: Iterable[RunChoices]) -> None:
         runs = {play: [replace(play, seed=seed) for seed in self._seeds] for play in plays if play not in self.plays}

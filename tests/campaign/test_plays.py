@@ -10,19 +10,20 @@ from pathlib import Path
 import pytest
 from sampling import level_names, sample_cases
 
+from capgame.game.headless import RunChoices
 from capgame.game.rerun import rerun_command_for_play
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.sections.plays import Play
-from capgame.lint.runner import run_trials
-from capgame.lint.trials import LintTrial, claims_by_trial, trial_of_play
+from capgame.trials.branching import run_trials
+from capgame.trials.plays import claims_by_trial, trial_of_play
 
 LEVELS = Path(__file__).parent.parent / "levels"
 # By authors who had only `levels/README.md`, with what no shipped level has: one-way cuts, a bridge, a witness, lag.
 AUTHORS = ("deaf-leader", "robot-awake", "who-shoots-first")
 
 
-def setting_of(trial: LintTrial) -> tuple[object, ...]:
+def setting_of(trial: RunChoices) -> tuple[object, ...]:
     return trial.offer, trial.seed, trial.knobs
 
 

@@ -6,7 +6,7 @@ import capgame
 from capgame.errors import BadInput
 from capgame.game.headless import run_level
 from capgame.levels.loader import load_text
-from capgame.search.space import Candidate, PlaySpace
+from capgame.trials.space import Candidate, PlaySpace
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 
 LEVEL = """

@@ -12,6 +12,7 @@ from quotes import is_not, quote
 from results import make_result
 
 from capgame.errors import BadInput, Undecided
+from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
@@ -24,7 +25,6 @@ from capgame.lint.findings import describe_ending, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.rules import LINT_RULES
-from capgame.lint.trials import LintTrial, TrialOutcome, trial_of_play
 from capgame.lint.variations import (
     delayed_trial,
     idle_trials,
@@ -37,6 +37,8 @@ from capgame.lint.variations import (
     trial_without_lesson,
 )
 from capgame.runtime.pools.base import InlinePool, WorkerLost
+from capgame.trials.outcome import TrialOutcome
+from capgame.trials.plays import trial_of_play
 
 S = 1_000_000
 FIRST_CUT = find_level("first-cut")
@@ -131,7 +133,7 @@ def test_equivalent_trials_are_equal_so_that_rules_share_runs() -> None:
     idle = next(play for play in FIRST_CUT.plays if play.name == "idle")
     assert trial_of_play(FIRST_CUT, idle) in idle_trials(FIRST_CUT)
     spelt = Play("x", "primary-backup", seed="KIWI", moves=("16s  route eu n1", "3s route us n1"))
-    assert trial_of_play(FIRST_CUT, spelt) == LintTrial("pb-async", "KIWI", (), ("3s route us n1", "16s route eu n1"))
+    assert trial_of_play(FIRST_CUT, spelt) == RunChoices("pb-async", "KIWI", (), ("3s route us n1", "16s route eu n1"))
 
 
 def test_level_without_a_reference_gets_only_idle_and_opening_trials() -> None:

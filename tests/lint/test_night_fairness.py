@@ -7,14 +7,16 @@ from concurrent.futures import Future
 from quotes import QuotableText, quote
 from results import make_result
 
+from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.lint.linter import LevelLint
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.rules import _judge_robust, night_statistics
-from capgame.lint.trials import LintTrial, OutcomeDict, TrialOutcome, trial_of_play
 from capgame.lint.variations import other_night_trials, reference_play
 from capgame.runtime.pools.base import InlinePool
+from capgame.trials.outcome import OutcomeDict, TrialOutcome
+from capgame.trials.plays import trial_of_play
 
 LEVEL = find_level("first-cut")
 PLAY = reference_play(LEVEL)
@@ -22,7 +24,7 @@ assert PLAY is not None
 OWN, OTHERS = trial_of_play(LEVEL, PLAY), other_night_trials(LEVEL, PLAY)
 
 
-def scored(*scores: int) -> dict[LintTrial, TrialOutcome]:
+def scored(*scores: int) -> dict[RunChoices, TrialOutcome]:
     """Return outcomes in which the reference wins its own seed, and has these scores on others. 0 is a loss."""
     ends = {True: {"outcome": "won", "stars": 3}, False: {"outcome": "lost", "stars": 0}}
     outcomes = [TrialOutcome(make_result(score=score, **ends[score > 0])) for score in (900, *scores)]
@@ -53,7 +55,7 @@ def test_progress_reaches_its_total_only_at_the_end(monkeypatch) -> None:
     progress: list[tuple[int, int]] = []
     begun = []
 
-    def begin(_pool: object, _level: object, trials: dict[LintTrial, bool]) -> list[object]:
+    def begin(_pool: object, _level: object, trials: dict[RunChoices, bool]) -> list[object]:
         begun.append(trials)
         done = InlinePool().submit(lambda: dict.fromkeys(trials, scored()[OWN]))
         return [done]
@@ -70,7 +72,7 @@ def test_other_seeds_start_early_and_are_cancelled_if_the_reference_loses(monkey
     """They are usually needed next. Cancelled trials aren't counted in the report."""
     nights: list[Future[OutcomeDict]] = []
 
-    def begin(_pool: object, _level: object, trials: dict[LintTrial, bool]) -> list[Future[OutcomeDict]]:
+    def begin(_pool: object, _level: object, trials: dict[RunChoices, bool]) -> list[Future[OutcomeDict]]:
         if OWN in trials:
             return [InlinePool().submit(lambda: dict.fromkeys(trials, scored(0)[OTHERS[0]]))]
         nights.extend(Future() for _ in trials)

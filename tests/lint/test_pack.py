@@ -11,13 +11,15 @@ from quotes import QuotableText, quote
 from results import make_result
 
 from capgame.cli.app import run
+from capgame.game.headless import RunChoices
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.template import new_level_text
 from capgame.lint.pack_rules import best_win_per_strategy, outclassed_strategies, pack_warnings, strategy_standings
-from capgame.lint.trials import LOST_EARLY, LintTrial, TrialOutcome, trial_of_play
 from capgame.lint.variations import idle_trials
+from capgame.trials.outcome import LOST_EARLY, TrialOutcome
+from capgame.trials.plays import trial_of_play
 
 FIRST_CUT = find_level("first-cut")
 
@@ -26,7 +28,7 @@ def won(score: int) -> TrialOutcome:
     return TrialOutcome(make_result(score=score))
 
 
-def outcomes(level: Level, **scores: int) -> dict[LintTrial, TrialOutcome]:
+def outcomes(level: Level, **scores: int) -> dict[RunChoices, TrialOutcome]:
     """Return outcomes in which only the named plays win. Write spaces in names as `_`."""
     found = dict.fromkeys(idle_trials(level), LOST_EARLY)
     return found | {

@@ -10,7 +10,7 @@ from results import make_result
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.lint.rules import LINT_RULES
-from capgame.lint.trials import TrialOutcome
+from capgame.trials.outcome import TrialOutcome
 
 LEVEL = find_level("first-cut")
 DISORDER = {"ceilings": {"majority": 0.9, "one_history": 0.8, "any_replica": 1.0}}

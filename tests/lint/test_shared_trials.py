@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from capgame.game.headless import run_level
+from capgame.game.headless import RunChoices, run_level
 from capgame.levels.loader import load_file, load_text
-from capgame.lint import runner
-from capgame.lint.trials import LintTrial, make_trial
 from capgame.runtime.pools import fork
+from capgame.trials import branching
+from capgame.trials.plays import make_trial
 
 LEVEL = load_file(Path(__file__).parent / "small.yaml")
 MOVES = (
@@ -28,18 +28,18 @@ MOVES = (
 summary_of = attrgetter("offer", "seed", "knobs", "moves", "outcome", "score", "stars", "uptime", "truth", "contracts")
 
 
-def trials() -> dict[LintTrial, bool]:
+def trials() -> dict[RunChoices, bool]:
     bare = make_trial(LEVEL, offer="raft")
-    return {LintTrial(bare.offer, bare.seed, (), moves): True for moves in MOVES}
+    return {RunChoices(bare.offer, bare.seed, (), moves): True for moves in MOVES}
 
 
 @pytest.mark.parametrize("copies", [True, False], ids=["with copies", "without"])
 def test_shared_trials_match_separate_runs(copies: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     """Including refused moves and false claims."""
-    monkeypatch.setattr(runner, "CAN_FORK", copies and fork.CAN_FORK)
+    monkeypatch.setattr(branching, "CAN_FORK", copies and fork.CAN_FORK)
     claims = ("stars is 3", "10s served(eu, 2s) >= 90%", "22s served(eu, 2s) >= 90%")
     asked = trials()
-    found = runner.run_trials(LEVEL, asked, dict.fromkeys(asked, claims))
+    found = branching.run_trials(LEVEL, asked, dict.fromkeys(asked, claims))
     assert set(found) == set(asked)
     for one, outcome in found.items():
         alone = run_level(LEVEL, strategy=one.offer, moves=one.moves).result
@@ -51,8 +51,8 @@ def test_shared_trials_match_separate_runs(copies: bool, monkeypatch: pytest.Mon
 @pytest.mark.slow
 def test_lost_trials_may_stop_early() -> None:
     """The verdicts stay the same, and a win has its full result."""
-    whole = runner.run_trials(LEVEL, trials(), {})
-    hasty = runner.run_trials(LEVEL, dict.fromkeys(trials(), False), {})
+    whole = branching.run_trials(LEVEL, trials(), {})
+    hasty = branching.run_trials(LEVEL, dict.fromkeys(trials(), False), {})
     assert {one: outcome.won for one, outcome in hasty.items()} == {one: outcome.won for one, outcome in whole.items()}
     assert {outcome.won for outcome in whole.values()} == {True, False}
     for one, outcome in hasty.items():
@@ -63,9 +63,9 @@ def test_lost_trials_may_stop_early() -> None:
 def test_trial_is_traced_only_if_a_claim_needs_its_digest() -> None:
     (one,) = [one for one in trials() if one.moves == MOVES[1]]
     digest = run_level(LEVEL, strategy=one.offer, moves=one.moves).result.digest
-    (claimed,) = runner.run_trials(LEVEL, {one: True}, {one: [f"digest is {digest}"]}).values()
+    (claimed,) = branching.run_trials(LEVEL, {one: True}, {one: [f"digest is {digest}"]}).values()
     assert (claimed.result.digest, claimed.failed) == (digest, ())
-    (unclaimed,) = runner.run_trials(LEVEL, {one: True}, {}).values()
+    (unclaimed,) = branching.run_trials(LEVEL, {one: True}, {}).values()
     assert unclaimed.result.digest != digest
 
 
@@ -84,4 +84,4 @@ score: {uptime: 50%, correctness: 80%, model: linearizable}
     result = trial.run(level).result
     assert result.won
     assert result.counts["stale-read"] > result.truth.budget
-    assert runner.run_trials(level, {trial: False}, {})[trial].won
+    assert branching.run_trials(level, {trial: False}, {})[trial].won

@@ -29,6 +29,7 @@ MORE_TESTS = {
     "strategies": ["broken_variants", "random_faults"],
     "game": ["recount"],
     "soak": ["cli"],
+    "trials": ["lint", "search", "views"],
     "pytest_plugin": ["api", "lint"],
 }
 UNUSED_FOLDERS = ("campaign", "released", "project")
@@ -54,7 +55,7 @@ SCOPES = {
         counts_goldens=False,
     ),
     "interface": Scope(
-        sources=[f"{name}/**/*.py" for name in ("tui", "views", "records", "search", "playground", "cli")],
+        sources=[f"{name}/**/*.py" for name in ("tui", "views", "records", "search", "trials", "playground", "cli")],
         tests=["screens", "views", "cli", "tui", "records", "search", "playground", "render", "rewind", "week"],
         quick_tests=["i18n", "report", "oracle", "lint", "puzzles", "levels", "maelstrom", "real", "site", "web"],
         counts_goldens=True,

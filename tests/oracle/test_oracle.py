@@ -18,8 +18,8 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.strategies import STRATEGIES, mechanisms
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.mechanisms import NO_OVERLAP, Mechanism
+from capgame.trials.runner import Runner
 from capgame.views.analysis import fault_set, impacts
-from capgame.views.analysis.rerun import RerunBudget
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
@@ -264,8 +264,8 @@ def test_a_cp_label_on_a_stale_read_is_caught(monkeypatch):
 
 @pytest.mark.slow
 def test_advice_with_a_score_that_its_play_does_not_get_is_caught(monkeypatch):
-    rerun = RerunBudget.rerun
-    monkeypatch.setattr(RerunBudget, "rerun", lambda *given: replace(rerun(*given), score=999, stars=3))
+    rerun = Runner.rerun
+    monkeypatch.setattr(Runner, "rerun", lambda *given: replace(rerun(*given), score=999, stars=3))
     assert "RivalScore" in check_case("sloppy")
 
 

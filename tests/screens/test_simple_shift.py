@@ -10,10 +10,10 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
-from capgame.lint.trials import trial_of_play
 from capgame.lint.variations import reference_play
 from capgame.moves.parser import parse_timed_move
 from capgame.sim.stepped import run_stepped
+from capgame.trials.plays import trial_of_play
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view

@@ -2,7 +2,6 @@
 
 import json
 import re
-from dataclasses import replace
 from functools import cache
 from itertools import permutations
 from pathlib import Path
@@ -10,20 +9,22 @@ from types import SimpleNamespace
 
 import pytest
 from command import capgame
+from results import make_result
 
 from capgame.game.headless import RunChoices, run_level
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.loader import load_file, load_text
-from capgame.lint.promises import Measurement, Promises
-from capgame.lint.trials import run_play
+from capgame.lint.promises import Promises
 from capgame.moves import Move
 from capgame.runtime.pools.base import InlinePool
 from capgame.runtime.pools.processes import ProcessPool
 from capgame.search.frontier import _best_by_offer, _targets, proposed_keys, search_frontier
-from capgame.search.measurements import Runner
-from capgame.search.space import Candidate, PlaySpace
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, best_play, propose_targets
+from capgame.trials.outcome import TrialOutcome
+from capgame.trials.plays import run_play
+from capgame.trials.runner import Runner
+from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US
 
 SCENARIO = """
@@ -55,7 +56,11 @@ def write_level(tmp_path, text=LEVEL):
 
 def confirmed(offer, *nights, idle=False, keeps_contracts=True):
     candidate = RunChoices(offer, moves=() if idle else ("0s freeze n3",))
-    results = (Measurement("A", *night, True, 0, 0, keeps_contracts, (0, 0), False) for night in nights)
+    contracts = {"no-lost-writes": "kept" if keeps_contracts else "broken"}
+    results = (
+        TrialOutcome(make_result(uptime={"value": uptime}, truth={"value": correctness}, contracts=contracts))
+        for uptime, correctness in nights
+    )
     return ConfirmedPlay(candidate, tuple(results))
 
 
@@ -180,8 +185,12 @@ def test_reported_results_equal_ordinary_runs_of_the_plays():
     level = load_text(LEVEL, "seats.yaml")
     for play in searched().plays[:4]:
         for night in play.nights:
-            result = run_level(level, strategy=play.offer, moves=play.moves, seed=night.seed).result
-            assert Measurement.of_result(result) == night
+            result = run_level(level, strategy=play.offer, moves=play.moves, seed=night.result.seed).result
+            assert (result.history_digest, result.score, result.moves) == (
+                night.result.history_digest,
+                night.score,
+                night.result.moves,
+            )
             assert Promises.of_level(level).score(night) == result.score
 
 
@@ -334,10 +343,10 @@ def search_with_outcomes(monkeypatch, change):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("flaw", [{"has_refused_move": True}, {"keeps_contracts": False}])
+@pytest.mark.parametrize("flaw", [{"moves": [{"result": "refused"}]}, {"contracts": {"no-lost-writes": "broken"}}])
 def test_a_play_with_a_refused_move_or_a_broken_contract_is_not_reported_however_well_it_scores(monkeypatch, flaw):
     def perfect(night):
-        return replace(night, uptime=1, correctness=1, **flaw)
+        return TrialOutcome(make_result(score=1000, **flaw))
 
     result = search_with_outcomes(monkeypatch, perfect)
     assert result.runs > 2

@@ -1,17 +1,19 @@
 """The rules by which the search proposes targets, each at its boundary."""
 
 import pytest
+from results import make_result
 
 from capgame.game.headless import RunChoices
-from capgame.lint.promises import Measurement, Promises
+from capgame.lint.promises import Promises
 from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, best_play, propose_targets
+from capgame.trials.outcome import TrialOutcome
 
 PROMISES = Promises(0.75, 0.5)  # exact in binary
 FREEZE, ROUTE = RunChoices("raft", moves=("1s freeze n3",)), RunChoices("raft", moves=("1s route eu n1",))
 
 
 def night(uptime, correctness=1.0):
-    return Measurement("A", uptime, correctness, True, 0, 0, True, (0, 0), False)
+    return TrialOutcome(make_result(uptime={"value": uptime}, truth={"value": correctness}))
 
 
 def proposed(vetting=None, *, idle=0.3, tricks=()):

@@ -15,10 +15,10 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
+from capgame.trials.runner import Runner
 from capgame.views.analysis.claims import FaultsSuffice, MechanismAtWork
 from capgame.views.analysis.fault_set import find_fault_set
 from capgame.views.analysis.impacts import ranked_impacts
-from capgame.views.analysis.rerun import RerunBudget
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.builder import build_shift_view
@@ -151,9 +151,8 @@ def test_duplicate_that_later_timeouts_hide_from_the_final_sum_is_still_charged(
 def test_a_search_without_reruns_does_not_claim_that_every_fault_mattered():
     level = load("wrong-culprit")
     run = run_level(level, traced=False)
-    budget = RerunBudget(level, run.result)
-    budget.runs_left = 0
-    assert not find_fault_set(level, run, ranked_impacts(run)[0], budget).claim.is_minimal
+    runner = Runner(level, budget=0)
+    assert not find_fault_set(level, run, ranked_impacts(run)[0], runner).claim.is_minimal
 
 
 def test_mechanism_without_evidence_is_not_named():

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from quotes import QuotableText, quote
+from results import make_result
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level
@@ -135,7 +136,11 @@ def test_losses_with_equal_scores_are_ordered_by_how_near_they_came():
     assert near.score == far.score == 499
     assert 499 > near.merit > far.merit
     assert near.overspent == pytest.approx(60 / 59 - 1, abs=0.02)  # oversold seats, and those allowed
-    assert replace(near, broken_count=1).merit < far.merit
+    assert replace(near, summary=replace(near.result, contracts={"no-lost-writes": "broken"})).merit < far.merit
+
+
+def scored(point, choices, *, overspent, **figures):
+    return replace(point, choices=choices, summary=make_result(uptime={"spent": 100 + 100 * overspent}, **figures))
 
 
 def test_a_near_miss_counts_only_on_the_way_to_a_known_win():
@@ -143,7 +148,7 @@ def test_a_near_miss_counts_only_on_the_way_to_a_known_win():
 
     def lost(second, overspent):
         choices = replace(won.choices, moves=(f"{second}s freeze n1",))
-        return replace(won, choices=choices, stars=0, score=499, overspent=overspent)
+        return scored(won, choices, stars=0, score=499, overspent=overspent)
 
     own, dead_end, step, no_help = lost(4, 2), lost(5, 0.1), lost(6, 1), lost(6, 2)
     changes = [
@@ -174,7 +179,7 @@ def test_another_strategy_gains_only_what_it_adds_to_the_best_of_the_players_own
     def point(name, offer, merit):
         stars = int(merit > 499)
         choices = RunChoices(offer, "FARE", (), (name,))
-        return replace(base, choices=choices, stars=stars, score=merit, overspent=0 if stars else 499 / merit - 1)
+        return scored(base, choices, stars=stars, score=merit, overspent=0 if stars else 499 / merit - 1)
 
     points = point("moved", "crdt", moved), point("other", "raft", other), point("best", "crdt", own_best)
     kinds = DecisionKind.MOVE, DecisionKind.STRATEGY

@@ -175,7 +175,7 @@ def test_the_first_move_to_add_is_the_known_plays_and_none_repeats_the_setting()
 @pytest.mark.slow
 def test_a_strategys_known_play_is_its_best_on_this_night():
     known = measure_play(OVERBOOKED, best_known_play(OVERBOOKED, "FARE", "", "crdt"), "")
-    better = replace(frozen_at(22), score=known.score + 1)
+    better = replace(frozen_at(22), summary=replace(known.result, score=known.score + 1))
     measured = {point.choices: point for point in (known, better, frozen_at(4))}
     what_if = WhatIf(OVERBOOKED, RunChoices("raft", "FARE"), ["raft", "crdt"], "", measured)
     assert turn(what_if, DecisionKind.STRATEGY, "crdt", tr("whatif.known-play")) == better.choices

@@ -99,24 +99,26 @@ class AnalysisWorker:
         with suppress(RuntimeError, OSError):  # the game works without this process
             self._process.submit(warm_up)
 
-    async def run_on_level(self, job: Callable[..., T], level: Level, *args: Hashable | RunResult) -> T | None:
+    async def run_on_level(
+        self, job: Callable[..., T | RunCrash], level: Level, *args: Hashable | RunResult
+    ) -> T | None:
         """Run `job(level, *given)` with caching. The level is sent as source text."""
         key = job, level.hash, *(_run_identity(arg) if isinstance(arg, RunResult) else arg for arg in args)
         return await self.run_cached(key, call_with_level, job, level.source, level.path, *args, level=level)
 
     async def run_cached(
-        self, key: Hashable, job: Callable[..., T], *args: object, level: Level | None = None
+        self, key: Hashable, job: Callable[..., T | RunCrash], *args: object, level: Level | None = None
     ) -> T | None:
         """Run `job(*given)`, caching the result under the job, `key` and the current language.
 
         `level` is the one that the job plays, for the command that repeats a crashed run.
         """
-        from capgame.game.crashes import find_crash, is_crash
+        from capgame.game.crashes import RunCrash, find_crash, is_crash
 
         key = current_language(), job, key
         if key not in self._results:
             try:
-                self._results[key] = await asyncio.wrap_future(self._process.submit(partial(job, *args)))
+                answer = await asyncio.wrap_future(self._process.submit(partial(job, *args)))
             except Exception as error:
                 if level is not None and (crash := find_crash(level, error)):
                     self._on_crash(crash)
@@ -124,6 +126,10 @@ class AnalysisWorker:
                     with contain_errors(Extra.ANALYSIS):
                         raise
                 return None
+            if isinstance(answer, RunCrash):
+                self._on_crash(answer)
+                return None
+            self._results[key] = answer
             for oldest in list(self._results)[:-MAX_CACHED_RESULTS]:
                 del self._results[oldest]
         return cast("T", self._results[key])

@@ -1,7 +1,7 @@
 """Explains a finished run by simulating its night again with one thing changed.
 
 A run depends only on its level, night and moves, so nothing has to be guessed. A rerun of a shipped level takes 0.3 to
-2 s while the player waits, so a summary has one `RerunBudget`.
+2 s while the player waits, so a summary has one budget of reruns.
 
 - `rerun`: runs the night again with other moves or fewer faults.
 - `claims`: what the sentences assert, as data.

@@ -16,10 +16,11 @@ from capgame.game.headless import HeadlessRun
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.nemesis.runner import ActiveFault
+from capgame.trials.runner import Runner
 from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import FaultsSuffice, Harm
 from capgame.views.analysis.impacts import Impact
-from capgame.views.analysis.rerun import RerunBudget, replay_with_faults
+from capgame.views.analysis.rerun import replay_with_faults
 
 FaultIndices = tuple[int, ...]  # positions in the night's script
 
@@ -36,7 +37,7 @@ class _OutOfBudget(Exception):
     pass
 
 
-def find_fault_set(level: Level, run: HeadlessRun, impact: Impact, budget: RerunBudget) -> FaultSet:
+def find_fault_set(level: Level, run: HeadlessRun, impact: Impact, runner: Runner) -> FaultSet:
     harm = _harm_of(run, impact)
     script = run.judged.level.faults
     begun = {
@@ -47,7 +48,7 @@ def find_fault_set(level: Level, run: HeadlessRun, impact: Impact, budget: Rerun
     at = impact.decile_us(5)
     # Later faults count too, because a write may be lost long after it was acknowledged.
     suspects = tuple(sorted(begun, key=lambda index: (begun[index].began > at, abs(begun[index].began - at))))
-    search = _Search(level, run, harm, budget, suspects)
+    search = _Search(level, run, harm, runner, suspects)
     try:
         search.grow([begun[index].began for index in suspects])
         search.shrink()
@@ -61,9 +62,9 @@ def find_fault_set(level: Level, run: HeadlessRun, impact: Impact, budget: Rerun
 class _Search:
     """`best` is the smallest set known to suffice, most suspicious fault first."""
 
-    def __init__(self, level: Level, run: HeadlessRun, harm: Harm, budget: RerunBudget, suspects: FaultIndices) -> None:
+    def __init__(self, level: Level, run: HeadlessRun, harm: Harm, runner: Runner, suspects: FaultIndices) -> None:
         self.best = suspects
-        self._level, self._run, self._harm, self._budget = level, run, harm, budget
+        self._level, self._run, self._harm, self._runner = level, run, harm, runner
         self._total = _count(harm, run.judged)
         self._results: dict[FaultIndices, bool] = {}
 
@@ -90,10 +91,10 @@ class _Search:
 
     def _suffices(self, faults: FaultIndices) -> bool:
         if faults not in self._results:
-            if self._budget.runs_left <= 0:
+            if self._runner.runs_left <= 0:
                 raise _OutOfBudget
             session = replay_with_faults(self._level, self._run.result, faults, _end_us(self._run, self._harm))
-            self._budget.spend_events(session.timeline.recorded[1])
+            self._runner.budget -= session.timeline.recorded[1] / max(1, self._run.result.events)
             self._results[faults] = 2 * _count(self._harm, session) > self._total
         return self._results[faults]
 

@@ -14,16 +14,16 @@ from capgame.levels.paging import page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.moves.parser import parse_timed_move
+from capgame.trials.runner import Runner
 from capgame.values.page_instants import format_page_instant, resolve_page_instant
 from capgame.views.analysis.claims import LostOnOtherNights, Statement
-from capgame.views.analysis.rerun import RerunBudget
 
 MIN_NIGHTS, MAX_NIGHTS = 3, 5
 
 
-def describe_luck(level: Level, result: RunResult, budget: RerunBudget) -> str:
+def describe_luck(level: Level, result: RunResult, runner: Runner) -> str:
     """Return how an unexpected win goes on other nights, if it loses most of them; otherwise ""."""
-    if not result.won or budget.runs_left < MIN_NIGHTS or not _is_unexpected(level, result):
+    if not result.won or runner.runs_left < MIN_NIGHTS or not _is_unexpected(level, result):
         return ""
     night = draw_night(level, result.seed)
     pages = page_times(night)
@@ -32,7 +32,7 @@ def describe_luck(level: Level, result: RunResult, budget: RerunBudget) -> str:
     won: dict[RunChoices, bool] = {}
     for seed in [seed for seed in seeds if seed != result.seed][:MAX_NIGHTS]:
         choices = replace(RunChoices.of_result(result, level), seed=seed, moves=moves)
-        if other := budget.rerun(choices):
+        if other := runner.rerun(choices):
             won[choices] = other.won
     lost = len(won) - sum(won.values())
     if 2 * lost <= len(won):

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, ScriptRunner, build_move_script
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
@@ -17,6 +16,7 @@ from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, freeze_night
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
+from capgame.trials.runner import Runner
 
 EVENT_BUDGET = 150_000  # simulator events; about one second of computing
 MIN_RERUNS, MAX_RERUNS = 4, 12
@@ -49,28 +49,10 @@ def replay_with_faults(level: Level, result: RunResult, faults: Collection[int],
     return session
 
 
-class RerunBudget:
-    """The reruns that one summary may make.
+def summary_runner(level: Level, result: RunResult) -> Runner:
+    """Return a runner with the budget of one summary.
 
-    A level with a frontier gets one, because its faults are a given and its chart shows what the moves did.
+    A level with a frontier gets one run, because its faults are a given and its chart shows what the moves did.
     """
-
-    def __init__(self, level: Level, result: RunResult) -> None:
-        self._level = level
-        self._events_per_run = max(1, result.events)
-        affordable = min(MAX_RERUNS, max(MIN_RERUNS, EVENT_BUDGET / self._events_per_run))
-        self.runs_left: float = 1 if level.debrief.frontier else affordable
-
-    def rerun(self, choices: RunChoices) -> RunResult | None:
-        """Return the result, or None if no rerun is left, the level refuses the choices, or their strategy crashes."""
-        if self.runs_left < 1:
-            return None
-        self.runs_left -= 1
-        try:
-            return choices.run(self._level, traced=False).result
-        except (BadInput, SimulationError):
-            return None
-
-    def spend_events(self, events: int) -> None:
-        """Account for a rerun that stopped early."""
-        self.runs_left -= events / self._events_per_run
+    affordable = min(MAX_RERUNS, max(MIN_RERUNS, EVENT_BUDGET / max(1, result.events)))
+    return Runner(level, budget=1 if level.debrief.frontier else affordable)

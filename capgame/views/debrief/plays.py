@@ -11,10 +11,11 @@ from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run, find_offer
+from capgame.game.crashes import RunCrash
 from capgame.game.decisions import describe_knob, describe_timed_move
 from capgame.game.headless import RunChoices, build_move_script
-from capgame.game.results.schema import ProductResult, RunResult, SloResult
-from capgame.game.scoring.budgets import MAX_LOSING_SCORE, RunOutcome
+from capgame.game.results.schema import ProductResult, RunResult
+from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.nights import resolve_play
@@ -22,8 +23,9 @@ from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name, offer
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move
 from capgame.moves.parser import parse_timed_move
-from capgame.runtime.gc import gc_paused
 from capgame.strategies.cap import CapLabel
+from capgame.trials.outcome import TrialOutcome, summarize
+from capgame.trials.runner import run_trial
 from capgame.values.pareto import pareto_frontier
 from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.cards import offer_label, offer_names_by_product
@@ -33,30 +35,23 @@ from capgame.views.wording.correctness import CorrectnessUsage, result_correctne
 CLOSE_POINTS = 15  # a smaller lead is within what a second's delay changes
 
 
-@dataclass(frozen=True, slots=True)
-class PlayPoint:
+@dataclass(frozen=True, kw_only=True)
+class PlayPoint(TrialOutcome):
+    """An outcome with what the charts and tables say about one product."""
+
     choices: RunChoices  # in canonical form
     name: str  # of the product's offer
     labels: tuple[CapLabel, ...]  # the offer's, and then the run's if its moves or its history contradict that
-    outcome: RunOutcome
-    score: int
-    stars: int
     uptime_ppm: int
     correctness_ppm: int
     harm: CorrectnessUsage
     penalty: float  # the price of all wrong answers
     broken: tuple[str, ...]  # names of contracts
     other_losers: tuple[str, ...]  # the other products that lost
-    refusals: tuple[tuple[str, str], ...]  # each move that was refused, with the reason
-    overspent: float  # by what share the budgets were exceeded, added up over all of them
-    broken_count: int  # of the contracts of all products
 
     @property
-    def merit(self) -> float:
-        """The score of a win. A loss gets less the further it is from one, which its capped score doesn't show."""
-        if self.stars:
-            return self.score
-        return MAX_LOSING_SCORE / (1 + self.overspent + self.broken_count)
+    def outcome(self) -> RunOutcome:
+        return self.result.outcome
 
     @property
     def position(self) -> tuple[int, int]:
@@ -76,9 +71,9 @@ def canonical_choices(level: Level, choices: RunChoices) -> RunChoices:
     return RunChoices(config.offer.name, choices.seed, tuple(knobs), tuple(moves))
 
 
-@gc_paused()
-def measure_play(level: Level, choices: RunChoices, product: str) -> PlayPoint:
-    return play_point(level, choices.run(level, traced=False).result, product)
+def measure_play(level: Level, choices: RunChoices, product: str) -> PlayPoint | RunCrash:
+    outcome = run_trial(level, choices)
+    return outcome.crash or play_point(level, outcome.result, product)
 
 
 def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
@@ -86,23 +81,17 @@ def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
     judged: RunResult | ProductResult = next((entry for entry in result.products if entry.name == product), result)
     config = next(part for part in choices.config(level).parts if part.product == product)
     losers = (entry.name for entry in result.products if entry.outcome is RunOutcome.LOST)
-    products: Sequence[RunResult | ProductResult] = result.products or (result,)
     return PlayPoint(
+        replace(summarize(result), digest="", events=0, virtual_s=0),  # these depend on whether it was traced
         choices=choices,
         name=judged.offer,
         labels=tuple(dict.fromkeys((offer_label(config), run_label(config, result)))),
-        outcome=result.outcome,
-        score=result.score,
-        stars=result.stars,
         uptime_ppm=round(judged.uptime.value * WHOLE_PPM),
         correctness_ppm=round(judged.truth.value * WHOLE_PPM),
         harm=result_correctness(config.level, judged),
         penalty=judged.truth.spent,
         broken=tuple(name for name, state in judged.contracts.items() if state == "broken"),
         other_losers=tuple(name for name in losers if name != product),
-        refusals=tuple((move.text, move.why) for move in result.moves if move.refused),
-        overspent=sum(_overspent_share(slo) for entry in products for slo in (entry.uptime, entry.truth)),
-        broken_count=sum(state == "broken" for entry in products for state in entry.contracts.values()),
     )
 
 
@@ -146,7 +135,3 @@ def describe_play(level: Level, choices: RunChoices, *, brief: bool = False) -> 
 
 def timed_moves(choices: RunChoices) -> tuple[Move, ...]:
     return tuple(map(parse_timed_move, choices.moves))
-
-
-def _overspent_share(slo: SloResult) -> float:
-    return max(0, slo.spent - slo.budget) / (slo.budget or 1)

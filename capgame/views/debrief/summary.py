@@ -17,13 +17,14 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.moves import MoveStatus
+from capgame.trials.runner import Runner
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import ChargedTotal, RivalScore, Statement, join_statements
 from capgame.views.analysis.fault_set import find_fault_set
 from capgame.views.analysis.impacts import Impact, narrow_to_worst_interval, ranked_impacts
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.analysis.mechanism import explain_impact
-from capgame.views.analysis.rerun import RerunBudget, rerun_night
+from capgame.views.analysis.rerun import rerun_night, summary_runner
 from capgame.views.debrief.cost import describe_cost
 from capgame.views.debrief.ending import describe_costliest_interval, format_score, weakest_product
 from capgame.views.debrief.faults import describe_fault_set
@@ -39,12 +40,12 @@ def summarize_run(
 ) -> DebriefSummary:
     """Summarize a run. A caller that measures the known plays itself passes their `advice`."""
     result, impacts = run.result, ranked_impacts(run)
-    budget = RerunBudget(level, result)
+    runner = summary_runner(level, result)
     if advice is None:
-        advice = _find_better_play(level, run, budget)
-    luck = describe_luck(level, result, budget)
+        advice = _find_better_play(level, run, runner)
+    luck = describe_luck(level, result, runner)
     worst = impacts[0] if impacts else None
-    move_effect = _describe_move_effect(level, result, worst, budget) if tries_moves else ""
+    move_effect = _describe_move_effect(level, result, worst, runner) if tries_moves else ""
     cause_start_us = 0
     if result.won:
         happened: str = join_statements(
@@ -54,7 +55,7 @@ def summarize_run(
         happened = tr("summary.nothing-wrong")
     else:
         worst = narrow_to_worst_interval(run, worst)
-        fault_set = find_fault_set(level, run, worst, budget)
+        fault_set = find_fault_set(level, run, worst, runner)
         happened = join_statements(describe_fault_set(run, fault_set), explain_impact(run, worst))
         if fault_set.faults and fault_set.claim.is_minimal:
             cause_start_us = fault_set.faults[-1].began
@@ -78,7 +79,7 @@ def warm_up() -> None:
     """Do nothing. Calling this in a worker process makes it import everything that a summary needs."""
 
 
-def _find_better_play(level: Level, run: HeadlessRun, budget: RerunBudget) -> str:
+def _find_better_play(level: Level, run: HeadlessRun, runner: Runner) -> str:
     """Try the reference play first, then the run's own offer, then the others."""
     result, product = run.result, weakest_product(run.result)
     if result.stars >= 3 or result.outcome is RunOutcome.PENDING:
@@ -88,13 +89,13 @@ def _find_better_play(level: Level, run: HeadlessRun, budget: RerunBudget) -> st
     offers = list(dict.fromkeys([*reference, result.offer, *(offer.name for offer in level.offers)]))
     plays = [choices for choices in known_plays(level, result.seed, product, offers) if choices != view.yours.choices]
     for choices in plays[:MAX_PLAYS_TRIED]:
-        other = budget.rerun(choices)
+        other = runner.rerun(choices)
         if other and (advice := replace(view, others=(play_point(level, other, product),)).advice):
             return advice
     return ""
 
 
-def _describe_move_effect(level: Level, result: RunResult, worst: Impact | None, budget: RerunBudget) -> str:
+def _describe_move_effect(level: Level, result: RunResult, worst: Impact | None, runner: Runner) -> str:
     """State the score without a move, if that clearly differs. Moves just before the worst harm are tried first."""
     onset_us = worst.onset_us if worst else 0
 
@@ -105,7 +106,7 @@ def _describe_move_effect(level: Level, result: RunResult, worst: Impact | None,
     for played in sorted(moves, key=suspicion)[:MAX_MOVES_TRIED] if result.stopped_us is None else ():
         script = tuple(move.line for move in result.moves if move is not played)
         choices = replace(RunChoices.of_result(result, level), moves=script)
-        other = budget.rerun(choices)
+        other = runner.rerun(choices)
         if other and abs(other.score - result.score) >= CLOSE_POINTS:
             text = tr("summary.without", move=_quote_move(played.text, played.at_us), worth=format_score(other))
             return Statement(text, RivalScore(choices, other.score))

@@ -19,7 +19,7 @@ from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import offer_of_play
 from capgame.moves import Move
-from capgame.search.space import Candidate, PlaySpace
+from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
 from capgame.views.debrief.plays import PlayPoint, best_known_play, timed_moves

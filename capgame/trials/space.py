@@ -7,16 +7,16 @@ from dataclasses import dataclass, replace
 from functools import cache
 
 from capgame.errors import BadInput
-from capgame.game.config import configure_run
+from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.operator.rules import offered_moves, supports_verb
 from capgame.game.settings import amounts_of, knob_settings, plan_settings
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
 from capgame.levels.paging import page_times
-from capgame.lint.variations import useful_first_moves
 from capgame.moves import Move, MoveKind
 from capgame.moves.attention import Attention
+from capgame.moves.validation import enumerate_moves
 from capgame.moves.verbs import HOME, READ_MODES, MoveArgument
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US
@@ -210,3 +210,25 @@ def _whole_seconds_after(starts: Sequence[int], end_us: int) -> list[int]:
 def _with_knob(candidate: Candidate, name: str, value: str, defaults: Mapping[str, str]) -> Candidate:
     knobs = dict(candidate.knobs) | {name: value}
     return replace(candidate, knobs=tuple(sorted(item for item in knobs.items() if item[1] != defaults.get(item[0]))))
+
+
+def useful_first_moves(level: Level, offer: str) -> list[Move]:
+    """Return the legal moves that could have an effect as an offer's first move."""
+    config = configure_run(level, offer=offer)
+    return [move for move in enumerate_moves(offered_moves(config)) if _may_have_effect(config, move)]
+
+
+def _may_have_effect(config: RunConfig, move: Move) -> bool:
+    """Return whether a first move could matter: it is supported, is not an undo, and changes the current state."""
+    if move.knob_change:
+        knob, text = move.knob_change
+        return config.knob_texts[knob] != text
+    if move.verb == MoveKind.MEND:
+        return _is_widest_repair(config.level, *move.args)
+    return not move.row.undoes and HOME not in move.args and supports_verb(config, move.verb)
+
+
+def _is_widest_repair(level: Level, first: str, second: str) -> bool:
+    """Return whether `mend` joins two whole regions, or two nodes in a one-region cluster. Only one order counts."""
+    regions = [region.name for region in level.cluster.regions]
+    return first < second and (len(regions) == 1 or {first, second} <= set(regions))

@@ -19,18 +19,17 @@ from typing import Any
 from capgame.game.config import RunConfig
 from capgame.game.crashes import describe_crash
 from capgame.game.expectations import ExpectationChecker
-from capgame.game.headless import build_move_script
+from capgame.game.headless import RunChoices, build_move_script
 from capgame.game.operator.console import MoveRecord
 from capgame.game.results.builder import build_result
-from capgame.game.results.schema import strip_details
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.levels.paging import page_times
-from capgame.lint.trials import LOST_EARLY, LintTrial, OutcomeDict, TrialOutcome
 from capgame.moves import Move
 from capgame.runtime import gc
 from capgame.runtime.pools.fork import CAN_FORK, run_in_fork
 from capgame.sim.stepped import run_stepped
+from capgame.trials.outcome import LOST_EARLY, OutcomeDict, TrialOutcome, summarize
 from capgame.values.units import SECOND_US
 
 TRACE_WORDS = ("digest", "events", "virtual_s")  # a claim with one of these needs the whole trace
@@ -40,21 +39,32 @@ TRACE_WORDS = ("digest", "events", "virtual_s")  # a claim with one of these nee
 class ActiveTrial:
     """A trial in progress, with its remaining moves and claim checks."""
 
-    trial: LintTrial
+    trial: RunChoices
     run_to_end: bool  # keep running even after it is lost
     moves: list[tuple[int, Move]]  # earliest first
     claims: ExpectationChecker
     hooks: list[tuple[int, Any]]  # (time, check) for the timed claims, earliest first
+    detailed: bool
     refused: list[MoveRecord] = field(default_factory=list)  # refused in a fork, so missing from this session's records
 
 
 def run_trials(
-    level: Level, trials: Mapping[LintTrial, bool], claimed: Mapping[LintTrial, Iterable[str]]
+    level: Level,
+    trials: Mapping[RunChoices, bool],
+    claimed: Mapping[RunChoices, Iterable[str]],
+    *,
+    detailed: bool = False,
 ) -> OutcomeDict:
-    """Run trials with the same offer, knobs and seed. A trial mapped to False may stop early as `LOST_EARLY`."""
+    """Run trials with the same offer, knobs and seed. A trial mapped to False may stop early as `LOST_EARLY`.
+
+    Only `detailed` results keep their lists of wrong answers, refusals and seconds.
+    """
     first = next(iter(trials))
     config = first.config(level)
-    started = [_start_trial(config, trial, run_to_end, claimed.get(trial, ())) for trial, run_to_end in trials.items()]
+    started = [
+        _start_trial(config, trial, run_to_end, claimed.get(trial, ()), detailed)
+        for trial, run_to_end in trials.items()
+    ]
     traced = any(word in claim for trial in trials for claim in claimed.get(trial, ()) for word in TRACE_WORDS)
     outcomes: OutcomeDict = {}
     for group in [started] if CAN_FORK else [[run] for run in started]:
@@ -79,10 +89,12 @@ def _recording_crash(level: Level, runs: list[ActiveTrial], outcomes: OutcomeDic
             outcomes.setdefault(run.trial, TrialOutcome(None, crash=describe_crash(level, run.trial, error)))
 
 
-def _start_trial(config: RunConfig, trial: LintTrial, run_to_end: bool, claimed: Iterable[str]) -> ActiveTrial:
+def _start_trial(
+    config: RunConfig, trial: RunChoices, run_to_end: bool, claimed: Iterable[str], detailed: bool
+) -> ActiveTrial:
     claims = ExpectationChecker(claimed, page_times(config.level))
     hooks = sorted(claims.hooks(), key=lambda hook: hook[0])
-    return ActiveTrial(trial, run_to_end, build_move_script(config, trial.moves), claims, hooks)
+    return ActiveTrial(trial, run_to_end, build_move_script(config, trial.moves), claims, hooks, detailed)
 
 
 def _run_to_end(session: Session, active: list[ActiveTrial], outcomes: OutcomeDict) -> None:
@@ -128,10 +140,11 @@ def _finish_trials(session: Session, active: list[ActiveTrial]) -> OutcomeDict:
 
 
 def _judge_trial(session: Session, run: ActiveTrial) -> TrialOutcome:
-    operator = session.operator
-    operator.records = sorted([*operator.records, *run.refused], key=lambda record: record.at)
+    operator, shared = session.operator, session.operator.records
+    operator.records = sorted([*shared, *run.refused], key=lambda record: record.at)
     result = build_result(session)
-    return TrialOutcome(strip_details(result), tuple(run.claims.failed(result)))
+    operator.records = shared  # the next trial did not make this one's refused moves
+    return TrialOutcome(result if run.detailed else summarize(result), tuple(run.claims.failed(result)))
 
 
 def _branch_on_moves(session: Session, active: list[ActiveTrial], outcomes: OutcomeDict) -> list[ActiveTrial]:

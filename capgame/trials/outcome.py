@@ -1,0 +1,109 @@
+"""What a trial came to, and the figures by which trials are compared."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import TypeAlias
+
+from capgame.game.crashes import RunCrash
+from capgame.game.headless import RunChoices
+from capgame.game.results.schema import ProductResult, RunResult, SloResult, strip_details
+from capgame.game.scoring.budgets import MAX_LOSING_SCORE
+from capgame.levels.expectations import ClaimFailed
+
+
+@dataclass(frozen=True)  # without slots, for the figures that a proposal of promises reads a million times
+class TrialOutcome:
+    """The result of a trial, and the claims that failed in it. The figures after `score` need a result."""
+
+    summary: RunResult | None = field(hash=False)  # None if it stopped early as lost, or crashed
+    failed: tuple[ClaimFailed, ...] = ()
+    crash: RunCrash | None = None
+
+    @property
+    def ended_early(self) -> bool:
+        return self.summary is None and self.crash is None
+
+    @property
+    def result(self) -> RunResult:
+        assert self.summary is not None, "the trial ended early or crashed"
+        return self.summary
+
+    @property
+    def won(self) -> bool:
+        return self.summary is not None and self.summary.won
+
+    @property
+    def stars(self) -> int:
+        return 0 if self.summary is None else self.summary.stars
+
+    @property
+    def score(self) -> int:
+        return 0 if self.summary is None else self.summary.score
+
+    @cached_property
+    def uptime(self) -> float:
+        """A share from 0 to 1."""
+        return self.result.uptime.value
+
+    @cached_property
+    def correctness(self) -> float:
+        """A share from 0 to 1."""
+        return self.result.truth.value
+
+    @cached_property
+    def keeps_contracts(self) -> bool:
+        return not self.broken_count
+
+    @property
+    def broken_count(self) -> int:
+        return sum(state == "broken" for product in self.products for state in product.contracts.values())
+
+    @property
+    def refusals(self) -> tuple[tuple[str, str], ...]:
+        """Each move that was refused, with the reason."""
+        return tuple((move.text, move.why) for move in self.result.moves if move.refused)
+
+    @property
+    def overspent(self) -> float:
+        """By what share the budgets were exceeded, added up over all of them."""
+        slos = (slo for product in self.products for slo in (product.uptime, product.truth))
+        return sum(max(0, slo.spent - slo.budget) / (slo.budget or 1) for slo in slos)
+
+    @property
+    def merit(self) -> float:
+        """The score of a win. A loss gets less the further it is from one, which its capped score doesn't show."""
+        if self.stars:
+            return self.score
+        return MAX_LOSING_SCORE / (1 + self.overspent + self.broken_count)
+
+    @cached_property
+    def balance(self) -> float:
+        """The score without the cap on losses. Unlike `merit`, it has no step where a budget runs out."""
+        return min(uncapped_score(spent_share(part.uptime), spent_share(part.truth)) for part in self.products)
+
+    @property
+    def products(self) -> Sequence[RunResult | ProductResult]:
+        return self.result.products or (self.result,)
+
+
+LOST_EARLY = TrialOutcome(None)  # for a run that was stopped as soon as it could not win
+TrialOutcomes: TypeAlias = Mapping[RunChoices, TrialOutcome]
+OutcomeDict: TypeAlias = dict[RunChoices, TrialOutcome]
+
+
+def summarize(result: RunResult) -> RunResult:
+    """Return the result without its long lists, but with the totals of each product."""
+    products = tuple(replace(product, anomalies=(), refusals=(), timeline=()) for product in result.products)
+    return replace(strip_details(result), products=products)
+
+
+def uncapped_score(uptime_spent: float, correctness_spent: float) -> float:
+    """Return `compute_score` in floating point, from the share of each budget that was spent."""
+    return 2000 / (2 ** min(uptime_spent, 99) + 2 ** min(correctness_spent, 99))
+
+
+def spent_share(slo: SloResult) -> float:
+    return slo.spent / (slo.budget or 1)
