@@ -64,6 +64,7 @@ HOME = "home"  # the argument of `route` that sends a client group back to its o
 ALL_KEYS = "all"
 READ_MODES = ("stale", "strong")
 MERGE_POLICIES = ("lww", "merge", "replay")
+REPLAY_ALL = "reconcile all replay"
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +80,9 @@ class Verb:
     cost: int
     takes_us: int
     undoes: str = ""  # the verb that this one reverses
+    completed_by: str = ""  # the move that recovers what this one put at risk, once the fault is over
+    recovers: bool = False  # it repairs what a fault left behind, so it is of use after a heal
+    compensates: bool = False  # its amount is a number of updates that could not be honoured
     sets: str = ""  # the boolean attribute of `Machine` that it sets
     resets: str = ""  # the last argument that restores the default
     free_reset: bool = False  # restoring the default is free
@@ -192,7 +196,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.which-copy"),),
         cost=2, takes_us=2 * SECOND_US,
         protocol=True, needs=tr_lazy("moves.promote-needs"), duty=NodeDuty.KEEPS, appoints=True,
-        irreversible=True, overrides=True,
+        irreversible=True, overrides=True, completed_by=REPLAY_ALL,
     ),
     Verb(
         MoveKind.TRANSFER, "x", (_NODE,),
@@ -215,6 +219,7 @@ _VERB_TABLE = (
         (tr_lazy("moves.who-goes-on"), tr_lazy("moves.who-else")),
         cost=3, takes_us=3 * SECOND_US,
         protocol=True, needs=tr_lazy("moves.force-needs"), appoints=True, sets_members=True, irreversible=True,
+        completed_by=REPLAY_ALL,
     ),
     Verb(
         MoveKind.RESTART, "b", (_NODE,), tr_lazy("moves.restart"), _WHICH_NODE,
@@ -236,7 +241,7 @@ _VERB_TABLE = (
         tr_lazy("moves.reconcile"),
         (tr_lazy("moves.reconcile-keys"), tr_lazy("moves.reconcile-how")),
         cost=1, takes_us=SECOND_US,
-        protocol=True, needs=tr_lazy("moves.reconcile-needs"), reach=RequiredReach.ANYBODY,
+        protocol=True, needs=tr_lazy("moves.reconcile-needs"), reach=RequiredReach.ANYBODY, recovers=True,
     ),
     Verb(
         MoveKind.REBALANCE, "n", (_NODE, _NODE, MoveArgument.COUNT),
@@ -262,6 +267,7 @@ _VERB_TABLE = (
     Verb(
         MoveKind.REFUND, "$", (MoveArgument.COUNT,), tr_lazy("moves.refund"), (tr_lazy("moves.refund-how-many"),),
         cost=1, takes_us=SECOND_US // 2, reach=RequiredReach.ANYBODY, again=RepeatEffect.ADDS, workload="tickets",
+        recovers=True, compensates=True,
     ),
 )  # fmt: skip
 
