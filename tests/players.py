@@ -212,7 +212,7 @@ class Player:
         """The whole text of a page of widgets, unwrapped and including what is scrolled out of sight."""
         widgets = self.app.screen.query(Text)
         shown = (text for text in widgets if all(node.display for node in text.ancestors_with_self))
-        return QuotableText("\n".join(text.plain.replace("\t", "  ") for text in shown))
+        return QuotableText("\n".join(text.plain for text in shown))
 
     def where(self, words: Quote | str) -> tuple[int, int]:
         """Return the column and row where the words start."""

@@ -1,29 +1,37 @@
 """Wraps styled text to a width, and remembers where in the text each piece came from, so that it can be selected.
 
 1. A newline ends a paragraph. Paragraphs wrap by the rules of `text.py`.
-2. A tab ends a label. Labels line up in columns, and what follows the last tab wraps beside them.
+2. `COLUMN` ends a label. Labels line up in columns, and what follows the last one wraps beside them.
 3. `SPACER` and `RULE` push the rest of their paragraph to the right edge, if all of it fits in one line.
 4. A span with a background, such as a key cap, is never split.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby, zip_longest
+from enum import Enum, auto
+from itertools import groupby, pairwise, zip_longest
 from typing import NamedTuple, TypeAlias
 
 from capgame.render.canvas import Span
 from capgame.render.text import hard_wrap, text_width, to_printable, wrap_document
 
-StyledText: TypeAlias = str | Span | Sequence["StyledText"]
 
-SPACER, RULE = Span("\v"), Span("\f", "faint")
+class Gap(Enum):
+    """Space whose width the layout decides. These are not characters, so a level's text cannot contain them."""
+
+    COLUMN = auto()
+    SPACER = auto()
+    RULE = auto()
+
+
+StyledText: TypeAlias = str | Span | Gap | Sequence["StyledText"]
+
+COLUMN, SPACER, RULE = Gap.COLUMN, Gap.SPACER, Gap.RULE
+NEXT_LINE: StyledText = ("\n", COLUMN)  # continues beside the label above
 NO_BREAK_SPACE = "\u00a0"
 COLUMN_GAP = 2  # after a label; one less after a single character, such as a bullet
-_FILL_CHARACTERS = {SPACER: " ", RULE: "─"}
-_SEPARATORS = re.compile(r"([\n\t])")
-_TO_SPACES = str.maketrans(NO_BREAK_SPACE + "\t", "  ")
+_FILLS = {SPACER: Span(" "), RULE: Span("─", "faint")}
 
 
 class Piece(NamedTuple):
@@ -39,12 +47,21 @@ class Line(NamedTuple):
 
 
 class _Paragraph:
-    """`text` has a tab after each label, and `spans` has the span that each of its characters came from."""
+    """`spans` has the span that each character of `text` came from. In `text`, a gap is two spaces."""
 
     def __init__(self) -> None:
         self.text = ""
         self.spans: list[Span] = []
-        self.fill_at: int | None = None  # where the two spaces are that stand for a `SPACER` or a `RULE`
+        self.fill_at: int | None = None  # where a `SPACER` or a `RULE` is
+        self.column_starts = [0]
+
+    @property
+    def labels(self) -> list[str]:
+        return [self.text[start : end - COLUMN_GAP] for start, end in pairwise(self.column_starts)]
+
+    @property
+    def rest(self) -> str:
+        return self.text[self.column_starts[-1] :]
 
     def append(self, text: str, span: Span) -> None:
         self.text += text
@@ -54,7 +71,7 @@ class _Paragraph:
         """Yield the characters at `offsets`, joining neighbours that have the same style."""
         for (span, _), group in groupby(enumerate(offsets), lambda pair: (self.spans[pair[1]], pair[1] - pair[0])):
             run = [offset for _, offset in group]
-            yield Piece(span._replace(text=self.text[run[0] : run[-1] + 1].translate(_TO_SPACES)), run[0])
+            yield Piece(span._replace(text=self.text[run[0] : run[-1] + 1].replace(NO_BREAK_SPACE, " ")), run[0])
 
 
 class Flow:
@@ -62,7 +79,7 @@ class Flow:
 
     def __init__(self, text: StyledText) -> None:
         self._paragraphs = _split_paragraphs(text)
-        labels = ([*map(text_width, paragraph.text.split("\t")[:-1])] for paragraph in self._paragraphs)
+        labels = ([*map(text_width, paragraph.labels)] for paragraph in self._paragraphs)
         self._column_widths = [
             max(column) + min(max(column), COLUMN_GAP) for column in zip_longest(*labels, fillvalue=0)
         ]
@@ -76,8 +93,8 @@ class Flow:
     @property
     def width(self) -> int:
         """The width at which nothing wraps."""
-        rows = (paragraph.text.split("\t") for paragraph in self._paragraphs)
-        return max((sum(self._column_widths[: len(row) - 1]) + text_width(row[-1]) for row in rows), default=0)
+        rows = self._paragraphs
+        return max((sum(self._column_widths[: len(row.labels)]) + text_width(row.rest) for row in rows), default=0)
 
     def lines(self, width: int) -> list[Line]:
         if width not in self._lines:
@@ -89,7 +106,7 @@ class Flow:
         return self._lines[width]
 
     def _wrap_row(self, paragraph: _Paragraph, width: int) -> Iterator[list[Piece]]:
-        *labels, rest = paragraph.text.split("\t")
+        labels, rest = paragraph.labels, paragraph.rest
         indent = sum(self._column_widths[: len(labels)])
         if indent + min(text_width(rest), max(2, width // 3)) > width:  # the labels leave no room beside them
             yield from _wrap(paragraph, 0, width)
@@ -99,7 +116,7 @@ class Flow:
         for label, column_width in zip(labels, self._column_widths, strict=False):
             head += paragraph.pieces(range(start, start + len(label)))
             head.append(Piece(Span(" " * (column_width - text_width(label)))))
-            start += len(label) + 1
+            start += len(label) + COLUMN_GAP
         for pieces in _wrap(paragraph, start, width - indent):
             yield head + pieces
             head = [Piece(Span(" " * indent))] if indent else []
@@ -110,7 +127,7 @@ class ShellFlow(Flow):
 
     def _wrap_row(self, paragraph: _Paragraph, width: int) -> Iterator[list[Piece]]:
         start = 0
-        for row in hard_wrap(paragraph.text.replace("\t", " "), width - 1) or [""]:
+        for row in hard_wrap(paragraph.text, width - 1) or [""]:
             end = start + len(row)
             yield [*paragraph.pieces(range(start, end)), Piece(Span("\\" * (end < len(paragraph.text))))]
             start = end
@@ -123,11 +140,16 @@ def join_styled(separator: StyledText, parts: Iterable[StyledText]) -> list[Styl
 
 def unbroken(text: StyledText) -> StyledText:
     """Return text that does not wrap at its spaces."""
-    return [span._replace(text=span.text.replace(" ", NO_BREAK_SPACE)) for span in flatten(text)]
+    return [
+        span._replace(text=span.text.replace(" ", NO_BREAK_SPACE)) if isinstance(span, Span) else span
+        for span in flatten(text)
+    ]
 
 
-def flatten(text: StyledText) -> Iterator[Span]:
-    if isinstance(text, Span):
+def flatten(text: StyledText) -> Iterator[Span | Gap]:
+    if isinstance(text, Gap):
+        yield text
+    elif isinstance(text, Span):
         yield text if type(text.text) is str else text._replace(text=str(text.text))  # a lazy translation
     elif isinstance(text, list | tuple):
         for part in text:
@@ -139,16 +161,17 @@ def flatten(text: StyledText) -> Iterator[Span]:
 def _split_paragraphs(text: StyledText) -> list[_Paragraph]:
     paragraphs = [_Paragraph()]
     for span in flatten(text):
-        if span in _FILL_CHARACTERS:
-            paragraphs[-1].fill_at = len(paragraphs[-1].text)
-            paragraphs[-1].append(" " * COLUMN_GAP, span)
-            continue
-        for part in _SEPARATORS.split(span.text):
-            if part == "\n":
-                paragraphs.append(_Paragraph())
-            elif part == "\t":
-                paragraphs[-1].append(part, span)
-            else:
+        last = paragraphs[-1]
+        if span is COLUMN:
+            last.append(" " * COLUMN_GAP, Span(""))
+            last.column_starts.append(len(last.text))
+        elif isinstance(span, Gap):
+            last.fill_at = len(last.text)
+            last.append(" " * COLUMN_GAP, _FILLS[span])
+        else:
+            for index, part in enumerate(span.text.expandtabs(1).split("\n")):
+                if index:
+                    paragraphs.append(_Paragraph())
                 printable = to_printable(part)
                 paragraphs[-1].append(printable.replace(" ", NO_BREAK_SPACE) if span.bg else printable, span)
     return paragraphs if paragraphs[0].text or paragraphs[1:] else []
@@ -156,7 +179,7 @@ def _split_paragraphs(text: StyledText) -> list[_Paragraph]:
 
 def _wrap(paragraph: _Paragraph, start: int, width: int) -> Iterator[list[Piece]]:
     """Yield the lines of the paragraph from the character at `start` on."""
-    text, end = paragraph.text[start:].replace("\t", " "), len(paragraph.text)
+    text, end = paragraph.text[start:], len(paragraph.text)
     spare = width - text_width(text)
     if spare < 0:
         position = 0
@@ -170,6 +193,6 @@ def _wrap(paragraph: _Paragraph, start: int, width: int) -> Iterator[list[Piece]
         yield [*paragraph.pieces(range(start, end))]
     else:
         fill, after = paragraph.spans[paragraph.fill_at], paragraph.fill_at + COLUMN_GAP
-        character = _FILL_CHARACTERS[fill]
+        character = fill.text
         padding = Span(" " + character * spare + (" " if after < end else character), fill.fg)
         yield [*paragraph.pieces(range(start, paragraph.fill_at)), Piece(padding), *paragraph.pieces(range(after, end))]

@@ -37,6 +37,11 @@ def click_events(x, y, button=1):
     return [mouse_event(kind, x, y, button) for kind in (events.MouseMove, events.MouseDown, events.MouseUp)]
 
 
+def drag_events(start, end):
+    release = [mouse_event(kind, *end) for kind in (events.MouseMove, events.MouseUp)]
+    return [mouse_event(events.MouseDown, *start), *release]
+
+
 def resize_event(app, size):
     app._driver._size = Size(*size)
     return events.Resize(Size(*size), Size(*size))
@@ -53,6 +58,24 @@ def draw_events(app, rng):
         return _draw_mouse(app, rng)
     if kind < 0.173:
         return [key_event(rng.choice(QUIT_KEYS))]
+    if kind < 0.23:
+        return draw_copying(app, rng)
+    return _draw_keys(app, rng)
+
+
+def draw_copying(app, rng):
+    """Select text by a drag or a double click, press keys that may change it or the page, and press ctrl+c."""
+    cells = [(rng.randrange(app.size.width), rng.randrange(app.size.height)) for _ in range(30)]
+    cells = [cell for cell in cells if "offset" in app.screen.get_style_at(*cell).meta]
+    if not (cells and app.screen.ALLOW_SELECT):
+        return _draw_keys(app, rng)
+    x, y = cells[0]
+    end = rng.choice(((abs(x - 3), y), (abs(x - 3), y), cells[-1]))
+    selecting = drag_events((x, y), end) if rng.random() < 0.8 else click_events(x, y) + click_events(x, y)
+    return [*selecting, *_draw_keys(app, rng)[: rng.randrange(4)], key_event("ctrl+c")]
+
+
+def _draw_keys(app, rng):
     answers = _prompt_answers(app, rng)
     if answers and rng.random() < 0.6:
         return [key_event(key) for key in rng.choice(answers)]
@@ -85,7 +108,6 @@ def _draw_mouse(app, rng):
         wheel = rng.choice((events.MouseScrollUp, events.MouseScrollDown))
         return [mouse_event(wheel, x, y, 0) for _ in range(3)]
     if kind < 0.3:
-        release = [mouse_event(event, *cells[-1]) for event in (events.MouseMove, events.MouseUp)]
-        return [mouse_event(events.MouseDown, x, y), *release]
+        return drag_events((x, y), cells[-1])
     button = rng.choice((1, 1, 1, 1, 2, 3))
     return [event for _ in range(rng.choice((1, 1, 2))) for event in click_events(x, y, button)]

@@ -5,6 +5,8 @@ from players import playing
 from quotes import quote
 from textual import events
 from textual.binding import Binding
+from textual.geometry import Offset
+from textual.selection import Selection
 
 from capgame.render.canvas import Span
 from capgame.render.glyphs import RenderMode
@@ -13,6 +15,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, facts, heading, key_cap
 from capgame.tui.widgets.widget_screen import WidgetScreen
+from tests.random_input.events import drag_events
 
 pytestmark = pytest.mark.slow
 
@@ -79,9 +82,37 @@ async def test_dragging_selects_text_and_ctrl_c_copies_it_unwrapped(tmp_path):
         await player.press("ctrl+c")
         await player.until(lambda: player.app.clipboard)
         assert player.app.clipboard == "word " * 20 + "end"
+        await player.press("ctrl+c")
+        await player.app.workers.wait_for_complete()
+        await player.look()
         assert player.app.return_code is None
+        assert len(player.app._notifications) == 1
+        await player.press("down", "ctrl+c")
+        assert player.app.return_code == 0
+
+
+@pytest.mark.parametrize("by_key", [False, True])
+async def test_ctrl_c_neither_copies_nor_quits_once_the_selected_text_has_changed(tmp_path, by_key):
+    async with playing(tmp_path, home=True) as player:
+        await open_page(player)
+        x, y = player.where("fine")
+        for event in drag_events((x, y), (x + 3, y)):
+            player.app.post_message(event)
+        await player.until(player.app.screen.get_selected_text)
+        if by_key:
+            await player.press("m")
+        else:
+            player.app.screen.body.children[0].update("one line")
+        await player.press("ctrl+c")
+        assert (player.app.clipboard, player.app.return_code) == ("", None)
+        assert quote("keys.copy-selection") not in player.text
         await player.press("ctrl+c")
         assert player.app.return_code == 0
+
+
+def test_a_selection_beyond_the_text_is_empty():
+    assert Text("one\n").get_selection(Selection(Offset(0, 1), Offset(2, 1)))[0] == ""
+    assert Text("one\ntwo").get_selection(Selection(Offset(1, 1), Offset(2, 5)))[0] == "wo"
 
 
 async def test_a_click_on_text_that_was_just_removed_does_nothing(tmp_path):

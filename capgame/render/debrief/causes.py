@@ -13,7 +13,7 @@ from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.i18n import tr
 from capgame.render.canvas import Span
 from capgame.render.charts.sequence import step_colour
-from capgame.render.flow import SPACER, StyledText, join_styled
+from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled
 from capgame.values.units import format_clock
 from capgame.views.debrief.causes import CauseView
 from capgame.views.debrief.view import DebriefView
@@ -40,12 +40,13 @@ def cause_row(cause: CauseView, selected: CauseView | None, *, brief: bool) -> S
     return [
         Span("▸" if cause is selected else " ", "you", True),
         Span(f"{cause.count:>5,} ", "text", True),
-        Span(f"{cause.mark}\t", colour, True),
+        Span(cause.mark, colour, True),
+        COLUMN,
         Span(cause.label, "text", True),
         SPACER,
         Span(f"{cause.attribution if cause.is_wrong_answer else ''}  {when:>9}", "muted"),
         Span(f"{points:>7}", colour, True),
-        "" if brief and cause is not selected else f"\n\t{cause.sentence}",
+        "" if brief and cause is not selected else [NEXT_LINE, cause.sentence],
     ]
 
 
@@ -53,7 +54,7 @@ def steps_text(view: SequenceView) -> StyledText:
     """Return a numbered sentence for each step of a sequence diagram."""
     steps = enumerate(zip(view.steps, format_step_times(view.steps), strict=True), 1)
     lines: list[StyledText] = [
-        [Span(f"{number}\t", step_colour(step), True), Span(f"{at} s\t", "muted"), step.sentence]
+        [Span(str(number), step_colour(step), True), COLUMN, Span(f"{at} s", "muted"), COLUMN, step.sentence]
         for number, (step, at) in steps
     ]
     return join_styled("\n", lines)

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from capgame.i18n import tr
 from capgame.render.canvas import Span
 from capgame.render.debrief.figures import stars_text
-from capgame.render.flow import StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, NEXT_LINE, StyledText, join_styled, unbroken
 from capgame.render.indicators import format_percent
 from capgame.views.debrief.comparison import CauseOutcome
 from capgame.views.debrief.view import DebriefView
@@ -20,14 +20,15 @@ def cause_outcomes_text(outcomes: Sequence[CauseOutcome], *, rewound: bool) -> S
         verdict, colour = (tr("verdict.won"), "ok") if outcome.won else (tr("verdict.lost"), "unanswered")
         threshold = tr("screens.stars-at", stars="★★★", score=outcome.third_star)
         return [
-            Span(f"{verdict}\t", colour, True),
+            Span(verdict, colour, True),
+            COLUMN,
             Span(f"{outcome.score:>4} ", bold=True),
             stars_text(outcome.stars, hollow=rewound),
-            "\t",
+            COLUMN,
             [Span(f" {tr('verdict.tonight')} ", "background", True, "you"), " "] if outcome.tonight else "",
             outcome.cause,
             ["  ", unbroken(Span(threshold, "muted"))] if outcome.third_star else "",
-            Span(outcome.cost and f"\n\t\t{outcome.cost}", "muted"),
+            [NEXT_LINE, COLUMN, Span(outcome.cost, "muted")] if outcome.cost else "",
         ]
 
     return join_styled("\n\n", map(row, outcomes))

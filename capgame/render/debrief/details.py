@@ -6,7 +6,7 @@ from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Span
 from capgame.render.debrief.figures import stars_text
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import draw_budget_bar, format_percent
 from capgame.values.units import WHOLE_PPM, format_amount, format_share
 from capgame.views.debrief.view import DebriefView, FinalBudgetView
@@ -24,8 +24,9 @@ def standing_text(report: DebriefView) -> StyledText:
 
 def budget_names(report: DebriefView) -> StyledText:
     promised = tr("screens.promised", share=format_share(report.uptime.slo_ppm))
-    uptime = f"{report.uptime.name}\t{format_percent(report.uptime.value_ppm)}  {promised}"
-    return Span(f"{uptime}\n{report.truth.name}\t{report.harm.brief}", bold=True)
+    uptime = f"{format_percent(report.uptime.value_ppm)}  {promised}"
+    rows = (report.uptime.name, uptime), (report.truth.name, report.harm.brief)
+    return join_styled("\n", ([Span(name, bold=True), COLUMN, Span(text, bold=True)] for name, text in rows))
 
 
 def draw_budgets(canvas: Canvas, report: DebriefView) -> int:
@@ -38,7 +39,8 @@ def budget_points(report: DebriefView) -> StyledText:
     rows = (
         [
             Span(_remaining(budget), "muted" if budget.kept else colour, not budget.kept),
-            Span(f"\t{budget.points:>4} ", bold=True),
+            COLUMN,
+            Span(f"{budget.points:>4} ", bold=True),
             Span(tr("screens.points"), "muted"),
         ]
         for budget, colour in zip((report.uptime, report.truth), _BUDGET_COLOURS, strict=True)
@@ -77,7 +79,7 @@ def totals_text(report: DebriefView) -> StyledText:
 
 
 def _spending(budget: FinalBudgetView, text: str, colour: str) -> StyledText:
-    return [Span(budget.name.lower(), "muted"), "\t", Span(text, None if budget.kept else colour)]
+    return [Span(budget.name.lower(), "muted"), COLUMN, Span(text, None if budget.kept else colour)]
 
 
 def _best_text(report: DebriefView) -> StyledText:

@@ -6,7 +6,7 @@ from capgame.i18n import join_names, punctuate, tr
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint
 from capgame.render.debrief.figures import cost_colours, draw_runs, result_text, stars_text
-from capgame.render.flow import SPACER, StyledText, join_styled
+from capgame.render.flow import COLUMN, SPACER, StyledText, join_styled
 from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text, format_percent
 from capgame.render.text import pad
 from capgame.strategies.cap import CapLabel
@@ -72,7 +72,7 @@ def table_row(report: DebriefView, view: TradeOffView, point: PlayPoint, selecte
     ]
     return [
         _marker_span(marker),
-        "\t",
+        COLUMN,
         Span(f"{point.name} ", "text", True),
         Span("" if changed or not name else f"({name})", CAP_LABEL_COLOURS.get(label), True),
         SPACER,
@@ -80,7 +80,8 @@ def table_row(report: DebriefView, view: TradeOffView, point: PlayPoint, selecte
         Span(pad(format_percent(point.uptime_ppm), UPTIME_WIDTH, str.rjust), uptime_colour),
         Span(f"{point.score:>5} ", "text", True),
         stars_text(point.stars, hollow=point is view.yours and report.rewound),
-        Span("\n▸\t" if point is selected else "\n\t", "you"),
+        Span("\n▸" if point is selected else "\n", "you"),
+        COLUMN,
         " · ".join(filter(None, notes)),
     ]
 

@@ -17,7 +17,7 @@ from capgame.i18n import tr, tr_prose
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint
 from capgame.render.debrief.figures import cost_colours, draw_runs, result_text, stars_text
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import format_percent
 from capgame.render.palette import blend
 from capgame.render.text import clip, clip_middle, first_that_fits, pad, text_width
@@ -42,7 +42,7 @@ def title_text(what_if: WhatIf) -> StyledText:
 
 def decision_row(decision: Decision, *, is_selected: bool) -> StyledText:
     indent = "  " * (decision.kind in (DecisionKind.TIME, DecisionKind.AMOUNT))
-    return f"{'▸' if is_selected else ' '}\t{indent}{decision.text}"
+    return ["▸" if is_selected else " ", COLUMN, indent, decision.text]
 
 
 def dial_note(what_if: WhatIf, measured: Measurements) -> StyledText:

@@ -141,6 +141,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self._first_screen, self._tonight, self._link = first_screen, tonight, link
         self._tutorial = is_first_launch(progress) if tutorial is None else tutorial
         self._ambiguous_width = AmbiguousWidthDetector(configured_width() if self.platform.desktop else 1)
+        self._means_to_copy = False  # text was selected since the last ctrl+c, but may have changed since
         self._appearance: tuple[object, Appearance] | None = None
         for theme in game_themes():
             self.register_theme(theme)
@@ -353,11 +354,18 @@ class CapgameApp(BaseApp, inherit_bindings=False):
         self.run_worker(copy_and_notify(self, self._navigation.current_link.at(self.platform.site)))
 
     def action_copy_selection(self) -> None:
+        """Copy the selection and keep it, so that a second ctrl+c doesn't quit. Any other key clears it."""
         from capgame.tui.widgets.clipboard import copy_and_notify
 
+        self._means_to_copy = False
         if text := self.screen.get_selected_text():
             self.run_worker(copy_and_notify(self, text))
-        self.screen.clear_selection()
+        else:
+            self.screen.clear_selection()
+            self.notify(tr("terminal.selection-gone"), markup=False)
+
+    def on_text_selected(self) -> None:
+        self._means_to_copy |= bool(self.screen.selections)
 
     def action_paste(self) -> None:
         """Paste from the clipboard, for terminals that pass ctrl+v through."""
@@ -379,7 +387,7 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
         """Leave ctrl+c and ctrl+q to a screen that binds them itself; the editor copies with ctrl+c."""
         if action == "copy_selection":
-            return bool(self.screen.selections)
+            return bool(self.screen.selections) or (self._means_to_copy and bool(self.check_action("interrupt", ())))
         if action != "interrupt":
             return True
         bindings = Binding.make_bindings(self.screen.BINDINGS)

@@ -12,7 +12,7 @@ from enum import IntEnum
 
 from capgame.i18n import join_sentences, tr
 from capgame.render.canvas import Span
-from capgame.render.flow import RULE, StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, RULE, StyledText, join_styled, unbroken
 from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text
 from capgame.strategies.cap import CapLabel
 from capgame.tui.widgets.text import Text, facts
@@ -93,7 +93,7 @@ def _slider_rows(knobs: Sequence[PlanKnob], selected: int) -> Iterator[tuple[str
     for index, knob in enumerate(knobs):
         sentence = Span(knob.sentence, bold=index == selected, meta=("knob", str(index)))
         slider = _slider(knob, index, "you" if index == selected else "muted")
-        yield "" if index else tr("chooser.settings"), [slider, "\t", sentence]
+        yield "" if index else tr("chooser.settings"), [slider, COLUMN, sentence]
 
 
 def _slider(knob: PlanKnob, index: int, colour: str) -> list[Span]:

@@ -8,7 +8,7 @@ from textual.app import ComposeResult
 
 from capgame.i18n import join_names, punctuate, tr
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.tui.briefing.cards import CardDetail, StrategyCard
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text, facts, heading
@@ -65,9 +65,9 @@ def describe_moves(view: ChooserView, *, is_tall: bool) -> StyledText:
 
 def _describe_move(move: AllowedMove) -> StyledText:
     if not move.available:
-        return Span(f"{move.verb}\t{tr('chooser.move-unavailable')}", "muted")
+        return [Span(move.verb, "muted"), COLUMN, Span(tr("chooser.move-unavailable"), "muted")]
     about = punctuate("{} ({})", move.help, move.note) if move.note else move.help
-    return [Span(move.verb, bold=True), "\t", Span(about, "muted")]
+    return [Span(move.verb, bold=True), COLUMN, Span(about, "muted")]
 
 
 def _promises(product: ProductChoice) -> StyledText:

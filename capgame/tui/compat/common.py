@@ -20,6 +20,7 @@ from textual.css.query import NoMatches
 from textual.driver import Driver
 from textual.keys import _character_to_key
 from textual.message_pump import MessagePump
+from textual.notifications import Notify
 from textual.strip import Strip
 from textual.widget import Widget
 from textual.worker import WorkerFailed
@@ -84,6 +85,12 @@ class BaseApp(App[int], inherit_bindings=False):
             error = error.error if isinstance(error.error, Exception) else error  # the inner error has the traceback
         self.record_crash(error)
         super()._handle_exception(error)
+
+    def _on_notify(self, event: Notify) -> None:
+        """Let a repeated notice replace the one that is showing. Textual's own handler then adds it."""
+        for shown in [*self._notifications]:
+            if shown.message == event.notification.message:
+                self._unnotify(shown, refresh=False)
 
     def _fatal_error(self) -> None:
         """Shut down without printing: rendering a traceback would delay restoring the terminal by seconds."""

@@ -7,7 +7,7 @@ from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Span
-from capgame.render.flow import SPACER, StyledText, join_styled
+from capgame.render.flow import COLUMN, SPACER, StyledText, join_styled
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.home import AchievementView
@@ -32,6 +32,6 @@ def _row(achievement: AchievementView) -> StyledText:
     if achievement.done:
         level = Span(achievement.level_title, "muted")
         name = [Span("★ ", "ok"), Span(achievement.name, bold=True)]
-        return [name, "\t", Span(achievement.description, "data"), SPACER, level]
+        return [name, COLUMN, Span(achievement.description, "data"), SPACER, level]
     name = [Span("☆ ", "dim"), Span(achievement.name, "muted") if achievement.name else Span("· · ·", "dim")]
-    return [name, "\t", Span(achievement.description, "muted")]
+    return [name, COLUMN, Span(achievement.description, "muted")]

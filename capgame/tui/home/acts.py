@@ -12,7 +12,7 @@ from capgame.i18n import tr
 from capgame.levels.campaign import Act, act_by_number, has_acts, main_act
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.render.canvas import Span
-from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, SPACER, StyledText, join_styled, unbroken
 from capgame.tui.widgets.text import Text, stars
 from capgame.views.home import MAX_STARS, HomeView, StationView
 
@@ -63,7 +63,7 @@ def _path_rows(levels: ActLevels, numbered: bool) -> Iterator[StyledText]:
     for station, following in zip(levels.stations, (*levels.stations[1:], None), strict=True):
         yield _title(station, numbered)
         if following or station.score is not None:
-            yield [_connector(station, following), "\t", _score(station, in_words=True)]
+            yield [_connector(station, following), COLUMN, _score(station, in_words=True)]
 
 
 def _heading(levels: ActLevels) -> StyledText:
@@ -77,9 +77,9 @@ def _title(station: StationView, numbered: bool) -> StyledText:
     target, colour = ("level", station.id), "text" if station.open else "muted"
     title = f"{station.level_number}. {station.title}" if numbered else station.title
     if station.is_selected:
-        return [Span("◉", "you", True, meta=target), "\t", Span(title, "you", True, meta=target)]
+        return [Span("◉", "you", True, meta=target), COLUMN, Span(title, "you", True, meta=target)]
     glyph = Span("●", "ok") if station.stars else Span("○", colour)
-    return [glyph._replace(bold=station.open, meta=target), "\t", Span(title, colour, meta=target)]
+    return [glyph._replace(bold=station.open, meta=target), COLUMN, Span(title, colour, meta=target)]
 
 
 def _score(station: StationView, *, in_words: bool) -> StyledText:

@@ -7,7 +7,7 @@ from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Span
-from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled, unbroken
 from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text
 from capgame.tui.messages import GoHome, OpenBriefing
 from capgame.tui.progress.campaign import Campaign
@@ -52,10 +52,10 @@ class EndingScreen(WidgetScreen):
 
 
 def _describe_choice(choice: LevelChoice) -> StyledText:
-    title: StyledText = [Span(f"{choice.number:>2}", "muted"), "\t", Span(choice.title, bold=True)]
+    title: StyledText = [Span(f"{choice.number:>2}", "muted"), COLUMN, Span(choice.title, bold=True)]
     if not choice.offer:
         return [title, SPACER, Span(tr("ending.not-played"), "muted")]
     colour = CAP_LABEL_COLOURS.get(choice.label)
     label = Span(cap_label_text(choice.label), colour, bold=True) if colour else ""
     result = unbroken(join_styled("  ", (choice.offer, label, stars(choice.stars, choice.hollow_stars))))
-    return [title, SPACER, result, Span(f"\n\t{choice.takeaway}" if choice.takeaway else "", "data")]
+    return [title, SPACER, result, [NEXT_LINE, Span(choice.takeaway, "data")] if choice.takeaway else ""]

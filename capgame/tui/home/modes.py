@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from capgame.i18n import tr
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, StyledText, join_styled, unbroken
 from capgame.tui.widgets.text import heading, key_cap
 from capgame.views.home import HomeView
 from capgame.week import NIGHTS, WON_MARK
@@ -45,7 +45,7 @@ def describe_modes(home: HomeView, focus: str, key_labels: Mapping[str, str], *,
     note = tr("packs.all-won", campaign=home.next_pack.title) if home.finished and not is_last else ""
     title = heading(tr("home.more").upper(), note)
     if in_full:
-        rows = ([entry, "\t", Span(mode.about, "muted")] for entry, mode in zip(entries, modes, strict=True))
+        rows = ([entry, COLUMN, Span(mode.about, "muted")] for entry, mode in zip(entries, modes, strict=True))
         return join_styled("\n", (title, *rows))
     return join_styled("\n", (title, *_in_rows_of_three(entries)))
 
@@ -58,4 +58,4 @@ def _entry(mode: Mode, key: str, *, has_focus: bool) -> StyledText:
 
 
 def _in_rows_of_three(entries: Sequence[StyledText]) -> list[StyledText]:
-    return [join_styled("\t", entries[first : first + 3]) for first in range(0, len(entries), 3)]
+    return [join_styled(COLUMN, entries[first : first + 3]) for first in range(0, len(entries), 3)]

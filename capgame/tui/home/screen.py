@@ -8,7 +8,7 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import has_acts, is_main_level
 from capgame.records.save_file import FORMER_ACTS
-from capgame.render.canvas import ClickTarget
+from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, flatten, join_styled
 from capgame.tui.home.acts import ActList, group_by_act
 from capgame.tui.home.level_panel import describe_level, describe_remaining_goals, describe_unwon_strategies
@@ -106,7 +106,9 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     def hint_text(self, key: str, label: str) -> StyledText:
         hint = super().hint_text(key, label)
-        return [span._replace(fg="background", bg="you") for span in flatten(hint)] if key == self.focused_key else hint
+        if key != self.focused_key:
+            return hint
+        return [span._replace(fg="background", bg="you") for span in flatten(hint) if isinstance(span, Span)]
 
     def layout_changed(self) -> None:
         self.repaint()

@@ -14,7 +14,7 @@ from capgame.playground.own_levels import OwnLevel, list_own_levels, unregister_
 from capgame.playground.state import PlaygroundState
 from capgame.records.progress import Progress
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText
+from capgame.render.flow import COLUMN, StyledText
 from capgame.render.text import pad, text_width
 from capgame.tui.playground.level_files import edit_file, play_file
 from capgame.tui.playground.start import open_new_playground, open_playground
@@ -74,11 +74,11 @@ class MyLevelsScreen(ListScreen):
         level = self._levels[index]
         title = pad(level.title, min(TITLE_COLUMN_MAX, max(text_width(other.title) for other in self._levels)))
         if level.error:
-            return [title, "\t", Span(level.error, "fault")]
+            return [title, COLUMN, Span(level.error, "fault")]
         record: StyledText = Span(tr("screens.never-played"), "muted")
         if level.stars is not None:
             record = [stars(level.stars), Span(f" {level.score}", bold=True)]
-        return [title, "\t", record, "  ", Span(", ".join(level.offers), "data")]
+        return [title, COLUMN, record, "  ", Span(", ".join(level.offers), "data")]
 
     def show_highlighted(self) -> None:
         super().show_highlighted()

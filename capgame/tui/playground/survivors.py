@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from capgame.i18n import tr
 from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.tui.widgets.game_screen import GameContext
 from capgame.tui.widgets.scrolling_page import TextPageScreen
 from capgame.views.puzzles.runs import StrategyTrial, candidate_strategies, try_script_on
@@ -39,5 +39,5 @@ def describe_trials(trials: Sequence[StrategyTrial], *, more: bool) -> StyledTex
 def _describe_trial(trial: StrategyTrial) -> StyledText:
     name = Span(f"{trial.name} {trial.knobs}".strip(), bold=True)
     if not trial.wrong:
-        return [name, "\t", Span(tr("puzzles.survives"), "ok", bold=True)]
-    return [name, "\t", Span(tr("puzzles.broke"), "wrong", bold=True), "  ", Span(trial.wrong, "data")]
+        return [name, COLUMN, Span(tr("puzzles.survives"), "ok", bold=True)]
+    return [name, COLUMN, Span(tr("puzzles.broke"), "wrong", bold=True), "  ", Span(trial.wrong, "data")]

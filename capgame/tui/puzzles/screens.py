@@ -40,7 +40,7 @@ from capgame.records.puzzle_progress import (
 )
 from capgame.records.save_entries import WRONG_GUESS_KEY
 from capgame.render.canvas import Canvas, ClickTarget, Span
-from capgame.render.flow import StyledText
+from capgame.render.flow import COLUMN, StyledText
 from capgame.render.pages.puzzles import draw_puzzle, puzzle_time_at
 from capgame.render.text import pad, text_width
 from capgame.tui.engine.workers import AnalysisWorker
@@ -478,7 +478,7 @@ class PuzzleListScreen(ListScreen):
             return Span(f"· {puzzle.title}", "muted")
         title = pad(puzzle.title, max(text_width(other.title) for other in puzzles) + 1)
         mark = Span("● ", "ok") if puzzle.stars else Span("○ ", "muted")
-        return [mark, title, stars(puzzle.stars), "\t", Span(puzzle.claim, "data")]
+        return [mark, title, stars(puzzle.stars), COLUMN, Span(puzzle.claim, "data")]
 
     def show_highlighted(self) -> None:
         super().show_highlighted()

@@ -12,7 +12,7 @@ from capgame.game.scoring.refusals import ResponseStatus
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import format_percent
 from capgame.render.text import pad, text_width
 from capgame.rewind.snapshots import TimedMoves
@@ -56,7 +56,7 @@ def comparison_table(columns: list[RunColumn]) -> StyledText:
     rows = _table(columns)
     width = max(text_width(cell) for _, *cells in rows for cell in cells) + COLUMN_GAP
     lines = (
-        [Span(f"{label}\t", "muted"), Span("".join(pad(cell, width, str.rjust) for cell in cells), bold=index <= 1)]
+        [Span(label, "muted"), COLUMN, Span("".join(pad(cell, width, str.rjust) for cell in cells), bold=index <= 1)]
         for index, (label, *cells) in enumerate(rows)
     )
     return join_styled("\n", lines)

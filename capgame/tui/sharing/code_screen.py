@@ -9,7 +9,7 @@ from textual.app import ComposeResult
 
 from capgame.i18n import tr
 from capgame.render.canvas import Span
-from capgame.render.flow import ShellFlow, StyledText, join_styled
+from capgame.render.flow import COLUMN, NEXT_LINE, ShellFlow, StyledText, join_styled
 from capgame.tui.widgets.scrolling_page import OverlayScreen
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.views.share_code import CodeState, CodeView
@@ -51,7 +51,7 @@ class CodeScreen(OverlayScreen):
             f" {tr(f'shared.tag-{view.state.value}')} ", "background", True, _STATE_COLOURS.get(view.state, "muted")
         )
         sections: tuple[StyledText, ...] = (
-            [tag, "\t", join_styled("\n\t", view.sentences)],
+            [tag, COLUMN, join_styled(NEXT_LINE, view.sentences)],
             join_styled("\n", (Span(message, "you") for message in view.files)),
             facts(view.facts),
             heading(tr("screens.the-line")) if view.line else "",

@@ -10,7 +10,7 @@ from capgame import week as weeks
 from capgame.i18n import join_names, join_sentences, punctuate, tr
 from capgame.render.canvas import Span
 from capgame.render.charts.timeline import draw_timeline
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, NEXT_LINE, StyledText, join_styled
 from capgame.render.state import RenderState
 from capgame.render.week.top_bar import debt_text
 from capgame.tui.week.reference import play_labels
@@ -37,11 +37,11 @@ class OfferCard(Text):
         title = Span(weeks.improvement_name(name), "you" if is_selected else None, bold=True)
         limits = tr(f"week.not.{name}", seconds=week.edition.auto_recovery_us // SECOND_US)
         lines: tuple[StyledText, ...] = (
-            [marker, key, "\t", title, Span(f"  {_useful_nights_text(week, name)}", "ok")],
+            [marker, key, COLUMN, title, Span(f"  {_useful_nights_text(week, name)}", "ok")],
             Span(weeks.describe_improvement(week, name), None if is_selected else "data"),
             Span(limits, "muted"),
         )
-        self.update(join_styled("\n\t", lines))
+        self.update(join_styled(NEXT_LINE, lines))
 
 
 def compose_dawn(week: Week, shift_view: ShiftView, report: StyledText, state: RenderState) -> ComposeResult:
@@ -174,7 +174,7 @@ def _describe_end(week: Week) -> StyledText:
         reason = tr("week.end.spent", day=day_name(overspent_day))
     outcome, colour = (tr("week.end.won"), "ok") if week.won else (tr("week.end.lost"), "unanswered")
     won = tr("week.end.nights", count=sum(night.won for night in week.results))
-    return [Span(f" {outcome} ", "background", True, colour), "\t", join_sentences(reason, won)]
+    return [Span(f" {outcome} ", "background", True, colour), COLUMN, join_sentences(reason, won)]
 
 
 def _describe_night(night: NightResult, record: WeekRecord) -> StyledText:
@@ -182,4 +182,4 @@ def _describe_night(night: NightResult, record: WeekRecord) -> StyledText:
     coffee = tr("week.end.coffee") if night.day == record.coffee else ""
     text = join_sentences(weeks.describe_causes(night), punctuate("{}.", weeks.describe_cost(night.cost)), coffee)
     debt = weeks.describe_called_debt(night)
-    return [day, "\t", Span(text, "data"), Span(f"\n\t{debt}" if debt else "", "fault")]
+    return [day, COLUMN, Span(text, "data"), [NEXT_LINE, Span(debt, "fault")] if debt else ""]

@@ -24,7 +24,7 @@ from capgame.records.links import ShareLink
 from capgame.records.progress import Progress
 from capgame.records.share_code import find_codes
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText, join_styled
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.tui.engine.projector import Projector
@@ -228,7 +228,7 @@ class WeekListScreen(ListScreen):
             pad(title, WEEK_NAME_WIDTH),
             " ",
             nights,
-            "\t",
+            COLUMN,
             Span(status if name else tr("week.list.all-open"), "muted"),
         ]
 

@@ -84,6 +84,8 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     async def on_key(self, event: events.Key) -> None:
         """Run the binding of the game key that the pressed key stands for."""
+        if self.selections:
+            self.clear_selection()
         key = self.resolve_key(event.key)
         bound = self.active_bindings.get(key)
         if bound is None and key == event.key != "escape" and self.is_typing:

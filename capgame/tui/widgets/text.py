@@ -23,7 +23,7 @@ from textual.visual import RenderOptions, Visual
 from textual.widget import Widget
 
 from capgame.render.canvas import ClickTarget, Span
-from capgame.render.flow import RULE, Flow, Line, Piece, StyledText, flatten, join_styled
+from capgame.render.flow import COLUMN, RULE, Flow, Line, Piece, StyledText, flatten, join_styled
 from capgame.render.glyphs import RenderMode, to_ascii
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import click_target
@@ -55,7 +55,10 @@ class Text(Widget):
     def update(self, *text: StyledText) -> None:
         spans = [*flatten(text)]
         if spans != self._spans:
+            before = self.plain
             self._spans, self._wrapped = spans, WrappedText(spans, self, self.FLOW)
+            if self.is_attached and self in self.screen.selections and self.plain != before:
+                self.screen.clear_selection()  # it would mark other words
             self.refresh(layout=True)
 
     def scroll_to_target(self, target: ClickTarget) -> None:
@@ -75,7 +78,9 @@ class Text(Widget):
         return self._wrapped
 
     def get_selection(self, selection: Selection) -> tuple[str, str]:
-        return selection.extract(self.plain), "\n"
+        """Return what is highlighted. `Selection.extract` fails if the text has shrunk since a drag began."""
+        lines = ((line, selection.get_span(y)) for y, line in enumerate(self.plain.split("\n")))
+        return "\n".join(line[span[0] : None if span[1] < 0 else span[1]] for line, span in lines if span), "\n"
 
     def on_click(self, event: events.Click) -> None:
         if click_target(event.style) is not None:
@@ -131,7 +136,7 @@ def heading(title: StyledText, note: StyledText = "") -> StyledText:
 
 def facts(rows: Iterable[tuple[StyledText, StyledText]], separator: str = "\n") -> StyledText:
     """Return a line for each (label, text) whose text is not empty. Plain labels are muted."""
-    return join_styled(separator, ([_styled(label, "muted"), "\t", text] for label, text in rows if text))
+    return join_styled(separator, ([_styled(label, "muted"), COLUMN, text] for label, text in rows if text))
 
 
 def key_cap(key: str, meta: ClickTarget | None = None) -> Span:

@@ -58,7 +58,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
 
     def __init__(self, name: str = "") -> None:
         super().__init__(name)
-        self._title_row, self._hint_row = Text(id="title"), Text(id="keys")
+        self._title_row, self._hint_row = Text(id="title"), _HintRow(id="keys")
         self.body = _Body(id="body")
         self._shape = False, False  # `is_wide` and `is_tall` at the last resize
         self._seen_appearance: Appearance | None = None
@@ -87,7 +87,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             if not self.scroll_area.show_vertical_scrollbar or arrows_scroll != (binding.id == "page.down"):
                 return None
             return "↑↓" if arrows_scroll else "pagedown", tr("keys.scroll")
-        if binding.id in self.WIDE_HINTS and not self.is_wide:
+        if (binding.id in self.WIDE_HINTS and not self.is_wide) or (binding.id == "app.copy" and not self.selections):
             return None
         return binding.key_display or key_label(binding.key), binding.description
 
@@ -181,6 +181,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         self.repaint_frame()
         for text in self.query(Text):  # the ink may have changed
             text.refresh()
+        self.clear_selection()
         self.body.refresh(recompose=True)
 
     def retranslate(self) -> None:
@@ -205,6 +206,10 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         last = next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
         own_ids = [own.id for own in self.BINDINGS if isinstance(own, Binding)]
         return last, own_ids.index(binding.id) if binding.id in own_ids else len(own_ids)
+
+
+class _HintRow(Text):
+    ALLOW_SELECT = False  # a selection changes the hints
 
 
 class _Body(ScrollArea):
