@@ -1,28 +1,39 @@
-"""Chooses the plays to try: a Pareto local search (Paquete, Chiarandini and Stützle 2004) for each offer.
+"""Chooses the plays to try: a beam search over the planner's variations, which can stop after any round.
 
-1. It starts from each offer left alone. Every round, each offer proposes the same number of untried neighbours of its
-   unbeaten plays, so that a protocol that starts badly still gets its chance.
-2. A neighbour has one move more or less, or one dial turned halfway to the nearest setting that was tried. Repeating
-   that is a bisection, so a dial is searched coarsely first and finely where it matters.
-3. Moves that did most on their own, with any offer, are added first.
-4. Half of the proposals come from the play with the best score, and the rest from the whole frontier.
+1. The opening gives every offer the same chance: its knobs, and each response at the start of each fault.
+2. After that, a round varies the best play most. The rest goes to the best plays with other moves, to another offer's
+   best, and to one play of the frontier, because the level's promises may not be the right ones yet.
+3. A change is expected to gain what it gained when it was last tried, and the most promising go first, as in lazy
+   greedy search. One that failed is tried again only when the others have run out.
+4. A play that leaves updates unhonoured is run again with compensation for just that many.
 
 The rounds don't depend on the number of workers, so the result doesn't either.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import chain, islice, zip_longest
+from collections.abc import Hashable, Iterable, Iterator, Mapping
+from functools import lru_cache
+from itertools import islice, zip_longest
+from typing import NamedTuple
 
-from capgame.moves import Move
-from capgame.trials.outcome import TrialOutcome
+from capgame.search.anchors import find_anchors
+from capgame.search.planner import Planner, Prospect, Variation
+from capgame.trials.outcome import TrialOutcome, spent_share, uncapped_score
 from capgame.trials.runner import Runner
 from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.pareto import pareto_frontier
 
-PROPOSALS_PER_ROUND = 8  # by each offer
-NOTABLE_GAIN = 0.01  # in uptime or correctness; any move shifts later events a little, and the result with them
+BEAM = (10, 3, 2)  # the proposals of a round for the best play, and for the next ones with other moves
+SIDE_PROPOSALS = 2  # for the best play of another offer, and for one of the frontier
+OPENING_SHARE = 0.3  # of the budget, at most
+ATTENTION_POINTS = 2  # what a point of attention must earn to be worth spending
+NOTABLE_GAIN = 0.003  # in uptime or correctness; any move shifts later events a little, and the result with them
+
+
+class _Proposal(NamedTuple):
+    parent: Candidate
+    variation: Variation
 
 
 class Explorer:
@@ -30,95 +41,139 @@ class Explorer:
 
     def __init__(self, space: PlaySpace, runner: Runner, seed: str) -> None:
         self._space = space
+        self._planner = Planner(space, find_anchors(space.level, seed))
         self._runner = runner
         self._seed = seed
-        self._tried: dict[Candidate, None] = {}  # also those that crashed or cannot be played
-        self._rounds = 0
-        self._gains: dict[Move, float] = {}  # the most that a move gained on its own, by the move with its time
+        self._tried: set[Candidate] = set()  # also those that crashed or cannot be played
+        self._parents: dict[Candidate, Hashable] = {}  # the plays worth varying, with their outlines
+        self._finished: set[Candidate] = set()  # those without an untried variation
+        self._gains: dict[tuple[str, Hashable], float] = {}  # by offer and change
+        self._variations = lru_cache(self._list_variations)
         self.measured: dict[Candidate, TrialOutcome] = {}
-        self.exhausted = False  # no unbeaten play had an untried neighbour
+        self.exhausted = False  # no play that is worth varying had an untried variation
 
     def explore(self, budget: int) -> None:
-        """Try plays until the runner has made `budget` runs, or no neighbour is left."""
-        offers = [offer.name for offer in self._space.level.offers]
-        batch = [Candidate(offer) for offer in offers]
-        while batch:
-            self._tried |= dict.fromkeys(batch)
-            plays = {self._space.choices(candidate, self._seed): candidate for candidate in batch}
-            self.measured |= {plays[choices]: result for choices, result in self._runner.measure(plays).items()}
-            self._rounds += 1
-            for play in (play for play in batch if len(play.moves) == 1 and play in self.measured):
-                self._gains[play.moves[0]] = max(self._gain(play), self._gains.get(play.moves[0], 0))
-            proposals = list(_interleave(self._propose(offer) for offer in offers))
-            self.exhausted = not proposals
-            batch = proposals[: max(0, budget - self._runner.runs)]
+        """Try plays until the runner has made `budget` runs, or no variation is left."""
+        for _ in self.rounds(budget):
+            pass
 
-    def _propose(self, offer: str) -> list[Candidate]:
-        parents = self._parents(offer)
-        others = parents[1:]
-        start = self._rounds * PROPOSALS_PER_ROUND // 2 % len(others) if others else 0  # each gets its turn
-        spread = _interleave(map(self._neighbours, others[start:] + others[:start]))
-        proposals = _interleave([*map(self._neighbours, parents[:1]), spread])
-        return list(islice(self._new_and_playable(proposals), PROPOSALS_PER_ROUND))
+    def rounds(self, budget: int) -> Iterator[int]:
+        """Like `explore`, but yield the number of runs after each round."""
+        idle = [Candidate(offer.name) for offer in self._space.level.offers]
+        self._tried.update(idle)
+        self._measure(idle, len(idle))
+        self._parents = {play: self._planner.outline(play) for play in self.measured}
+        unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self.measured]
+        openings = _interleave(self._untried(play, Prospect.HIGH) for play in self._parents)
+        batch = [*unchanged, *self._take(openings, int(OPENING_SHARE * budget))]
+        number = 0
+        while batch and self._runner.runs < budget:
+            self._try(batch, budget)
+            yield self._runner.runs
+            number += 1
+            batch = self._propose(number)
+        self.exhausted = not batch
 
-    def _parents(self, offer: str) -> list[Candidate]:
-        """Return the offer's plays worth varying, best first.
+    def _try(self, batch: list[_Proposal], budget: int) -> None:
+        self._measure([variation.play for _, variation in batch], budget)
+        ran = [proposal for proposal in batch if proposal.variation.play in self.measured]
+        compensated = [self._compensated(parent, variation.play) for parent, variation in ran]
+        self._measure(compensated, budget)
+        for (parent, variation), other in zip(ran, compensated, strict=True):
+            play = max((play for play in (variation.play, other) if play in self.measured), key=self._value)
+            self._gains[play.offer, variation.change] = self._value(play) - self._value(parent)
+            if self._is_progress(play, parent):
+                self._parents[play] = self._planner.outline(play)
 
-        One that breaks a contract counts, because another move may mend that. So do the idle play and the best
-        setting of each single move, even if they are beaten: a move that is poor at the page may be good later.
-        """
-        measured = self.measured
-        plays = [play for play, result in measured.items() if play.offer == offer and not result.refusals]
-        plays = [play for play in plays if len(play.moves) != 1 or self._gain(play) >= NOTABLE_GAIN]
-        safe = [play for play in plays if measured[play].keeps_contracts]
-        simple: dict[tuple[str, ...], Candidate] = {}
-        for play in sorted(plays, key=lambda play: -measured[play].balance):
-            if len(play.moves) <= 1:
-                simple.setdefault(tuple(move.text for move in play.moves), play)
-        parents = dict.fromkeys([*unbeaten(measured, safe), *unbeaten(measured, plays), *simple.values()])
-        return sorted(parents, key=lambda play: (not measured[play].keeps_contracts, -measured[play].balance))
+    def _measure(self, plays: Iterable[Candidate], budget: int) -> None:
+        new = [play for play in dict.fromkeys(plays) if play not in self.measured][: max(0, budget - self._runner.runs)]
+        by_choices = {self._space.choices(play, self._seed): play for play in new}
+        self.measured |= {by_choices[choices]: result for choices, result in self._runner.measure(by_choices).items()}
 
-    def _gain(self, play: Candidate) -> float:
-        """Return how much a play's moves add to its uptime or to its correctness, whichever is more."""
-        result, without = self.measured[play], self.measured.get(play.with_moves(()))
-        if without is None or result.keeps_contracts > without.keeps_contracts:
-            return NOTABLE_GAIN
-        return max(result.uptime - without.uptime, result.correctness - without.correctness)
+    def _compensated(self, parent: Candidate, play: Candidate) -> Candidate:
+        """Return the play with compensation, or as it is if even perfect correctness would not beat its parent."""
+        outcome = self.measured[play]
+        other = self._planner.compensated(play, outcome)
+        could_gain = uncapped_score(spent_share(outcome.result.uptime), 0) > self._value(parent)
+        return other if other and could_gain and not outcome.refusals and self._space.is_playable(other) else play
 
-    def _neighbours(self, parent: Candidate) -> Iterator[Candidate]:
-        space = self._space
-        turned = _interleave(self._bisect(dial, dial.index(parent)) for dial in space.dials(parent) if parent in dial)
-        further = sorted(space.further_moves(parent), key=lambda move: -self._gains.get(move, NOTABLE_GAIN))
-        added = (parent.with_moves([move, *parent.moves]) for move in further)
-        untried = (play for play in chain(space.with_one_move_less(parent), added) if play not in self._tried)
-        undone = (play for play in space.with_a_move_undone(parent) if play not in self._tried)
-        return _interleave([undone, turned, untried])
+    def _value(self, play: Candidate) -> float:
+        """A play that breaks a contract keeps some value, because another move may mend that."""
+        outcome = self.measured[play]
+        if outcome.refusals:
+            return 0
+        discount = 1 - ATTENTION_POINTS * sum(move.cost for move in play.moves) / 1000
+        return discount * outcome.balance / (1 + outcome.broken_count)
 
-    def _bisect(self, dial: Sequence[Candidate], index: int) -> Iterator[Candidate]:
-        """Yield the settings halfway from `index` to the nearest tried one, or to the end, in both directions."""
-        for side in (dial[index + 1 :], dial[:index][::-1]):
-            gap = next((steps for steps, play in enumerate(side) if play in self._tried), len(side))
-            if gap:
-                yield side[(gap - 1) // 2]
+    def _is_progress(self, play: Candidate, parent: Candidate) -> bool:
+        """A play that trades one budget for the other counts, because another move may win that back."""
+        new, old = self.measured[play], self.measured[parent]
+        gains = (
+            max(after.uptime.value - before.uptime.value, after.truth.value - before.truth.value)
+            for after, before in zip(new.products, old.products, strict=True)
+        )
+        return not new.refusals and (self._value(play) > self._value(parent) or max(gains) >= NOTABLE_GAIN)
 
-    def _new_and_playable(self, proposals: Iterable[Candidate]) -> Iterator[Candidate]:
-        seen: dict[Candidate, None] = {}
-        for candidate in proposals:
-            if candidate in self._tried or candidate in seen:
-                continue
-            seen[candidate] = None
-            if self._space.is_playable(candidate):
-                yield candidate
-            else:
-                self._tried[candidate] = None
+    def _propose(self, round_number: int) -> list[_Proposal]:
+        by_outline: dict[Hashable, Candidate] = {}
+        for play in sorted(self._parents, key=lambda play: -self._value(play)):
+            by_outline.setdefault(self._parents[play], play)
+        best = list(filter(self._has_untried, by_outline.values()))
+        by_offer = {play.offer: play for play in reversed(best) if play.offer != best[0].offer}
+        frontier = list(filter(self._has_untried, unbeaten(self.measured, self._parents)))
+        shares = list(zip(best, BEAM, strict=False))
+        sides = filter(None, (list(by_offer.values()), frontier))
+        shares += [(side[round_number % len(side)], SIDE_PROPOSALS) for side in sides]
+        batch: list[_Proposal] = []
+        for play, count in shares:
+            proposals = self._take(self._untried(play), count)
+            if len(proposals) < count:
+                self._finished.add(play)
+            batch += proposals
+        return batch if batch or not shares else self._propose(round_number)
 
+    def _has_untried(self, play: Candidate) -> bool:
+        return play not in self._finished
 
-def _interleave(groups: Iterable[Iterable[Candidate]]) -> Iterator[Candidate]:
-    """Yield the first of each group, then the second of each, and so on."""
-    return (candidate for row in zip_longest(*groups) for candidate in row if candidate is not None)
+    def _list_variations(self, play: Candidate) -> tuple[list[Variation], list[Variation]]:
+        return list(self._planner.other_plans(play)), list(self._planner.adjustments(play))
+
+    def _untried(self, parent: Candidate, least: Prospect = Prospect.LOW) -> Iterator[_Proposal]:
+        """Yield other plans and adjustments in turn, each kind by its expected gain, and those that failed last."""
+
+        def expected(variation: Variation) -> float:
+            return self._gains.get((parent.offer, variation.change), variation.prospect)
+
+        kinds = [
+            [
+                _Proposal(parent, variation)
+                for variation in sorted(kind, key=expected, reverse=True)
+                if variation.prospect >= least
+                and variation.play not in self._tried
+                and self._space.is_affordable(variation.play)
+            ]
+            for kind in self._variations(parent)
+        ]
+        return iter(sorted(_interleave(kinds), key=lambda proposal: expected(proposal.variation) <= 0))
+
+    def _take(self, proposals: Iterable[_Proposal], count: int) -> list[_Proposal]:
+        """Return the first proposals that are new and legal, and mark them as tried."""
+
+        def claim(proposal: _Proposal) -> bool:
+            play = proposal.variation.play
+            is_new = play not in self._tried
+            self._tried.add(play)
+            return is_new and self._space.is_legal(play)
+
+        return list(islice(filter(claim, proposals), count))
 
 
 def unbeaten(measured: Mapping[Candidate, TrialOutcome], among: Iterable[Candidate]) -> list[Candidate]:
     """Return the Pareto frontier, from the most correct to the most available. Of equal plays, the simplest stays."""
     simplest_first = sorted(among, key=lambda play: play.complexity)
     return pareto_frontier(simplest_first, lambda play: (measured[play].uptime, measured[play].correctness))
+
+
+def _interleave(groups: Iterable[Iterable[_Proposal]]) -> Iterator[_Proposal]:
+    """Yield the first of each group, then the second of each, and so on."""
+    return (proposal for row in zip_longest(*groups) for proposal in row if proposal is not None)

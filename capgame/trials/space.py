@@ -21,7 +21,6 @@ from capgame.moves.verbs import HOME, READ_MODES, MoveArgument
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US
 
-MOVES_MAX = 4
 STRONG_READS = READ_MODES[1]
 
 
@@ -54,11 +53,11 @@ class PlaySpace:
         self.instants = _whole_seconds_after(self.pages or (0,), level.duration_us)
         self._configs = {offer.name: configure_run(level, offer=offer.name, seed=seed) for offer in level.offers}
         self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
-        self._first_moves = cache(self._list_first_moves)
+        self.first_moves = cache(self._list_first_moves)
 
     def instants_for(self, move: Move) -> list[int]:
         """Return those of `instants` at which the level accepts the move."""
-        return [at for at in self.instants if self._nearest_time(move, at) == at]
+        return [at for at in self.instants if self.nearest_time(move, at) == at]
 
     def script(self, candidate: Candidate) -> tuple[str, ...]:
         """Return the moves as a play writes them, counted from the latest page so that they fit other nights."""
@@ -112,28 +111,14 @@ class PlaySpace:
     def alternatives(self, offer: str, move: Move) -> Iterator[Move]:
         """Yield the moves that could replace one. Those that take the same amounts keep its amount."""
         amounts = self.amounts(offer, move)
-        for other in self._first_moves(offer):
+        for other in self.first_moves(offer):
             keeps_amount = amounts and other.verb == move.verb and self.amounts(offer, other) == amounts
             yield replace(other, args=(*other.args[:-1], move.args[-1])) if keeps_amount else other
-
-    def dials(self, candidate: Candidate) -> Iterator[list[Candidate]]:
-        """Yield, for each knob, amount and time, the candidate at each setting in order. Each list contains it."""
-        for name in self._plans[candidate.offer]:
-            yield list(self.knob_dial(candidate, name).values())
-        for index, move in enumerate(candidate.moves):
-            yield [candidate.with_move_replaced(index, replace(move, at=at)) for at in self.instants_for(move)]
-            if amounts := self.amounts(candidate.offer, move):
-                variants = (replace(move, args=(*move.args[:-1], amount)) for amount in amounts)
-                yield [candidate.with_move_replaced(index, variant) for variant in variants]
-
-    def with_a_move_undone(self, candidate: Candidate) -> Iterator[Candidate]:
-        for undo in self.undoing_moves(candidate) if len(candidate.moves) < MOVES_MAX else ():
-            yield candidate.with_moves([*candidate.moves, undo])
 
     def undoing_moves(self, candidate: Candidate) -> Iterator[Move]:
         """Yield what undoes each of the candidate's moves, at the later pages and halfway to the end."""
         for move in candidate.moves:
-            undo = self._undo(candidate, move)
+            undo = self.undo(candidate, move)
             if undo and all(other.text != undo.text for other in candidate.moves):
                 later = [at for at in self.instants if at > (move.at or 0)]
                 for at in [*later[len(later) // 2 :][:1], *(page for page in self.pages if page in later)]:
@@ -144,26 +129,19 @@ class PlaySpace:
         if not (move.row.undoes or move.args[-1:] in ((HOME,), (STRONG_READS,), (move.row.resets,))):
             return False
         earlier = (other for other in candidate.moves if (other.at or 0) <= (move.at or 0))
-        return all(undo.text != move.text for undo in filter(None, (self._undo(candidate, other) for other in earlier)))
-
-    def further_moves(self, candidate: Candidate) -> list[Move]:
-        return self.new_moves(candidate) if len(candidate.moves) < MOVES_MAX else []
+        return all(undo.text != move.text for undo in filter(None, (self.undo(candidate, other) for other in earlier)))
 
     def new_moves(self, candidate: Candidate) -> list[Move]:
         """Return each move that the candidate doesn't make yet, at each page."""
         made = [move.text for move in candidate.moves]
-        others = [move for move in self._first_moves(candidate.offer, candidate.knobs) if move.text not in made]
-        moves = (replace(move, at=self._nearest_time(move, at)) for at in self.pages or (0,) for move in others)
+        others = [move for move in self.first_moves(candidate.offer, candidate.knobs) if move.text not in made]
+        moves = (replace(move, at=self.nearest_time(move, at)) for at in self.pages or (0,) for move in others)
         return list(dict.fromkeys(moves))
 
-    def _nearest_time(self, move: Move, at: int) -> int:
+    def nearest_time(self, move: Move, at: int) -> int:
         """Return `at`, or the nearest time to it at which the level accepts the move."""
         window = self.level.moves.refund_window if move.verb == MoveKind.REFUND else None
         return at if window is None else min(max(at, window.from_us), window.until_us)
-
-    def with_one_move_less(self, candidate: Candidate) -> Iterator[Candidate]:
-        for index in range(len(candidate.moves)):
-            yield candidate.with_moves([*candidate.moves[:index], *candidate.moves[index + 1 :]])
 
     def _list_first_moves(self, offer: str, knobs: tuple[tuple[str, str], ...] = ()) -> list[Move]:
         """Return the moves worth adding. One with an amount starts in the middle of its range, for its dial to vary."""
@@ -186,7 +164,8 @@ class PlaySpace:
             return knob_settings(config, name) if name in offered_moves(config).examples else ()
         return amounts_of(config, move.row.arguments[-1], move.verb) if move.args else ()
 
-    def _undo(self, candidate: Candidate, move: Move) -> Move | None:
+    def undo(self, candidate: Candidate, move: Move) -> Move | None:
+        """Return the move, without a time, that restores what this one changes."""
         if opposite := move.row.undone_by:
             return Move(opposite.name, move.args)
         if not move.args:

@@ -241,7 +241,7 @@ def test_a_missing_folder_for_the_chart_is_refused_before_the_search(tmp_path, m
 
 def test_the_knobs_of_each_product_are_tuned_to_other_values():
     level = load_file(Path(__file__).parents[1] / "levels" / "two-products.yaml")
-    moves = [move.text for move in PlaySpace(level, level.seed).further_moves(Candidate(level.offers[0].name))]
+    moves = [move.text for move in PlaySpace(level, level.seed).new_moves(Candidate(level.offers[0].name))]
     assert "tune prices.reads primary" in moves
     assert "tune prices.reads nearest" not in moves
     assert any(move.startswith("tune bank.reads") for move in moves)
@@ -249,7 +249,7 @@ def test_the_knobs_of_each_product_are_tuned_to_other_values():
 
 def test_moves_count_from_the_latest_page_and_must_be_affordable():
     space = PlaySpace(load_text(LEVEL, "seats.yaml"), "KIWI")
-    first = Candidate("crdt").with_moves(space.further_moves(Candidate("crdt"))[:1])
+    first = Candidate("crdt").with_moves(space.new_moves(Candidate("crdt"))[:1])
     assert space.script(first) == ("page 1 + 0s freeze n1",)
     second = Move("freeze", ("n2",), 9 * SECOND_US)
     assert space.is_playable(first)

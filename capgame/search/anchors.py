@@ -1,0 +1,66 @@
+"""The events of a night at which a move is worth trying: the starts of faults, the pages and the heals."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.levels.level import Level
+from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
+from capgame.levels.paging import page_times
+from capgame.nemesis.faults import Fault
+from capgame.values.units import SECOND_US
+
+HEAL_MARGIN_US = SECOND_US // 2  # for the replicas to hear from each other again
+NEAR_US = 3 * SECOND_US  # of two anchors that are closer, one is enough, because moves are shifted afterwards
+SAMPLED_NIGHTS = 30
+
+
+@dataclass(frozen=True, slots=True)
+class Anchors:
+    """Times in microseconds, none of them before the first page."""
+
+    onsets: tuple[int, ...]  # the first page, and the start of each later fault
+    later: tuple[int, ...]  # the other pages, and the middle of each fault
+    heals: tuple[int, ...]  # just after each fault ends
+    recoveries: tuple[int, ...]  # the same, but late enough for the nights on which the fault lasts longer
+
+
+def find_anchors(level: Level, seed: str) -> Anchors:
+    night = draw_night(level, seed)
+    pages, end = page_times(night) or (0,), level.duration_us
+    starts = [max(pages[0], fault.at) for fault in night.faults]
+    middles = (
+        start + (min(end, _end_us(fault) or end) - start) // (2 * SECOND_US) * SECOND_US
+        for start, fault in zip(starts, night.faults, strict=True)
+    )
+    onsets = _spaced([pages[0], *sorted(starts)], range(pages[0], end))
+    later = _spaced([*onsets, *pages, *middles], range(pages[0], end))[len(onsets) :]
+    seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)[:SAMPLED_NIGHTS]
+    others = [draw_night(level, other) for other in seeds]
+    ends = {index: at + HEAL_MARGIN_US for index, fault in enumerate(night.faults) if (at := _end_us(fault))}
+    heals = {index: at for index, at in ends.items() if pages[0] < at < end}
+    delayed = ((at, at + _longest_overrun_us(night, index, others)) for index, at in heals.items())
+    recoveries = {late if late < end else at for at, late in delayed}
+    return Anchors(onsets, later, tuple(sorted({*heals.values()})), tuple(sorted(recoveries)))
+
+
+def _end_us(fault: Fault) -> int:
+    """Return 0 for a fault that doesn't end by itself."""
+    return 0 if fault.for_us is None else fault.at + fault.for_us
+
+
+def _longest_overrun_us(night: Level, index: int, others: list[Level]) -> int:
+    """Return how much later a fault ends on other nights, counted from the page before its end, as a play does."""
+    pages = (0, *page_times(night))
+    page = sum(at <= _end_us(night.faults[index]) + HEAL_MARGIN_US for at in pages) - 1
+    alike = (other for other in others if len(other.faults) == len(night.faults) and len(page_times(other)) >= page)
+    delays = [_end_us(other.faults[index]) - (0, *page_times(other))[page] for other in (night, *alike)]
+    return max(delays) - delays[0]
+
+
+def _spaced(times: list[int], allowed: range) -> tuple[int, ...]:
+    kept: list[int] = []
+    for at in times:
+        if at in allowed and all(abs(at - other) >= NEAR_US for other in kept):
+            kept.append(at)
+    return tuple(kept)
