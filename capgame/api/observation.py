@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from capgame.api.forecast import ObservedForecast, observe_forecast
 from capgame.errors import BadInput, Problem, suggest_name
 from capgame.game.session import Session
 from capgame.i18n import tr
@@ -42,6 +43,7 @@ class Observation:
     uptime_left: float = field(repr=False)  # the unspent share of the error budget; negative if overspent
     correctness_left: float = field(repr=False)
     products: tuple[str, ...] = field(repr=False)  # empty unless the level has several
+    forecast: ObservedForecast = field(default_factory=ObservedForecast, repr=False)
 
 
 def observe(session: Session, product: str | None = None) -> Observation:
@@ -67,6 +69,7 @@ def observe(session: Session, product: str | None = None) -> Observation:
         uptime_left=view.uptime.left_ppm / WHOLE_PPM,
         correctness_left=view.truth.left_ppm / WHOLE_PPM,
         products=tuple(filter(None, names)),
+        forecast=observe_forecast(session.level, session.now),
     )
 
 

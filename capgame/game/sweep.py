@@ -131,7 +131,10 @@ def enumerate_points(
 def enumerate_play_points(level: Level, play: Play, knobs: Mapping[str, str], seeds: int) -> Iterator[SweepPoint]:
     """Yield the play on each seed and with each knob value. Its moves are those for each night's cause."""
     for point in enumerate_points(level, [find_offer(level, play.strategy).name], knobs, seeds):
-        yield replace(point, moves=resolve_play(level, play, point.seed).moves, fixed_knobs=play.knobs)
+        tonight = resolve_play(level, play, point.seed)
+        yield replace(
+            point, offer=find_offer(level, tonight.strategy).name, moves=tonight.moves, fixed_knobs=play.knobs
+        )
 
 
 def _offer_knobs(level: Level, offer: str) -> dict[str, Knob]:

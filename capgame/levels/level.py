@@ -31,6 +31,7 @@ from capgame.levels.sections.causes import RootCause, name_causes
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.display import DisplaySpec
 from capgame.levels.sections.faults import read_fault
+from capgame.levels.sections.forecast import Announcement
 from capgame.levels.sections.offers import Offer, offers_schema, read_offers
 from capgame.levels.sections.plays import Play
 from capgame.levels.sections.puzzle import PuzzleSpec, check_puzzle_spec
@@ -105,7 +106,7 @@ class AllCausesScript:
 @wire(
     "Level",
     "capgame id title act number teaches story cluster offers workload deadline_us duration_us seed causes faults"
-    " pages requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
+    " pages forecast requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
     "source path shipped campaign warnings",
 )
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -215,6 +216,10 @@ class Level:
     pages: Annotated[
         tuple[ScriptedPage, ...],
         FileKey("pages", tr_lazy("reference.calls-to-the-player"), takes=tr_lazy("reference.a-list")),
+    ] = ()
+    forecast: Annotated[
+        tuple[Announcement, ...],
+        FileKey("forecast", tr_lazy("forecast.key"), takes=tr_lazy("reference.a-list"), hashed=False),
     ] = ()
     requests: Annotated[
         tuple[ManualRequest, ...],

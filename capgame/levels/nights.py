@@ -81,7 +81,7 @@ def force_cause(level: Level, cause: str) -> Level:
 
 
 def resolve_play(level: Level, play: Play, seed: str = "") -> Play:
-    """Return the play with its seed set and only the moves that apply to that night's cause.
+    """Return the play with its seed set and only the offer and moves that apply to that night's cause.
 
     Without `seed`, use the play's own seed, or one that selects the play's `cause`.
     """
@@ -90,9 +90,9 @@ def resolve_play(level: Level, play: Play, seed: str = "") -> Play:
     needs_other_seed = play.cause and not play.seed and play.cause != level.causes[0].name
     seed = seed or (next(seeds_with_cause(level, play.cause)) if needs_other_seed else play.seed)
     all_moves = play.written or play.moves
-    return replace(
-        play, seed=seed, moves=moves_for_cause(all_moves, cause_for_seed(level, seed).name), written=all_moves
-    )
+    cause = cause_for_seed(level, seed).name
+    offer = dict(play.offers_by_cause).get(cause, play.strategy)
+    return replace(play, seed=seed, strategy=offer, moves=moves_for_cause(all_moves, cause), written=all_moves)
 
 
 def with_all_causes(level: Level) -> Level:

@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from capgame.nemesis.kinds import FAULTS, WIPE, FaultSpec, TargetKind
 from capgame.nemesis.partitions.parser import parse_cut, parse_machines
 from capgame.nemesis.partitions.syntax import WILDCARD, CutName, OneWayCut, SymmetricCut
-from capgame.nemesis.variation import FaultVariation, StartTime
+from capgame.nemesis.variation import FaultVariation, StartTime, TimeRange
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.values.wire import wire
 
@@ -44,6 +44,16 @@ def _draw_fault(
 def draw_start_time(when: StartTime, faults: Sequence[Fault], streams: RandomStreams, name: str) -> int:
     """Return a start time for this night. `faults` are the earlier ones that it may refer to."""
     return when.span.draw(streams, name) + (faults[when.after - 1].at if when.after else 0)
+
+
+def start_ranges(faults: Iterable[Fault]) -> list[TimeRange]:
+    """Return the earliest and latest start of each fault of a whole script, over all nights."""
+    ranges: list[TimeRange] = []
+    for fault in faults:
+        when = (fault.chance and fault.chance.at) or StartTime(TimeRange(fault.at, fault.at))
+        base = ranges[when.after - 1] if when.after else TimeRange(0, 0)
+        ranges.append(TimeRange(base.low + when.span.low, base.high + when.span.high))
+    return ranges
 
 
 def reset_variation(fault: Fault) -> Fault:

@@ -43,6 +43,9 @@ class TimeRange:
         step = next(step for step in DRAW_STEPS_US if width >= step * MIN_STEPS_PER_RANGE or step == DRAW_STEPS_US[-1])
         return self.low + step * random_below(streams.draw(name), width // step + 1) if width else self.low
 
+    def overlaps(self, other: TimeRange) -> bool:
+        return self.low <= other.high and other.low <= self.high
+
     def __str__(self) -> str:
         return format_duration(self.low) + ("" if self.low == self.high else f"..{format_duration(self.high)}")
 

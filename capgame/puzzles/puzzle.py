@@ -123,7 +123,7 @@ def _assumptions_broken_by(fault: Fault) -> tuple[str, ...]:
 def _prepare_level(level: Level, strategy: str, knobs: Mapping[str, str]) -> Level:
     """Return the level with only this offer, and without faults, moves and plays."""
     duration_us = level.duration_us if level.chair is not None else min(level.duration_us, DEFAULT_DURATION_MAX_US)
-    removed_keys = ("causes", "faults", "pages", "moves", "plan", "plays", "lesson", "debrief", "chair")
+    removed_keys = ("causes", "faults", "pages", "forecast", "moves", "plan", "plays", "lesson", "debrief", "chair")
     offered = _product_offer_keys(level, strategy, knobs) if level.products else _offer_keys(level, strategy, knobs)
     return _reload_with_keys(
         level, {**dict.fromkeys(removed_keys), **offered, "duration": format_duration(duration_us)}

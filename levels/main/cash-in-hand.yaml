@@ -34,6 +34,9 @@ faults:
     say: The valley is cut off until 0:35, the crew hopes. The fund has about $22,000, and each side pays out $350 a second.
 pages:
   - {at: 24s, say: "The crew now says 0:43, perhaps 0:46. The $22,000 is gone when the two sides have paid out that much between them."}
+forecast:
+  - {from: page 1, faults: start, crowds: exact}
+  - {from: page 2, faults: range}
 
 moves: {budget: 5, refill: 15m, allow: [promote, freeze, reconcile, reads], from: page}
 

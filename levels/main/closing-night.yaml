@@ -64,6 +64,11 @@ faults:
 pages:
   - {at: 21s, say: "From 0:28 to 0:42 the replicas won't hear each other, but customers can reach all three. The crowd is on the move."}
   - {at: 43s, say: "Last cut: the south gate, with its customers, from 0:50 to 1:08. It will be busy by then, and the north may be too."}
+forecast:
+  - {faults: start, crowds: range}
+  - {from: page 1, faults: exact, until: 20s}
+  - {from: page 2, faults: exact, until: 42s}
+  - {from: page 3, faults: exact}
 
 moves: {budget: 7, refill: 15m, allow: [route, promote, freeze, reconcile, refund], from: page}
 

@@ -34,6 +34,9 @@ faults:
     say: The door is cut off until 0:38. The web can't sell anything until it has a leader or a primary of its own.
 pages:
   - {at: 12s, say: "Each side can sell about 7 seats a second. A sale that finds no free seat at the replay is lost."}
+forecast:
+  - {from: page 1, faults: exact}
+  - {from: page 2, crowds: exact}
 
 moves: {budget: 4, refill: 15m, allow: [promote, freeze, reconcile], from: page}
 

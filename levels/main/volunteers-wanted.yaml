@@ -36,6 +36,8 @@ faults:
     say: Europe is out of sight until 0:32. It usually fills 250 seats in that time, give or take 50. America fills 9 a second.
 pages:
   - {at: 39s, say: "Refunds close at 0:48. About three passengers a second will go on cancelling until the flight leaves at 1:00."}
+forecast:
+  - {from: page 1, faults: exact}
 
 moves: {budget: 2, refill: 15m, allow: [freeze, refund], from: page, refund-window: {from: 32s, until: 48s}}
 

@@ -53,7 +53,7 @@ def _replay(session, plan, text):
         run_stepped(copy.advance(record.at))
         copy.operator.submit(record.move)
     run_stepped(copy.advance(plan.at))
-    copy.nemesis.freeze()
+    copy.nemesis.freeze(plan.starts, plan.ends)
     accepted = bool(text) and copy.submit(text).accepted
     run_stepped(copy.advance(plan.heals_at))
     truth.record()

@@ -43,7 +43,7 @@ T = TypeVar("T")
 KeyPath = tuple[int | str, ...]
 
 _LISTS_OF_SENTENCES = ("expect", "hints", "moves", "sources")  # the other lists of scalars hold single words
-_LISTS_OF_MAPPINGS = ("faults", "pages", "plays", "requests", "script")
+_LISTS_OF_MAPPINGS = ("faults", "forecast", "pages", "plays", "requests", "script")
 _OVERRIDING_SECTIONS = ("causes", "products")  # their keys repeat those of other sections
 
 _MAPPING_EXAMPLE = re.compile(r"`(\{[^`.]*\})`")  # in a key's description; one with `...` is not valid as it stands

@@ -16,7 +16,7 @@ from capgame.levels.expectations import PROBE_FUNCTIONS, Expectation
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.schema.json_schema import ANY_SCALAR_SCHEMA
-from capgame.levels.schema.keys import FileKey, ValueType
+from capgame.levels.schema.keys import ConvertedFrom, FileKey, ValueType
 from capgame.levels.schema.value_types import (
     LineField,
     SeedField,
@@ -130,7 +130,17 @@ def _strategy_of_play(info: ValidationInfo, names: DeclaredNames) -> str | None:
     return strategy if strategy in STRATEGIES else None
 
 
-@wire("Play", "name strategy knobs seed cause moves expect where written")
+def complete_offers_by_cause(offers: dict[str, str], info: ValidationInfo) -> tuple[tuple[str, str], ...]:
+    """Give the causes that are not listed the play's `strategy`."""
+    default = (info.data or {}).get("strategy", "")
+    return tuple((str(cause), str(offers.get(cause, default))) for cause in declared_names_in(info).causes)
+
+
+CauseField = Annotated[str, scalar_type_with_names(read_cause)]
+OfferField = Annotated[str, scalar_type_with_names(read_offer_name)]
+
+
+@wire("Play", "name strategy knobs seed cause moves expect where written offers_by_cause")
 @dataclass(frozen=True, slots=True)
 class Play:
     """A scripted run of the level, with claims about its outcome."""
@@ -169,6 +179,11 @@ class Play:
     ] = ()
     where: str = ""  # file:line:column
     written: tuple[str, ...] = ()  # all moves with their `if`; `moves` has only those for the play's own night
+    offers_by_cause: Annotated[  # (cause, offer); `strategy` has the one for the play's own night
+        tuple[tuple[str, str], ...],
+        ConvertedFrom(dict[CauseField, OfferField], complete_offers_by_cause),
+        FileKey("strategy-by-cause", tr_lazy("forecast.by-cause-key"), takes="`{calm: raft, rush: crdt}`"),
+    ] = ()
 
 
 def split_cause_condition(move: str) -> tuple[str, str]:

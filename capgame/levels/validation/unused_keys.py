@@ -13,8 +13,10 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.errors import Notice, Problem
 from capgame.i18n import join_names, tr
+from capgame.levels.forecast import covers_a_fault
 from capgame.levels.level import Level, Product
-from capgame.levels.nights import as_written
+from capgame.levels.nights import as_written, force_cause
+from capgame.levels.paging import page_times
 from capgame.levels.schema.diagnostics import KeyPath, format_key_path
 from capgame.levels.sections.display import WORKLOADS_BY_VALUE_LABEL
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlSequence, format_position
@@ -39,8 +41,10 @@ class UnusedKey:
 
 def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Problem, ...]:
     """Return a warning for each key of `tree` that has no effect in `level`, in the order of the file."""
+    in_forecast = list(_unused_in_forecast(level))
     level = as_written(level)
     candidates = [
+        *in_forecast,
         *_unused_in_cluster(level),
         *_unused_in_faults(level),
         *_unused_in_requests(level),
@@ -74,6 +78,20 @@ def _position_of(tree: YamlNode, path: KeyPath) -> FilePosition | None:
         else:
             return None
     return mark
+
+
+def _unused_in_forecast(level: Level) -> Iterator[UnusedKey]:
+    if not level.forecast:
+        return
+    nights = [force_cause(level, cause.name) for cause in level.causes] or [level]
+    page_count = max(len(page_times(night)) for night in nights)
+    for index, announcement in enumerate(level.forecast):
+        if announcement.page > page_count:
+            yield UnusedKey(("forecast", index, "from"), tr("forecast.no-such-page", page=announcement.page), Notice)
+        if announcement.since_us >= level.duration_us:
+            yield UnusedKey(("forecast", index, "since"), tr("forecast.after-shift"), Notice)
+        elif announcement.faults and not covers_a_fault(level, announcement):
+            yield UnusedKey(("forecast", index, "faults"), tr("forecast.no-fault"), Notice)
 
 
 def _products_of(level: Level) -> tuple[Product, ...]:

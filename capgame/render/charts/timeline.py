@@ -1,12 +1,13 @@
 """The timeline of a shift: faults on top, request outcomes in the middle, the player's moves below.
 
-    ···········▏╲╱╲╱▼ cut east | west ·····    faults and forecast warnings
+    ···········▏╲╱╲╱▼ cut east | west ·····    faults and warnings
     ▄▄▄▄▄▄▄▄▄▄▄▄╱╱╱╱┃                          request outcomes; failures are bright
     ████████████████┃······················
     0:00──────┬─────┃──0:30──────┬─────────
              tune scope
 
-Only warnings are drawn in the future. With fewer than five rows, the outcomes take one row and moves have no labels.
+Only warnings and the level's forecast are drawn in the future. Its crowds continue the rows of the outcomes. With fewer
+than five rows, moves have no labels.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from functools import lru_cache
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, ClickTarget, Rect, Span
+from capgame.render.charts.forecast import draw_coming_crowds, draw_coming_faults, draw_forecast_times, forecast_height
 from capgame.render.charts.time_axis import (
     FAULT_GLYPHS,
     MOVE_SEPARATOR,
@@ -45,8 +47,9 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Draw all lanes of the timeline and the playhead. Draw nothing if the canvas is narrower than 12 cells."""
     if canvas.width < 12:
         return
-    rows = 2 if canvas.height >= 5 else 1
     latest_view = state.latest_view or view
+    names_moves = canvas.height >= 5
+    rows = max(1, canvas.height - 2 - names_moves)
     playhead_x = _view_column(view, canvas.width, view.now if state.playhead is None else state.playhead)
     _draw_faults(canvas, latest_view, playhead_x)
     for index, fault in enumerate(state.script or ()):
@@ -54,8 +57,20 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     draw_served_bars(canvas, latest_view, rows)
     axis_y = rows + 1
     _draw_axis(canvas, latest_view, axis_y, playhead_x)
-    _draw_moves(canvas, latest_view, axis_y, named=canvas.height >= 5)
+    if not state.script:  # the playground draws its whole script instead
+        _draw_forecast(canvas, latest_view, axis_y)
+    _draw_moves(canvas, latest_view, axis_y, named=names_moves)
     _draw_playhead(canvas, playhead_x, axis_y)
+
+
+def _draw_forecast(canvas: Canvas, view: ShiftView, axis_y: int) -> None:
+    if view.forecast is None or not forecast_height(view.forecast):
+        return
+    axis = TimeAxis(1, canvas.width - 3, view.duration)
+    first_x = axis.column(view.now) + 1
+    draw_coming_faults(canvas, 0, axis, view.forecast.faults, first_x)
+    draw_coming_crowds(canvas, range(1, axis_y), axis, view.forecast, first_x)
+    draw_forecast_times(canvas, axis_y, axis, view.forecast, first_x)
 
 
 def _draw_faults(canvas: Canvas, view: ShiftView, playhead_x: int) -> None:
@@ -89,6 +104,8 @@ def _draw_active_faults_label(
     label over an older segment would be misread.
     """
     warning_columns = [_view_column(view, canvas.width, f.begins) for f in view.faults if f.kind == "warning"]
+    announced = view.forecast.faults if view.forecast else ()
+    warning_columns += [max(now_x + 1, _view_column(view, canvas.width, fault.begins.low)) for fault in announced]
     space_after = min([x for x in warning_columns if x > now_x], default=canvas.width - 1) - now_x - 3
     simultaneous = [fault for fault in view.faults if fault in active and fault.begins == active[-1].begins]
     newest = simultaneous[0]
@@ -238,6 +255,7 @@ def _draw_axis(canvas: Canvas, view: ShiftView, y: int, playhead_x: int) -> None
 def _is_label_covered(canvas: Canvas, view: ShiftView, x: int, length: int, playhead_x: int) -> bool:
     """Return whether a move marker or the playhead would overlap the label."""
     marks = [_view_column(view, canvas.width, move.at) for move in view.moves]
+    marks += [_view_column(view, canvas.width, view.now)] if view.forecast else []
     return any(x - 1 <= mark <= x + length for mark in [*marks, playhead_x])
 
 

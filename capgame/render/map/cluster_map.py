@@ -92,8 +92,9 @@ def _draw_background(canvas: Canvas, view: ShiftView, state: RenderState, layout
 
 def _draw_foreground(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
     """Draw everything that hides messages."""
-    for customers_rect in layout.customers.values():
-        canvas.fill(*customers_rect, canvas.palette.area)  # erase links under the clients' text
+    for region, rect in layout.customers.items():  # erase links under the clients' text, but not the region's edge
+        height = min(rect.height, layout.regions[region].bottom - 1 - rect.y)
+        canvas.fill(rect.x, rect.y, rect.width, height, canvas.palette.area)
     draw_chain_arrows(canvas, view, layout)
     draw_routes(canvas, view, layout)
     draw_customers(canvas, view, state, layout)

@@ -34,7 +34,7 @@ def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: 
             continue
         canvas.set_click_target(rect, ("group", group.name))
         if layout.compact:
-            _draw_compact_group(canvas, rect, group, simple=view.is_simple)
+            _draw_compact_group(canvas, rect, group, simple=view.is_simple, with_rate=view.forecast is not None)
         else:
             _draw_tall_group(canvas, rect, group, group.region in layout.left_regions, simple=view.is_simple)
         target = state.targets.get(group.name)
@@ -133,8 +133,10 @@ def _group_label(canvas: Canvas, group: GroupView, max_width: int) -> Span:
     return Span(first_that_fits(max_width, *candidates), canvas.palette.muted)
 
 
-def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool) -> None:
+def _draw_compact_group(canvas: Canvas, rect: Rect, group: GroupView, *, simple: bool, with_rate: bool) -> None:
     label = _group_name(group) if simple else _rate(group)
+    if simple and with_rate:  # to compare with the forecast
+        label = f"{_rate(group)}/s {label}" if group.routable and group.not_answered else f"{_rate(group)}/s"
     end = canvas.put(rect.x, rect.y, f"⌂ {label}", bold=not simple)
     if group.shed:
         end = canvas.put(end, rect.y, f" -{group.shed}%", canvas.palette.unanswered, bold=True)

@@ -24,6 +24,7 @@ DATA_CHIP_WIDTH = 21
 _LEFT_COLUMN_END, _RIGHT_COLUMN_START = 0.44, 0.60  # fractions of the width; the gutter lies between
 _MIN_ELLIPSE_WIDTH = 56
 _ROWS_FOR_TALL_CHIPS = 18
+_ROWS_WITHOUT_EDGE = 5  # the customers' bar then covers the region's lower edge, so that a chip keeps its second row
 
 
 @dataclass(frozen=True, slots=True, eq=False)  # compared by identity, so that it can be a cache key
@@ -108,7 +109,8 @@ def _region_rects(width: int, height: int, columns: list[list[int]]) -> dict[int
 
 def _customers_rect(rect: Rect, compact: bool) -> Rect:
     height = 2 if compact else 3
-    return Rect(rect.x + 2, rect.bottom - height - 1, rect.width - 4, height)
+    edge = 0 if compact and rect.height == _ROWS_WITHOUT_EDGE else 1
+    return Rect(rect.x + 2, rect.bottom - height - edge, rect.width - 4, height)
 
 
 def _chip_rects(

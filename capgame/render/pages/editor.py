@@ -19,6 +19,7 @@ from capgame.levels.level import Level
 from capgame.lint.findings import LintFinding, describe_ending
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.charts.availability import draw_availability_bar
+from capgame.render.charts.forecast import draw_forecast, forecast_height
 from capgame.render.charts.script import draw_script, script_height
 from capgame.render.charts.timeline import draw_served_bars
 from capgame.render.footer import draw_key_hints
@@ -28,6 +29,7 @@ from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap
 from capgame.values.units import format_clock
 from capgame.views.debrief.view import AvailabilitySegment, availability_segments
+from capgame.views.forecast import forecast_view
 from capgame.views.shift.view import ShiftView
 
 MIN_MAP_HEIGHT, MAX_MAP_HEIGHT = 8, 20  # rows
@@ -50,7 +52,9 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
         return canvas
     script_rows = script_height(view.level)
     lint = _lint_lines(canvas, view.lint)
-    free_rows = canvas.height - y - script_rows - _UNATTENDED_RUN_HEIGHT - len(lint) - 1
+    forecast = forecast_view(view.level, view.at)  # what the player knows at the cursor's time
+    forecast_rows = forecast_height(forecast)
+    free_rows = canvas.height - y - script_rows - forecast_rows - _UNATTENDED_RUN_HEIGHT - len(lint) - 1
     min_map_rows = max(
         MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.level.cluster.regions))
     )
@@ -63,7 +67,10 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
         draw_served_bars(part, view.final_view, 2)
         canvas.paste(0, y + script_rows - 1, part)
     y = draw_script(canvas, 0, y, width, view.level, view.at)
-    y = _draw_unattended_run(canvas, y + 2, view.unattended)
+    chart = state.canvas(width, forecast_rows)
+    draw_forecast(chart, forecast)
+    canvas.paste(0, y + 2, chart)
+    y = _draw_unattended_run(canvas, y + 2 + forecast_rows, view.unattended)
     if lint:
         canvas.heading(0, y, width, tr("editor.lint"), tr("editor.lint-stale") if view.lint.stale else view.lint.status)
     for row, spans in enumerate(lint[1:], y + 1):

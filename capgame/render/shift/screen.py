@@ -57,8 +57,11 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         top_rows += 1  # a row for the budgets' counts
     if view.display is not None and not view.is_playground:
         min_headline_rows += 1  # enough for most alerts and prompts, so that the map stays where it is
-        if not tall and len(view.regions) > 2:  # stacked regions need the row more than the timeline needs its axis
+        if not tall and len(view.regions) > 2 and not view.forecast:  # stacked regions need the axis's row
             timeline_rows -= 1
+    if view.forecast:  # a row for each crowd, as far as the map can spare them
+        crowd_count = len(view.forecast.crowds)
+        timeline_rows += min(2, max(0, crowd_count - 2)) if tall else crowd_count > 1
     top_rows += bool(view.products)  # a row for the products
     has_side = has_side_panel(width, view)
     full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)

@@ -300,7 +300,9 @@ class Navigator:
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()
-        if self.campaign.backend:
+        if not message.seed and self.campaign.has_unread_forecast:
+            await self._switch_to(self._make_briefing(self.campaign))
+        elif self.campaign.backend:
             await self._start_on_servers(running=message.watch)
         else:
             await self._switch_to(self._make_shift(night=message.seed, watch=message.watch, lesson=message.lesson))

@@ -1,15 +1,22 @@
-"""The first page of a briefing: the story, the promises, a card for each strategy, and the moves."""
+"""The first page of a briefing: the story, the promises, the forecast, a card for each strategy, and the moves."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from textual.app import ComposeResult
 
 from capgame.i18n import join_names, punctuate, tr
 from capgame.render.canvas import Span
+<<<<<<< Updated upstream
 from capgame.render.flow import COLUMN, StyledText, join_styled
+=======
+from capgame.render.charts.forecast import draw_forecast, forecast_height
+from capgame.render.flow import StyledText, join_styled
+>>>>>>> Stashed changes
 from capgame.tui.briefing.cards import CardDetail, StrategyCard
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.views.briefing.chooser import AllowedMove, ChooserView, ProductChoice
@@ -26,26 +33,32 @@ class ChoicePage(Group):
         super().__init__(classes="page")
         self._story, self._product = story, product
         self._heading = Text(id="choose")
+        self._forecast = Drawing(lambda _: 0, id="forecast")
         self._cards = [StrategyCard(offer.name) for offer in product.cards]
 
     def compose(self) -> ComposeResult:
         yield Text(" ".join(self._story.split()), id="story")
         yield Text(_promises(self._product), id="promises")
+        yield self._forecast
         yield self._heading
         yield Group(*self._cards, id="cards", classes="-pair" if len(self._cards) == 2 else "")
 
     def show(
-        self, product: ProductChoice, replicas: str, knobs: Sequence[PlanKnob], knob_index: int,
+        self, product: ProductChoice, view: ChooserView, knobs: Sequence[PlanKnob], knob_index: int,
         *, nudge: bool, is_wide: bool, is_tall: bool,
     ) -> None:  # fmt: skip
         """With `nudge`, point out that nothing is selected yet."""
         count = len(product.cards)
         reminder = Span(f" {tr('chooser.choose-first', keys=f'1–{count}')} ", "background", True, "you")
         title = tr("chooser.choose" if count > 1 else "chooser.only-one")
-        self._heading.update(heading(title, reminder if nudge else replicas))
-        others = _unselected_detail(product, is_tall=is_tall)
+        self._heading.update(heading(title, reminder if nudge else view.replicas))
+        self._forecast.update(partial(draw_forecast, forecast=view.forecast))
+        self._forecast.display = has_forecast = forecast_height(view.forecast) > 0
+        self.set_class(has_forecast, "-forecast")
+        selected = CardDetail.PARTITION if has_forecast and not is_tall else CardDetail.ALL
+        others = _unselected_detail(product, is_tall=is_tall, has_forecast=has_forecast)
         for card, offer in zip(self._cards, product.cards, strict=True):
-            detail = CardDetail.ALL if offer.selected else others
+            detail = selected if offer.selected else others
             card.show(offer, detail, knobs, knob_index, is_column=is_wide and is_tall and count == 2)
 
 
@@ -79,7 +92,9 @@ def _promises(product: ProductChoice) -> StyledText:
     return join_styled("\n", (heading(title), facts(rows)))
 
 
-def _unselected_detail(product: ProductChoice, *, is_tall: bool) -> CardDetail:
+def _unselected_detail(product: ProductChoice, *, is_tall: bool, has_forecast: bool) -> CardDetail:
+    if has_forecast:  # it must stay in sight while the player chooses
+        return CardDetail.PARTITION if is_tall else CardDetail.NAME
     if is_tall:
         return CardDetail.COMPARISON
     if product.selected is None or len(product.cards) <= UNFOLDED_CARDS_MAX:

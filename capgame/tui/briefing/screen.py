@@ -10,6 +10,7 @@ from textual.binding import Binding
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.forecast import reveals_night
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.briefing.cards import StrategyCard
@@ -187,7 +188,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         if on_choice:
             self._moves.update(describe_moves(plan.chooser, is_tall=self.is_tall))
             self._choice.show(
-                self._product, plan.chooser.replicas, plan.briefing.knobs, plan.knob_index,
+                self._product, plan.chooser, plan.briefing.knobs, plan.knob_index,
                 nudge=self._nudge, is_wide=self.is_wide, is_tall=self.is_tall,
             )  # fmt: skip
         else:
@@ -258,9 +259,14 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._start_shift()
 
     def action_same_night(self) -> None:
-        """Start the shift on the same night as the last attempt."""
-        if self.plan.briefing.last_night:
-            self._start_shift(seed=self.plan.briefing.last_night)
+        """Start the shift on the same night as the last attempt, or first show its forecast if that differs."""
+        level, night = self._campaign.level, self.plan.briefing.last_night
+        if night and reveals_night(level) and night != self.plan.briefing.night:
+            self._campaign.request_level(level, "", night)
+            self.plan.refresh()
+            self._show_page(Page.CHOICE)
+        elif night:
+            self._start_shift(seed=night)
 
     def action_watch(self) -> None:
         self._start_shift(watch=True)

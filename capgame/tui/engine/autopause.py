@@ -16,6 +16,7 @@ Rules:
 4. A loss (the run would not win if it ended now) and a split brain each pause when they begin, and again if they recur.
    A loss caused by a split brain becomes known slightly later and belongs to the same pause.
 5. The end of a fault pauses like a page if it leaves something that the player can still put right.
+6. An announced fault pauses like a page, in time for a move. The outage that it causes is no news, and does not.
 """
 
 from __future__ import annotations
@@ -24,13 +25,16 @@ from dataclasses import dataclass, field, replace
 
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, tr
+from capgame.levels.forecast import forecast_at
 from capgame.levels.paging import may_hide_fault
 from capgame.moves import MoveKind
 from capgame.moves.verbs import NodeDuty
+from capgame.nemesis.variation import TimeRange
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
+from capgame.views.forecast import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US, describe_aftermath
-from capgame.views.shift.decisions import no_decision_left
+from capgame.views.shift.decisions import forecast_lead_us, forecast_stops, no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
 from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import PARAGRAPH_BREAK
@@ -48,8 +52,8 @@ PERSISTENT_OUTAGE_US = 8_000_000
 class PauseReason:
     """Why the clock paused automatically.
 
-    `kind` is "page", "found" (a finding), "failed" (a move), "fall" (an outage), "split", "loss" or "aftermath".
-    `message` is the text to show or, for an outage, the group's name.
+    `kind` is "page", "found" (a finding), "failed" (a move), "fall" (an outage), "split", "loss", "aftermath" or
+    "forecast". `message` is the text to show or, for an outage, the group's name.
     """
 
     kind: str
@@ -87,17 +91,18 @@ class AutoPause:
         return self.last if self.last is not None and self.last.at == now else None
 
     def next_page_time(self, session: Session, until: int) -> int | None:
-        """Return the time of the next page or finding that pauses the clock; None if there is none by `until`."""
+        """Return the time of the next pause for a page, a finding or the forecast; None if there is none by `until`."""
         if not self.options.stop_at_pages:
             return None
         pages = [page.at for page in session.pages_between(session.now, until)]
+        pages += [at for at in forecast_stops(session) if session.now < at <= until]
         return min(pages + session.discovery.reports(session.now, until), default=None)
 
     def check_page(self, session: Session) -> PauseReason | None:
         """Return a pause for a page or finding due now. Ongoing and just-reported outages count as covered by it."""
         pages, findings = session.pages_between(session.now - 1, session.now), current_findings(session, COOLDOWN_US)
-        if not pages and not findings:  # the fault has just ended or affects nobody
-            return None
+        if not pages and not findings:  # a finding's fault may have just ended, or affect nobody
+            return self._check_forecast(session)
         just_fell = self.last is not None and self.last.kind == "fall" and session.now - self.last.at < COOLDOWN_US
         for group in {**self._reported, **dict.fromkeys(self._groups_down)}:
             if just_fell or group in self._groups_down:
@@ -157,7 +162,7 @@ class AutoPause:
             or self._verb_became_affordable(session)
             or (since_pause_us >= PERSISTENT_OUTAGE_US and self._reported[group] != events)
         ]
-        if not to_report or no_decision_left(session) or _refuses_by_choice(session):
+        if not to_report or no_decision_left(session) or _refuses_by_choice(session) or _was_announced(session):
             return None
         self._reported.update(dict.fromkeys(down, events))
         return self._record_pause(session, PauseReason("fall", session.now, to_report[0], fallen[to_report[0]]))
@@ -182,6 +187,14 @@ class AutoPause:
         if kind == "split" and self.next_page_time(session, session.now + PAGE_LOOKAHEAD_US) is not None:
             return None  # the upcoming page reports it
         return self._record_pause(session, PauseReason(kind, session.now, message))
+
+    def _check_forecast(self, session: Session) -> PauseReason | None:
+        forecast = forecast_view(session.level, session.now)
+        if forecast is None or session.now not in forecast_stops(session):
+            return None
+        begins = session.now + forecast_lead_us(session)
+        message = join_sentences(*(fault.sentence for fault in forecast.faults if fault.begins.low == begins))
+        return self._record_pause(session, PauseReason("forecast", session.now, message))
 
     def _verb_became_affordable(self, session: Session) -> bool:
         """Return whether a verb has become affordable since the last pause."""
@@ -239,6 +252,16 @@ def _refuses_by_choice(session: Session) -> bool:
         return False
     has_new_fault = any(active.began > last.at for active in session.nemesis.begun)
     return not has_new_fault and not session.pages_between(last.at, session.now)
+
+
+def _was_announced(session: Session) -> bool:
+    """Return whether faults are active, and the forecast gave the exact start of each beforehand."""
+    starts = [active.began for active in session.nemesis.active]
+    return bool(starts) and all(
+        sum(fault.certain and fault.begins == TimeRange(at, at) for fault in forecast_at(session.level, at - 1).faults)
+        >= starts.count(at)
+        for at in starts
+    )
 
 
 def _event_count(session: Session) -> int:

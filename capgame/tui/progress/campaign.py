@@ -18,6 +18,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import MAX_LOSING_SCORE
 from capgame.i18n import tr, tr_prose
 from capgame.levels.catalogue import Catalogue, find_level, load_main_campaign
+from capgame.levels.forecast import reveals_night
 from capgame.levels.index import KEY_SEPARATOR, level_key
 from capgame.levels.level import MAIN_CAMPAIGN, ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
@@ -144,6 +145,11 @@ class Campaign:
         if level.shipped:
             return self._find(level.id)
         return next((own for own in self.levels if (own.id, own.hash) == (level.id, level.hash)), None)
+
+    @property
+    def has_unread_forecast(self) -> bool:
+        """Whether the next night is a new one, whose forecast the player should see before choosing a strategy."""
+        return reveals_night(self.level) and not self._nights.requested(self.level)
 
     def next_night(self, wanted: str = "", *, watch: bool = False) -> str:
         return self._nights.next(self.level, wanted, watch=watch)
@@ -349,7 +355,8 @@ class Campaign:
     def chooser(self, picks: Mapping[str, str]) -> ChooserView:
         from capgame.views.briefing.chooser import chooser_view
 
-        return chooser_view(self.level, picks, self.experience)
+        night = self._nights.reserve(self.level) if reveals_night(self.level) else ""
+        return chooser_view(self.level, picks, self.experience, night)
 
     def briefing(self) -> BriefingView:
         """Return the briefing's view for the current level and plan."""

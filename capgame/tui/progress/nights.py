@@ -5,6 +5,7 @@ Rules:
 2. A requested night is used for the first attempt.
 3. A player's very first shift uses the level's own seed.
 4. An attack always uses the night that it was made for.
+5. If the choice page has a forecast of the night, that night is requested as the page opens.
 """
 
 from __future__ import annotations
@@ -34,6 +35,12 @@ class NightPicker:
     def requested(self, level: Level) -> str:
         """Return the requested night if it has not been played yet, else ""."""
         return self._requested.get(level_key(level), "")
+
+    def reserve(self, level: Level) -> str:
+        """Return the night of the next attempt, drawing it now unless one is requested."""
+        if not self.requested(level):
+            self.request(level, self._new_night(level))
+        return self.requested(level)
 
     def last(self, level: Level) -> str:
         """Return the night of the last attempt, or "" if there was none."""

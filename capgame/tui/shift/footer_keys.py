@@ -92,13 +92,16 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool
     keys: list[tuple[str, str]] = []
     if decided or not narrow:
         keys.append(("-+", tr_lazy("keys.speed")))
+    shows_both = timing and not decided and view.forecast is not None and bool(view.forecast.faults)
+    if shows_both:
+        keys.append(SKIP_KEY)
     if not decided:
         keys.append(("→", tr_lazy("balance.second-key")) if timing else SKIP_KEY)
     keys.append(("←", tr_lazy("keys.rewind")))
     if was_paged and not decided:
         keys.append(RECALL_KEY)
     details = ("*", tr_lazy("display.show-all" if view.is_simple else "display.show-less"))
-    return (*keys, details, *TRAILING_KEYS)
+    return (*keys, *(() if shows_both and narrow else (details,)), *TRAILING_KEYS)
 
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:

@@ -158,6 +158,8 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
         )
     if reason is not None and reason.kind == "aftermath":
         return Headline(tr("aftermath.tag"), "trouble", reason.message, suggestions)
+    if reason is not None and reason.kind == "forecast":
+        return Headline(tr("forecast.title"), "you", join_sentences(reason.message, view.aftermath), suggestions)
     if reason is not None and reason.kind == "found":
         return Headline(tr("game.found"), "you", reason.message, suggestions, makes_room=True)
     if reason is not None and reason.kind == "failed":

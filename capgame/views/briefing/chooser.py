@@ -12,9 +12,11 @@ from capgame.game.config import RunConfig, build_geography, build_workload, conf
 from capgame.game.operator.rules import offered_moves
 from capgame.game.settings import plan_settings
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_prose, tr_term
+from capgame.levels.forecast import BEFORE_SHIFT
 from capgame.levels.level import Level
-from capgame.levels.nights import as_written
+from capgame.levels.nights import as_written, draw_night
 from capgame.levels.reference_plays import winning_offers
+from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
 from capgame.values.units import SECOND_US, WHOLE_PPM, format_clock, format_ms, format_share
@@ -27,12 +29,13 @@ from capgame.views.briefing.cards import (
 )
 from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
 from capgame.views.briefing.plan import knob_label
+from capgame.views.forecast import ForecastView, forecast_view
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     ANY_KIND,
     MINOR_KINDS,
     charges_stale_reads,
-    describe_prices,
+    expected_prices,
     format_cost,
     harm_unit,
     main_prices,
@@ -91,6 +94,7 @@ class ChooserView:
     moves: tuple[AllowedMove, ...] = ()
     attention: str = ""  # how many of the moves the player can afford
     knob_count: int = 0  # the most that any offer has
+    forecast: ForecastView | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,8 +106,9 @@ class LevelExperience:
     knobs: Mapping[str, Mapping[str, str]] = field(default_factory=dict)  # planned knob values, by offer
 
 
-def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperience) -> ChooserView:
+def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperience, night: str = "") -> ChooserView:
     """Build the chooser. `picks` maps each product that has a selection to the name of its offer."""
+    forecast = forecast_view(draw_night(level, night), BEFORE_SHIFT)
     level = as_written(level)
     picked = find_matching_offer(level, picks)
     visible = [
@@ -120,7 +125,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
     knob_counts = [len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible]
     return ChooserView(
         tr_prose(level.story).strip(),
-        _describe_replicas(level),
+        _sketch_map(level, config.first_leader if is_complete else "") if forecast else _describe_replicas(level),
         products,
         _hints(level, products),
         tuple(
@@ -129,6 +134,7 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
         ),
         _describe_attention(level, verbs),
         max(knob_counts, default=0),
+        forecast,
     )
 
 
@@ -194,10 +200,14 @@ def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
     costs = {verb: VERBS[verb].cost for verb in verbs}
     undoing = [undo.name for verb in verbs if (undo := VERBS[verb].undone_by) and not undo.cost]
     free = [tr("chooser.free", verbs=join_names(undoing), count=len(undoing))] if undoing else []
-    if len(set(costs.values())) == 1 and (cost := costs[verbs[0]]):
+    shows_attention = level.show is None or ScreenDetail.ATTENTION in level.show.details
+    if not shows_attention and len(set(costs.values())) == 1 and (cost := costs[verbs[0]]):
         return join_names([tr(message_id, count=rules.budget // cost), *free], "")
-    unusual = [tr("chooser.counts-as", verb=verb, cost=cost) for verb, cost in costs.items() if cost != 1]
-    return join_names([tr(message_id, count=rules.budget), *unusual, *free], "")
+    message_id = "chooser.attention-in-all" if rules.refill_us >= level.duration_us else "chooser.attention-refills"
+    prices = [tr("chooser.costs", verb=verb, cost=cost) for verb, cost in costs.items() if cost != 1]
+    if 1 in costs.values():
+        prices.append(tr("chooser.others-cost-one" if prices else "chooser.each-costs-one"))
+    return tr(message_id, points=rules.budget, prices=join_names([*prices, *free], ""))
 
 
 def _card_summary(card: StrategyCard) -> str:
@@ -228,6 +238,14 @@ def _hints(level: Level, products: Sequence[ProductChoice]) -> tuple[str, ...]:
     ]
     hints = tuple(tr_prose(hint).strip() for hint in level.hints)
     return (*hints, tr("chooser.no-known-win-hint", offers=join_names(names, "or"))) if names else hints
+
+
+def _sketch_map(level: Level, leader: str) -> str:
+    """Return a map in one line, because a forecast names regions while moves name nodes."""
+    return " ╌ ".join(
+        " ".join((region_name(region.name), *(f"♛ {node}" if node == leader else node for node in region.nodes)))
+        for region in level.cluster.regions
+    )
 
 
 def _describe_replicas(level: Level) -> str:
@@ -262,10 +280,16 @@ def _describe_uptime_promise(promised: ContractView) -> str:
 
 
 def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
-    workload, prices = build_workload(level), main_prices(level)
+    workload, prices = build_workload(level), expected_prices(level)
     model = workload.checked_as(level.score.model)
     banned = (kind for name in level.score.contracts for kind in CONTRACTS[name])
-    unnamed = workload.possible_anomalies(model) - {*prices, *banned, *MINOR_KINDS, AnomalyKind.FALSE_DECLINE}
+    unnamed = workload.possible_anomalies(model) - {
+        *prices,
+        *dict(level.score.prices),
+        *banned,
+        *MINOR_KINDS,
+        AnomalyKind.FALSE_DECLINE,
+    }
     forbidden = [anomaly_name(kind, 2) for kind, price in prices.items() if price > promised.correctness_budget]
     has_room = len(forbidden) < len(prices)
     room_id = "chooser.other-priced-allowance" if level.score.contracts or forbidden else "chooser.priced-allowance"
@@ -284,12 +308,22 @@ def _describe_room(level: Level, budget: Decimal) -> str:
     unit = harm_unit(level)
     if unit is None:
         return tr(
-            "chooser.points", points=round_down_to_two_digits(budget) or f"{budget:.1g}", prices=describe_prices(level)
+            "chooser.points", points=round_down_to_two_digits(budget) or f"{budget:.1g}", prices=_list_prices(level)
         )
     count = round_down_to_two_digits(budget / unit.price)
     amount = tr("briefing.so-many", number=count, kind=anomaly_name(unit.kind, count))
     return (
         tr("chooser.such-as-stale", amount=amount) if unit.kind == ANY_KIND and charges_stale_reads(level) else amount
+    )
+
+
+def _list_prices(level: Level) -> str:
+    """Return `4 per lost seat or ticket without a seat, 1 per refund`."""
+    names: dict[Decimal, list[str]] = {}
+    for kind, price in expected_prices(level).items():
+        names.setdefault(price, []).append(anomaly_name(kind, 1))
+    return join_names(
+        [tr("harm.per", cost=format_cost(price), kind=join_names(kinds, "or")) for price, kinds in names.items()], ""
     )
 
 
@@ -300,6 +334,8 @@ def _describe_exchange_rate(level: Level) -> str:
     if rules.uptime_ppm == WHOLE_PPM or (rules.contracts and ANY_KIND in prices):
         return ""  # beside a contract, it would read as the price of breaking that
     per_point = Decimal(WHOLE_PPM - rules.uptime_ppm) / (WHOLE_PPM - rules.truth_ppm)
+    if per_point == 1 and harm_unit(level) is None:
+        return tr("chooser.point-is-refusal")
     two_digits = Context(prec=2, rounding=ROUND_HALF_UP)
     rates = {kind: two_digits.multiply(price, per_point) for kind, price in prices.items()}
     dear = [(anomaly_name(kind, 1), format_cost(rate)) for kind, rate in rates.items() if rate >= 1]

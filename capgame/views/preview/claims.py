@@ -2,8 +2,8 @@
 
 A prediction is about a *trial*: the run up to `TrialPlan.at`, continued as follows.
 
-1. At `at` the fault script is frozen (`Nemesis.freeze`) and the move is submitted. The *baseline* is the same run
-   without the move.
+1. At `at` the fault script is frozen (`Nemesis.freeze`), except for the announced `starts` and `ends`, and the move
+   is submitted. The *baseline* is the same run without the move.
 2. At `heals_at` all faults end (`Nemesis.end_all`), while the load continues.
 3. At `ends_at` the session is settled.
 
@@ -16,6 +16,7 @@ from dataclasses import dataclass
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.nemesis.faults import Fault
 from capgame.views.claims import Claim
 
 LOSS_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.MONEY_LOST)
@@ -28,7 +29,14 @@ class TrialPlan:
     at: int
     due: int  # the move takes effect; until then the trial and its baseline are the same run
     heals_at: int
-    ends_at: int  # equal to `heals_at` if no fault is active at `at`
+    ends_at: int  # equal to `heals_at` if no fault is active by then
+    starts: tuple[Fault, ...] = ()  # announced faults that begin during the trial
+    ends: tuple[tuple[int, int], ...] = ()  # for active faults: the index in `Nemesis.begun`, and the announced end
+
+    @property
+    def forecast_at(self) -> int:
+        """The time of the last announced change, or 0 if there is none."""
+        return max((*(fault.at for fault in self.starts), *(at for _, at in self.ends)), default=0)
 
 
 @dataclass(frozen=True, slots=True)

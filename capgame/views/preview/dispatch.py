@@ -15,6 +15,7 @@ from capgame.game.operator.rules import supports_verb
 from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.moves.verbs import MoveArgument, RepeatEffect, RequiredReach
+from capgame.values.units import format_clock
 from capgame.views.preview.consequences import Severity, describe_trial
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
@@ -161,6 +162,11 @@ def _with_consequences(known: KnownState, preview: MovePreview, trial: Trial, ri
     consequences = describe_trial(known.session, trial, risk)[:MAX_CONSEQUENCES]
     harm_count = sum(consequence.severity is Severity.HARM for consequence in consequences)
     sentences = [consequence.sentence for consequence in consequences]
+    if sentences and trial.plan.forecast_at:
+        at = format_clock(trial.plan.forecast_at, tenths=False)
+        sentences[0] = tr(
+            "forecast.with-fault" if trial.plan.starts else "forecast.after-heal", at=at, sentence=sentences[0]
+        )
     if trial.outcome.products:  # a move that fails does not do what its own sentence says
         is_detail = trial.move.verb in SELF_EXPLANATORY_VERBS and not preview.unreachable
         sentences.insert(len(sentences) if is_detail else harm_count, preview.sentence)

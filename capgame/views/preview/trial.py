@@ -7,7 +7,8 @@ ended. Some moves only do their harm then, such as fencing the primary with the 
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -15,7 +16,9 @@ from capgame.game.scoring.refusals import REFUSED, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
+from capgame.levels.forecast import AnnouncedFault, forecast_at
 from capgame.moves import Move, MoveStatus
+from capgame.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
 from capgame.views.preview.claims import LOSS_KINDS, TrialPlan
 
@@ -90,14 +93,21 @@ def can_copy(session: Session) -> bool:
 
 def plan_trial(session: Session, move: Move) -> TrialPlan:
     due = session.now + move.row.takes_us
-    heals_at = min(due + REACTION_US + WINDOW_US, session.duration)
-    ends_at = min(heals_at + REACTION_US + WINDOW_US, session.duration) if session.nemesis.active else heals_at
-    return TrialPlan(session.now, due, heals_at, ends_at)
+    # During a fault, a move is about that fault unless it comes too late. Otherwise it may prepare for the next.
+    horizon = due + REACTION_US + (0 if session.nemesis.active else WINDOW_US)
+    announced = forecast_at(session.level, session.now).faults
+    starts = tuple(_announced_starts(announced, session.now, horizon))
+    ends = tuple(_announced_ends(session, announced, max((due, *(fault.at for fault in starts)))))
+    plan = TrialPlan(session.now, due, due, due, starts, ends)
+    heals_at = min(max(due, plan.forecast_at) + REACTION_US + WINDOW_US, session.duration)
+    has_faults = starts or len(session.nemesis.active) > len(ends)
+    ends_at = min(heals_at + REACTION_US + WINDOW_US, session.duration) if has_faults else heals_at
+    return replace(plan, heals_at=heals_at, ends_at=ends_at)
 
 
 async def play_out(session: Session, plan: TrialPlan, move: Move | None) -> Outcome:
     """Continue a copy that stands at `plan.at`, with the move or as the baseline. This uses up the copy."""
-    session.nemesis.freeze()
+    session.nemesis.freeze(plan.starts, plan.ends)
     if move is not None:
         response = session.operator.submit(move)
         if not response.accepted:
@@ -107,13 +117,30 @@ async def play_out(session: Session, plan: TrialPlan, move: Move | None) -> Outc
         if record.fate is MoveStatus.FAILED:
             return Outcome((), record.fate, record.why)
     await session.advance(plan.heals_at)
-    with_faults = [_observe(service, plan.due + REACTION_US) for service in session.services]
+    with_faults = [_observe(service, max(plan.due, plan.forecast_at) + REACTION_US) for service in session.services]
     session.nemesis.end_all()
     await session.advance(plan.ends_at)
     healed = [_observe(service, plan.heals_at + REACTION_US) for service in session.services]
     await session.settle()
     products = zip(session.services, with_faults, healed, strict=True)
     return Outcome(tuple(_product_outcome(*product, plan.due) for product in products))
+
+
+def _announced_starts(announced: Sequence[AnnouncedFault], now: int, until: int) -> Iterator[Fault]:
+    """Yield the next faults that are sure to come, at their earliest time: the real one would give a range away."""
+    coming = [fault for fault in announced if fault.certain and len(fault.variants) == 1 and fault.begins.high > now]
+    for fault in coming:
+        if fault.begins.low == coming[0].begins.low <= until:
+            yield replace(fault.variants[0], at=max(now + 1, fault.begins.low))
+
+
+def _announced_ends(session: Session, announced: Sequence[AnnouncedFault], until: int) -> Iterator[tuple[int, int]]:
+    for index, active in enumerate(session.nemesis.begun):
+        identity = active.began, active.fault.word, active.fault.target
+        for fault in announced if active.ended is None else ():
+            is_same = (fault.begins.low, fault.variants[0].word, fault.variants[0].target) == identity
+            if is_same and fault.ends is not None and fault.ends.high <= min(until, session.duration - 1):
+                yield index, fault.ends.high
 
 
 def _observe(service: Service, since: int) -> Observation | None:

@@ -1,7 +1,7 @@
 """Builds the immutable `ShiftView` of a running session.
 
-The view never shows the future: a fault appears when it begins, or as a warning once the warning is due. With several
-products it describes the shown one, and gives each product a summary row.
+Of the future, the view shows only the level's forecast and the warnings that are due. With several products it
+describes the shown one, and gives each product a summary row.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from capgame.game.session import Session
 from capgame.i18n import current_language, join_sentences, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import DisplaySpec
+from capgame.views.forecast import forecast_view
 from capgame.views.shift.budgets import (
     BudgetStatus,
     ProjectionLookup,
@@ -91,6 +92,7 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         model=session.service.workload.checked_as(session.service.level.score.model),
         changed_knobs=changed_knob_views(session),
         aftermath=state.aftermath.text if state.aftermath else "",
+        forecast=forecast_view(level, now),
     )
     return view if level.show is None else _apply_show_options(view, level.show, session, status)
 

@@ -6,10 +6,14 @@ don't, so the answer gives none of them away.
 
 from __future__ import annotations
 
+import math
+
 from capgame.game.session import Session
+from capgame.levels.forecast import forecast_at
 from capgame.levels.paging import PAGE_DELAY_US
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind, Verb
+from capgame.values.units import SECOND_US
 from capgame.views.shift.view import ShiftView
 
 
@@ -33,8 +37,11 @@ def timing_matters(session: Session) -> bool:
 def may_skip(session: Session, view: ShiftView) -> bool:
     """Return False while a skip would pass over an open decision, in a level about timing that can still be won.
 
-    A decision is open while the player can pay for a move, until they have made one and the trouble is over.
+    A decision is open while the player can pay for a move, until they have made one and the trouble is over. A
+    player who has a forecast knows what they skip.
     """
+    if view.forecast and view.forecast.faults:
+        return True
     has_moved = any(record.done or record.pending for record in session.operator.records)
     has_trouble = bool(view.aftermath) or any(fault.ends is None for fault in view.faults)
     return (has_moved and not has_trouble) or not (view.stars or view.savable) or not timing_matters(session)
@@ -43,11 +50,11 @@ def may_skip(session: Session, view: ShiftView) -> bool:
 def next_decision_time(session: Session) -> int:
     """Return when something next happens that may call for a move, or the end of the shift.
 
-    That is a page, the opening of refunds, or the start or end of a fault that the map shows. A start is left to a page
-    that follows at once.
+    That is a page, a stop before an announced fault, the opening of refunds, or the start or end of a fault that the
+    map shows. A start is left to a page that follows at once.
     """
     pages = [page.at for page in session.pages]
-    times = list(pages)
+    times = [*pages, *forecast_stops(session)]
     for fault in () if session.level.cluster.fog else session.level.faults:
         if fault.unseen_us:
             continue
@@ -59,6 +66,21 @@ def next_decision_time(session: Session) -> int:
         times.append(window.from_us)
     ahead = (at for at in times if at > session.now and not session.operator.too_soon(at))
     return min([*ahead, session.duration])
+
+
+def forecast_lead_us(session: Session) -> int:
+    """Return how long before an announced fault the clock stops: enough for any move that can prepare for it."""
+    verbs = (verb for verb in session.legal_moves.verbs if verb.name != MoveKind.MEND)
+    return math.ceil(max((verb.takes_us for verb in verbs), default=0) / SECOND_US + 1) * SECOND_US
+
+
+def forecast_stops(session: Session) -> list[int]:
+    """Return when the clock stops before the faults announced so far, if the player can still move then."""
+    if not session.level.forecast or no_decision_left(session):
+        return []
+    lead_us = forecast_lead_us(session)
+    times = (fault.begins.low - lead_us for fault in forecast_at(session.level, session.now).faults)
+    return [at for at in times if not session.operator.too_soon(at)]
 
 
 def _can_still_use(session: Session, verb: Verb) -> bool:

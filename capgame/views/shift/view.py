@@ -19,6 +19,7 @@ from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
+from capgame.views.forecast import ForecastView
 
 
 class NodeState(Keyword):
@@ -436,6 +437,7 @@ class ShiftView:
     model: str = ""  # the consistency model that judges the answers
     changed_knobs: tuple[KnobView, ...] = ()  # in the playground: those that differ from their defaults
     aftermath: str = ""  # what a partition has left for `reconcile` or `refund` to put right
+    forecast: ForecastView | None = None
 
     @property
     def claims(self) -> tuple[Claim, ...]:

@@ -28,6 +28,7 @@ from capgame.game.scoring.budgets import Tally
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.game.session import Session
 from capgame.i18n import ReasonCode, as_reason, tr
+from capgame.levels.forecast import forecast_at
 from capgame.moves import MoveKind
 from capgame.nemesis.descriptions import fault_label, fault_labels
 from capgame.nemesis.faults import Fault
@@ -202,12 +203,13 @@ class VisibilityFilter:
         return 3 if score >= highest else 2, (lowest, highest)
 
     def possible_causes(self) -> set[str]:
-        """Return the causes that are consistent with every page and fault shown so far."""
+        """Return the causes that are consistent with the forecast, and every page and fault shown so far."""
         session = self._session
         possible = {cause.name for cause in session.level.causes}
         written = session.level.written
         if written is None:
             return possible
+        possible &= set(forecast_at(session.level, session.now).causes)
         page_lines = [(entry.say, entry.causes) for entry in written.pages] + [
             (entry.say, entry.causes) for entry in written.faults
         ]

@@ -1,0 +1,97 @@
+"""A level's forecast with labels, for the choice page, the timeline and the editor."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.game.config import build_topology
+from capgame.i18n import join_names, punctuate, tr
+from capgame.levels.forecast import AnnouncedFault, CrowdStep, Forecast, forecast_at
+from capgame.levels.level import Level
+from capgame.nemesis.descriptions import fault_tag
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.partitions.parser import parse_cut
+from capgame.nemesis.partitions.resolution import expand_sides, has_placeholders
+from capgame.nemesis.partitions.shapes import classify_cut
+from capgame.nemesis.partitions.syntax import SymmetricCut
+from capgame.nemesis.partitions.topology import Topology
+from capgame.nemesis.variation import TimeRange
+from capgame.sim.requests import CLIENT_PREFIX
+from capgame.values.units import SECOND_US, WHOLE_PPM, format_clock
+from capgame.views.wording.cuts import FaultStart, name_sides, timeline_labels
+
+
+@dataclass(frozen=True, slots=True)
+class ComingFault:
+    labels: tuple[str, str, str]  # longest first
+    begins: TimeRange
+    ends: TimeRange | None  # None if the end is not announced
+    certain: bool
+
+    @property
+    def sentence(self) -> str:
+        if self.ends is None or self.ends == self.begins:
+            return tr("forecast.fault-at", fault=self.labels[0], start=_format_times(self.begins))
+        times = {"start": _format_times(self.begins), "end": _format_times(self.ends)}
+        return tr("forecast.fault-between", fault=self.labels[0], **times)
+
+
+@dataclass(frozen=True, slots=True)
+class ForecastView:
+    duration: int
+    faults: tuple[ComingFault, ...]
+    crowds: tuple[tuple[str, tuple[CrowdStep, ...]], ...]  # by region
+    demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
+
+
+def forecast_view(level: Level, now: int) -> ForecastView | None:
+    """Return what is announced at `now`, which may be nothing yet; None for a level without a forecast."""
+    if not level.forecast:
+        return None
+    forecast, topology = forecast_at(level, now), build_topology(level)
+    faults = tuple(_coming_fault(fault, topology) for fault in forecast.faults)
+    return ForecastView(level.duration_us, faults, tuple(forecast.crowds.items()), _describe_demand(level, forecast))
+
+
+def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
+    by_length = zip(*(_labels(variant, topology) for variant in fault.variants), strict=True)
+    labels = (join_names(list(dict.fromkeys(names)), "or") for names in by_length)
+    full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)
+    return ComingFault((full, brief, tag), fault.begins, fault.ends, fault.certain)
+
+
+def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
+    """Even the shortest label of a cut says whether customers can cross it, because the response depends on that."""
+    start = FaultStart(fault, fault.target, "")
+    full = timeline_labels([start], topology)[0]
+    cut = parse_cut(fault.target) if fault.cuts_links else None
+    if not isinstance(cut, SymmetricCut) or has_placeholders(cut):
+        return full, full, fault_tag(fault)
+    shape, sides = classify_cut(cut, topology), name_sides(start, topology)
+    splits_all = shape.kind == "regions" and len(shape.sides) == len(topology.regions)
+    if not any(end.startswith(CLIENT_PREFIX) for side in expand_sides(cut, topology) for end in side):
+        full = tr("forecast.customers-cross", cut=full)
+        if splits_all:
+            return full, tr("forecast.replicas-only"), tr("forecast.replicas")
+    if sides is not None:
+        return full, tr("forecast.cut-off", side=sides.apart), sides.apart
+    return (full, tr("forecast.all-apart"), tr("forecast.all")) if splits_all else (full, full, fault_tag(fault))
+
+
+def _describe_demand(level: Level, forecast: Forecast) -> str:
+    if not (requests := forecast.requests):
+        return ""
+    workload, shares = level.workload, {} if level.products else dict(level.workload.shares)
+    if share_ppm := shares.get("reserve"):
+        seats = workload.parameters["seats"] * (workload.parameters.get("events") or 1)
+        return tr("forecast.for-seats", customers=_format_counts(requests, share_ppm), seats=seats)
+    return tr("forecast.requests", requests=_format_counts(requests, WHOLE_PPM))
+
+
+def _format_counts(counts: tuple[int, int], share_ppm: int) -> str:
+    rounded = (int(float(f"{count * share_ppm / WHOLE_PPM:.2g}")) for count in counts)
+    return "–".join(f"{count:,}" for count in dict.fromkeys(rounded))
+
+
+def _format_times(times: TimeRange) -> str:
+    return "–".join(format_clock(at, tenths=bool(at % SECOND_US)) for at in dict.fromkeys((times.low, times.high)))
