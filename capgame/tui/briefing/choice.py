@@ -9,12 +9,8 @@ from textual.app import ComposeResult
 
 from capgame.i18n import join_names, punctuate, tr
 from capgame.render.canvas import Span
-<<<<<<< Updated upstream
-from capgame.render.flow import COLUMN, StyledText, join_styled
-=======
 from capgame.render.charts.forecast import draw_forecast, forecast_height
-from capgame.render.flow import StyledText, join_styled
->>>>>>> Stashed changes
+from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.tui.briefing.cards import CardDetail, StrategyCard
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
