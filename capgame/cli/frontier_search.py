@@ -23,6 +23,7 @@ from capgame.search.frontier import (
     DEFAULT_RUNS,
     DEFAULT_SEEDS,
     FoundPlay,
+    SearchedPlay,
     SearchResult,
     expected_runs,
     proposed_keys,
@@ -78,6 +79,9 @@ def _print_text(level: Level, result: SearchResult) -> None:
     )
     print_table(head, map(_row, result.plays))
     print()
+    if shortcut := result.shortcut:
+        lesson = join_names(level.lesson.without, "or")
+        _print_paragraph(tr("search.shortcut", lesson=lesson, play=_describe(shortcut), score=shortcut.result.score))
     if isinstance(result.targets, Obstacle):
         idle = (play for play in result.plays if not play.moves and not play.knobs)
         strongest = max(idle, key=lambda play: play.median_score, default=None)
@@ -110,8 +114,12 @@ def _row(play: FoundPlay) -> tuple[str, ...]:
         format_fraction(play.median_uptime),
         format_fraction(play.median_correctness),
         _wrong_answers(play),
-        ", ".join([play.offer, *(f"{name}={value}" for name, value in play.knobs), *play.moves]),
+        _describe(play),
     )
+
+
+def _describe(play: FoundPlay | SearchedPlay) -> str:
+    return ", ".join([play.offer, *(f"{name}={value}" for name, value in play.knobs), *play.moves])
 
 
 def _wrong_answers(play: FoundPlay) -> str:
@@ -130,16 +138,18 @@ def _document(level: Level, result: SearchResult) -> dict[str, object]:
         "budget": result.budget,
         "runs": result.runs,
         "exhausted": result.exhausted,
-        "frontier": [
-            {"strategy": point.offer, "knobs": dict(point.knobs), "moves": point.moves, **_night(point.result)}
-            for point in result.frontier
-        ],
+        "frontier": [_searched_document(point) for point in result.frontier],
         "plays": [_play_document(play) for play in result.plays],
         "targets": None if isinstance(targets, Obstacle) else _targets_document(targets),
         "obstacle": targets if isinstance(targets, Obstacle) else None,
         "crashes": result.crashes,
         "unmet": [{"rule": found.rule, "tried": found.tried, "happened": found.happened} for found in result.unmet],
+        "shortcut": result.shortcut and _searched_document(result.shortcut),
     }
+
+
+def _searched_document(play: SearchedPlay) -> dict[str, object]:
+    return {"strategy": play.offer, "knobs": dict(play.knobs), "moves": play.moves, **_night(play.result)}
 
 
 def _play_document(play: FoundPlay) -> dict[str, object]:

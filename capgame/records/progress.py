@@ -20,6 +20,7 @@ from typing import Any
 from capgame.game.results.schema import RunResult
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
+from capgame.records.best_known import Distinction, add_distinction, read_distinctions
 from capgame.records.save_entries import (
     ACHIEVEMENTS_KEY,
     CHALLENGES_KEY,
@@ -137,6 +138,10 @@ class Progress:
         entry = self._levels.get(level, {})
         return best_without_rewind(entry) < stars_and_score(entry)
 
+    def distinctions(self, level: str) -> list[Distinction]:
+        """Return the nights on which the level's best known play was matched or beaten, the largest lead first."""
+        return read_distinctions(self._levels.get(level, {}))
+
     def tries(self, level: str) -> tuple[RecentRun, ...]:
         """Return the level's recent runs, oldest first."""
         return recent_runs(self._levels.get(level, {}))
@@ -191,6 +196,9 @@ class Progress:
         self._file.change(lambda document: record_result(document, result, went_back=went_back, key=key))
         if self._on_over is not None:
             self._on_over(result)
+
+    def record_distinction(self, level: str, distinction: Distinction) -> None:
+        self._file.change(lambda document: add_distinction(table_at(table_at(document, "levels"), level), distinction))
 
     def earn(self, deeds: Iterable[str], result: RunResult, key: str = "") -> None:
         """Record achievements with the level and seed of the run that first earned them."""

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from capgame.records.best_known import add_distinction, read_distinctions
 from capgame.records.save_entries import (
     FEWEST_MOVES_KEY,
     NO_REWIND_KEY,
@@ -49,6 +50,8 @@ def _merge_entries(local: SaveDocument, imported: SaveDocument) -> SaveDocument:
         merged["best"] = max(local["best"], imported["best"], key=stars_and_score)
     if fewest := [run for run in (fewest_moves_run(local), fewest_moves_run(imported)) if run]:
         merged[FEWEST_MOVES_KEY] = min(fewest, key=lambda run: int(run["moves"]))
+    for distinction in read_distinctions(imported):
+        add_distinction(merged, distinction)
     if NO_REWIND_KEY in merged:
         merged[NO_REWIND_KEY] = best_entry(best_without_rewind(local), best_without_rewind(imported))
     if RECENT_RUNS_KEY in merged:

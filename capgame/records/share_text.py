@@ -25,6 +25,7 @@ from capgame.game.results.schema import RunResult, budget_burn_series
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
+from capgame.records.best_known import BEST_KNOWN_MARK
 from capgame.records.links import ShareLink
 from capgame.records.replay_file import Replay
 from capgame.records.share_code import encode_run
@@ -50,10 +51,17 @@ _SHARE_HEADER = re.compile(
 
 
 def format_share_text(
-    result: RunResult, level: Level, home: str = "", site: str = "", went_back: bool | None = None
+    result: RunResult,
+    level: Level,
+    home: str = "",
+    site: str = "",
+    went_back: bool | None = None,
+    *,
+    best_known: int | None = None,
 ) -> str:
     """Return a run's share text. `home` is where to get the game, and `site` is where to play it.
 
+    `best_known` is the score of the night's best known play, which is mentioned if the run has reached it.
     Raises BadInput if the level is too large for a code.
     """
     uptime, truth = result.uptime, result.truth
@@ -70,9 +78,16 @@ def format_share_text(
         f"#capgame {level.id}, night {result.seed.strip()}: {ending} of 1000",
         f"#uptime {unserved} {uptime.points} #correctness {wrong} {truth.points}",
         f"capgame replay {code}",
+        *([] if went_back else _best_known_lines(result.score, best_known)),
         *game,
     ]
     return "\n".join(lines)
+
+
+def _best_known_lines(score: int, known: int | None) -> list[str]:
+    if known is None or score < known:
+        return []
+    return [f"#{BEST_KNOWN_MARK} {'beat' if score > known else 'matched'} the best known play on this night: {known}"]
 
 
 def _format_attack_challenge(attacked: Level) -> str:

@@ -61,11 +61,12 @@ class Explorer:
         """Like `explore`, but yield the number of runs after each round."""
         idle = [Candidate(offer.name) for offer in self._space.level.offers]
         self._tried.update(idle)
-        self._measure(idle, len(idle))
+        opening = int(OPENING_SHARE * (budget - self._runner.runs))
+        self._measure(idle, self._runner.runs + len(idle))
         self._parents = {play: self._planner.outline(play) for play in self.measured}
         unchanged = [_Proposal(play, Variation(play, None, Prospect.LOW)) for play in self.measured]
         openings = _interleave(self._untried(play, Prospect.HIGH) for play in self._parents)
-        batch = [*unchanged, *self._take(openings, int(OPENING_SHARE * budget))]
+        batch = [*unchanged, *self._take(openings, opening)]
         number = 0
         while batch and self._runner.runs < budget:
             self._try(batch, budget)

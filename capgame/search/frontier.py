@@ -23,7 +23,7 @@ from capgame.lint.findings import LintFinding, schema_findings
 from capgame.lint.linter import lint_level
 from capgame.lint.outcome_cache import OutcomeCache
 from capgame.lint.promises import THIRD_STAR_MIN, Promises
-from capgame.lint.variations import OTHER_NIGHTS, reference_play
+from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer, unbeaten
 from capgame.search.targets import Obstacle, Targets, best_play
@@ -37,12 +37,13 @@ from capgame.values.seed import canonical_seed
 DEFAULT_RUNS = 240
 DEFAULT_SEEDS = 5
 LINT_ROUNDS_MAX = 3
+SHORTCUT_SHARE = 0.25  # of the budget; these runs are extra
 FRONTIER_PLAYS_MAX = 8  # neighbours on a long frontier differ by a second, which tells an author nothing
 
 
 @dataclass(frozen=True, slots=True)
-class UnbeatenPlay:
-    """A play on the frontier of the searched night."""
+class SearchedPlay:
+    """A play with its result on the searched night."""
 
     offer: str
     knobs: tuple[tuple[str, str], ...]
@@ -87,11 +88,12 @@ class SearchResult:
     budget: int
     runs: int  # of the search; confirming takes more
     exhausted: bool
-    frontier: tuple[UnbeatenPlay, ...]  # all of it, on the searched seed
+    frontier: tuple[SearchedPlay, ...]  # all of it, on the searched seed
     plays: tuple[FoundPlay, ...]
     targets: Targets | Obstacle
     crashes: tuple[str, ...]
     unmet: tuple[LintFinding, ...]  # what the lint finds once the targets and plays are pasted
+    shortcut: SearchedPlay | None = None  # earns the level's three stars without its lesson
 
 
 def search_frontier(
@@ -115,7 +117,7 @@ def search_frontier(
 
     measured = {play: result for play, result in explorer.measured.items() if not result.refusals}
     frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
-    points = tuple(UnbeatenPlay(play.offer, play.knobs, space.script(play), measured[play]) for play in frontier)
+    points = tuple(SearchedPlay(play.offer, play.knobs, space.script(play), measured[play]) for play in frontier)
     tried = {space.choices(play, ""): result for play, result in measured.items()}
     tuner = Tuner(level, runner, seeds)
     tuner.confirm(space.choices(play, "") for play in _spread(frontier, measured))
@@ -139,8 +141,40 @@ def search_frontier(
         unmet = _lint_with(level, proposed_keys(level, targets, plays), pool)
         if not _learn_from(unmet, level, tuner):
             break
+    shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
     crashes = tuple(map(str, runner.crashes))
-    return SearchResult(seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet))
+    return SearchResult(
+        seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet), shortcut
+    )
+
+
+def find_shortcut(
+    level: Level, runner: Runner, seed: str, measured: Mapping[Candidate, TrialOutcome], runs: int
+) -> SearchedPlay | None:
+    """Return the best play that earns three stars without what `lesson.without` names.
+
+    The main search drifts towards the lesson's moves. So if it met no such play, another searches without them.
+    """
+    lesson = level.lesson.without
+    if not lesson:
+        return None
+
+    def shortcuts(plays: Mapping[Candidate, TrialOutcome]) -> dict[Candidate, TrialOutcome]:
+        return {
+            play: outcome
+            for play, outcome in plays.items()
+            if outcome.stars == 3
+            and not (play.knobs if lesson == PLAN_LESSON else any(move.verb in lesson for move in play.moves))
+        }
+
+    moves = replace(level.moves, allow=tuple(verb for verb in level.moves.allow if verb not in lesson))
+    space = PlaySpace(replace(level, moves=moves, plan_knobs=() if lesson == PLAN_LESSON else level.plan_knobs), seed)
+    if not (found := shortcuts(measured)):
+        explorer = Explorer(space, runner, seed)
+        explorer.explore(runner.runs + runs)
+        found = shortcuts(explorer.measured)
+    best = max(found, key=lambda play: (found[play].score, -len(play.moves)), default=None)
+    return best and SearchedPlay(best.offer, best.knobs, space.script(best), found[best])
 
 
 def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
@@ -161,6 +195,7 @@ def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[Fou
 
 def expected_runs(level: Level, budget: int, seed_count: int) -> int:
     """Estimate the runs of a search, of confirming its plays, and of vetting a few of them."""
+    budget += int(SHORTCUT_SHARE * budget) * bool(level.lesson.without)
     return budget + (FRONTIER_PLAYS_MAX + 3 * len(level.offers)) * (seed_count - 1) + 3 * OTHER_NIGHTS
 
 

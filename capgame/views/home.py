@@ -26,6 +26,7 @@ from capgame.levels.level import ON_CALL_CAMPAIGN, Level
 from capgame.levels.packs import Pack
 from capgame.levels.reference_plays import par_moves
 from capgame.records.achievements import ACHIEVEMENTS
+from capgame.records.best_known import Distinction
 from capgame.records.daily import DailyShift, daily_best, load_daily_level, recent_dates, shift_for_date
 from capgame.records.progress import Progress
 
@@ -81,6 +82,7 @@ class LevelRecord:
     is_replayable: bool = False  # the best run can be replayed, and therefore shared
     hollow_stars: int = 0  # stars that were won only with rewinding
     best_without_rewind: int | None = None  # the best score without rewinding, if that is lower
+    distinction: Distinction | None = None  # the largest lead over the best known play
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,6 +99,7 @@ class StationView:
     score: int | None = None  # the best score; None if never played
     fewest_moves: int | None = None  # over all three-star runs
     hollow_stars: int = 0
+    has_distinction: bool = False
 
     @property
     def is_owed(self) -> bool:
@@ -230,6 +233,7 @@ def _station_view(
         level_key(level), tr_prose(level.title), level.act, position_label(level), record.stars if record else 0,
         is_selected, open=not required_level(level, levels, career), score=record.score if record else None,
         fewest_moves=record.fewest_moves if record else None, hollow_stars=record.hollow_stars if record else 0,
+        has_distinction=bool(record and record.distinction),
     )  # fmt: skip
 
 

@@ -60,14 +60,21 @@ class CodeView:
 
 
 def own_code_view(
-    result: RunResult, level: Level, sent: str, *, site: str = "", bare: bool = False, went_back: bool | None = None
+    result: RunResult,
+    level: Level,
+    sent: str,
+    *,
+    site: str = "",
+    bare: bool = False,
+    went_back: bool | None = None,
+    best_known: int | None = None,
 ) -> CodeView:
     """Return the view for sharing the player's own run. `sent` reports what happened to the clipboard.
 
     With a `site` the code becomes a link to it. `bare` shows only that link, for a player who has no shell.
     """
     try:
-        share_text = format_share_text(result, level, find_homepage(), site, went_back)
+        share_text = format_share_text(result, level, find_homepage(), site, went_back, best_known=best_known)
         line = ShareLink(encode_run(result, level, went_back)).at(site) if site and bare else share_text
         sentences = (sent,)
     except BadInput as error:

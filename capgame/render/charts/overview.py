@@ -41,7 +41,7 @@ def draw_shift_overview(canvas: Canvas, report: DebriefView, selected: CauseView
     rect, bar_height = Rect(0, 0, canvas.width, canvas.height), canvas.height - _ROWS_BESIDE_BARS
     if bar_height < 1 or rect.width < 24 or not report.seconds:
         return
-    _draw_fault_row(canvas, rect, rect.y, report)
+    draw_fault_row(canvas, rect, rect.y, report)
     for x in range(rect.width):
         counts = sum_outcomes(_seconds_in_column(report, rect.width, x))
         bottom = rect.y + bar_height
@@ -65,7 +65,7 @@ def _seconds_in_column(report: DebriefView, width: int, x: int) -> tuple[SecondV
     return report.seconds[first : max(first + 1, (x + 1) * seconds // width)]
 
 
-def _draw_fault_row(canvas: Canvas, rect: Rect, y: int, report: DebriefView) -> None:
+def draw_fault_row(canvas: Canvas, rect: Rect, y: int, report: DebriefView) -> None:
     canvas.put(rect.x, y, "·" * rect.width, canvas.palette.faint)
     report = replace(report, faults=tuple(fit_faults_in_one_lane(report.faults, report.duration)))
     faults = sorted(report.faults, key=lambda fault: (fault.begins, fault.ends or report.duration))  # longer on top

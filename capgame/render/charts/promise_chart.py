@@ -188,8 +188,13 @@ def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseA
     title = tr("tradeoff.correctness")
     if axes.harm:
         fewer = tr("tradeoff.fewer", harm=axes.harm.name)
-        title = first_that_fits(plot.width - 1, punctuate("{}: {}", title, fewer), fewer, axes.harm.name) or title
-    x = canvas.put(plot.x - 1, plot.y - 1, f"↑ {title}", palette.wrong, bold=True) + 1
+        title = first_that_fits(TICK_WIDTH + plot.width - 1, punctuate("{}: {}", title, fewer), fewer) or title
+    x = (
+        canvas.put(
+            min(plot.x - 1, plot.right - 2 - text_width(title)), plot.y - 1, f"↑ {title}", palette.wrong, bold=True
+        )
+        + 1
+    )
     if axes.stale_allowed:
         canvas.put(x, plot.y - 1, first_that_fits(plot.right - x, tr("tradeoff.stale-allowed")), palette.muted)
     for y in range(plot.y, plot.bottom):
@@ -202,9 +207,11 @@ def _draw_axes(canvas: Canvas, plot: Rect, x_axis: PromiseAxis, y_axis: PromiseA
         )
     y = plot.bottom + 1
     canvas.put(plot.x + x_axis.boundary, plot.bottom, "┬", palette.dim)
-    canvas.put(plot.x - 1, y, format_share(x_axis.low_ppm), palette.muted)
-    canvas.put(plot.x + x_axis.boundary - 1, y, format_share(x_axis.promised_ppm), palette.ok)
-    canvas.put_right(plot.right - 1, y, Span(format_share(WHOLE_PPM), palette.muted))
+    low, promised, whole = map(format_share, (x_axis.low_ppm, x_axis.promised_ppm, WHOLE_PPM))
+    promised_x = min(plot.x + x_axis.boundary - 1, plot.right - len(promised))
+    canvas.put(min(plot.x - 1, promised_x - 1 - len(low)), y, low, palette.muted)
+    if canvas.put(promised_x, y, promised, palette.ok) < plot.right - len(whole):
+        canvas.put_right(plot.right - 1, y, Span(whole, palette.muted))
     canvas.put_right(plot.right - 1, plot.bottom, Span(f" {tr('tradeoff.uptime')} →", palette.unanswered, True))
 
 

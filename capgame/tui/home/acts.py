@@ -11,6 +11,7 @@ from typing import NamedTuple
 from capgame.i18n import tr
 from capgame.levels.campaign import Act, act_by_number, has_acts, main_act
 from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.records.best_known import BEST_KNOWN_MARK
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, SPACER, StyledText, join_styled, unbroken
 from capgame.tui.widgets.text import Text, stars
@@ -87,7 +88,8 @@ def _score(station: StationView, *, in_words: bool) -> StyledText:
         return ""
     score = [
         stars(station.stars, station.hollow_stars),
-        Span(f" {station.score}", "data" if station.stars else "muted"),
+        Span(BEST_KNOWN_MARK, "ok", True) if station.has_distinction else " ",
+        Span(str(station.score), "data" if station.stars else "muted"),
     ]
     if (fewest := station.fewest_moves) is not None:
         score += [Span(" ▲", "you"), Span(tr("screens.moves", count=fewest) if in_words else str(fewest), "data")]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.i18n import join_names, tr, tr_around, tr_lazy
+from capgame.records.best_known import BEST_KNOWN_MARK, Distinction
 from capgame.render.canvas import Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.widgets.text import facts, heading, stars
@@ -30,6 +31,7 @@ def describe_level(home: HomeView, *paragraphs: str, share_hint: StyledText) -> 
     rows = (
         (tr("screens.best"), _best_run(home.best, share_hint)),
         (tr("screens.golf"), _fewest_moves(home.best, home.par)),
+        (tr("tradeoff.best-known"), _distinction(home.best.distinction)),
     )
     return join_styled("\n", (title, *prose, facts(rows), unlocks))
 
@@ -63,6 +65,15 @@ def _best_run(best: LevelRecord, share_hint: StyledText) -> StyledText:
         Span(tr("screens.played", count=best.played), "muted"),
     )
     return join_styled("  ", parts)
+
+
+def _distinction(run: Distinction | None) -> StyledText:
+    if run is None:
+        return ""
+    text = tr(
+        "tradeoff.beaten-on" if run.lead else "tradeoff.matched-on", night=run.night, score=run.score, known=run.known
+    )
+    return Span(f"{BEST_KNOWN_MARK} {text}", "ok")
 
 
 def _fewest_moves(best: LevelRecord, par: int | None) -> StyledText:

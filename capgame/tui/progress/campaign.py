@@ -455,7 +455,7 @@ def _level_records(progress: Progress, levels: Iterable[Level]) -> dict[str, Lev
             records[key] = LevelRecord(
                 run.score, best.stars, run.offer, run.moves, best.played, run.night, won_with,
                 progress.fewest(key), _saved_best_run(progress, key) is not None,
-                progress.hollow(key), progress.best_in_one_go(key),
+                progress.hollow(key), progress.best_in_one_go(key), next(iter(progress.distinctions(key)), None),
             )  # fmt: skip
     return records
 
