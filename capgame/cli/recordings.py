@@ -14,7 +14,9 @@ from capgame.game.headless import SessionHook, no_hook
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.puzzles.defence import original_puzzle
+from capgame.records.allowance import FILE_BYTES_MAX
 from capgame.records.copies import SUBMISSION_SUFFIXES, TEXT_SUFFIXES, is_handed_in, merge_copies, without_suffix
+from capgame.records.decoding import Decoder
 from capgame.records.extraction import (
     FALLBACK_ENCODING,
     Submission,
@@ -27,7 +29,7 @@ from capgame.records.recording import NothingSubmitted, Recording
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.share_code import WEEK_CODE_FORMAT, code_format, contains_code
 from capgame.records.verification import VerifiedRun, verify
-from capgame.runtime.named_files import decode_named_file, read_bytes
+from capgame.runtime.named_files import read_bytes
 
 STDIN = "-"
 PASTED_CODE_NAME = "code"  # the name that messages use for a pasted code
@@ -45,7 +47,7 @@ def load_recordings(words: Sequence[str], on_skip: SkipHandler = print_skipped) 
     A report in a folder is left out if another file there has its run.
     """
     recordings: list[Recording] = []
-    for submissions in _load(words, on_skip, checked_suffixes=()):
+    for submissions in _load(words, on_skip, Decoder(), checked_suffixes=()):
         runs = [(run, submission.is_report) for submission in submissions for run in submission.recordings]
         originals = {_claimed_digest(run): run for run, is_report in runs if not (is_report or run.is_optional)}
         recordings += (run for run, is_report in runs if not is_report)
@@ -57,14 +59,16 @@ def load_recordings(words: Sequence[str], on_skip: SkipHandler = print_skipped) 
     return recordings
 
 
-def load_class_recordings(words: Sequence[str], on_skip: SkipHandler) -> list[Recording]:
+def load_class_recordings(
+    words: Sequence[str], on_skip: SkipHandler, decoder: Decoder | None = None
+) -> list[Recording]:
     """Like `load_recordings`, but keep every person's copy of a run, and only one."""
     try:
-        submissions = [submission for group in _load(words, on_skip, SUBMISSION_SUFFIXES) for submission in group]
+        groups = _load(words, on_skip, decoder or Decoder(), SUBMISSION_SUFFIXES)
     except BadInput as error:
         raise BadInput(*map(_as_rank_problem, error.problems)) from None
     merged = merge_copies(
-        (submission.author or _source(submission), submission.recordings) for submission in submissions
+        (submission.author or _source(submission), submission.recordings) for group in groups for submission in group
     )
     for copy, first in merged.copies:
         on_skip(tr("records.repeated", name=copy.name, other=first.name))
@@ -123,7 +127,9 @@ def _as_rank_problem(problem: Problem) -> Problem:
     return replace(problem, thing="rank")
 
 
-def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence[str]) -> list[list[Submission]]:
+def _load(
+    words: Sequence[str], on_skip: SkipHandler, decoder: Decoder, checked_suffixes: Sequence[str]
+) -> list[list[Submission]]:
     """Return the submissions of each path, and then the pasted text, which the shell has split at its spaces."""
     pasted = [word for word in words if not names_a_file(word)]
     pasted_text = " ".join(pasted)
@@ -131,7 +137,7 @@ def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence
         raise BadInput(Problem("replay", "", tr("cli.given"), tr("cli.replay-advice"), missing=True))
     if pasted and not contains_code(pasted_text):
         _read(pasted[0])  # raises BadInput with the reason
-    groups = [_load_path(word, on_skip, checked_suffixes) for word in words if names_a_file(word)]
+    groups = [_load_path(word, on_skip, decoder, checked_suffixes) for word in words if names_a_file(word)]
     if pasted:
         groups.append([Submission(PASTED_CODE_NAME, tuple(extract_recordings(pasted_text, PASTED_CODE_NAME)))])
     runs = [run for group in groups for submission in group for run in submission.recordings]
@@ -143,16 +149,16 @@ def _load(words: Sequence[str], on_skip: SkipHandler, checked_suffixes: Sequence
     return groups
 
 
-def _load_path(word: str, on_skip: SkipHandler, checked_suffixes: Sequence[str]) -> list[Submission]:
+def _load_path(word: str, on_skip: SkipHandler, decoder: Decoder, checked_suffixes: Sequence[str]) -> list[Submission]:
     if word != STDIN and Path(word).is_dir():
-        return _sort_out(list(_read_folder(Path(word))), on_skip, checked_suffixes)
+        return _sort_out(list(_read_folder(Path(word), decoder)), on_skip, checked_suffixes)
     try:
         data = _read(word)
     except BadInput as error:
         if not os.path.isfile(word):  # noqa: PTH113 (this one takes any name)
             raise
         return [failed_submission(word, Unreadable(*error.problems))]
-    submissions = read_submissions(data, word, expects_run=True)
+    submissions = read_submissions(data, word, expects_run=True, decoder=decoder)
     if submissions[0].name.startswith(f"{word}/"):  # an archive is read like a folder
         files = [(submission.recordings[0].file.suffix, submission) for submission in submissions]
         submissions = _sort_out(files, on_skip, checked_suffixes)
@@ -169,13 +175,13 @@ def _load_path(word: str, on_skip: SkipHandler, checked_suffixes: Sequence[str])
 def _is_text(data: bytes) -> bool:
     """Return whether a file is a text within the size limit, and not an archive or a large mail."""
     try:
-        decode_named_file(data, "", "replay", FALLBACK_ENCODING)
+        Decoder(FALLBACK_ENCODING).decode(data, "", "replay")
     except BadInput:
         return False
     return len(data) <= BYTES_MAX
 
 
-def _read_folder(folder: Path) -> Iterator[tuple[str, Submission]]:
+def _read_folder(folder: Path, decoder: Decoder) -> Iterator[tuple[str, Submission]]:
     """Yield the submissions in a folder and its subfolders, each with the suffix of its file."""
     for path in sorted(folder.rglob("*")):
         in_hidden_folder = any(part.startswith(".") for part in path.relative_to(folder).parent.parts)
@@ -186,7 +192,9 @@ def _read_folder(folder: Path) -> Iterator[tuple[str, Submission]]:
             yield "", failed_submission(name, NothingSubmitted.because(name, tr("records.not-text")))
             continue
         try:
-            yield from ((path.suffix, submission) for submission in read_submissions(_read(name), name))
+            yield from (
+                (path.suffix, submission) for submission in read_submissions(_read(name), name, decoder=decoder)
+            )
         except BadInput as error:
             yield path.suffix, failed_submission(name, Unreadable(*error.problems))
 
@@ -257,8 +265,6 @@ def _claimed_digest(recording: Recording) -> str:
 
 
 def _read(path: str) -> bytes:
-    from capgame.records.archives import FILE_BYTES_MAX  # `zipfile` is slow to import
-
     return read_bytes(path, "replay", FILE_BYTES_MAX)
 
 

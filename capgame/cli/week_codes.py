@@ -5,10 +5,12 @@ from __future__ import annotations
 import argparse
 from collections.abc import Sequence
 from functools import partial
+from itertools import chain, repeat
 from typing import Any, NamedTuple
 
 from capgame import week as weeks
 from capgame.cli.arguments import EXIT_INTERRUPTED
+from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranking, table_page
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import allow_partial_results, make_pool
@@ -16,15 +18,15 @@ from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
 from capgame.i18n import tr
 from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
+from capgame.records.roster import NotedRun, Roster
 from capgame.render.text import hanging_indent
-from capgame.report.html import escape_html, html_document
-from capgame.report.ranking_page import RANKING_GENERATOR
 from capgame.report.spreadsheet import csv_line
 from capgame.runtime.named_files import write_text
 from capgame.runtime.pools.base import submit_in_order
 from capgame.week import WeekRecord, day_name
 
 RANKING_COLUMNS = ("rank", "who", "score", "outcome", "week", "nights", "note", "source")
+LAYOUT = RankingLayout("capgame-week-ranking-1", "weeks", RANKING_COLUMNS, ("score", "ended", "week", "nights"))
 
 
 def has_week_codes(recordings: Sequence[Recording]) -> bool:
@@ -78,7 +80,9 @@ def replay_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -
     return min(filter(None, codes), default=0)
 
 
-def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options: argparse.Namespace) -> int:
+def rank_weeks(
+    recordings: Sequence[Recording], roster: Roster | None, skipped: Sequence[str], options: argparse.Namespace
+) -> int:
     """Rank each week separately. Practice runs get no rank; identical runs share one and don't push others down."""
     checked: list[CheckedWeek] = []
     with (
@@ -92,24 +96,13 @@ def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options:
             checked.append(answer.result())
             bar.complete_item()
     pairs = list(zip(assign_unique_names(recordings), checked, strict=False))
-    rows = _ranking_rows([(recording, week.record) for recording, week in pairs if week.record])
-    refused = [
-        ("", recording.who, "", "", "", "", week.error, recording.name) for recording, week in pairs if week.error
-    ]
-    if options.json:
-        table = [dict(zip(RANKING_COLUMNS, row, strict=True)) for row in (*rows, *refused)]
-        print_json({"format": "capgame-week-ranking-1", "weeks": table, "skipped": skipped})
+    if roster:
+        unchecked = CheckedWeek(error=tr("roster.interrupted"))
+        _show_class(list(zip(recordings, chain(checked, repeat(unchecked)), strict=False)), roster, skipped, options)
     else:
-        shown = [(str(row[0]), *map(str, row[2:6]), ": ".join(filter(None, (row[1], row[6])))) for row in rows]
-        print_table(("", *column_headings("score", "ended", "week", "nights", "who")), shown)
-        for row in refused:
-            print(tr("cli.refused", why=sanitize(row[6])))
+        _show_weeks(pairs, skipped, options)
     if runs := [recording.found for recording in recordings if isinstance(recording.found, Replay)]:
         print_error(tr("records.runs-among-weeks", level=runs[0].level if runs[0].source is None else "FILE"))
-    if options.csv:
-        write_text(options.csv, "--csv", map(csv_line, (RANKING_COLUMNS, *rows, *refused)))
-    if options.html:
-        write_text(options.html, "--html", [_ranking_page([*rows, *refused])])
     codes = {week.exit_code for recording, week in pairs if not recording.is_optional} - {0}
     if len(checked) < len(recordings):
         return EXIT_INTERRUPTED
@@ -118,15 +111,53 @@ def rank_weeks(recordings: Sequence[Recording], skipped: Sequence[str], options:
     return Undecided.exit_code if codes == {Undecided.exit_code} else 1
 
 
-def _ranking_rows(verified: Sequence[tuple[Recording, WeekRecord]]) -> list[tuple[Any, ...]]:
-    rows: list[tuple[Any, ...]] = []
+def _show_weeks(
+    pairs: Sequence[tuple[Recording, CheckedWeek]], skipped: Sequence[str], options: argparse.Namespace
+) -> None:
+    ranked = _ranking_rows([(recording, week.record) for recording, week in pairs if week.record])
+    refused = [
+        ("", recording.who, "", "", "", "", week.error, recording.name) for recording, week in pairs if week.error
+    ]
+    rows = [*(row.cells for row in ranked), *refused]
+    if options.json:
+        table = [dict(zip(RANKING_COLUMNS, row, strict=True)) for row in rows]
+        print_json({"format": LAYOUT.json_format, LAYOUT.json_key: table, "skipped": skipped})
+    else:
+        print_table(("", *column_headings(*LAYOUT.table_columns, "who")), [row.table_cells for row in ranked])
+        for row in refused:
+            print(tr("cli.refused", why=sanitize(row[6])))
+    if options.csv:
+        write_text(options.csv, "--csv", map(csv_line, (RANKING_COLUMNS, *rows)))
+    if options.html:
+        head = ("", *column_headings("who", *LAYOUT.table_columns), tr("week.label.note"))
+        write_text(options.html, "--html", [table_page(tr("week.name"), head, [row[:-1] for row in rows])])
+
+
+def _show_class(
+    pairs: Sequence[tuple[Recording, CheckedWeek]], roster: Roster, skipped: Sequence[str], options: argparse.Namespace
+) -> None:
+    """A student's best week is their first attempt at the most played one, if they sent that."""
+    plays = roster.count_students((weeks.canonical_name(week.record.name), run) for run, week in pairs if week.record)
+
+    def merit(record: WeekRecord | None) -> tuple[object, ...]:
+        return (False, -plays[weeks.canonical_name(record.name)], _order(record)) if record else (True,)
+
+    ordered = sorted(pairs, key=lambda pair: merit(pair[1].record))
+    runs = roster.pick_best([NotedRun(recording, week.error) for recording, week in ordered])
+    best = [(runs.best[index], record) for index in sorted(runs.best) if (record := ordered[index][1].record)]
+    show_class_ranking(LAYOUT, _ranking_rows(best), runs, skipped, options)
+
+
+def _order(record: WeekRecord) -> tuple[str, bool, bool, int]:
+    return weeks.canonical_name(record.name), record.practice, record.late, -record.score
+
+
+def _ranking_rows(verified: Sequence[tuple[Recording, WeekRecord]]) -> list[RankedRow]:
+    rows = []
     first_player: dict[object, str] = {}  # who first submitted each sequence of improvements and moves
     ranked_scores: dict[tuple[str, bool], list[int]] = {}  # by (week, played late)
 
-    def order(record: WeekRecord) -> tuple[str, bool, bool, int]:
-        return weeks.canonical_name(record.name), record.practice, record.late, -record.score
-
-    for recording, record in sorted(verified, key=lambda pair: order(pair[1])):
+    for recording, record in sorted(verified, key=lambda pair: _order(pair[1])):
         week = weeks.canonical_name(record.name)
         notes, scores = record.notes, ranked_scores.setdefault((week, record.late and weeks.is_dated(week)), [])
         rank: int | str = ""
@@ -136,30 +167,10 @@ def _ranking_rows(verified: Sequence[tuple[Recording, WeekRecord]]) -> list[tupl
             rank = 1 + sum(score > record.score for score in scores)
             scores += [record.score] * ((week, record.nights) not in first_player)
         first_player.setdefault((week, record.nights), recording.who)
-        rows.append(
-            (
-                rank,
-                recording.who,
-                record.score,
-                record.outcome,
-                record.name,
-                record.marks,
-                ", ".join(notes),
-                recording.name,
-            )
-        )
+        figures, note = (record.score, record.outcome, record.name, record.marks), ", ".join(notes)
+        shown = (*map(str, (rank, *figures)), ": ".join(filter(None, (recording.who, note))))
+        rows.append(RankedRow(recording, (rank, recording.who, *figures, note, recording.name), shown))
     return rows
-
-
-def _ranking_page(rows: Sequence[Sequence[object]]) -> str:
-    head = "".join(
-        f"<th>{name}</th>"
-        for name in ("", *column_headings("who", "score", "ended", "week", "nights"), tr("week.label.note"))
-    )
-    body = "\n".join(f"<tr>{''.join(f'<td>{escape_html(str(cell))}</td>' for cell in row[:-1])}</tr>" for row in rows)
-    table = f'<div class="wide"><table><thead><tr>{head}</tr></thead><tbody>\n{body}\n</tbody></table></div>'
-    header = f'<header class="top"><h1>{tr("week.name")}</h1></header>'
-    return html_document(f"{tr('week.name')} · capgame", f"{header}\n{table}", generator=RANKING_GENERATOR)
 
 
 def diff_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> int:

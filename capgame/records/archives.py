@@ -5,16 +5,14 @@ from __future__ import annotations
 import io
 import zipfile
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import PurePosixPath
+from typing import NamedTuple
 
 from capgame.i18n import tr
-
-FILES_MAX = 10_000
-UNPACKED_BYTES_MAX = 256_000_000
-FILE_BYTES_MAX = 64_000_000  # of an archive, of a file in one, and of a mail with its attachments
+from capgame.records.allowance import FILE_BYTES_MAX, Allowance, CannotRead
+from capgame.records.decoding import ZIP_NAME_ENCODINGS, Decoder
 
 _OFFICE_MARKERS = ("[Content_Types].xml", "mimetype")
 _ENCRYPTED, _UTF8_NAME = 0x1, 0x800  # flag bits
@@ -23,60 +21,65 @@ _BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 _DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, OSError, OverflowError, ValueError)
 
 
-class ArchiveError(Exception):
-    """The message says why an archive or one of its files cannot be read."""
+class Member(NamedTuple):
+    path: str
+    archive: zipfile.ZipFile
+    info: zipfile.ZipInfo
+
+    @property
+    def ratio(self) -> float:
+        """By how much it is compressed."""
+        return self.info.file_size / max(1, self.info.compress_size)
+
+    def unpack(self, allowance: Allowance) -> bytes:
+        """Raises CannotRead."""
+        info = self.info
+        if info.flag_bits & _ENCRYPTED or info.compress_type not in _BOUNDED_METHODS:
+            raise CannotRead(tr("records.locked-zip"))
+        if info.file_size > FILE_BYTES_MAX:
+            raise CannotRead(tr("records.too-large", most=FILE_BYTES_MAX))
+        allowance.take_unpacked(max(info.file_size, info.compress_size))
+        try:
+            with self.archive.open(info) as file:
+                return file.read(info.file_size + 1)
+        except _DAMAGE:
+            raise CannotRead(tr("records.damaged-zip")) from None
 
 
-@dataclass(slots=True)
-class Allowance:
-    """What may still be unpacked from one submitted file."""
-
-    files: int = FILES_MAX
-    size_bytes: int = UNPACKED_BYTES_MAX
-
-
-def read_archive(data: bytes, allowance: Allowance) -> Iterator[tuple[str, bytes | ArchiveError]]:
-    """Yield each file's path, with its content or the reason why it has none. Raises ArchiveError."""
+def list_archive(data: bytes, name: str, allowance: Allowance, decoder: Decoder) -> list[Member]:
+    """Return the files in the order of their paths. Raises CannotRead."""
     try:
         archive = zipfile.ZipFile(io.BytesIO(data))
     except _DAMAGE:
-        raise ArchiveError(tr("records.damaged-zip")) from None
+        raise CannotRead(tr("records.damaged-zip")) from None
     if any(marker in archive.namelist() for marker in _OFFICE_MARKERS):  # a spreadsheet stores equal cells once
-        raise ArchiveError(tr("records.office-file"))
-    members = [member for member in archive.infolist() if member.filename and not _is_clutter(member)]
-    if len(members) > allowance.files:
-        raise ArchiveError(tr("records.too-many-files", most=FILES_MAX))
-    allowance.files -= len(members)
-    for member in sorted(members, key=_path):
-        try:
-            yield _path(member), _unpack(archive, member, allowance)
-        except ArchiveError as error:
-            yield _path(member), error
+        raise CannotRead(tr("records.office-file"))
+    if sum(info.compress_size for info in archive.infolist()) > len(data):  # which would hide their ratios
+        raise CannotRead(tr("records.damaged-zip"))
+    infos = [info for info in archive.infolist() if info.filename and not _is_clutter(info)]
+    allowance.take_files(len(infos))
+    paths = _decode_paths(infos, name, decoder)
+    members = [Member(path.replace("\\", "/"), archive, info) for path, info in zip(paths, infos, strict=True)]
+    return sorted(members, key=lambda member: member.path)
 
 
 def _is_clutter(member: zipfile.ZipInfo) -> bool:
     return member.is_dir() or not {"__MACOSX", ".git"}.isdisjoint(PurePosixPath(member.filename).parts)
 
 
-def _path(member: zipfile.ZipInfo) -> str:
-    path = member.filename
-    if not member.flag_bits & _UTF8_NAME:  # macOS writes UTF-8 without saying so
+def _decode_paths(infos: Sequence[zipfile.ZipInfo], name: str, decoder: Decoder) -> Iterator[str]:
+    """Windows writes names in the machine's code page, without saying which."""
+    paths = [_path(info) for info in infos]
+    undecoded = b"\n".join(path for path in paths if isinstance(path, bytes))
+    encoding = decoder.choose_encoding(undecoded, name, ZIP_NAME_ENCODINGS) if undecoded else ""
+    return (path.decode(encoding, "replace") if isinstance(path, bytes) else path for path in paths)
+
+
+def _path(info: zipfile.ZipInfo) -> str | bytes:
+    """Return the path, as bytes if its encoding is unknown."""
+    path: str | bytes = info.filename
+    if not info.flag_bits & _UTF8_NAME:
         with suppress(UnicodeError):
-            path = path.encode("cp437").decode()
-    return path.replace("\\", "/")
-
-
-def _unpack(archive: zipfile.ZipFile, member: zipfile.ZipInfo, allowance: Allowance) -> bytes:
-    if member.flag_bits & _ENCRYPTED or member.compress_type not in _BOUNDED_METHODS:
-        raise ArchiveError(tr("records.locked-zip"))
-    if member.file_size > FILE_BYTES_MAX:
-        raise ArchiveError(tr("records.too-large", most=FILE_BYTES_MAX))
-    cost = max(member.file_size, member.compress_size)
-    if cost > allowance.size_bytes:
-        raise ArchiveError(tr("records.unpacks-too-large", most=UNPACKED_BYTES_MAX))
-    allowance.size_bytes -= cost
-    try:
-        with archive.open(member) as file:
-            return file.read(member.file_size + 1)
-    except _DAMAGE:
-        raise ArchiveError(tr("records.damaged-zip")) from None
+            path = info.filename.encode("cp437")
+            path = path.decode()  # macOS writes UTF-8 without saying so
+    return path

@@ -12,9 +12,11 @@ from html.parser import HTMLParser
 from typing import NamedTuple
 
 from capgame.errors import CapgameError
+from capgame.records.replay_file import find_replays
 from capgame.records.share_code import code_format, contains_code, decode_frame, find_codes
 
 JSON_DEPTH_MAX = 100
+TAGS_MAX = 300_000  # a page with more is read as plain text, which is ten times faster
 MARKUP_SUFFIXES = (".html", ".htm", ".svg")
 
 _MARKUP_START = re.compile(r"\s*<(?:!doctype|\?xml|html|head|meta|body|div|p|span|pre|table|svg)[\s>]", re.IGNORECASE)
@@ -26,11 +28,15 @@ _NAME_KEYS = (
     "realname", "fullname", "displayname", "sendername", "authorname", "studentname", "userprofile", "from", "author",
     "sender", "student", "player", "who", "name", "nickname", "username", "user", "email",
 )  # fmt: skip
+_IDENTIFYING_KEY = re.compile("mail|(?:first|last|given|family|sur).?name", re.IGNORECASE)
+_TEXT_KEYS = ("text", "body", "content")  # of a chat message
 
 
 class Passage(NamedTuple):
     text: str
     author: str = ""
+    fields: tuple[str, ...] = ()  # the names and addresses in its JSON record
+    is_repeat: bool = False  # of the text of its own message
 
 
 class _JsonObject(NamedTuple):
@@ -48,19 +54,22 @@ def read_markup(markup: str) -> list[Passage]:
 
     Whatever the parser makes of the source, each intact code in it is in the result, or repeats its link's text.
     """
+    if markup.count("<") > TAGS_MAX:
+        return [Passage(markup)]
     reader = _MarkupReader()
     try:
         reader.feed(markup)  # `close` is not called: it takes quadratic time on unfinished tags
-    except AssertionError:  # some versions of the parser reject `<![unknown`
+        rest = unescape(reader.rawdata)
+    except (AssertionError, ValueError):  # the parser may reject `<![unknown`, or `&#` with thousands of digits
         return [Passage(markup)]
     reader.end_link()
-    reader.passages[-1][1].append(unescape(reader.rawdata))
+    reader.passages[-1][1].append(rest)
     passages = [Passage("".join(pieces), author) for author, pieces in reader.passages]
     return [*passages, *_missed_codes(markup, [*(passage.text for passage in passages), *reader.repeated_links])]
 
 
 def read_json(text: str) -> list[Passage] | None:
-    """Return the strings of JSON or JSON Lines, or None if the text is neither or is nested too deeply."""
+    """Return the strings of JSON or JSON Lines that may hold a run, or None if it is neither or nested too deeply."""
     if not text.lstrip().startswith(("[", "{")):
         return None
     decoder = json.JSONDecoder(object_pairs_hook=_JsonObject, parse_int=float, strict=False)
@@ -70,7 +79,7 @@ def read_json(text: str) -> list[Passage] | None:
             value, end = decoder.raw_decode(text, position)
             values.append(value)
             position = _skip_blanks(text, end)
-        return list(_json_passages(values, "", 0))
+        return list(_json_passages(values, Passage(""), 0)) or [Passage("")]
     return None
 
 
@@ -94,21 +103,51 @@ def _skip_blanks(text: str, position: int) -> int:
     return blanks.end() if blanks else position
 
 
-def _json_passages(value: object, author: str, depth: int) -> Iterator[Passage]:
+def _json_passages(value: object, context: Passage, depth: int) -> Iterator[Passage]:
+    """`context` has the author and the fields of the enclosing record."""
     if depth > JSON_DEPTH_MAX:
         raise RecursionError
     if isinstance(value, str):
-        yield Passage(value, author)
+        if contains_code(value) or "capgame" in value:
+            yield context._replace(text=value)
     elif isinstance(value, list):
         for item in value:
-            yield from _json_passages(item, author, depth + 1)
-    elif isinstance(value, _JsonObject):
-        named = _json_author(value)
-        code_count = sum(isinstance(item, str) and contains_code(item) for _, item in value.pairs)
-        is_keyed_by_name = not named and code_count > 1  # {"Ada": CODE, "Ben": CODE}
-        for key, item in value.pairs:
-            yield Passage(key)
-            yield from _json_passages(item, key if is_keyed_by_name else named or author, depth + 1)
+            yield from _json_passages(item, context, depth + 1)
+    elif isinstance(value, _JsonObject) and value.pairs:
+        yield from _record_passages(value, context, depth)
+
+
+def _record_passages(record: _JsonObject, context: Passage, depth: int) -> Iterator[Passage]:
+    """Telegram and Slack store a message's text a second time, with its formatting. That copy is marked."""
+    strings = [(key, item) for key, item in record.pairs if isinstance(item, str)]
+    named = _json_author(record)
+    fields = tuple(item for key, item in strings if _IDENTIFYING_KEY.search(key))
+    if named or fields:
+        context = Passage("", named or context.author, fields)
+    text_key = next((key for key, _ in record.pairs if key in _TEXT_KEYS), None)
+    # {"Ada": CODE, "Ben": CODE}
+    is_keyed_by_name = not (named or text_key) and sum(contains_code(item) for _, item in strings) > 1
+    passages = [
+        (key, passage)
+        for key, item in record.pairs
+        for passage in (
+            *_json_passages(key, Passage(""), depth),
+            *_json_passages(item, Passage("", key) if is_keyed_by_name else context, depth + 1),
+        )
+    ]
+    in_text = {(passage.author, run) for key, passage in passages if key == text_key for run in _runs(passage.text)}
+    for key, passage in passages:
+        if in_text and key != text_key and all((passage.author, run) in in_text for run in _runs(passage.text)):
+            yield passage._replace(is_repeat=True)
+        else:
+            yield passage
+
+
+def _runs(text: str) -> Iterator[object]:
+    """Yield something that identifies each replay and code, whether or not it is intact."""
+    yield from (replay for _, _, replay in find_replays(text))
+    for _, code in find_codes(text):
+        yield next((frame for frame, _ in _intact_codes(code)), code.split()[0])
 
 
 def _json_author(record: _JsonObject, depth: int = 0) -> str:

@@ -3,30 +3,34 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
+from itertools import count
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
-from capgame.errors import BadInput, Problem
+from capgame.errors import BadInput, Problem, shorten
 from capgame.i18n import tr
+from capgame.records.allowance import Allowance, CannotRead
 from capgame.records.copies import TEXT_SUFFIXES, merge_copies, without_suffix
+from capgame.records.decoding import Decoder
 from capgame.records.recording import NothingSubmitted, Recording, run_identity
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.senders import credit, forwarded_author, tidy_name
 from capgame.records.share_code import decode_run
 from capgame.records.text_search import find_lines, is_report, read_replay, search_text
-from capgame.runtime.named_files import decode_named_file
 
 if TYPE_CHECKING:  # `email` and `zipfile` are slow to import
-    from capgame.records.archives import Allowance
+    from capgame.records.archives import Member
     from capgame.records.mail import Mail
 
 NESTING_MAX = 4  # archives and attached files inside each other
-FALLBACK_ENCODING = "cp1252"  # Excel's default for CSV; share codes are ASCII in any encoding
+FALLBACK_ENCODING = "cp1252"  # where names don't matter; share codes are ASCII in any encoding
 ZIP_STARTS = (b"PK\3\4", b"PK\5\6")
 SPREADSHEET_SUFFIXES = (".xlsx", ".ods")
 
+_RUN_START = re.compile(r"cap(?:\d|game\sreplay\s\d)", re.IGNORECASE)
 _LINK_TARGET = re.compile(r"<(?:https?://[^\s<]*)?\Z")  # a mail's plain text has a link as `TEXT<ADDRESS>`
 
 
@@ -55,7 +59,10 @@ def extract_recordings(text: str, name: str) -> list[Recording]:
 
 def find_recordings(text: str, name: str) -> list[Recording]:
     """Like `extract_recordings`, but return [] for a text that is no mail and has nothing like a recording."""
-    return [recording for submission in _Reader().read_text(text, name) for recording in submission.recordings]
+    submissions = _contain_failure(
+        name, partial(_Reader(Decoder(FALLBACK_ENCODING), Allowance()).read_text, text, name)
+    )
+    return [recording for submission in submissions for recording in submission.recordings]
 
 
 def read_first_recording(text: str, name: str) -> Replay:
@@ -64,30 +71,46 @@ def read_first_recording(text: str, name: str) -> Replay:
     return decode_run(first.code, name) if first.code else first.replay
 
 
-def read_submissions(data: bytes, name: str, *, expects_run: bool = False) -> list[Submission]:
+def read_submissions(
+    data: bytes, name: str, *, expects_run: bool = False, decoder: Decoder | None = None
+) -> list[Submission]:
     """Return at least one submission. With `expects_run`, a text without a run is reported as a damaged replay."""
-    return _Reader().read_file(data, name, expects_run=expects_run)
+    reader = _Reader(decoder or Decoder(), Allowance())
+    return _contain_failure(name, partial(reader.read_file, data, name, expects_run=expects_run))
 
 
 def failed_submission(name: str, error: BadInput) -> Submission:
     return Submission(name, (Recording(name, error),))
 
 
-class _Reader:
-    """Reads a file at some depth inside others, which share one allowance."""
+def _contain_failure(name: str, read: Callable[[], list[Submission]]) -> list[Submission]:
+    """Report any failure to read a file or a mail as that one's, so that the others are still read."""
+    try:
+        return read()
+    except CannotRead as error:
+        return [_without_run(name, str(error))]
+    except Exception as error:  # the standard parsers raise nearly anything on odd input
+        return [_without_run(name, tr("records.failed-to-read", error=shorten(f"{type(error).__name__}: {error}")))]
 
-    def __init__(self, depth: int = 0, allowance: Allowance | None = None) -> None:
-        self._depth, self._allowance = depth, allowance
+
+@dataclass(frozen=True, slots=True)
+class _Reader:
+    """Reads a file at some depth inside others, which share one allowance. Call it through `_contain_failure`."""
+
+    decoder: Decoder
+    allowance: Allowance
+    depth: int = 0
+    ratio: float = 1  # by how much the enclosing archives compress it
 
     def read_file(self, content: bytes | str, name: str, *, expects_run: bool = False) -> list[Submission]:
-        if self._depth > NESTING_MAX:
-            return [_without_run(name, tr("records.too-deep", most=NESTING_MAX))]
+        if self.depth > NESTING_MAX:
+            raise CannotRead(tr("records.too-deep", most=NESTING_MAX))
         suffix = PurePath(name).suffix.lower()
         if isinstance(content, bytes):
             if content.startswith(ZIP_STARTS) and suffix not in SPREADSHEET_SUFFIXES:
                 return self._read_archive(content, name)
             try:
-                content = decode_named_file(content, name, "replay", FALLBACK_ENCODING)
+                content = self.decoder.decode(content, name, "replay")
             except BadInput as error:
                 if expects_run or suffix in (*TEXT_SUFFIXES, *SPREADSHEET_SUFFIXES):
                     return [failed_submission(name, Unreadable(*error.problems))]
@@ -99,62 +122,59 @@ class _Reader:
         return [failed_submission(name, _Unrelated.because(name, tr("records.no-run")))]
 
     def read_text(self, text: str, name: str) -> list[Submission]:
-        from capgame.records.mail import MailError, read_mails, split_mailbox
+        from capgame.records.mail import read_mails, split_mailbox
 
         if "\n" not in text.strip():
             text = text.replace("\r", "\n")
         sources = split_mailbox(text)
         if not sources:
-            recordings = _search_within_limit(text, name)
+            recordings = self._search(text, name)
             return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
-        mails: list[Mail | MailError] = []
-        for source in sources:
-            try:
-                mails += read_mails(source)
-            except MailError as error:
-                mails.append(error)
-        lines = find_lines(text) if len(mails) == 1 and len(text) <= BYTES_MAX else []
+        numbers = count(1)
+
+        def read_message(source: str, place: str) -> list[Submission]:
+            mails = read_mails(source)
+            if len(sources) == len(mails) == 1:
+                return self._read_mail(mails[0], name, find_lines(text) if len(text) <= BYTES_MAX else ())
+            places = [place, *(f"{name}:{next(numbers)}" for _ in mails[1:])]
+            return [found for mail, at in zip(mails, places, strict=True) for found in self._read_mail(mail, at)]
+
         submissions = []
-        for number, mail in enumerate(mails, 1):
-            place = name if len(mails) == 1 else f"{name}:{number}"
-            if isinstance(mail, MailError):
-                submissions.append(_without_run(place, str(mail)))
-            else:
-                submissions += self._read_mail(mail, place, lines)
+        for source in sources:
+            place = f"{name}:{next(numbers)}"
+            submissions += _contain_failure(place if sources[1:2] else name, partial(read_message, source, place))
         return submissions
 
-    def _inner_reader(self) -> tuple[_Reader, Allowance]:
-        from capgame.records.archives import Allowance
-
-        self._allowance = self._allowance or Allowance()
-        return _Reader(self._depth + 1, self._allowance), self._allowance
+    def _search(self, text: str, name: str, lines: Sequence[int] = ()) -> list[Recording]:
+        if len(text) > BYTES_MAX:
+            return [Recording(name, Unreadable(Problem("replay", name, tr("errors.a-file-within", most=BYTES_MAX))))]
+        self.allowance.take_runs(len(_RUN_START.findall(text)))
+        return search_text(text, name, lines=lines)
 
     def _read_archive(self, data: bytes, name: str) -> list[Submission]:
-        from capgame.records.archives import ArchiveError, read_archive
+        from capgame.records.archives import list_archive
 
-        reader, allowance = self._inner_reader()
         submissions = []
-        try:
-            for path, content in read_archive(data, allowance):
-                if isinstance(content, ArchiveError):
-                    submissions.append(_without_run(f"{name}/{path}", str(content)))
-                else:
-                    submissions += reader.read_file(content, f"{name}/{path}")
-        except ArchiveError as error:
-            return [_without_run(name, str(error))]
+        for member in list_archive(data, name, self.allowance, self.decoder):
+            path = f"{name}/{member.path}"
+            submissions += _contain_failure(path, partial(self._read_member, member, path))
         return submissions or [_without_run(name, tr("records.no-run"))]
 
-    def _read_mail(self, mail: Mail, name: str, lines: Sequence[int]) -> list[Submission]:
+    def _read_member(self, member: Member, name: str) -> list[Submission]:
+        reader = replace(self, depth=self.depth + 1, ratio=self.ratio * member.ratio)
+        self.allowance.take_dense(member.info.file_size, reader.ratio)
+        return reader.read_file(member.unpack(self.allowance), name)
+
+    def _read_mail(self, mail: Mail, name: str, lines: Sequence[int] = ()) -> list[Submission]:
         """Return the mail, after any mails among its files. Its text, HTML and files may all repeat one run."""
-        reader, _ = self._inner_reader()
-        files = [
-            submission
-            for file, content in mail.attachments
-            for submission in reader.read_file(content, f"{name}/{file or '-'}")
-        ]
+        reader = replace(self, depth=self.depth + 1)
+        files = []
+        for file_name, content in mail.attachments:
+            path = f"{name}/{file_name or '-'}"
+            files += _contain_failure(path, partial(reader.read_file, content, path))
         own_files = [file for file in files if not file.author]
         attached = merge_copies((without_suffix(file.name), [*_attached_runs(file, mail)]) for file in own_files).kept
-        texts = [_without_link_targets(_search_within_limit(text, name, lines)) for text in mail.texts]
+        texts = [_without_link_targets(self._search(text, name, lines)) for text in mail.texts]
         found = merge_copies((name, recordings) for recordings in (*texts, attached)).kept
         runs = [run for run in found if not isinstance(run.found, NothingSubmitted | Unreadable)]
         notices = [
@@ -167,9 +187,9 @@ class _Reader:
             notices.append(Recording(name, NothingSubmitted.because(name, reason)))
         is_alone = len(runs) == 1
         named = [replace(run, sender=_name_in_mail(run, mail, is_alone=is_alone), address=mail.address) for run in runs]
-        if not all(map(_is_quoted, named)):  # the sender doesn't answer for a run that they only quote
-            quoted = [replace(run, is_optional=True, is_quoted=True) for run in named if _is_quoted(run)]
-            named = [*(run for run in named if not _is_quoted(run)), *quoted]
+        if not all(run.is_in_quotation for run in named):  # the sender doesn't answer for a run that they only quote
+            quoted = [replace(run, is_optional=True, is_quoted=True) for run in named if run.is_in_quotation]
+            named = [*(run for run in named if not run.is_in_quotation), *quoted]
         if len(named) == 1:
             named[0] = replace(named[0], name=name)
         author = (mail.address, mail.sender) if mail.address else None
@@ -178,12 +198,6 @@ class _Reader:
 
 def _without_run(name: str, reason: str) -> Submission:
     return failed_submission(name, NothingSubmitted.because(name, reason))
-
-
-def _search_within_limit(text: str, name: str, lines: Sequence[int] = ()) -> list[Recording]:
-    if len(text) > BYTES_MAX:
-        return [Recording(name, Unreadable(Problem("replay", name, tr("errors.a-file-within", most=BYTES_MAX))))]
-    return search_text(text, name, lines=lines)
 
 
 def _attached_runs(file: Submission, mail: Mail) -> Iterator[Recording]:
@@ -204,14 +218,10 @@ def _without_link_targets(recordings: Sequence[Recording]) -> list[Recording]:
     ]
 
 
-def _is_quoted(run: Recording) -> bool:
-    return run.before.rpartition("\n")[2].startswith(">")
-
-
 def _name_in_mail(run: Recording, mail: Mail, *, is_alone: bool) -> str:
     """Return the sender's name, after any that the mail gives the run, as a tutor's list does."""
     if is_alone:
         return credit(forwarded_author(run.before), mail.sender)
-    if _is_quoted(run):
+    if run.is_in_quotation:
         return credit(run.label, tr("records.quoted-by", sender=mail.sender))
     return credit(run.sender, mail.sender)

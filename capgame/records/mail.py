@@ -14,24 +14,23 @@ from email.errors import HeaderParseError
 from email.header import decode_header, make_header
 from email.message import Message
 from email.policy import Compat32
-from itertools import count
+from itertools import chain, count, pairwise
 from typing import Any
 
 from capgame.i18n import tr
+from capgame.records.allowance import CannotRead
 from capgame.records.senders import split_address, tidy_name
 from capgame.records.share_code import contains_code
 
 PARTS_MAX, DEPTH_MAX = 1_000, 20  # in one message
+HEADERS_MAX = 20_000  # in one message, with its parts
+LINES_MAX = 1_000_000  # in one message; enough for the largest file, in base64
 HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in characters; a subject may hold a code
 
-_MBOX_SEPARATOR = re.compile(r"^From \S{1,300} .{0,100}?\d\d:\d\d.{0,100}\n(?=[\w-]{1,100}:)", re.MULTILINE)
+_MBOX_SEPARATOR = re.compile(r"^From .*\n", re.MULTILINE)
 _SUBJECT_HEADERS = ("subject", "thread-topic")
 _HEADER_BLOCK = re.compile(r"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
 _HEADER_NAME = re.compile(r"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
-
-
-class MailError(Exception):
-    """The message says which limit a mail exceeds."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,24 +42,41 @@ class Mail:
 
 
 def split_mailbox(text: str) -> list[str]:
-    """Return the source of each message, or [] if the text is not mail."""
+    """Return the source of each message, or [] if the text is not mail.
+
+    As in `mailbox.mbox`, which reads only from a disk, any line that starts with `From ` begins a message. If no
+    headers follow, it is a sentence that the mail program didn't escape, and stays with its sender's message.
+    """
     text = text.lstrip()
-    sources = _MBOX_SEPARATOR.split(text)[1:] if _MBOX_SEPARATOR.match(text) else [text]
-    block = _HEADER_BLOCK.match(sources[0])
-    names = {name.lower() for name in _HEADER_NAME.findall(block[0] if block else "")}
-    return sources if "from" in names and len(names) > 1 else []  # `From:` alone may be a line of a chat
+    if not _MBOX_SEPARATOR.match(text):
+        return [text] if _is_mail(text) else []
+    bounds = pairwise(chain((line.span() for line in _MBOX_SEPARATOR.finditer(text)), [(len(text), 0)]))
+    starts = [start for (start, end), (limit, _) in bounds if not start or _header_names(text[end:limit])]
+    sources = [text[start:end].partition("\n")[2] for start, end in pairwise([*starts, len(text)])]
+    return sources if _header_names(sources[0]) and any(map(_is_mail, sources)) else []
 
 
 def read_mails(source: str) -> list[Mail]:
-    """Return the messages that are attached to a message, and then that one. Raises MailError."""
-    parts = count(1)
+    """Return the messages that are attached to a message, and then that one. Raises CannotRead."""
+    if max(source.count("\n"), source.count("\r")) > LINES_MAX:
+        raise CannotRead(tr("records.too-many-lines", most=LINES_MAX))
+    parts, headers = count(1), count(1)
 
     def new_part(policy: Any) -> Message:
         if next(parts) > PARTS_MAX:
-            raise MailError(tr("records.too-many-parts", most=PARTS_MAX))
-        return _Part(policy)
+            raise CannotRead(tr("records.too-many-parts", most=PARTS_MAX))
+        return _Part(policy, headers)
 
     return list(_read_message(message_from_string(source, policy=_LimitedHeaders(message_factory=new_part))))
+
+
+def _is_mail(source: str) -> bool:
+    return _header_names(source) > {"from"}  # `From:` alone may be a line of a chat
+
+
+def _header_names(source: str) -> set[str]:
+    block = _HEADER_BLOCK.match(source)
+    return {name[1].lower() for name in _HEADER_NAME.finditer(block[0] if block else "")}
 
 
 class _LimitedHeaders(Compat32):
@@ -68,18 +84,30 @@ class _LimitedHeaders(Compat32):
         name, value = super().header_source_parse(sourcelines)
         most = HEADER_LENGTHS_MAX.get(name.lower().partition("-")[0], len(value))
         if len(value) > most:
-            raise MailError(tr("records.long-header", header=name, most=most))
+            raise CannotRead(tr("records.long-header", header=name, most=most))
         return name, value
 
 
 class _Part(Message):
-    depth = 0
+    def __init__(self, policy: Any, header_numbers: Iterator[int]) -> None:
+        super().__init__(policy)
+        self.depth, self._header_numbers = 0, header_numbers
+
+    def set_raw(self, name: str, value: str) -> None:
+        if next(self._header_numbers) > HEADERS_MAX:
+            raise CannotRead(tr("records.too-many-headers", most=HEADERS_MAX))
+        super().set_raw(name, value)
+
+    def get_param(self, param: str, failobj: Any = None, header: str = "content-type", unquote: bool = True) -> Any:
+        with suppress(TypeError, ValueError):  # the parser fails on some malformed parameters
+            return super().get_param(param, failobj, header, unquote)
+        return failobj
 
     def attach(self, payload: Any) -> None:
         """The parser attaches a part before it reads it."""
         payload.depth = self.depth + 1
         if payload.depth > DEPTH_MAX:
-            raise MailError(tr("records.too-deep", most=DEPTH_MAX))
+            raise CannotRead(tr("records.too-deep", most=DEPTH_MAX))
         super().attach(payload)
 
 
@@ -110,7 +138,7 @@ def _read_message(message: Message) -> Iterator[Mail]:
 
 
 def _file_name(part: Message) -> str:
-    with suppress(TypeError, ValueError):  # the parser fails on some malformed parameters
+    with suppress(ValueError):  # the name's character set may be malformed
         return _decode_header(part.get_filename(""))
     return ""
 

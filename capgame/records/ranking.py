@@ -28,6 +28,7 @@ from capgame.levels.level import Level
 from capgame.puzzles import defence as attack_defence
 from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
+from capgame.records.roster import ClassRuns, NotedRun, Roster
 from capgame.records.senders import NAME_WORDS_MAX
 from capgame.records.verification import VerifiedRun, load_replay_level, verify
 from capgame.runtime import gc
@@ -203,6 +204,31 @@ def rank_recordings(judged: Sequence[JudgedRecording], assignment: Assignment | 
         _check_assignment(replace(entry, recording=recording), assignment, owners)
         for entry, recording in zip(judged, named, strict=True)
     ]
+    return _rank(judged, assignment, owners)
+
+
+def rank_class(
+    judged: Sequence[JudgedRecording], assignment: Assignment, roster: Roster
+) -> tuple[list[RankingEntry], ClassRuns]:
+    """Rank each student's best run. One on the most played level beats any on another, which may be easier."""
+    plays = roster.count_students((entry.level, entry.recording) for entry in judged if entry.result)
+
+    def problem(entry: JudgedRecording) -> str:
+        return _unassigned_reason(entry, entry.result, assignment) if entry.result else entry.why
+
+    def merit(entry: JudgedRecording) -> tuple[object, ...]:
+        if not entry.result or problem(entry):
+            return (True,)
+        level = (-plays[entry.level], not entry.is_current, entry.level, not entry.attack)
+        return False, level, _sort_key(_Run(entry, entry.result, "")), entry.recording.is_in_quotation
+
+    order = sorted(range(len(judged)), key=lambda index: merit(judged[index]))
+    picked = roster.pick_best([NotedRun(judged[index].recording, problem(judged[index])) for index in order])
+    named = {order[position]: recording for position, recording in picked.best.items()}
+    return _rank([replace(judged[index], recording=named[index]) for index in sorted(named)], assignment, {}), picked
+
+
+def _rank(judged: Sequence[JudgedRecording], assignment: Assignment, owners: dict[str, str]) -> list[RankingEntry]:
     labelled = list(_label_attacks_and_defences(judged))
     groups: dict[str, list[_Run]] = {}
     for original, (entry, copy_note) in zip(judged, _note_duplicates(labelled), strict=True):
@@ -261,20 +287,27 @@ def _sort_key(run: _Run) -> tuple[bool, int, int]:
 
 def _check_assignment(entry: JudgedRecording, assignment: Assignment, owners: dict[str, str]) -> JudgedRecording:
     """Return the entry, or one without a result that says why it doesn't count."""
-    result, level = entry.result, assignment.level
+    result = entry.result
     if result is None:
         return entry
     seed = canonical_seed(result.seed)
-    if level and result.level.hash != level.hash and not (entry.attacked and entry.level == level.id):
-        reason = tr("records.not-assigned-level", level=entry.level, assigned=_level_label(level))
-    elif assignment.seed and seed != canonical_seed(assignment.seed):
-        reason = tr("records.not-assigned-seed", seed=result.seed.strip(), assigned=assignment.seed.strip().upper())
-    elif assignment.seed_per_player and seed not in map(seed_from_name, _spellings(entry.recording)):
+    reason = _unassigned_reason(entry, result, assignment)
+    if not reason and assignment.seed_per_player and seed not in map(seed_from_name, _spellings(entry.recording)):
         message = "records.seed-of-another" if seed in owners else "records.seed-of-nobody"
         reason = tr(message, seed=result.seed.strip(), other=owners.get(seed, ""))
-    else:
+    if not reason:
         return entry
     return JudgedRecording(entry.recording, None, why=f"{entry.recording.who}: {reason}", is_set_apart=True)
+
+
+def _unassigned_reason(entry: JudgedRecording, result: RunResult, assignment: Assignment) -> str:
+    """Say how the run's level or seed differs from those assigned to everyone, or return ""."""
+    level = assignment.level
+    if level and result.level.hash != level.hash and not (entry.attacked and entry.level == level.id):
+        return tr("records.not-assigned-level", level=entry.level, assigned=_level_label(level))
+    if assignment.seed and canonical_seed(result.seed) != canonical_seed(assignment.seed):
+        return tr("records.not-assigned-seed", seed=result.seed.strip(), assigned=assignment.seed.strip().upper())
+    return ""
 
 
 def _label_attacks_and_defences(judged: Sequence[JudgedRecording]) -> Iterator[JudgedRecording]:

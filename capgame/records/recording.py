@@ -41,6 +41,8 @@ class Recording:
     label: str = ""  # the name that the text gives it, if any; copies with different labels never count as one
     is_optional: bool = False  # if it doesn't verify, it is listed as skipped and the command still succeeds
     is_quoted: bool = False  # in a reply that also has a run of its own
+    fields: tuple[str, ...] = ()  # what may name its sender, such as the cells of its row in a table
+    run_count: int | None = None  # how many runs the student sent, if it stands for one on a roster
 
     @property
     def who(self) -> str:
@@ -50,6 +52,15 @@ class Recording:
     @property
     def file(self) -> PurePath:
         return PurePath(_POSITION.sub("", self.name))
+
+    @property
+    def has_position(self) -> bool:
+        """Whether its file has several runs."""
+        return _POSITION.search(self.name) is not None
+
+    @property
+    def is_in_quotation(self) -> bool:
+        return self.before.rpartition("\n")[2].startswith(">")
 
     @property
     def replay(self) -> Replay:
@@ -103,20 +114,23 @@ def assign_unique_names(found: Sequence[Recording]) -> list[Recording]:
     return [replace(recording, sender=shown_name(recording)) for recording in found]
 
 
+def folder_owner(folder: PurePath) -> str:
+    """Return the student's name in that of a course system's folder, or ""."""
+    return match[1] if (match := _COURSE_FOLDER.fullmatch(folder.name)) else ""
+
+
 def _personal_folders(found: Sequence[Recording]) -> set[PurePath]:
     """Return the folders that look like one person's: a course system's, or several that hold one file each."""
     counts = Counter(file.parent for file in {recording.file for recording in found})
     single = {folder for folder, count in counts.items() if count == 1 and folder.name}
-    return {folder for folder in counts if _COURSE_FOLDER.fullmatch(folder.name)} | (
-        single if len(single) > 1 else set()
-    )
+    return {folder for folder in counts if folder_owner(folder)} | (single if len(single) > 1 else set())
 
 
 def _candidate_names(recording: Recording, needs_folder: bool) -> Iterator[str]:
     """Yield names from the shortest: `anna`, `class/anna`, `anna.txt`, `class/anna.txt`, each with any line number."""
     path = recording.file
     position = match[0] if (match := _POSITION.search(recording.name)) else ""
-    if owner := _COURSE_FOLDER.fullmatch(path.parent.name):
-        yield from (f"{owner[1]}{position}", f"{owner[1]}/{path.stem}{position}")
+    if owner := folder_owner(path.parent):
+        yield from (f"{owner}{position}", f"{owner}/{path.stem}{position}")
     for parts in ((*path.parts[:-1], path.stem), path.parts):
         yield from (f"{PurePath(*parts[-count:])}{position}" for count in range(1 + needs_folder, len(parts) + 1))

@@ -51,6 +51,7 @@ _HEADER_LETTERS = 16  # enough for the rules version, the length and the compres
 _BARE_START = re.compile(rf"{_WORD_START}(?=[0-9oil](?:{_LINE_WRAP}[0-9a-z]){{{_HEADER_LETTERS}}})", re.IGNORECASE)
 _BARE_SEARCH_MAX = 20 * CODE_TEXT_MAX  # characters decoded per text, so that no text takes quadratic time
 _ONE_LONG_WORD = re.compile(r"\W*[0-9a-z]{41,}\W*", re.IGNORECASE)  # longer than a git hash
+_CODE_HINT = re.compile(r"\d|.{17}", re.DOTALL)  # rules out the short words that most tags and keys are
 _NOT_IN_ALPHABET = re.compile(f"[^{SEED_ALPHABET}]")
 _BASE32HEX = "0123456789ABCDEFGHIJKLMNOPQRSTUV"
 _TO_CROCKFORD, _TO_BASE32HEX = str.maketrans(_BASE32HEX, SEED_ALPHABET), str.maketrans(SEED_ALPHABET, _BASE32HEX)
@@ -91,7 +92,7 @@ def decode_frame(text: str, name: str, form: str = RUN_CODE_FORMAT) -> tuple[int
 
 def contains_code(text: str) -> bool:
     """Return whether a text contains a code. One that has its prefix may still be incomplete."""
-    return bool(code_format(text))
+    return _CODE_HINT.search(text) is not None and bool(code_format(text))
 
 
 def code_format(text: str) -> str:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import csv
 import re
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
 from capgame.errors import CapgameError
@@ -13,12 +15,22 @@ from capgame.records.documents import Passage, is_markup, read_json, read_markup
 from capgame.records.links import strip_trailing_url
 from capgame.records.recording import Recording
 from capgame.records.replay_file import REPLAY_SUFFIX, Replay, find_replays, is_replay, parse_replay
-from capgame.records.senders import credit, forwarded_author, guess_sender, last_author, looks_like_name, tidy_name
+from capgame.records.senders import (
+    SEARCHED_LINE_MAX,
+    credit,
+    forwarded_author,
+    guess_sender,
+    last_author,
+    looks_like_name,
+    tidy_name,
+)
 from capgame.records.share_code import decode_run, find_codes
 from capgame.records.share_text import add_header_claims
+from capgame.records.tables import TABLE_SUFFIXES, Row, read_rows
 
 # These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
 _REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
+_TABLE_LINES_MAX, _CELLS_MAX = 200_000, 100
 _JSON_KEY = re.compile(r'"(\w{1,40})": ?"[^"\n]{0,200}\Z')  # in JSON that could not be parsed
 _OPENING_FENCE = re.compile(r"```\w{0,20}\s*\Z")
 
@@ -48,6 +60,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
         lines = range(1, count + 1) if passages else [match.line for match in matches[0]]
     names = _name_places(name, lines) if count > 1 else iter([name])
     is_named_by_file = count == 1 and (is_page or name.endswith(REPLAY_SUFFIX) or is_report(text))
+    rows = _table_rows(text, name) if count and not passages else []
     recordings = []
     for passage, found in zip(passages or [Passage(text)], matches, strict=True):
         author = tidy_name(passage.author)
@@ -58,9 +71,13 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
             else:
                 sender = guess if count > 1 else label  # a file's name says more than `Here is my run`
             place = next(names)
+            if passage.is_repeat:
+                continue
             replay = _read_match(match, place if match.is_code or passages else name)
             code = match.content if match.is_code else ""
-            recordings.append(Recording(place, replay, sender, code, match.before, label=sender if author else label))
+            fields = passage.fields or _cells_beside(match, rows) or (sender or guess,)
+            label = sender if author else label
+            recordings.append(Recording(place, replay, sender, code, match.before, label=label, fields=fields))
     return recordings
 
 
@@ -76,6 +93,22 @@ def is_report(text: str) -> bool:
 def read_replay(text: str, name: str) -> Recording:
     """Return a text that should be a replay file as a recording, with the error if it is not."""
     return Recording(name, _read_match(_Match(1, text, False, ""), name))
+
+
+def _table_rows(text: str, name: str) -> list[Row]:
+    with suppress(csv.Error):
+        if name.lower().endswith(TABLE_SUFFIXES) and text.count("\n") <= _TABLE_LINES_MAX:
+            return read_rows(text)
+    return []
+
+
+def _cells_beside(match: _Match, rows: Sequence[Row]) -> tuple[str, ...]:
+    """Return the cells of a run's row. Outside a CSV file, as in a web page's table, those are separated by tabs."""
+    if index := bisect_right(rows, match.line, key=lambda row: row.line):
+        cells: Sequence[str] = rows[index - 1].cells
+    else:
+        cells = match.before.rpartition("\n")[2].split("\t")[:-1]
+    return tuple(cell for cell in cells[:_CELLS_MAX] if len(cell) <= SEARCHED_LINE_MAX)
 
 
 def _name_places(name: str, lines: Sequence[int]) -> Iterator[str]:

@@ -26,7 +26,6 @@ TABLE_COLUMNS = ("", "who", "score", "", "uptime", "truth", "level", "night", "s
 def ranking_page(entries: Sequence[RankingEntry]) -> str:
     """Return the page. Duplicate entries are flagged, and rejected ones are listed with the reason."""
     verified = [(entry, result) for entry in entries if (result := entry.judged.result)]
-    shifts = [(entry, result) for entry, result in verified if not entry.judged.attack]  # an attack has no score
     refused = [entry for entry in entries if not entry.judged.result and not entry.judged.is_set_apart]
     set_apart = [entry for entry in entries if entry.judged.is_set_apart]
     duplicates = sum(entry.is_copy for entry, _ in verified)
@@ -37,13 +36,19 @@ def ranking_page(entries: Sequence[RankingEntry]) -> str:
     body = [
         f'<header class="top"><div><h1>{heading}</h1>',
         f"<p>{escape_html(tr('pages.rank-about', counts=join_names(counts, '')))}</p></div></header>",
-        f'<main class="charts">{_score_histogram(shifts)}{_trade_off_chart(shifts)}</main>',
+        ranking_charts(entries),
         *_ranking_table(verified),
         *_unranked_list(tr("records.set-apart-head"), set_apart),
         *_unranked_list(tr("pages.rank-refused-head"), refused),
     ]
     title = tr("pages.rank-title", count=len(entries))
     return html_document(f"{title} · capgame", "\n".join(body), generator=RANKING_GENERATOR)
+
+
+def ranking_charts(entries: Sequence[RankingEntry]) -> str:
+    """Return the charts as HTML. Attacks are left out, since they have no score."""
+    shifts = [(entry, result) for entry in entries if (result := entry.judged.result) and not entry.judged.attack]
+    return f'<main class="charts">{_score_histogram(shifts)}{_trade_off_chart(shifts)}</main>'
 
 
 def _chart_section(title: str, parts: Iterator[str]) -> str:

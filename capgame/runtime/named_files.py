@@ -30,15 +30,12 @@ def read_bytes(path: str, argument: str, max_bytes: int) -> bytes:
     return content
 
 
-def decode_named_file(content: bytes, path: str, argument: str, fallback_encoding: str = "") -> str:
-    """A file that is not Unicode is decoded with `fallback_encoding`, or rejected if there is none."""
+def decode_named_file(content: bytes, path: str, argument: str) -> str:
     try:
         return decode_text(content)
     except UnicodeDecodeError as error:
         if content.startswith(ZIP_MAGIC):
             raise BadInput(Problem(argument, path, tr("cli.text"), tr("cli.csv-advice"))) from None
-        if fallback_encoding and b"\0" not in content:
-            return content.decode(fallback_encoding, "replace")
         raise BadInput(Problem(argument, path, tr("errors.utf-8"), tr("cli.bad-byte", start=error.start))) from None
 
 

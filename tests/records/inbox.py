@@ -5,6 +5,7 @@ import json
 import zipfile
 from email.message import EmailMessage
 from functools import cache
+from pathlib import Path
 
 import pytest
 from command import capgame
@@ -60,6 +61,16 @@ def rank(*words):
     assert all(reason in done.stderr for reason in document["skipped"])
     runs = sorted((run["who"], run["night"]) for run in document["runs"])
     return runs, [reason.partition(": ")[0] for reason in document["skipped"]]
+
+
+def write(files):
+    for name, content in files.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_bytes(content.encode() if isinstance(content, str) else bytes(content))
+
+
+def names(*words):
+    return [who for who, _ in rank(*words)[0]]
 
 
 def rows(*words, exit_code=0):

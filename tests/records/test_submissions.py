@@ -14,11 +14,10 @@ from quotes import QuotableText, quote
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.loader import load_text
-from capgame.records import archives
-from capgame.records.archives import Allowance
+from capgame.records.allowance import Allowance
 from capgame.records.share_code import encode_run
 from capgame.views.share_code import verify_pasted_code
-from tests.records.inbox import LEVEL, code, in_empty_folder, mail, rank, replay, rows, zipped  # noqa: F401 - a fixture
+from tests.records.inbox import LEVEL, code, in_empty_folder, mail, names, rank, replay, rows, write, zipped  # noqa: F401 - a fixture
 
 
 @pytest.mark.parametrize("form", [code, replay])
@@ -153,16 +152,6 @@ def test_a_run_is_shown_with_its_settings_in_the_levels_words(value, unoffered):
     assert (tr("shared.settings"), words) in verify_pasted_code(shared).facts
     capgame("report", shared, "--out=a.md", "--out=a.svg")
     assert all(f"Ask {value}" in Path(f"a.{suffix}").read_text("utf-8") for suffix in ("html", "md", "svg"))
-
-
-def write(files):
-    for name, content in files.items():
-        Path(name).parent.mkdir(parents=True, exist_ok=True)
-        Path(name).write_bytes(content.encode() if isinstance(content, str) else bytes(content))
-
-
-def names(*words):
-    return [who for who, _ in rank(*words)[0]]
 
 
 def test_a_tutors_list_keeps_repeated_names_and_unnamed_runs():
@@ -323,8 +312,8 @@ def test_the_limits_of_an_archive_cover_the_archives_in_it(monkeypatch):
     inner = zipped({"1.txt": code().ljust(5_000), "2.txt": code().ljust(5_000)})
     write({"a.zip": zipped({"x.zip": inner, "y.zip": inner})})
     assert len(names("a.zip")) == 4
-    for limit, kept in (({"files": 5}, 2), ({"size_bytes": 19_000}, 3)):
-        monkeypatch.setattr(archives, "Allowance", partial(Allowance, **limit))
+    for limit, kept in (({"files": 5}, 2), ({"size_bytes": 19_000}, 3), ({"runs": 3}, 3)):
+        monkeypatch.setattr("capgame.records.extraction.Allowance", partial(Allowance, **limit))
         runs, skipped = rank("a.zip")
         assert (len(runs), len(skipped)) == (kept, 1)
 
@@ -337,7 +326,7 @@ def test_a_code_is_read_from_a_mail_with_a_large_picture():
 
 
 def test_a_mail_beyond_the_size_limit_is_listed_with_the_limit(monkeypatch):
-    monkeypatch.setattr(archives, "FILE_BYTES_MAX", 5_000)
+    monkeypatch.setattr("capgame.cli.recordings.FILE_BYTES_MAX", 5_000)
     write({"ada.txt": code(), "bo.eml": mail("Bo", code() + "\n" * 5_000)})
     assert "5,000" in capgame("rank", ".", "--jobs=1").stderr
 

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
+from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranking
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.recordings import find_unreadable, load_class_recordings, print_skipped
@@ -19,12 +20,22 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.records.copies import is_handed_in
-from capgame.records.ranking import Assignment, JudgedRecording, RankingEntry, judge_recordings, rank_recordings
+from capgame.records.decoding import Decoder, check_encoding
+from capgame.records.ranking import (
+    Assignment,
+    JudgedRecording,
+    RankingEntry,
+    judge_recordings,
+    rank_class,
+    rank_recordings,
+)
 from capgame.records.recording import Recording
-from capgame.report.ranking_page import RANKING_GENERATOR, ranking_page
+from capgame.records.roster import Roster
+from capgame.records.roster_file import parse_roster
+from capgame.report.ranking_page import RANKING_GENERATOR, ranking_charts, ranking_page
 from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
 from capgame.runtime.files import STREAM_PREFIXES, encoding_of
-from capgame.runtime.named_files import write_text
+from capgame.runtime.named_files import read_bytes, write_text
 from capgame.values.seed import canonical_seed
 
 RANK_FORMAT = "capgame-ranking-1"
@@ -33,6 +44,8 @@ RANK_ARGUMENTS = (
     CliArgument("--level", tr_lazy("usage.rank-level"), "LEVEL"),
     CliArgument("--seed", tr_lazy("usage.rank-seed"), "WORD"),
     CliArgument("--seed-per", tr_lazy("usage.rank-seed-per")),
+    CliArgument("--roster", tr_lazy("roster.usage"), "FILE"),
+    CliArgument("--encoding", tr_lazy("roster.usage-encoding"), "NAME"),
     CliArgument("--csv", tr_lazy("usage.rank-csv"), "FILE"),
     CliArgument("--html", tr_lazy("usage.rank-html"), "FILE"),
     CliArgument("--replace", tr_lazy("usage.rank-replace")),
@@ -50,6 +63,7 @@ RANKING_FILE_PATTERNS = {
     # Pages from earlier releases have no generator tag, but always an English title.
     "--html": re.compile(rf'(?s).*(?:"generator" content="{RANKING_GENERATOR}"|<title>\d+ runs · capgame</title>)'),
 }
+ROSTER_BYTES_MAX = 4_000_000
 SNIFF_BYTES = 1_000  # enough to recognize an earlier ranking
 TABLE_COLUMNS = ("score", "ended", "level", "night", "strategy", "moves", "who")
 
@@ -66,14 +80,18 @@ def run_rank(options: argparse.Namespace) -> int:
         print_skipped(reason)
 
     assignment = _read_assignment(options)
-    recordings = load_class_recordings(options.file_or_dir_or_code, skip)
+    decoder = Decoder("" if options.encoding is None else check_encoding(options.encoding, "--encoding"))
+    roster = _read_roster(options, decoder)
+    recordings = load_class_recordings(options.file_or_dir_or_code, skip, decoder)
+    for file, encoding in decoder.guesses.items():
+        print_error(tr("records.guessed-encoding", file=sanitize(file), encoding=encoding))
     for option, path in (("--csv", options.csv), ("--html", options.html)):
         if path and not options.replace:
             _refuse_to_overwrite(option, Path(path))
     if assignment == Assignment() and week_codes.has_week_codes(recordings):
-        exit_code = week_codes.rank_weeks(recordings, skipped, options)
+        exit_code = week_codes.rank_weeks(recordings, roster, skipped, options)
     else:
-        exit_code = _rank_runs(recordings, assignment, skipped, options)
+        exit_code = _rank_runs(recordings, assignment, roster, skipped, options)
     if exit_code != EXIT_INTERRUPTED and (error := find_unreadable(options.file_or_dir_or_code, recordings)):
         print_error(str(error))
         return error.exit_code
@@ -90,8 +108,19 @@ def _read_assignment(options: argparse.Namespace) -> Assignment:
     )
 
 
+def _read_roster(options: argparse.Namespace, decoder: Decoder) -> Roster | None:
+    if options.roster is None:
+        return None
+    text = decoder.decode(read_bytes(options.roster, "--roster", ROSTER_BYTES_MAX), options.roster, "--roster")
+    return Roster(parse_roster(text, options.roster), by_seed=options.seed_per)
+
+
 def _rank_runs(
-    recordings: Sequence[Recording], assignment: Assignment, skipped: list[str], options: argparse.Namespace
+    recordings: Sequence[Recording],
+    assignment: Assignment,
+    roster: Roster | None,
+    skipped: list[str],
+    options: argparse.Namespace,
 ) -> int:
     judged: list[JudgedRecording] = []
     with (
@@ -111,17 +140,12 @@ def _rank_runs(
             print_skipped(verified.why)
         if not is_skipped or is_handed_in(verified.recording):
             listed.append(verified)
-    entries = rank_recordings(listed, assignment)
-    if options.json:
-        runs = [dict(zip(RANKING_COLUMNS, ranking_row(entry), strict=True)) for entry in entries]
-        print_json({"format": RANK_FORMAT, "runs": runs, "skipped": skipped})
+    if roster:
+        reason = tr("roster.interrupted")  # their senders must not be shown as having sent nothing
+        listed += [JudgedRecording(recording, None, why=reason) for recording in recordings[len(judged) :]]
+        _show_class(listed, assignment, roster, skipped, options)
     else:
-        _print_ranking(entries, {recording.name for recording in recordings if recording.sender})
-    # Write the files last, so that the ranking is shown even if that fails.
-    if options.csv:
-        write_text(options.csv, "--csv", [ranking_csv(entries)])
-    if options.html:
-        write_text(options.html, "--html", [ranking_page(entries)])
+        _show_runs(listed, assignment, skipped, options)
     if len(judged) < len(recordings):
         print_error(tr("cli.rank-interrupted", count=len(recordings), done=len(judged)))
         return EXIT_INTERRUPTED
@@ -129,6 +153,39 @@ def _rank_runs(
     if not codes:
         return 0
     return Undecided.exit_code if codes == {Undecided.exit_code} else 1
+
+
+def _show_runs(
+    judged: Sequence[JudgedRecording], assignment: Assignment, skipped: list[str], options: argparse.Namespace
+) -> None:
+    entries = rank_recordings(judged, assignment)
+    if options.json:
+        runs = [dict(zip(RANKING_COLUMNS, ranking_row(entry), strict=True)) for entry in entries]
+        print_json({"format": RANK_FORMAT, "runs": runs, "skipped": skipped})
+    else:
+        _print_ranking(entries, {entry.recording.name for entry in judged if entry.recording.sender})
+    # Write the files last, so that the ranking is shown even if that fails.
+    if options.csv:
+        write_text(options.csv, "--csv", [ranking_csv(entries)])
+    if options.html:
+        write_text(options.html, "--html", [ranking_page(entries)])
+
+
+def _show_class(
+    judged: Sequence[JudgedRecording],
+    assignment: Assignment,
+    roster: Roster,
+    skipped: list[str],
+    options: argparse.Namespace,
+) -> None:
+    entries, runs = rank_class(judged, assignment, roster)
+    rows = [
+        RankedRow(entry.judged.recording, ranking_row(entry), _ranking_table_row(entry, result), entry.judged.decisions)
+        for entry in entries
+        if (result := entry.judged.result)
+    ]
+    layout = RankingLayout(RANK_FORMAT, "runs", RANKING_COLUMNS, TABLE_COLUMNS[:-1])
+    show_class_ranking(layout, rows, runs, skipped, options, ranking_charts(entries))
 
 
 def _print_ranking(entries: Sequence[RankingEntry], with_sender: Container[str]) -> None:

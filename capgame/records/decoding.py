@@ -1,0 +1,76 @@
+"""Decodes files and file names that are not Unicode, as Excel and Windows still save them."""
+
+from __future__ import annotations
+
+import codecs
+import re
+from dataclasses import dataclass, field
+from itertools import islice
+
+from capgame.errors import BadInput, Problem
+from capgame.i18n import tr
+from capgame.runtime.named_files import ZIP_MAGIC, decode_named_file
+
+# The first of each list is the Western one, which is assumed unless another is much more likely.
+_EAST_ASIAN = ("gb18030", "big5", "cp932", "cp949", "cp874")
+TEXT_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp1253", "cp1254", "cp1255", "cp1256", "mac-roman", *_EAST_ASIAN)
+ZIP_NAME_ENCODINGS = ("cp437", "cp850", "cp852", "cp866", *_EAST_ASIAN)
+
+_SAMPLE_WORDS = 500
+_NON_ASCII_WORD = re.compile(rb"(?<![@-\xff])[@-\x7f]{0,30}+[\x80-\xff][@-\xff]{0,60}")
+
+
+@dataclass(frozen=True, slots=True)
+class Decoder:
+    """Uses `encoding` for whatever is not Unicode. Without one it guesses, and lists each guess by file."""
+
+    encoding: str = ""
+    guesses: dict[str, str] = field(default_factory=dict)
+
+    def decode(self, data: bytes, name: str, argument: str) -> str:
+        """Raises BadInput, naming `argument`, if the data is not text."""
+        try:
+            return decode_named_file(data, name, argument)
+        except BadInput:
+            if b"\0" in data or data.startswith(ZIP_MAGIC):
+                raise
+        return data.decode(self.choose_encoding(data, name, TEXT_ENCODINGS), "replace")
+
+    def choose_encoding(self, data: bytes, name: str, candidates: tuple[str, ...]) -> str:
+        if self.encoding:
+            return self.encoding
+        self.guesses[name] = _detect(data, candidates)
+        return self.guesses[name]
+
+
+def check_encoding(encoding: str, argument: str) -> str:
+    """Return the name of an encoding that extends ASCII, or raise BadInput. UTF-16 is known by its byte order mark."""
+    try:
+        is_usable = b"cap1:\xff".decode(encoding, "replace").startswith("cap1:")
+    except (LookupError, ValueError):
+        is_usable = False
+    if not is_usable:
+        raise BadInput(Problem(argument, encoding, tr("records.an-encoding"), tr("records.encoding-advice")))
+    return encoding
+
+
+def _detect(data: bytes, candidates: tuple[str, ...]) -> str:
+    """Ask chardet about the words that are not ASCII; codes and addresses would drown them.
+
+    Its models are of prose, and take a few French names for Czech, or Chinese ones for Korean. So the encodings of the
+    game's two languages get more weight, the more so the less there is to go by.
+    """
+    import chardet  # slow to import, and not part of the static site
+
+    words = dict.fromkeys(match[0] for match in islice(_NON_ASCII_WORD.finditer(data), _SAMPLE_WORDS))
+    sample, western = b"\n".join(words) + b"\n", candidates[0]
+    if sum(byte > 0x7F for byte in sample) < 3:
+        return western
+    weights = {western: 1.5 + 12 / len(words), "gb18030": 2}
+    scores = {western: 0.0}
+    for guess in chardet.detect_all(
+        sample, ignore_threshold=True, include_encodings=candidates, no_match_encoding=western
+    ):
+        encoding = codecs.lookup(guess["encoding"] or western).name
+        scores[encoding] = max(scores.get(encoding, 0), guess["confidence"] * weights.get(encoding, 1))
+    return max(scores, key=scores.__getitem__)

@@ -1,0 +1,166 @@
+"""Matches runs to the students of a class list, and picks the best run of each.
+
+A run belongs to a student by its seed, by an address or by a whole name. Nothing is matched by similarity, or by a part
+of a name.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import NamedTuple
+
+from capgame.i18n import join_names, tr
+from capgame.records.recording import NothingSubmitted, Recording, folder_owner, run_identity
+from capgame.records.replay_file import Replay
+from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
+
+_FIELD_SEPARATOR = re.compile(r'[,;|<>()\[\]"，（）]')
+_EAST_ASIAN_NAME = re.compile("[\u3040-\ud7af ]+")  # written without a space between its parts
+
+
+@dataclass(frozen=True, slots=True)
+class Student:
+    name_parts: tuple[str, ...]  # the whole name, or the given name and the family name
+    addresses: tuple[str, ...] = ()  # in lower case
+
+    @property
+    def name(self) -> str:
+        joined = " ".join(self.name_parts)
+        return "".join(reversed(self.name_parts)) if _EAST_ASIAN_NAME.fullmatch(joined) else joined
+
+    @property
+    def spellings(self) -> list[str]:
+        """The whole name, in both orders if the list shows where it divides."""
+        parts = self.name_parts if len(self.name_parts) > 1 else [part.strip() for part in self.name.split(",", 1)]
+        names = [self.name, *(joint.join(order) for joint in (" ", ", ") for order in (parts, parts[::-1]))]
+        names += [name.replace(" ", "") for name in names if _EAST_ASIAN_NAME.fullmatch(name)]
+        return [name for name in names if normalize_name(name)]
+
+
+class NotedRun(NamedTuple):
+    recording: Recording
+    problem: str  # why it has no rank, or ""
+
+
+class ClassRuns(NamedTuple):
+    """Each student is in `best` or in `unranked`, as a recording with their name, address and number of runs."""
+
+    best: dict[int, Recording]  # by the run's index in the input
+    unranked: list[NotedRun]
+    others: list[NotedRun]  # runs of nobody or of several, and rejected runs that no student's row shows
+
+
+class Roster:
+    def __init__(self, students: Sequence[Student], *, by_seed: bool = False) -> None:
+        self._students, self._matches_seeds = students, by_seed
+        self._by_seed: defaultdict[str, set[int]] = defaultdict(set)
+        self._by_name: defaultdict[str, set[int]] = defaultdict(set)
+        self._by_address: defaultdict[str, set[int]] = defaultdict(set)
+        for index, student in enumerate(students):
+            for spelling in student.spellings:
+                self._by_seed[seed_from_name(spelling)].add(index)
+                self._by_name[_name_key(spelling)].add(index)
+            for address in student.addresses:
+                self._by_address[address].add(index)
+
+    def count_students(self, runs: Iterable[tuple[str, Recording]]) -> Counter[str]:
+        """Count the students who sent a run in each group, such as a level, however many runs each of them sent."""
+        players = {(group, owner) for group, recording in runs for owner in self._find_owners(recording)}
+        return Counter(group for group, _ in players)
+
+    def pick_best(self, runs: Sequence[NotedRun]) -> ClassRuns:
+        """Give each student the first of their runs, which must be in order of merit."""
+        picked = ClassRuns({}, [], [])
+        owned: defaultdict[int, list[int]] = defaultdict(list)
+        doubtful: defaultdict[int, list[str]] = defaultdict(list)
+        for position, (recording, problem) in enumerate(runs):
+            owners = self._find_owners(recording)
+            if len(owners) == 1:
+                owned[owners.pop()].append(position)
+                continue
+            picked.others.append(NotedRun(recording, self._explain_mismatch(recording, owners, problem)))
+            for index in owners or self._find_senders(recording):
+                doubtful[index].append(recording.name)
+        for index, student in enumerate(self._students):
+            own = [runs[position] for position in owned[index]]
+            first = own[0] if own else _nothing_received(student, doubtful[index])
+            named = replace(
+                first.recording,
+                sender=student.name,
+                label="",
+                address=next(iter(student.addresses), ""),
+                run_count=len({run_identity(run.recording) for run in own}),
+            )
+            if first.problem:
+                picked.unranked.append(NotedRun(named, first.problem))
+            else:
+                picked.best[owned[index][0]] = named
+            picked.others.extend(
+                NotedRun(run.recording, f"{student.name}: {run.problem}") for run in own[1:] if run.problem
+            )
+        return picked
+
+    def _find_owners(self, recording: Recording) -> set[int]:
+        senders = self._find_senders(recording)
+        if not (self._matches_seeds and isinstance(recording.found, Replay)):
+            return senders
+        owners = self._find_seed_owners(recording)
+        return owners & senders or owners  # namesakes share a seed
+
+    def _find_seed_owners(self, recording: Recording) -> set[int]:
+        return set(self._by_seed[canonical_seed(recording.found.seed)] if isinstance(recording.found, Replay) else ())
+
+    def _find_senders(self, recording: Recording) -> set[int]:
+        """Return everyone whom the submission names. An address tells namesakes apart."""
+        fields = list(_identifying_fields(recording))
+        addressed = {index for field in fields for index in self._by_address.get(field.lower(), ())}
+        named = [self._by_name.get(key, set()) for key in map(_name_key, fields) if key]
+        return addressed.union(*(namesakes for namesakes in named if namesakes.isdisjoint(addressed)))
+
+    def _explain_mismatch(self, recording: Recording, owners: Iterable[int], problem: str) -> str:
+        students = [self._students[index] for index in sorted(owners)]
+        if students:
+            names = [" ".join([student.name, *(f"<{at}>" for at in student.addresses[:1])]) for student in students]
+            reason = tr("roster.ambiguous", names=join_names(names, ""))
+        elif self._matches_seeds and isinstance(recording.found, Replay):
+            reason = tr("roster.unknown-seed", seed=recording.found.seed.strip())
+        elif self._find_seed_owners(recording):
+            reason = tr("roster.needs-seed-per")
+        else:
+            reason = tr("roster.unknown-sender")
+        if sender := " ".join(dict.fromkeys(filter(None, (recording.sender, recording.address)))):
+            reason = f"{sender}: {reason}"
+        return "\n".join(filter(None, (reason, problem)))
+
+
+def _nothing_received(student: Student, doubtful_sources: Sequence[str]) -> NotedRun:
+    note = tr("roster.nothing-received")
+    if doubtful_sources:
+        note = tr("roster.nothing-matched", sources=join_names(doubtful_sources, ""))
+    return NotedRun(Recording("", NothingSubmitted.because(student.name, note)), note)
+
+
+def _identifying_fields(recording: Recording) -> Iterator[str]:
+    """Yield the texts that may be a whole name or an address, and pairs of neighbours, which may be a split name."""
+    if recording.address and recording.is_in_quotation:  # not the run of whoever replies
+        yield recording.label
+        return
+    yield from (recording.address, recording.sender, recording.label)
+    for texts in (recording.fields, _FIELD_SEPARATOR.split(recording.sender)):
+        fields = [text.strip() for text in texts if text.strip()]
+        yield from fields
+        for first, second in pairwise(fields):
+            yield from (f"{first} {second}", f"{second} {first}")
+    is_one_of_many_senders = recording.sender and recording.has_position
+    if not (recording.address or is_one_of_many_senders):
+        yield from (recording.file.stem, recording.file.name, recording.file.parent.name.removesuffix(".zip"))
+    yield from map(folder_owner, recording.file.parents)
+
+
+def _name_key(name: str) -> str:
+    """Ignore case, and the punctuation that file names have in place of spaces."""
+    return " ".join(re.sub(r"[-_.,]", " ", normalize_name(name).replace("’", "'")).split())

@@ -1,0 +1,123 @@
+"""Reads a class list: one name per line, or a table with whole or split names and optional addresses."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections.abc import Sequence
+from enum import Enum, auto
+
+from capgame.errors import BadInput, Problem
+from capgame.i18n import tr
+from capgame.records.roster import Student
+from capgame.records.senders import split_address
+from capgame.records.tables import Row, read_rows
+from capgame.values.seed import normalize_name
+
+
+class _Column(Enum):
+    WHOLE = auto()
+    GIVEN = auto()
+    FAMILY = auto()
+
+
+# Without case, spaces and punctuation. If a table has several headings of one kind, the earliest here counts.
+_HEADINGS = {
+    _Column.WHOLE: "fullname studentname name names displayname sortablename student students participant "
+    "participants learner pupil player who 姓名 学生姓名 學生姓名 全名 学生 氏名 vollständigername nomcomplet "
+    "nombrecompleto nom",
+    _Column.GIVEN: "firstname firstnames givenname givennames forename first given studentfirstname 名 名字 vorname "
+    "prénom nombre",
+    _Column.FAMILY: "lastname surname familyname last family studentlastname 姓 姓氏 nachname familienname "
+    "nomdefamille apellido apellidos",
+}
+_TITLE_ROWS_MAX = 10
+_CANVAS_SUBHEADING = "Points Possible"
+_REMARK = re.compile(r"#|sep=")  # a comment, or Excel's line that names the separator
+_LIST_MARK = re.compile(r"\A(?:\d+[.)]\s|\d+、|[-*•]\s)\s*")
+
+
+def parse_roster(text: str, name: str) -> list[Student]:
+    """Return the students in the file's order. Raises BadInput.
+
+    Rows with the same name are different people, unless they also have the same address.
+    """
+    if "\0" in text:
+        raise BadInput(Problem("--roster", name, tr("errors.utf-8"), tr("roster.advice")))
+    try:
+        rows = read_rows(text.rstrip("\x1a"))
+    except csv.Error:
+        rows = []
+    header = _find_header(rows)
+    students: list[Student] = []
+    for row in rows:
+        is_heading = header and (row.line <= header.line or row.cells == header.cells)
+        if is_heading or _REMARK.match(row.cells[0]) or row.cells[0] == _CANVAS_SUBHEADING:
+            continue
+        student = _read_student(row, header, f"{name}:{row.line}")
+        if not (student.addresses and student in students):
+            students.append(student)
+    if not students:
+        raise BadInput(Problem("--roster", name, tr("roster.a-list"), tr("roster.advice")))
+    return students
+
+
+def _find_columns(row: Row) -> dict[_Column, int]:
+    cells = [re.sub(r"\(.*\)|[\W_]", "", normalize_name(cell)) for cell in row.cells]
+    columns: dict[_Column, int] = {}
+    for column, headings in _HEADINGS.items():
+        for heading in headings.split():
+            if heading in cells:
+                columns.setdefault(column, cells.index(heading))
+    return columns
+
+
+def _find_header(rows: Sequence[Row]) -> Row | None:
+    """Tell a header from a title such as `Students`, and from a row with the role `Student` or the surname `Last`."""
+    top = rows[:_TITLE_ROWS_MAX]
+    for index, row in enumerate(top):
+        columns, width = _find_columns(row), _count_filled(row)
+        if not (_Column.WHOLE in columns or len(columns) > 1) or any("@" in cell for cell in row.cells):
+            continue
+        later = [other for other in top[index + 1 :] if other.cells != row.cells and _find_columns(other)]
+        is_title = any(_count_filled(other) > width or width == 1 for other in later)
+        if any(_find_columns(other) == columns for other in later) and not is_title:
+            return None
+        if not is_title:
+            return row
+    return None
+
+
+def _count_filled(row: Row) -> int:
+    return sum(map(bool, row.cells))
+
+
+def _read_student(row: Row, header: Row | None, where: str) -> Student:
+    split = [split_address(cell) if "@" in cell else (cell, "") for cell in row.cells]
+    addresses = tuple(dict.fromkeys(address for _, address in split if address))
+    cells = [text for text, _ in split]
+    if header and _count_filled(header) > 1:
+        parts = [] if any(row.cells[len(header.cells) :]) else _name_by_columns(cells, _find_columns(header))
+    else:
+        parts = _name_without_columns(cells)
+    parts = [part for part in parts if normalize_name(part)]
+    if not 1 <= len(parts) <= 2 or any("\n" in part for part in parts):
+        raise BadInput(Problem("--roster", ", ".join(row.cells), tr("roster.a-student"), tr("roster.advice"), where))
+    return Student(tuple(" ".join(part.split()) for part in parts), addresses)
+
+
+def _name_by_columns(cells: Sequence[str], columns: dict[_Column, int]) -> list[str]:
+    values = {column: cells[index] for column, index in columns.items() if index < len(cells)}
+    whole, given, family = (values.get(column, "") for column in _Column)
+    if whole and not (given and family):
+        if any(part and part not in whole for part in (given, family)):  # as under `Name, Surname` or `Name, Vorname`
+            return [given or whole, family or whole]
+        return [whole]
+    return [given, family]
+
+
+def _name_without_columns(cells: Sequence[str]) -> list[str]:
+    """Leave out student numbers. Two cells are `Wang, Anna` or `Anna, Wang`, so they stay as they were written."""
+    parts = [_LIST_MARK.sub("", cell) for cell in cells if cell]
+    parts = [part for part in parts if not any(map(str.isdigit, part))] or parts
+    return [", ".join(parts)] if len(parts) == 2 else parts
