@@ -16,3 +16,9 @@ CONTRACTS: dict[str, tuple[AnomalyKind, ...]] = {
     "money-conserved": (AnomalyKind.MONEY_MADE, AnomalyKind.MONEY_LOST, AnomalyKind.DOUBLE_CHARGE),
     "no-leaks": (AnomalyKind.LEAK,),
 }
+
+
+def suspect_kinds(contract: str) -> tuple[AnomalyKind, ...]:
+    """Return the kinds that can break a contract. A lost removal or withdrawal shares its kind with other harm."""
+    lost_removals = (AnomalyKind.RESURRECTED_ITEM, AnomalyKind.MONEY_MADE) if contract == NO_LOST_WRITES else ()
+    return (*CONTRACTS[contract], *lost_removals)

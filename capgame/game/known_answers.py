@@ -12,7 +12,6 @@ repeated with every key.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -20,7 +19,7 @@ from capgame.game.service_state import ServiceState
 from capgame.sim.auditor import FinalValues
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import READ_OPERATIONS, State
+from capgame.values.sequential import State
 
 PROBE_KEYS = 3
 MIN_KEYS = 32  # with fewer, reading them all costs next to nothing
@@ -46,12 +45,8 @@ def can_skip_reads(service: ServiceState, keys: Sequence[str]) -> bool:
     strategy, knobs = service.config.strategy, service.cluster.knobs
     if len(keys) < MIN_KEYS or not is_built_in(strategy):
         return False
-    if "read-repair" in knobs and not knobs["anti-entropy-every"]:
-        return False  # what a quorum returns and repairs depends on which replicas respond first
-    if service.is_forked:  # the order of the answers decides which of a key's writes is charged
-        updates = Counter(op.key for op in service.judge.history.operations if op.f not in READ_OPERATIONS)
-        return max(updates.values(), default=0) <= 1
-    return True
+    # Without anti-entropy, what a quorum returns and repairs depends on which replicas respond first.
+    return "read-repair" not in knobs or bool(knobs["anti-entropy-every"])
 
 
 class KnownAnswers:

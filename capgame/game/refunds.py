@@ -1,21 +1,31 @@
-"""The `refund` move: cancels the newest tickets through the cluster.
+"""The `refund` move: takes tickets back, at the level's price.
 
-1. Each refund is a `cancel` request. It enters the history and both budgets as a manual request does, and may fail.
-2. The requests go to one replica that the console reaches and that takes updates: the newest leader, if it is one.
-3. Only acknowledged tickets that this replica holds are refunded, so the console learns nothing about the far side
-   of a cut. With several events, the tickets beyond each event's seats come first.
+1. Sales without a seat go first, then the others that wait for a replay, and only then seated ones; the newest first.
+2. Each refund enters the history as a `cancel`, but counts as neither traffic nor uptime.
+3. A waiting sale is not in the cluster, so the console settles it by itself. The other refunds are requests, which may
+   fail. They go to one replica that the console reaches and that takes updates: the newest leader, if it is one.
+4. Only acknowledged tickets that are waiting or on this replica are refunded, so the console learns nothing about the
+   far side of a cut.
 """
 
 from __future__ import annotations
 
 from collections import Counter
+from typing import NamedTuple
 
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.game.service import Service
 from capgame.history.operation import Operation
+from capgame.sim.clients import RequestClients
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CANCEL, RESERVE
 from capgame.workloads.tickets import TicketsWorkload
+
+
+class RefundableSale(NamedTuple):
+    sale: Operation
+    lacks_seat: bool  # it has none, or a replay would find it none
+    is_waiting: bool  # for a replay
 
 
 def refunding_node(service: Service) -> str | None:
@@ -26,35 +36,42 @@ def refunding_node(service: Service) -> str | None:
     return max(able, key=lambda name: statuses[name].epoch if statuses[name].leads else -1, default=None)
 
 
-def refundable_tickets(service: Service, node: str) -> list[Operation]:
+def refundable_tickets(service: Service, node: str) -> list[RefundableSale]:
     """Return the reservations that can be refunded at `node`, in the order in which they would be."""
     workload, operations = service.workload, service.judge.history.operations
     assert isinstance(workload, TicketsWorkload), workload.id
     cancelled = {(op.key, op.value) for op in operations if op.f == CANCEL and not had_no_effect(op)}
     sales = [op for op in operations if op.f == RESERVE and took_effect(op) and (op.key, op.value) not in cancelled]
     copies = {key: _tickets_at(service, node, key) for key in {op.key: None for op in sales}}
-    beyond: list[Operation] = []
-    seated: list[Operation] = []
-    held: Counter[str] = Counter()
-    for sale in sales:
-        copy = copies[sale.key]
-        if copy is None or sale.value in copy:
-            held[sale.key] += 1
-            (beyond if held[sale.key] > workload.seats else seated).append(sale)
-    return [*reversed(beyond), *reversed(seated)]
+    discarded = {service.cluster.evidence.operation_id(item.identity) for item in service.inspector.discarded_updates()}
+    held = {sale.id: sale for sale in sales if (copy := copies[sale.key]) is None or sale.value in copy}
+    waiting = [sale for sale in sales if sale.id in discarded and sale.id not in held]
+    # Tickets whose buyers never got an answer take seats too.
+    taken = Counter({key: len(copy or ()) for key, copy in copies.items()}) - Counter(op.key for op in held.values())
+    refundable = []
+    for sale in (*held.values(), *waiting):
+        taken[sale.key] += 1
+        refundable.append(RefundableSale(sale, taken[sale.key] > workload.seats, sale.id not in held))
+    return sorted(refundable, key=lambda item: item.lacks_seat)[::-1]
 
 
 def send_refunds(service: Service, node: str, count: int) -> int:
-    """Send `node` up to `count` refunds, and return how many were sent."""
-    workload = service.workload
-    assert isinstance(workload, TicketsWorkload), workload.id
+    """Refund up to `count` tickets at `node`, and return how many."""
     region = service.cluster.geography.nodes[node]
     group = max(service.clients, key=lambda name: (service.is_connected(name, node), name == region))
-    sales = refundable_tickets(service, node)[:count]
-    for sale in sales:
+    workload, clients = service.workload, service.clients[group]
+    assert isinstance(workload, TicketsWorkload), workload.id
+    assert isinstance(clients, RequestClients)
+    refunds = refundable_tickets(service, node)[:count]
+    for sale, _, is_waiting in refunds:
         workload.forget(sale)
-        service.judge.ticket_refunds.add(service.requests.send_now(group, node, CANCEL, sale.key, sale.value).id)
-    return len(sales)
+        service.judge.expect_refund(sale)
+        if is_waiting:
+            service.cluster.recovery.withdrawn.add(sale.id)
+            clients.record_done(node, CANCEL, sale.key, sale.value)
+        else:
+            clients.send(node, CANCEL, sale.key, sale.value)
+    return len(refunds)
 
 
 def _tickets_at(service: Service, name: str, key: str) -> frozenset[int] | None:

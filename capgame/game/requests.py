@@ -105,11 +105,6 @@ class RequestSender:
         self._add_to_budgets(request.operation)
         timeline.at(request.at, REQUEST_RANK, timeline.world, self._send, (index, request))
 
-    def send_now(self, group: str, node: str, operation: str, key: str, value: Any) -> Operation:
-        """Send a request for one of the operator's moves. It is not traced, and has no report."""
-        self._add_to_budgets(operation)
-        return self._clients[group].send(node, operation, key, value)
-
     def _add_to_budgets(self, operation: str) -> None:
         tally = self._judge.meters.tally
         for budget in (tally.uptime, tally.truth):

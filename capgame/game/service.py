@@ -18,8 +18,10 @@ from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_client_config, build_geography, build_workload
 from capgame.game.events import EventLog
 from capgame.game.final_check import check_final_state, find_losses
+from capgame.game.ledger.entries import LiveLedger
 from capgame.game.log_growth import LOG_GROWTH_WINDOW_S, LogGrowthMeter
 from capgame.game.move_tracker import MoveTracker
+from capgame.game.replica_reports import read_live_ledger
 from capgame.game.requests import RequestSender
 from capgame.game.scoring.budgets import Tally, offered_value, parse_amounts
 from capgame.game.scoring.judge import Charge, Judge
@@ -84,10 +86,10 @@ class Service:
         self.final_values: FinalValues = {}  # each replica's answers in the settle phase
         self.silent_nodes: dict[str, tuple[str, ...]] = {}  # by key: the replicas that were read and gave no answer
         self.skipped_final_reads = False  # if so, the trace differs from that of a full run
-        self.is_forked = False  # whether a `force` or `promote` may have left two clusters
         self.recent_messages: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)
         self.probe_reports: dict[str, str] = {}  # the latest probe report for each machine
         self.reported_links: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
+        self._live_ledger: tuple[tuple[int, int], LiveLedger] | None = None  # the latest, after its instant
         self.move_tracker = MoveTracker(self)
         self._log_growth = LogGrowthMeter(self)
         timeline.onlookers.append(self.move_tracker.report_progress)
@@ -189,6 +191,18 @@ class Service:
         """Check the final state, after the settle phase has read every replica."""
         check_final_state(self)
 
+    def live_ledger(self) -> LiveLedger:
+        """Return how the acknowledged updates stand now, whether or not the player can see that."""
+        instant = self.timeline.now, self.timeline.events
+        if self._live_ledger is None or self._live_ledger[0] != instant:
+            self._live_ledger = instant, read_live_ledger(self)
+        return self._live_ledger[1]
+
+    @property
+    def lacks_leader(self) -> bool:
+        """Whether the strategy has leaders, and no node is one."""
+        return not (self.config.strategy.leaderless or any(status.leads for status in self.statuses().values()))
+
     def hinted_keys(self) -> list[str]:
         """Return the key of every hint that is waiting for handoff."""
         return [key for status in self.statuses().values() for key in status.hinted]
@@ -202,7 +216,7 @@ class Service:
         """Whether there is no primary and only the operator can promote one."""
         strategy = self.config.strategy
         manual_failover = strategy.has_primary() and not strategy.failover_scope(self.cluster.knobs)
-        return manual_failover and not any(view.leads for view in self.statuses().values())
+        return manual_failover and self.lacks_leader
 
     def probe(self, name: str, faults: Sequence[ActiveFault]) -> None:
         """Inspect the machine `name` and send the report to the pager."""

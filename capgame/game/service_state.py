@@ -11,6 +11,7 @@ from capgame.sim.auditor import FinalValues
 from capgame.sim.cluster import Cluster
 from capgame.sim.timeline import Timeline
 from capgame.sim.workers import LockWorkers
+from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.strategy import NodeStatus
 from capgame.workloads.base import Workload
 
@@ -24,11 +25,18 @@ class ServiceState(Protocol):
     judge: Judge
     final_values: FinalValues
     silent_nodes: dict[str, tuple[str, ...]]
-    is_forked: bool
     reported_links: set[tuple[int, str]]
 
     @property
     def worker_groups(self) -> tuple[LockWorkers, ...]: ...
+
+    @property
+    def inspector(self) -> ReplicaInspector: ...
+
+    @property
+    def lacks_leader(self) -> bool: ...
+
+    def leader_name(self) -> str: ...
 
     def statuses(self) -> dict[str, NodeStatus]: ...
 

@@ -401,9 +401,6 @@ class Session:
         for service in self.services:
             service.judge.history.note("move", self.now, text)
         move = next(record.move for record in reversed(self.operator.records) if record.move.text == text)
-        if move.verb in (MoveKind.FORCE, MoveKind.PROMOTE):
-            for service in self.services:
-                service.is_forked |= move.verb in service.config.strategy.verbs and bool(service.cluster.reigns)
         unreachable, is_isolated = self.unreachable_peers(move.args[0]) if move.verb == MoveKind.REPAIR else ([], False)
         report = self.operator.effects.report(move)
         self.log.emit(events.MoveCompleted(self.now, move, report, tuple(unreachable), is_isolated))

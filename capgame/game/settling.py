@@ -6,7 +6,7 @@ in a row (`Workload.final_rounds`). A cluster that is left without a primary nev
 its answers stop changing.
 
 An overtime follows. It decides what is charged but is not part of the digest, because released replays of replicas that
-never agree were recorded with 30 s. It covers four cases:
+never agree were recorded with 30 s. It covers five cases:
 
 - Replicas with a long gossip or anti-entropy interval get up to `MAX_SYNC_ROUNDS` intervals in total. A write may have
   to be relayed by a third node, and finding out what a restarted node lacks may take a round.
@@ -16,6 +16,7 @@ never agree were recorded with 30 s. It covers four cases:
   reads again. The node then answers for a cluster (possibly a second one) or not at all. This happens even if all
   replicas agree, since they may all lack the last writes until a new leader commits. Such a node is never read if a
   `reconfigure` removed it, or if a `force` did and its disk was wiped.
+- If fences have left the cluster unable to answer, they are lifted. Switching replicas off must not hide their data.
 - A key that some node did not answer for is read again, one node at a time (`serial_reads.py`). A node that still gives
   no answer has no entry in `final_values`, and is listed in `silent_nodes`.
 
@@ -82,10 +83,9 @@ class SettlePhase:
 
     def _run_overtime(self, audits: Sequence[ReplicaAudit]) -> Iterator[int]:
         timeline = self._timeline
-        finals_before = [service.final_values for service in self._services]
         yield from self._deliver_hints()
         for service, audit in zip(self._services, audits, strict=True):
-            if audit.before_hand_off:
+            if audit.lift_fences() or audit.before_hand_off:
                 audit.seconds_most = max(audit.seconds_most, 2 * MAX_SETTLE_S)
             for machine in _stale_readers(service):
                 if not _must_converge(machine):
@@ -99,12 +99,6 @@ class SettlePhase:
             if idle_s:
                 yield timeline.now + idle_s * SECOND_US
             elapsed_s += 1 + idle_s
-        # The order of the answers decides which writes are charged, so keep the earlier dict if nothing changed.
-        for service, earlier in zip(self._services, finals_before, strict=True):
-            service.final_values = {
-                key: earlier[key] if earlier.get(key) == latest else latest
-                for key, latest in service.final_values.items()
-            }
 
     def _deliver_hints(self) -> Iterator[int]:
         """Force hinted handoff until no hints remain or their number stops falling."""
@@ -164,7 +158,8 @@ class ReplicaAudit:
         used_keys = {op.key for op in service.judge.history.operations} if service.workload.final else ()
         self._keys = sorted(used_keys)
         cluster = service.cluster
-        self._nodes = [name for name in cluster.copies if not cluster.machines[name].fenced and name not in unasked]
+        self._members = [name for name in cluster.copies if name not in unasked]
+        self._nodes = [name for name in self._members if not cluster.machines[name].fenced]
         may_skip = full_rounds is not None and can_skip_reads(service, self._keys)
         self._known = KnownAnswers(service, self._keys) if may_skip else None
         self._full_rounds_left = full_rounds or 0
@@ -172,6 +167,17 @@ class ReplicaAudit:
         self._agreeing_rounds = 0  # consecutive rounds in which all replicas gave the same, unchanged answers
         # How long this service may take to settle, overtime included.
         self.seconds_most = MAX_SYNC_ROUNDS * service.config.strategy.round_us(cluster.knobs) // SECOND_US
+
+    def lift_fences(self) -> bool:
+        """Unfence every node if the cluster is down, and return whether that changed anything."""
+        service = self._service
+        is_down = not all(service.final_values.values()) or (service.cluster.reigns and service.lacks_leader)
+        if not is_down or self._nodes == self._members:
+            return False
+        for name in self._members:
+            service.cluster.machines[name].fenced = False
+        self._nodes = self._members
+        return True
 
     def begin(self, *, read_all: bool = True) -> bool:
         """Start a round of reads, and return whether no client request was in flight before it."""

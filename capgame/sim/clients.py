@@ -107,6 +107,7 @@ class RequestClients(ClientGroup):
         self._idle: defaultdict[str, deque[ClientSession]] = defaultdict(deque)  # by the group that they are visiting
         self._manual_sessions: list[ClientSession] = []  # idle sessions of manual requests
         self._sessions_opened = 0
+        self._evidence = cluster.evidence
         self._calls: dict[int, PendingOperation] = {}
         self._timeouts = TimeoutQueue(self.timeline, self.timeline.world, self._on_timeout)
         self._deadlines = TimeoutQueue(self.timeline, self.timeline.world, self._on_deadline)
@@ -122,18 +123,25 @@ class RequestClients(ClientGroup):
         )
 
     def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:
+        pending = self._invoke_manual(node, f, key, value, self._behavior.retry if retry else 0)
+        self._timeouts.add(self._behavior.timeout_us[f], pending)
+        self._attempt(pending)
+        return pending.operation
+
+    def record_done(self, node: str, f: str, key: str, value: Any) -> None:
+        """Enter an update in the history that the operator has carried out at `node`, without a request."""
+        self._complete(self._invoke_manual(node, f, key, value, 0), OK, Ok(value, node))
+
+    def _invoke_manual(self, node: str, f: str, key: str, value: Any, retries: int) -> PendingOperation:
         session = (
             self._manual_sessions.pop()
             if self._manual_sessions
             else ClientSession(self.counters.new_process(), 0, self)
         )
         session.turn = self.home.index(node) if node in self.home else 0
-        retries = self._behavior.retry if retry else 0
         pending = PendingOperation(self._invoke(session, f, key, value), session, self, retries)
         pending.node = node
-        self._timeouts.add(self._behavior.timeout_us[f], pending)
-        self._attempt(pending)
-        return pending.operation
+        return pending
 
     def _invoke(self, session: ClientSession, f: str, key: str, value: Any) -> Operation:
         self.counters.operations = number = self.counters.operations + 1
@@ -200,6 +208,8 @@ class RequestClients(ClientGroup):
         identity = op.id if self._behavior.identity or (pending.node and not pending.retries) else -call_id
         if op.f in READ_OPERATIONS:
             return Read(op.key, identity, op.f, context)
+        if identity < 0:
+            self._evidence.attempts[identity] = op.id
         return Write(op.key, op.value, identity, op.f, context)
 
     def arrive(self, envelope: tuple[str, int, Any]) -> None:

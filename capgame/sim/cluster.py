@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol, TypeVar
 
 from capgame.sim.evidence import Evidence
 from capgame.sim.geography import Geography, MonitorConfig, dedicated_sites, one_way_delay_us, site_endpoint
@@ -38,6 +38,13 @@ class NodeObserver(Protocol):
         """`is_late` means that it replies to a call that has already ended."""
 
     def on_local_call(self, node: str, body: Any, reply: Any) -> None: ...
+
+
+class RecoveryRecord(NamedTuple):
+    """What the operator's console remembers about discarded updates."""
+
+    replayed: set[int]  # the identities that a replay has tried
+    withdrawn: set[int]  # the ids of the refunded operations, which must not be replayed
 
 
 class Cluster:
@@ -71,7 +78,8 @@ class Cluster:
         self.knobs: dict[str, Any] = dict(knobs)
         self.sequential = sequential or Register()  # the data type that the cluster replicates
         self.reached: Counter[str] = Counter()  # coverage probe counts for fuzzing; never affects a run
-        self.evidence = Evidence()  # for debriefs; never affects a run
+        self.evidence = Evidence()  # for debriefs and the ledger
+        self.recovery = RecoveryRecord(set(), set())
         self.observer: NodeObserver | None = None
         self.reigns: list[Leadership] = []  # every time that a node began to lead
         self.takeovers: list[Leadership] = []  # the first of those, and each later change of leader or epoch

@@ -1,11 +1,12 @@
-"""Rare states that a run reached, each tied to a request, from which a debrief names a mechanism.
+"""Rare states that a run reached, each tied to a request, from which a debrief names a mechanism; and the updates
+behind each version of a sum, for the ledger.
 
-Nothing here may affect a run. It can therefore use knowledge that no single node has.
+No protocol may act on any of this. It can therefore use knowledge that no single node has.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -30,6 +31,21 @@ class Evidence:
     latest_epoch: int = 0  # the highest in which any node has led or served
     acknowledged: dict[Any, Any] = field(default_factory=dict)  # about the writes that any node acknowledged
     returned: dict[str, Any] = field(default_factory=dict)  # by key: the newest version that any read returned
+    attempts: dict[int, int] = field(default_factory=dict)  # identity -> operation id, if attempts share no identity
+    # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy
+    lineage: dict[tuple[str, Hashable], tuple[Hashable, int]] = field(default_factory=dict)
+
+    def operation_id(self, identity: int) -> int:
+        return self.attempts.get(identity, identity)
+
+    def updates_behind(self, key: str, versions: Iterable[Hashable]) -> set[int]:
+        """Return the ids of the operations that led to these versions of a sum."""
+        identities: dict[Hashable, int] = {}
+        for version in versions:
+            while (key, version) in self.lineage and version not in identities:
+                parent, identities[version] = self.lineage[key, version]
+                version = parent
+        return {self.operation_id(identity) for identity in identities.values() if identity}
 
     def note(self, state: str, at: int, node: str, key: str, identity: int, details: Mapping[str, object]) -> None:
         self.sightings.append(Sighting(state, at, node, key, identity, details))

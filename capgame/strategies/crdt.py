@@ -34,6 +34,7 @@ from capgame.strategies.gossip.gossiper import GOSSIP_INTERVAL, GOSSIP_PROBES, G
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta, GossipAck
 from capgame.strategies.gossip.states import KeyStates, ReplyCache
+from capgame.strategies.inspector import note_increment
 from capgame.strategies.knob import Choice, FailureMode, Risk, declare_knobs
 from capgame.strategies.mechanisms import (
     LOST_DISK,
@@ -44,7 +45,7 @@ from capgame.strategies.mechanisms import (
     sight_if_stamped_early,
 )
 from capgame.strategies.strategy import NodeStatus, Strategy
-from capgame.values.crdt import MVRegister, ORSet
+from capgame.values.crdt import MVRegister, ORSet, PNCounter
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Register, SequentialSpec, State, StepResult
 from capgame.values.vector import total_count
@@ -178,7 +179,10 @@ class Crdt(GossipStrategy):
         if not answer.no:
             for key, before, new_state in zip(keys, states, new_states, strict=True):
                 change = KeyUpdate(self.log.author, self.stamp(), write.f, write.value, before, new_state)
-                self.log.publish(Delta(key, self.states.shape.delta(self.states.get(key), change)))
+                delta = self.states.shape.delta(self.states.get(key), change)
+                self.log.publish(Delta(key, delta))
+                if type(delta) is PNCounter and new_state != before:
+                    note_increment(self.cluster, key, delta.totals()[0], new_state - before, write.identity)
                 self.states.remember_set(key, new_state)
                 if self.sequential.blind(write.f):
                     sight_if_stamped_early(self, change.stamp, key, write.identity)

@@ -1,4 +1,4 @@
-"""Protocol-specific figures that the screens show beside `NodeStatus`, such as escrow shares and siblings.
+"""Protocol-specific figures for the screens, such as escrow shares and siblings, and the reports for the ledger.
 
 They are computed on request, because some need several replicas or a pass over all keys. Views ask
 `Service.inspector`, and so never need to know which strategy is running or what it stores on disk.
@@ -6,9 +6,12 @@ They are computed on request, because some need several replicas or a pass over 
 
 from __future__ import annotations
 
+from collections.abc import Hashable, Iterable, Set
 from typing import NamedTuple, TypeVar
 
 from capgame.sim.cluster import Cluster
+from capgame.strategies.state_machine import StateMachine
+from capgame.values.sequential import Bank, Counter
 
 T = TypeVar("T")
 
@@ -24,6 +27,8 @@ class ReplicaInspector:
 
     A strategy names its subclass in `Strategy.inspector_class`.
     """
+
+    merges_updates = False  # whether replicas that meet keep the updates of both
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
@@ -64,6 +69,15 @@ class ReplicaInspector:
         """Return the updates that a change of leader discarded, and that `reconcile all replay` would apply again."""
         return []
 
+    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+        """Return the ids of the operations in the node's copy of `key`, and perhaps of other keys; None if unknown."""
+        versions = self.sum_versions(name, key) if is_sum(self.cluster) else None
+        return None if versions is None else self.cluster.evidence.updates_behind(key, versions)
+
+    def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
+        """Return the versions, as passed to `note_version`, that make up the node's sum; None if unknown."""
+        return None
+
     def component(self, name: str, kind: type[T]) -> T | None:
         """Return the node's component of this type, or None if it has none or is down."""
         node = self.cluster.machines[name].node
@@ -72,3 +86,39 @@ class ReplicaInspector:
     def components(self, kind: type[T]) -> dict[str, T]:
         """Return each running node's component of this type, by node name."""
         return {name: part for name in self.cluster.machines if (part := self.component(name, kind)) is not None}
+
+
+class LogInspector(ReplicaInspector):
+    """For protocols that apply one log to a `StateMachine`. It caches, so use it for one instant only."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        super().__init__(cluster)
+        self._applied: dict[str, Set[int]] = {}
+
+    def whole_log(self, name: str) -> StateMachine | None:
+        """Return the state after all of the node's log, committed or not; None if the node is down."""
+        raise NotImplementedError
+
+    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+        return self.logged_updates(name)
+
+    def logged_updates(self, name: str) -> Set[int] | None:
+        if name not in self._applied and (machine := self.whole_log(name)) is not None:
+            identities = (identity for identity, answer in machine.answers.items() if not answer.no)
+            self._applied[name] = set(map(self.cluster.evidence.operation_id, identities))
+        return self._applied.get(name)
+
+
+def is_sum(cluster: Cluster) -> bool:
+    return isinstance(cluster.sequential, (Bank, Counter))
+
+
+def note_version(cluster: Cluster, key: str, version: Hashable, parent: Hashable, identity: int = 0) -> None:
+    """Record that an update made `version` from `parent`. Only a sum needs that: other values show their updates."""
+    if is_sum(cluster):
+        cluster.evidence.lineage[key, version] = parent, identity
+
+
+def note_increment(cluster: Cluster, key: str, total: tuple[Hashable, int], amount: int, identity: int) -> None:
+    """Like `note_version`, for one of the growing totals of a counter CRDT, given as its name and its new value."""
+    note_version(cluster, key, total, (total[0], total[1] - abs(amount)), identity)

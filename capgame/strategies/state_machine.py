@@ -14,6 +14,8 @@ from capgame.sim.requests import Ok, Read, Write
 from capgame.values.log import CorruptLog, LogEntry
 from capgame.values.sequential import SequentialSpec, State, StepResult, apply_operation
 
+TRY_AGAIN = "try-again"  # the context of a write that is to be executed again if its result was negative
+
 
 @dataclass(frozen=True, slots=True, repr=False)
 class StateSnapshot:
@@ -52,8 +54,8 @@ class StateMachine:
         states, answers = self._states, self._answers
         for _, command in self._pending:
             if type(command) is Write:
-                key, value, identity, f, _ = command
-                if identity not in answers:
+                key, value, identity, f, context = command
+                if identity not in answers or (context == TRY_AGAIN and answers[identity].no):
                     answers[identity] = apply_operation(self.sequential, states, f, key, value)
         self._pending.clear()
 
@@ -87,10 +89,14 @@ class StateMachine:
 
     def state_after(self, entries: Iterable[LogEntry], key: str) -> State:
         """Return the state that `key` would have after `entries`, without applying them here."""
+        return self.after(entries).states.get(key, self.sequential.initial)
+
+    def after(self, entries: Iterable[LogEntry]) -> StateMachine:
+        """Return a copy that has applied `entries` too."""
         scratch = StateMachine(self.sequential)
         scratch.install(StateSnapshot(self.states, self.answers))
         scratch.follow(entries)
-        return scratch.states.get(key, self.sequential.initial)
+        return scratch
 
     def image(self) -> StateSnapshot:
         return StateSnapshot(dict(self.states), dict(self.answers))

@@ -34,6 +34,10 @@ class PNCounter(NamedTuple):
     def value(self) -> int:
         return total_count(self.plus) - total_count(self.minus)
 
+    def totals(self) -> list[tuple[tuple[str, str], int]]:
+        """Return the growing totals that make up the value, each named by its actor and its sign."""
+        return [((actor, sign), n) for sign, counts in (("+", self.plus), ("-", self.minus)) for actor, n in counts]
+
     def add(self, actor: str, n: int) -> PNCounter:
         """Return the delta that adds `n`, which may be negative."""
         if n >= 0:

@@ -38,6 +38,11 @@ class EscrowRights(NamedTuple):
         """Return the stock remaining across all actors, given the initial stock `began`."""
         return began + sum(n for (source, to), n in self.granted if source == to) - total_count(self.used)
 
+    def totals(self) -> list[tuple[tuple[str, str], int]]:
+        """Return the growing totals that make up `left`, each named by its actor and its sign."""
+        added = [((actor, "+"), n) for (actor, to), n in self.granted if actor == to]
+        return added + [((actor, "-"), n) for actor, n in self.used]
+
     def use(self, actor: str, n: int) -> EscrowRights:
         """Return the delta in which `actor` uses `n` rights."""
         return EscrowRights((), ((actor, actor_count(self.used, actor) + n),))

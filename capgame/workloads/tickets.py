@@ -55,7 +55,9 @@ class TicketsWorkload(Workload):
     final = LIST
     letter = "e"
     models = OBJECT_MODELS
-    anomalies = frozenset((AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT, AnomalyKind.FALSE_DECLINE))
+    anomalies = frozenset(
+        (AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT, AnomalyKind.RESURRECTED_ITEM, AnomalyKind.FALSE_DECLINE)
+    )
     words = WorkloadVocabulary(
         "event",
         "workloads.tickets-past",
@@ -63,6 +65,7 @@ class TicketsWorkload(Workload):
         {
             AnomalyKind.OVERSOLD: "workloads.oversold",
             AnomalyKind.LOST_SEAT: "workloads.lost-seat",
+            AnomalyKind.RESURRECTED_ITEM: "ledger.lost-cancel",
         },
         keys="events",
         held="workloads.tickets-held",

@@ -80,7 +80,7 @@ def compare(service):
     """Return (least, charged, most) by harm."""
     judge = service.judge
     finals = {key: list(values.values()) for key, values in service.final_values.items()}
-    bounds = recount(json_lines(judge.history, history_metadata(service)), finals, forked=service.is_forked)
+    bounds = recount(json_lines(judge.history, history_metadata(service)), finals)
     charged = Counter(declined=len(judge.free_declines))
     for charge in judge.charges:
         op, harm = judge.history.operations[charge.anomaly.operations[0] - 1], HARM_BY_KIND[charge.anomaly.kind]

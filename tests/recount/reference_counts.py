@@ -52,13 +52,13 @@ class Bounds(defaultdict):
         self[harm] = (self[harm][0] + least, self[harm][1] + max(least, most))
 
 
-def recount(lines, finals, *, forked=False):
-    """Return the bounds by harm. `finals` maps each key to the values of its replicas, or of a fork's sides."""
+def recount(lines, finals):
+    """Return the bounds by harm. `finals` maps each key to the values of its replicas."""
     about, ops = _parse(lines)
     bounds, workload = Bounds(), about["f"]
     if workload == "feed":
         _feed(bounds, ops, finals)
-        return _with_divergence(bounds, forked)
+        return bounds
     for key in {op.key for op in ops} | {*finals}:
         own, values = [op for op in ops if op.key == key], finals.get(key, [])
         own += [
@@ -66,14 +66,7 @@ def recount(lines, finals, *, forked=False):
             for op in ops
             if op.f == "transfer" and op.key != key == op.value[0]
         ]
-        bounds.add("keys apart", len(set(values)) > 1)
         COUNTERS[workload](bounds, own, values, about["value"])
-    return _with_divergence(bounds, forked)
-
-
-def _with_divergence(bounds, forked):
-    by_key, by_update = bounds.pop("keys apart", (0, 0)), bounds.pop("updates apart", (0, 0))
-    bounds["diverged"] = by_key if forked else by_update
     return bounds
 
 
@@ -110,7 +103,7 @@ def _register_losses(bounds, writes, finals):
         done = [write for write in writes if write.done]
         oldest = min((write.end for write in survivors), default=-1) if all(finals) else -1
         missed = sum(write.value in finals or oldest < write.start for write in done)
-        bounds.add("updates apart", missed - lost, max(1, len(done)))
+        bounds.add("diverged", missed - lost, max(1, len(done)))
 
 
 def _register(bounds, ops, finals, _):
@@ -131,7 +124,6 @@ def _feed(bounds, ops, finals):
         registers = [[op for op in ops if (op.key, op.f) == (key, f)] for f in ("post", "set-acl")]
         for index, writes in enumerate(registers):
             values = [feed[index] for feed in feeds]
-            bounds.add("keys apart", len(set(values)) > 1)
             _register_losses(bounds, writes, values)
         for read in (op for op in ops if (op.key, op.f) == (key, "read") and op.done):
             post, acl = (_register_read(read, *pair) for pair in zip(read.value, registers, strict=True))
@@ -177,7 +169,7 @@ def _counter(bounds, ops, finals, _):
     bounds.add("lost", max(0, low - max(finals, default=low)))
     if len(set(finals)) > 1:
         apart = min(low, max(finals)) - min(finals)
-        bounds.add("updates apart", max(0, apart), 1)
+        bounds.add("diverged", max(0, apart), 1)
     extra = max(seen_extra, min(finals, default=0) - high)
     repeats = max((op.attempts - 1 for op, _ in adds), default=0)  # an add is charged once, however often applied
     bounds.add("doubled", ceil(extra / repeats) if repeats else min(extra, 1), extra)
@@ -198,9 +190,7 @@ def _bank(bounds, ops, finals, parameters):
             bounds.add("overdrawn", highest < 0, _sum_range(opening, real, op.start, op.end)[0] < 0)
     bounds.add("overdrawn", 0, min(finals, default=0) < 0 and any(not op.done for op, _ in real))
     if len(set(finals)) > 1:  # a transfer is charged in only one of its accounts
-        bounds.add(
-            "updates apart", not any(op.f == "transfer" for op in ops), max(1, sum(op.done for op, _ in changes))
-        )
+        bounds.add("diverged", not any(op.f == "transfer" for op in ops), max(1, sum(op.done for op, _ in changes)))
     below, above = _sum_reads(bounds, ops, opening, changes)
     unsure = [(replace(op, type="info", no="") if op.no else op, amount) for op, amount in real]
     for candidates, certain in ((unsure, True), (real, False)):
@@ -243,9 +233,9 @@ def _set(bounds, ops, finals, _):
     bounds.add("lost", len(must - anywhere), len(kept - anywhere))
     if len(set(finals)) > 1:
         updated = {op.value for op in ops if op.f not in READS and op.done}
-        bounds.add("updates apart", sum(any(item not in value for value in finals) for item in anywhere & updated), 1)
+        bounds.add("diverged", sum(any(item not in value for value in finals) for item in anywhere & updated), 1)
     back = [add for add in adds if add.done and add.value not in may and all(add.value in value for value in finals)]
-    bounds.add("resurrected", sum(add.f == "add" for add in back))
+    bounds.add("resurrected", len(back))
     return present, len(back)
 
 

@@ -45,12 +45,14 @@ def check_final_registers(ending: FinalState) -> CheckResult:
 
 def lost_writes(ending: FinalState) -> list[Anomaly]:
     """Return an anomaly for each acknowledged write that is lost, in invocation order."""
+    return [_lost_write_anomaly(op, ending) for op in uncovered_writes(ending)]
+
+
+def uncovered_writes(ending: FinalState) -> list[Operation]:
+    """Return the acknowledged writes that no replica's value covers."""
     covered_until = _covered_until_by_key(ending.operations, ending.finals)
-    return [
-        _lost_write_anomaly(op, ending)
-        for op in _acknowledged_updates(ending.operations)
-        if op.called > covered_until.get(op.key, COVERS_EVERYTHING)
-    ]
+    writes = _acknowledged_updates(ending.operations)
+    return [op for op in writes if op.called > covered_until.get(op.key, COVERS_EVERYTHING)]
 
 
 def register_divergences(ending: FinalState) -> list[Anomaly]:

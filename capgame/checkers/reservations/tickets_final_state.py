@@ -1,4 +1,4 @@
-"""The box office at the end of a run: lost reservations, oversold events and diverged replicas."""
+"""The box office at the end of a run: lost reservations and cancellations, oversold events and diverged replicas."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.online import run_online_checker
 from capgame.checkers.reservations.tickets import UNLIMITED_SEATS, TicketsChecker, format_seats
-from capgame.checkers.sets.final_state import final_state_anomaly, lost_adds, set_divergences
+from capgame.checkers.sets.final_state import final_state_anomaly, lost_adds, set_divergences, undone_removes
 from capgame.history.operation import Operation
 from capgame.history.recorded import RecordedHistory
 from capgame.values.sequential import CANCEL, RESERVE
@@ -32,6 +32,8 @@ def tickets_final_anomalies(ending: FinalState, seats: int = UNLIMITED_SEATS) ->
     blamed = _already_reported_oversold(operations, seats) if is_overfull else set()
     gone = lost_adds(ending, RESERVE, CANCEL)
     anomalies = [final_state_anomaly(AnomalyKind.LOST_SEAT, op, "judge.gone", ending) for op in gone]
+    undone = undone_removes(ending, RESERVE, CANCEL)
+    anomalies += [final_state_anomaly(AnomalyKind.RESURRECTED_ITEM, op, "judge.undone", ending) for op in undone]
     for key, replicas in finals.items():
         fullest = max(replicas.values(), key=len, default=())
         holders = [reserved[key, ticket] for ticket in fullest if (key, ticket) in reserved]

@@ -18,11 +18,8 @@ AddsByElement = dict[tuple[str, SetElement], list[Operation]]  # (key, element) 
 
 def set_final_anomalies(ending: FinalState) -> list[Anomaly]:
     """Return the anomalies for lost adds, undone removes, failed adds that are present, and diverged replicas."""
-    adds: AddsByElement = {}
-    for op in ending.operations:
-        if op.f == CART_ADD:
-            adds.setdefault((op.key, op.value), []).append(op)
-    undone, refused = _undone_removes(ending, adds), _present_failed_adds(adds, ending.finals)
+    adds = _adds_by_element(ending, CART_ADD)
+    undone, refused = undone_removes(ending, CART_ADD, REMOVE), _present_failed_adds(adds, ending.finals)
     return [
         *(
             final_state_anomaly(AnomalyKind.LOST_ADD, op, "judge.gone", ending)
@@ -51,19 +48,24 @@ def lost_adds(ending: FinalState, add: str, remove: str) -> Iterator[Operation]:
                 yield op
 
 
-def _undone_removes(final_state: FinalState, adds: AddsByElement) -> Iterator[Operation]:
+def undone_removes(ending: FinalState, add: str, remove: str) -> Iterator[Operation]:
     """Yield, for each element that all replicas show, the first acknowledged remove invoked after all its adds."""
-    everywhere = {
-        key: set.intersection(*map(set, replicas.values())) for key, replicas in final_state.finals.items() if replicas
-    }
-    done: set[tuple[str, SetElement]] = set()
-    for op in final_state.operations:
-        key_element = op.key, op.value
-        if op.f == REMOVE and took_effect(op) and op.value in everywhere.get(op.key, ()) and key_element not in done:
-            element_adds = [add for add in adds.get(key_element, ()) if not had_no_effect(add)]
-            if element_adds and all(took_effect(add) and (add.returned or 0) < op.called for add in element_adds):
-                done.add(key_element)
+    adds = _adds_by_element(ending, add)
+    everywhere = {key: set.intersection(*map(set, copies.values())) for key, copies in ending.finals.items() if copies}
+    for op in ending.operations:
+        if op.f == remove and took_effect(op) and op.value in everywhere.get(op.key, ()):
+            others = [other for other in adds.get((op.key, op.value), ()) if not had_no_effect(other)]
+            if others and all(took_effect(other) and (other.returned or 0) < op.called for other in others):
+                everywhere[op.key].remove(op.value)
                 yield op
+
+
+def _adds_by_element(ending: FinalState, add: str) -> AddsByElement:
+    adds: AddsByElement = {}
+    for op in ending.operations:
+        if op.f == add:
+            adds.setdefault((op.key, op.value), []).append(op)
+    return adds
 
 
 def _present_failed_adds(adds: AddsByElement, finals: FinalValues) -> Iterator[Operation]:

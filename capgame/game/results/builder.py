@@ -75,6 +75,8 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         events=events,
         virtual_s=until / SECOND_US,
         uncharged=worst.uncharged,
+        waived=worst.waived,
+        ledger=worst.ledger,
     )
 
 
@@ -94,12 +96,18 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         uptime=_uptime_result(tally.uptime, judge.meters.totals(), bounds),
         truth=_truth_result(tally.truth, judge.answered),
         contracts={name: "kept" if kept else "broken" for name, kept in tally.contracts.items()},
-        counts=dict(sorted(Counter(str(charge.anomaly.kind) for charge in judge.charges).items())),
+        counts=_count_kinds(judge.charges),
         anomalies=_wrong_answers(session, service),
         refusals=group_refusals(judge.offered, bounds.lowest, service.workload.plural),
         timeline=tuple(_timeline_row(second) for second in judge.meters.seconds()),
         uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
+        waived=_count_kinds([charge for charge in judge.charges if charge.refunded]),
+        ledger=judge.ledger.totals,
     )
+
+
+def _count_kinds(charges: Sequence[Charge]) -> dict[str, int]:
+    return dict(sorted(Counter(str(charge.anomaly.kind) for charge in charges).items()))
 
 
 def _move_result(record: MoveRecord) -> MoveResult:
@@ -184,7 +192,9 @@ def _harm_time_us(service: Service, anomaly: Anomaly, disks: Sequence[DiskLoss])
 
 
 def _timeline_row(row: OperationCounts) -> TimelineRow:
-    return TimelineRow(row.second, row.offered, row.in_time, row.late, row.refused, row.unanswered, row.wrong)
+    return TimelineRow(
+        row.second, row.offered, row.in_time, row.late, row.refused, row.unanswered, row.wrong, waived=row.waived
+    )
 
 
 def _availability_bounds(session: Session, service: Service) -> AvailabilityBounds:

@@ -6,6 +6,7 @@ The names in `@wire` are the JSON keys, in order; changing them breaks stored fi
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import accumulate
@@ -13,6 +14,7 @@ from typing import TypeAlias
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.compat.members import aliased
+from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.moves import Move, MoveStatus
@@ -21,7 +23,7 @@ from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import wire
 
 RESULT_FORMAT = "capgame-result-1"
-RULES_VERSION = 15  # covers everything that decides a score; older replays cannot be verified after a change
+RULES_VERSION = 16  # covers everything that decides a score; older replays cannot be verified after a change
 
 Number: TypeAlias = int | float  # an int if the value is integral
 
@@ -126,10 +128,10 @@ class WrongAnswer:
     operations: tuple[int, ...]
     nodes: tuple[str, ...]
     sentence: str
-    refunded: bool = field(default=False, kw_only=True)  # a read that only showed a lost or doubled update
+    refunded: bool = field(default=False, kw_only=True)  # waived: a read that only showed a lost or doubled update
 
 
-@wire("OneSecond", "second offered in_time late refused unanswered wrong")
+@wire("OneSecond", "second offered in_time late refused unanswered wrong waived")
 @dataclass(frozen=True, slots=True)
 class TimelineRow:
     """Outcomes of the operations first sent in one second. `wrong` overlaps with the other counts."""
@@ -141,11 +143,13 @@ class TimelineRow:
     refused: int
     unanswered: int
     wrong: int
+    waived: int = field(default=0, kw_only=True)  # of the wrong: those whose charge the final check took back
 
 
 @wire(
     "ProductResult",
-    "name offer strategy knobs outcome stars score uptime truth contracts counts anomalies refusals timeline uncharged",
+    "name offer strategy knobs outcome stars score uptime truth contracts counts anomalies refusals timeline "
+    "uncharged waived ledger",
 )
 @dataclass(frozen=True, slots=True)
 class ProductResult:
@@ -166,12 +170,14 @@ class ProductResult:
     refusals: tuple[RefusalCause, ...]
     timeline: tuple[TimelineRow, ...]
     uncharged: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # harm that the level allows, by kind
+    waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # the part of `counts` that costs nothing
+    ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
 
 
 @wire(
     "Result",
     "format rules level seed offer strategy knobs moves outcome stars score products uptime truth contracts "
-    "counts anomalies refusals timeline digest history_digest digests events virtual_s uncharged",
+    "counts anomalies refusals timeline digest history_digest digests events virtual_s uncharged waived ledger",
 )
 @dataclass(frozen=True, slots=True)
 class RunResult:
@@ -206,6 +212,8 @@ class RunResult:
     events: int
     virtual_s: float
     uncharged: Mapping[str, int] = field(default_factory=dict, kw_only=True)
+    waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)
+    ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
 
     @property
     def won(self) -> bool:
@@ -241,12 +249,17 @@ class RunResult:
 
 
 def standing_anomalies(result: RunResult | ProductResult) -> list[WrongAnswer]:
-    """Return the anomalies that were not refunded. Every count of wrong answers that a player sees is of these."""
+    """Return the anomalies that were not waived. Every count of wrong answers that a player sees is of these."""
     return [anomaly for anomaly in result.anomalies if not anomaly.refunded]
 
 
+def standing_counts(result: RunResult | ProductResult) -> dict[str, int]:
+    """Count `standing_anomalies` by kind. It also works after `strip_details`."""
+    return dict(Counter(result.counts) - Counter(result.waived))
+
+
 def standing_by_kind(result: RunResult) -> dict[str, list[WrongAnswer]]:
-    """Like `RunResult.by_kind`, but without the refunded reads."""
+    """Like `RunResult.by_kind`, but without the waived reads."""
     return replace(result, anomalies=tuple(standing_anomalies(result))).by_kind
 
 

@@ -28,6 +28,8 @@ def explained_reads(
     workload: Workload, model: str, ending: FinalState, losses: Sequence[Anomaly], reads: Sequence[Anomaly]
 ) -> set[int]:
     """Return ids of operations that are right, given the `losses` of one key. `reads` are its stale reads."""
+    if ending.finals.get(losses[0].key) == {}:
+        return set()  # nobody answered, so no final value explains a read
     if isinstance(workload.sequential, Bank | Counter):
         return _explained_sums(workload.sequential, ending, losses[0].key)
     if isinstance(workload.sequential, Cart | Tickets):

@@ -2,9 +2,11 @@
 
 1. An invocation is added to the history before any checker sees it.
 2. An operation is charged at most once, at the price of the anomaly's kind (1 if the level lists none).
-3. Verdicts depend only on the history. The state of the nemesis and the nodes is used only to explain them.
+3. During the shift, verdicts depend only on the history. The final charges are those of the ledger (`game/ledger`).
 4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. A lost or doubled
-   update costs its full price, and the final check refunds the reads that only showed it.
+   update costs its full price, and the final check waives the reads that only showed it.
+5. The operator's refunds are checked like other operations, but are not traffic. A refund and a missing seat are no
+   wrong answers, so their prices come on top of any other.
 """
 
 from __future__ import annotations
@@ -15,15 +17,18 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS
+from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.checkers.events import had_no_effect
 from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
 from capgame.checkers.messages import phrases, timed_text
 from capgame.checkers.online import CombinedChecker, OnlineChecker
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
+from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport
+from capgame.game.ledger.final import close_ledger
+from capgame.game.ledger.losses import is_missing_update
+from capgame.game.ledger.seats import allows_overbooking, refund_anomaly
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount
-from capgame.game.scoring.compensation import allows_overbooking, refund_anomaly, unseated_anomalies
 from capgame.game.scoring.meters import Meters
 from capgame.game.scoring.refusals import is_stale_token
 from capgame.history.events import History
@@ -31,7 +36,7 @@ from capgame.history.operation import FAIL, OK, Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
-from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, Tickets, is_read_result
+from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, is_read_result
 from capgame.workloads.base import SESSION_ANOMALIES, Workload
 
 STALE_TOKEN_LOG_INTERVAL_US = 5_000_000  # log at most one stale-token refusal per group in this period
@@ -55,7 +60,7 @@ class Charge:
 
     anomaly: Anomaly
     price: Decimal
-    refunded: bool = False  # a read that only showed a lost or doubled update; its price is 0
+    refunded: bool = False  # waived: a read that only showed a lost or doubled update; its price is 0
 
 
 @dataclass(slots=True)
@@ -74,7 +79,8 @@ class Judge:
     answered: int = 0
     served_by: dict[tuple[str, int], int] = field(default_factory=dict)  # (node, second) -> answers served
     split_brain: SplitBrainChecker | None = None  # only in a level that forbids or prices split brain
-    ticket_refunds: set[int] = field(default_factory=set)  # the ids of the operator's cancellations
+    ticket_refunds: dict[int, int] = field(default_factory=dict)  # the operator's cancellations -> their sales, by id
+    ledger: Ledger = field(default_factory=Ledger)  # empty until the final check
     _checker: OnlineChecker = field(init=False)
     # by open operation id: a charge for one of its steps
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
@@ -94,17 +100,25 @@ class Judge:
 
     @property
     def standing_charges(self) -> list[Charge]:
-        """The charges that were not refunded. Every count of wrong answers that a player sees is of these."""
+        """The charges that were not waived. Every count of wrong answers that a player sees is of these."""
         return [charge for charge in self.charges if not charge.refunded]
 
     @property
     def is_lost(self) -> bool:
-        """Whether the run is lost even if the final check refunds every outdated read."""
+        """Whether the run is lost even if the final check waives every outdated read."""
         tally = self.meters.tally
         if not (tally.uptime.kept and all(tally.contracts.values())):
             return True
         final = (charge.price for charge in self.charges if charge.anomaly.kind not in OUTDATED_READ_KINDS)
         return not tally.truth.kept and sum(final) > tally.truth.size
+
+    @property
+    def counts_seats(self) -> bool:
+        return AnomalyKind.NO_SEAT in self.prices
+
+    def expect_refund(self, sale: Operation) -> None:
+        """Take the next operation for the operator's refund of `sale`."""
+        self.ticket_refunds[len(self.history.operations) + 1] = sale.id
 
     def replace_checker(self, checker: OnlineChecker) -> None:
         """Use another checker for the same model. Call this before the first operation."""
@@ -115,7 +129,7 @@ class Judge:
         """Record an operation that is about to be sent."""
         self.history.invoke(op)
         self._checker.invoke(op)
-        if not op.part_of:
+        if not op.part_of and op.id not in self.ticket_refunds:
             self.meters.invoked(op)
 
     def complete(self, op: Operation, completion: Completion, answer: Ok, why: str) -> None:
@@ -127,7 +141,7 @@ class Judge:
         is_read = completion is OK and op.f in READ_OPERATIONS
         value = self._read_result(op, answer.value) if is_read else answer.value
         self.history.complete(op, completion, now, value, answer.node or None, why, answer.no)
-        if not op.part_of:
+        if not op.part_of and op.id not in self.ticket_refunds:
             self._count_completion(op, why, now)
         if op.id in self._deferred_charges:
             self._charge(*self._deferred_charges.pop(op.id))
@@ -139,8 +153,8 @@ class Judge:
         if AnomalyKind.FALSE_DECLINE in self.prices:
             anomaly = self._as_false_decline(anomaly)
         if op.id in self.ticket_refunds and not had_no_effect(op):
-            anomaly = refund_anomaly(op)
-        if anomaly is not None:
+            self._charge_on_top(refund_anomaly(op))
+        elif anomaly is not None:
             self._charge(anomaly, self._price(anomaly))
 
     def _read_result(self, read: Operation, value: object) -> object:
@@ -196,10 +210,21 @@ class Judge:
         if self.log.is_first(f"{op.group} {anomaly.kind}"):
             self.log.emit(AnomalyCharged(self.timeline.now, anomaly))
 
+    def _charge_on_top(self, anomaly: Anomaly) -> None:
+        price = self._price(anomaly)
+        self.charges.append(Charge(anomaly, price))
+        self.meters.spend(self._parent_operation(anomaly.operations[0]), price)
+
+    def contracts_against(self, anomaly: Anomaly) -> list[str]:
+        """Return the contracts that an anomaly breaks, whether or not the level has them."""
+        is_loss = is_missing_update(anomaly, self._parent_operation(anomaly.operations[0]))
+        return [
+            name for name, kinds in CONTRACTS.items() if anomaly.kind in kinds or (is_loss and name == NO_LOST_WRITES)
+        ]
+
     def _break_contracts(self, anomaly: Anomaly) -> None:
-        for contract, kinds in CONTRACTS.items():
-            if anomaly.kind in kinds:
-                self.meters.tally.break_contract(contract)
+        for contract in self.contracts_against(anomaly) if self.meters.tally.contracts else ():
+            self.meters.tally.break_contract(contract)
 
     def _parent_operation(self, op_id: int) -> Operation:
         """Return the operation with this id or, if that is a step of a larger one, the larger one."""
@@ -209,13 +234,14 @@ class Judge:
     @property
     def offered(self) -> list[Operation]:
         """The operations that clients requested, without their individual steps."""
-        return [op for op in self.history.operations if not op.part_of]
+        return [op for op in self.history.operations if not op.part_of and op.id not in self.ticket_refunds]
 
     def audit(self, finals: FinalValues, promotions: Promotions) -> None:
         """Charge for acknowledged data that is missing from `finals`, without ending the run."""
         final_state = FinalState(self.history.operations, finals, promotions, self.timeline.now, self.explain)
         losses = [anomaly for anomaly in self.workload.finish(final_state) if anomaly.kind in DATA_LOSS_KINDS]
-        self._charge_final(final_state, losses, is_fork=True)
+        self.ledger = close_ledger(self.workload.sequential, final_state, losses)
+        self._charge_ledger(final_state, LASTING_KINDS)
 
     def settle(
         self,
@@ -223,38 +249,33 @@ class Judge:
         promotions: Promotions,
         silent: Container[str] = (),
         copies: FinalValues | None = None,
+        *,
+        report: StrategyReport = NO_REPORT,
     ) -> None:
-        """Run the final checks: charge for lost data and for replicas that disagree.
+        """Close the ledger, and charge for what it finds.
 
         For the `silent` keys too few replicas answered, and `finals` has the contents of their disks instead. Data that
-        no disk holds is lost, but only the values in `copies` have to agree.
-
-        `copies` has the values of the healthy replicas of one cluster, and each update that they disagree about is
-        charged. Without it, the answers are those of a fork, which is charged once for each key that differs.
+        no disk holds is lost, but only the values in `copies` have to agree; by default, those of the other keys.
         """
         self.meters.close()
         for op_id in list(self._deferred_charges):
             self._charge(*self._deferred_charges.pop(op_id))
         at, _ = self.timeline.recorded
         final_state = FinalState(self.history.operations, finals, promotions, at, self.explain)
-        anomalies = [
-            anomaly
-            for anomaly in self.workload.finish(final_state)
-            if anomaly.key not in silent or anomaly.kind in MISSING_DATA_KINDS
-        ]
-        if copies is not None:
-            anomalies = [anomaly for anomaly in anomalies if not is_disagreement(anomaly)]
-            anomalies += self._find_divergences(final_state._replace(finals=copies), anomalies)
-        self._charge_final(final_state, anomalies, is_fork=copies is None)
+        self.ledger = close_ledger(
+            self.workload.sequential,
+            final_state,
+            self.workload.finish(final_state),
+            copies={key: values for key, values in finals.items() if key not in silent} if copies is None else copies,
+            report=report,
+            refunds=self.ticket_refunds,
+            counts_seats=self.counts_seats,
+        )
+        self._charge_ledger(final_state, (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE))
 
-    def _find_divergences(self, final_state: FinalState, found: Sequence[Anomaly]) -> list[Anomaly]:
-        if all(len(set(replicas.values())) < 2 for replicas in final_state.finals.values()):
-            return []
-        from capgame.game.scoring.divergence import find_divergences  # imported late: few runs need it
-
-        return find_divergences(self.workload.sequential, final_state, (anomaly.operations[0] for anomaly in found))
-
-    def _charge_final(self, final_state: FinalState, anomalies: Sequence[Anomaly], *, is_fork: bool) -> None:
+    def _charge_ledger(self, final_state: FinalState, lasting: Container[AnomalyKind]) -> None:
+        """Charge the ledger's anomalies, and waive the reads that only showed those of the `lasting` kinds."""
+        anomalies = self.ledger.anomalies
         earlier = len(self.charges)
         revealed = Counter(
             (charge.anomaly.key, charge.anomaly.kind)
@@ -265,27 +286,17 @@ class Judge:
         for anomaly in anomalies:
             if revealed[anomaly.key, anomaly.kind]:
                 revealed[anomaly.key, anomaly.kind] -= 1
+                self._break_contracts(anomaly)
+            elif anomaly.kind is AnomalyKind.NO_SEAT:
+                self._charge_on_top(anomaly)
             else:
                 self._charge(anomaly, self._price(anomaly))
-        lasting = LASTING_KINDS if is_fork else (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE)
         losses = [anomaly for anomaly in anomalies if anomaly.kind in lasting and not is_disagreement(anomaly)]
-        self._refund_aftereffects(final_state, losses)
-        self._refund_reads_of_diverged_writes(self.charges[earlier:])
-        if AnomalyKind.NO_SEAT in self.prices and isinstance(tickets := self.workload.sequential, Tickets):
-            for anomaly in unseated_anomalies(final_state, tickets.seats, self.meters.is_charged):
-                self._charge_unseated(anomaly)
+        self._waive_aftereffects(final_state, losses)
+        self._waive_reads_of_diverged_writes(self.charges[earlier:])
 
-    def _charge_unseated(self, anomaly: Anomaly) -> None:
-        """Charge for a ticket without a seat, even if its sale was charged as oversold."""
-        price = self._price(anomaly)
-        if self.meters.is_charged(self._parent_operation(anomaly.operations[0])):
-            self.charges.append(Charge(anomaly, price))
-            self.meters.tally.truth.spend(price)
-        else:
-            self._charge(anomaly, price)
-
-    def _refund_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
-        """Refund the reads that were wrong only because an update was lost or doubled."""
+    def _waive_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
+        """Waive the reads that were wrong only because an update was lost or doubled."""
         losses: dict[str, list[Anomaly]] = {}
         for anomaly in anomalies:
             losses.setdefault(anomaly.key, []).append(anomaly)
@@ -299,10 +310,10 @@ class Judge:
             explained = explained_reads(self.workload, self.model, final_state, losses[key], list(stale.values()))
             for index, anomaly in stale.items():
                 if anomaly.operations[0] in explained:
-                    self._refund(index)
+                    self._waive(index)
 
-    def _refund_reads_of_diverged_writes(self, final_charges: Sequence[Charge]) -> None:
-        """Refund the reads that missed a diverged write, up to its price. A replica had it: the rest were stale."""
+    def _waive_reads_of_diverged_writes(self, final_charges: Sequence[Charge]) -> None:
+        """Waive the reads that missed a diverged write, up to its price. A replica had it: the rest were stale."""
         diverged = (charge for charge in final_charges if charge.anomaly.kind is AnomalyKind.DIVERGED_WRITE)
         credit = {charge.anomaly.operations[0]: charge.price for charge in diverged}
         for index, charge in enumerate(self.charges if credit else ()):
@@ -311,13 +322,13 @@ class Judge:
             for write in charge.anomaly.operations[1:]:
                 if ZERO < charge.price <= credit.get(write, ZERO):
                     credit[write] = DECIMAL_CONTEXT.subtract(credit[write], charge.price)
-                    self._refund(index)
+                    self._waive(index)
                     break
 
-    def _refund(self, index: int) -> None:
+    def _waive(self, index: int) -> None:
         charge = self.charges[index]
         self.charges[index] = Charge(charge.anomaly, ZERO, refunded=True)
-        self.meters.tally.truth.refund(charge.price)
+        self.meters.waive(self._parent_operation(charge.anomaly.operations[0]), charge.price)
 
     def _price(self, anomaly: Anomaly) -> Decimal:
         price = lookup_amount(self.prices, anomaly.kind)

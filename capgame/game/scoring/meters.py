@@ -36,6 +36,7 @@ class OperationCounts:
     refused: int = 0
     wrong: int = 0  # charged as anomalies; also counted in one of the fields above
     missed: int = 0  # certain to miss their deadline, even if an answer may still come
+    waived: int = 0  # of the wrong: those whose charge the final check took back
 
     @property
     def unanswered(self) -> int:
@@ -45,7 +46,7 @@ class OperationCounts:
     def copy(self) -> OperationCounts:
         """Return a copy. This is three times as fast as `dataclasses.replace`, and every frame needs many."""
         return OperationCounts(
-            self.second, self.offered, self.in_time, self.late, self.refused, self.wrong, self.missed
+            self.second, self.offered, self.in_time, self.late, self.refused, self.wrong, self.missed, self.waived
         )
 
     def count(self, fate: ResponseStatus) -> None:
@@ -103,10 +104,19 @@ class Meters:
         assert op.id not in self._open, f"operation {op.id} is charged before it completed"
         assert op.id not in self._charged, f"operation {op.id} is charged twice"
         self._charged.add(op.id)
-        self._row(op).wrong += 1
         self._groups[op.group].charged(self._now, op.id, response_status(op))
-        self.tally.truth.spend(price)
         self._truth_burn.put(self._now, price)
+        self.spend(op, price)
+
+    def spend(self, op: Operation, price: Decimal) -> None:
+        """Charge for something that is no answer to a client, such as a refund. `op` can still be `charged`."""
+        self._row(op).wrong += 1
+        self.tally.truth.spend(price)
+
+    def waive(self, op: Operation, price: Decimal) -> None:
+        """Take a charge back."""
+        self._row(op).waived += 1
+        self.tally.truth.refund(price)
 
     def is_open(self, op: Operation) -> bool:
         """Return whether the client is still waiting for the operation."""
@@ -149,7 +159,7 @@ class Meters:
         """Return the sum of all rows. Its `second` is the number of rows."""
         total = OperationCounts(len(self._rows))
         for row in self._rows:
-            for name in ("offered", "in_time", "late", "refused", "wrong", "missed"):
+            for name in ("offered", "in_time", "late", "refused", "wrong", "missed", "waived"):
                 setattr(total, name, getattr(total, name) + getattr(row, name))
         return total
 

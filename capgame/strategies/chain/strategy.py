@@ -34,6 +34,7 @@ from capgame.strategies.chain.messages import (
 from capgame.strategies.chain.propagation import UpdatePropagation
 from capgame.strategies.chain.register import ConfigurationRegister
 from capgame.strategies.chain.roles import ChainForwarding, ChainMember, Head, Middle, NonMember, SoleMember, Tail
+from capgame.strategies.inspector import LogInspector
 from capgame.strategies.mechanisms import (
     DEPOSED_READER,
     LOST_DISK,
@@ -43,12 +44,20 @@ from capgame.strategies.mechanisms import (
     STALE_MODE,
     TWO_LEADERS,
 )
+from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec
 from capgame.values.sequential import State as KeyState
 
 MIN_BACKLOG_SHOWN = 5  # uncommitted entries; a smaller backlog is normal
+
+
+class ChainInspector(LogInspector):
+    def whole_log(self, name: str) -> StateMachine | None:
+        if (node := self.component(name, Chain)) is None:
+            return None
+        return node.log.state_machine.after(node.log.entries.after(node.log.commit, node.log.entries.last))
 
 
 class Chain(Strategy):
@@ -64,6 +73,7 @@ class Chain(Strategy):
     in_line = True
     by_majority = True
     witnesses = True
+    inspector_class = ChainInspector
     verbs = (MoveKind.RECONFIGURE, MoveKind.FORCE, MoveKind.READS)
     regroups = True
     knobs = KNOBS

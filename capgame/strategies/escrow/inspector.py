@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from functools import reduce
 
 from capgame.strategies.escrow.holdings import RightsHolder
@@ -12,6 +12,10 @@ from capgame.strategies.gossip.log import first_actor
 
 
 class EscrowInspector(GossipInspector):
+    def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
+        holder = self.component(name, RightsHolder)
+        return None if holder is None else holder.stocks.stock(key).rights.totals()
+
     def shares(self, name: str) -> list[int] | None:
         holder = self.component(name, RightsHolder)
         return None if holder is None else holder.of_all()

@@ -22,6 +22,7 @@ from capgame.strategies.gossip.gossiper import GOSSIP_PROBES, Gossiper
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import Delta, GossipAck
 from capgame.strategies.gossip.states import ReplyCache
+from capgame.strategies.inspector import note_increment
 from capgame.strategies.mechanisms import LOST_DISK, OVERDRAWN_SHARE, OWN_COPY, REPEATED_RETRY, RareState, sight
 from capgame.strategies.strategy import NodeStatus
 from capgame.values.crdt import ORSet
@@ -146,6 +147,7 @@ class Escrow(GossipStrategy):
                 continue  # already sold; only the original seller may record or cancel it
             stock, actor = self.stocks.stock(key), self.log.actor
             rights = stock.rights.use(actor, -n) if n < 0 else stock.rights.grant(actor, actor, n)
+            note_increment(self.cluster, key, rights.totals()[0], n, write.identity)
             sold = ORSet()
             if write.f == RESERVE:
                 sold = ORSet(stock.sold.store.put(self.log.author, write.value, self.stocks.sales(key).of(write.value)))

@@ -2,12 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable, Iterable
+
 from capgame.strategies.gossip.gossiper import Gossiper
 from capgame.strategies.gossip.log import first_actor, stored_actor
 from capgame.strategies.inspector import ReplicaInspector
+from capgame.values.crdt import PNCounter
 
 
 class GossipInspector(ReplicaInspector):
+    merges_updates = True
+
+    def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
+        gossiper = self.component(name, Gossiper)
+        state = None if gossiper is None else gossiper.states.get(key)
+        return state.totals() if isinstance(state, PNCounter) else None
+
     def unspread_updates(self, name: str) -> int:
         gossiper = self.component(name, Gossiper)
         return 0 if gossiper is None else gossiper.unheard

@@ -14,6 +14,7 @@ from capgame.sim.handlers import on
 from capgame.sim.machine import DISK_SYNC_US, Machine
 from capgame.sim.node import MessageWeights
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
+from capgame.strategies.inspector import ReplicaInspector, note_version
 from capgame.strategies.knob import ANY_VALUE, Duration, FailureMode, Risk, Switch, declare_knobs
 from capgame.strategies.latency import BaselineLatency, majority_round_trip_us
 from capgame.strategies.majority.messages import (
@@ -61,6 +62,12 @@ WRITE_BACK = Switch(
 )
 
 
+class MajorityInspector(ReplicaInspector):
+    def sum_versions(self, name: str, key: str) -> list[Version] | None:
+        node = self.component(name, Majority)
+        return None if node is None else [node.registers.stored(key).version]
+
+
 @aliased
 class Majority(Strategy):
     """A replica that coordinates each request in two round trips to a majority."""
@@ -81,6 +88,7 @@ class Majority(Strategy):
     probes: ClassVar[Mapping[str, str]] = {
         "wiped-reminded": tr_lazy("strategies.majority-probe-reminded"),
     }
+    inspector_class = MajorityInspector
     knobs = declare_knobs(TIMEOUT, WRITE_BACK)
     mechanisms = (
         REPEATED_RETRY,
@@ -175,6 +183,7 @@ class Majority(Strategy):
                     return Unsure(Reason(ReasonCode.DISK_FULL, node=self.name))
                 version = self.next_version(key, newest)
                 self.sight_if_overwriting(write, key, newest.version, version)
+                note_version(self.cluster, key, version, newest.version, write.identity)
                 await self.store_at_majority(key, VersionedValue(version, state))
         except NoQuorum:
             return Unsure(Reason(ReasonCode.LOST_MAJORITY, node=self.name))

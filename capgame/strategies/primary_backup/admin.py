@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 
 from capgame.i18n import Reason, ReasonCode, tr
 from capgame.sim.cluster import Cluster
@@ -11,9 +11,10 @@ from capgame.strategies.primary_backup.knobs import PLAN_FENCE
 from capgame.strategies.primary_backup.messages import DiscardedWrite
 from capgame.strategies.primary_backup.primary import Primary
 from capgame.strategies.primary_backup.replica import ReplicaState
+from capgame.strategies.state_machine import TRY_AGAIN
 from capgame.values.log import LogEntry, TermLog
 from capgame.values.move_kind import MoveKind
-from capgame.values.sequential import CART_ADD, REMOVE, SequentialSpec
+from capgame.values.sequential import CANCEL, CART_ADD, INSUFFICIENT, REMOVE, SOLD_OUT, SequentialSpec, StepResult
 
 ALL_KEYS, REPLAY = "all", "replay"
 
@@ -130,7 +131,9 @@ def reconcile(cluster: Cluster, key: str, way: str) -> str | None:
     if primary is None or not cluster.console_reaches(primary.node.name):
         return tr("strategies.pb-no-primary")
     for record in writes_to_replay(cluster, primary, key):
-        primary.append(record.write)
+        was_declined = record.write.identity in primary.log.state_machine.answers
+        cluster.recovery.replayed.add(record.write.identity)
+        primary.append(record.write._replace(context=TRY_AGAIN) if was_declined else record.write)
     return None
 
 
@@ -150,13 +153,21 @@ def writes_to_replay(cluster: Cluster, primary: Primary, key: str) -> list[Disca
     missed = [
         record
         for identity, record in by_identity.items()
-        if key in (ALL_KEYS, record.write.key) and identity not in applied
+        if key in (ALL_KEYS, record.write.key) and _is_waiting(cluster, identity, applied.get(identity))
     ]
     if not missed:
         return []
+    missed = _drop_cancelled_sales(missed, discarded, applied)
     log = primary.log.entries
     entries = log.after(log.start, log.last)
     return _drop_removed_adds(_drop_overwritten(missed, entries, primary.node.sequential), entries)
+
+
+def _is_waiting(cluster: Cluster, identity: int, answer: StepResult | None) -> bool:
+    """A write that a replay found no seat or no funds for keeps waiting, until it is refunded."""
+    if cluster.evidence.operation_id(identity) in cluster.recovery.withdrawn:
+        return False
+    return answer is None or (answer.no in (SOLD_OUT, INSUFFICIENT) and identity in cluster.recovery.replayed)
 
 
 def _drop_overwritten(
@@ -174,6 +185,16 @@ def _drop_overwritten(
         if not sequential.blind(record.write.f)
         or all(last_epoch.get(key, 0) <= record.epoch for key in keys(record.write))
     ]
+
+
+def _drop_cancelled_sales(
+    missed: list[DiscardedWrite], discarded: Sequence[DiscardedWrite], applied: Container[int]
+) -> list[DiscardedWrite]:
+    """Drop the sales that found no seat and whose cancellation was replayed with them."""
+    writes = [record.write for record in discarded if record.write.identity in applied]
+    cancelled = {(write.key, write.value) for write in writes if write.f == CANCEL}
+    sales = {write.identity for write in writes if (write.key, write.value) in cancelled}
+    return [record for record in missed if record.write.identity not in sales]
 
 
 def _drop_removed_adds(missed: list[DiscardedWrite], entries: Sequence[LogEntry]) -> list[DiscardedWrite]:

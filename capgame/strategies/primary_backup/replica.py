@@ -190,6 +190,9 @@ class AppliedLog:
             self.applied = index
         self.node.signal()
 
+    def unapplied(self) -> Sequence[LogEntry]:
+        return self.entries.after(self.applied, self.entries.last)
+
     def merge(self, prev: int, entries: Sequence[LogEntry]) -> int:
         """Store and apply the primary's entries after the matching index `prev`. Return the last matching index."""
         upto = prev

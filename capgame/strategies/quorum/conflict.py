@@ -10,6 +10,7 @@ from __future__ import annotations
 from capgame.i18n import tr
 from capgame.values.sequential import Cart, SequentialSpec, State, Tickets
 from capgame.values.siblings import VersionSet
+from capgame.values.vector import Dot
 
 LWW = "lww"
 SIBLINGS = "siblings"
@@ -24,6 +25,11 @@ def visible_state(cell: VersionSet, thing: SequentialSpec) -> State:
     if not cell.versions:
         return thing.initial
     return sibling_union(cell) if is_set_type(thing) and len(cell.versions) > 1 else cell.versions[0].value
+
+
+def visible_dot(cell: VersionSet) -> Dot | None:
+    """Return the dot of the version that a client reads, for a data type that is not a set."""
+    return cell.versions[0].dot if cell.versions else None
 
 
 def is_set_type(thing: SequentialSpec) -> bool:

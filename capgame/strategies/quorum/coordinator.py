@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
-from capgame.strategies.quorum.conflict import MERGE, sibling_union, visible_state
+from capgame.strategies.inspector import is_sum, note_version
+from capgame.strategies.quorum.conflict import MERGE, sibling_union, visible_dot, visible_state
 from capgame.strategies.quorum.knobs import READ_REPAIR, N
 from capgame.strategies.quorum.messages import ReadRepair
 from capgame.strategies.quorum.observer import NOTHING_PRIOR, QuorumObserver
@@ -19,6 +20,7 @@ from capgame.strategies.quorum.replica import QuorumReplica
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CAS, State, StepResult
 from capgame.values.siblings import EMPTY_VERSION_SET, VersionSet, collapse_versions, last_written, write_version
+from capgame.values.vector import Dot, actor_count
 
 KeyVersions = tuple[tuple[str, VersionSet], ...]
 TOO_FEW_REPLICAS = Reason(ReasonCode.TOO_FEW_REPLICAS)
@@ -91,6 +93,9 @@ class Coordinator(NodeComponent):
         cells = tuple(
             [(key, self.next_cell(key, seen[key], state)) for key, state in zip(touched, new_states, strict=True)]
         )
+        for key, cell in cells if is_sum(self.node.cluster) else ():
+            dot = Dot(actor_count(cell.context, self.actor), self.actor)
+            note_version(self.node.cluster, key, dot, visible_dot(seen[key]), write.identity)
         if self.node.cluster.clients_retry:  # the versions of a cart would take memory quadratic in its size
             self.begun[write.identity] = cells, answer
         return await self._store_observed(write, cells, answer, {} if spec.blind(write.f) else seen)
@@ -158,5 +163,6 @@ class Coordinator(NodeComponent):
             return
         value = sibling_union(cell) if way == MERGE else last_written(cell.versions).value
         self.written[key] = collapsed = collapse_versions(cell, self.actor, self.node.wall, value)
+        note_version(self.node.cluster, key, visible_dot(collapsed), last_written(cell.versions).dot)
         await self.polls.enough_answer(self.polls.put(key, collapsed))
         self.node.note(f"settles {key} as {value}")

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from capgame.strategies.inspector import ReplicaInspector
+from capgame.strategies.quorum.conflict import visible_dot
 from capgame.strategies.quorum.store import VersionStore
+from capgame.values.vector import Dot
 
 
 class QuorumInspector(ReplicaInspector):
@@ -21,3 +23,7 @@ class QuorumInspector(ReplicaInspector):
             for name, store in stores.items()
             if store.known < fullest.known
         }
+
+    def sum_versions(self, name: str, key: str) -> list[Dot | None] | None:
+        store = self.component(name, VersionStore)
+        return None if store is None else [visible_dot(store.cell(key))]

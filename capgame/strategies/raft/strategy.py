@@ -9,6 +9,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import MessageWeights
+from capgame.strategies.inspector import LogInspector
 from capgame.strategies.mechanisms import (
     DEPOSED_READER,
     LOST_DISK,
@@ -36,9 +37,17 @@ from capgame.strategies.raft.messages import (
     WipedReply,
 )
 from capgame.strategies.raft.server import RaftServer, RoleFactories
+from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import FuzzScenario, NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec, State
+
+
+class RaftInspector(LogInspector):
+    def whole_log(self, name: str) -> StateMachine | None:
+        if (node := self.component(name, Raft)) is None:
+            return None
+        return node.log.state_machine.after(node.log.entries.after(node.log.commit, node.log.entries.last))
 
 
 class Raft(Strategy):
@@ -53,6 +62,7 @@ class Raft(Strategy):
     epoch_letter = "t"
     agrees = True
     by_majority = True
+    inspector_class = RaftInspector
     verbs = (MoveKind.TRANSFER, MoveKind.RECONFIGURE, MoveKind.FORCE, MoveKind.READS)
     lax_reads = ("lease", "local")
     rejoins = True

@@ -1,7 +1,8 @@
 """Finds the acknowledged updates that replicas still disagree about at the end of a run.
 
 The replicas that end with the same value of a key are one *side*. A set shows what each side lacks. A register shows
-only its last write and a sum only a total, so for those the history has to say since when the sides have been apart.
+only its last write and a sum only a total, so for those the strategy's report has to say what each side applied.
+Without one, the history says since when the sides have been apart.
 """
 
 from __future__ import annotations
@@ -14,13 +15,15 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, divergence_anomaly
 from capgame.checkers.messages import phrases
-from capgame.checkers.messages.register_anomalies import describe_acknowledged_write, replica_disagreement_message
+from capgame.checkers.messages.register_anomalies import replica_disagreement_message
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.bank import postings
-from capgame.checkers.numeric.counter import add_postings
 from capgame.checkers.numeric.reconciliation import Posting, final_bounds
 from capgame.checkers.registers.durability import COVERS_NOTHING, REGISTER_UPDATES, covers_until, stored_value
 from capgame.checkers.registers.feeds import feed_history_as_registers, final_feeds_as_registers
+from capgame.game.ledger.entries import AppliedUpdates
+from capgame.game.ledger.losses import describe_acknowledged
+from capgame.game.ledger.sums import PostingsByKey, postings_by_key
 from capgame.history.operation import Operation
 from capgame.values.sequential import (
     READ,
@@ -37,7 +40,9 @@ from capgame.values.sequential import (
 DisputedUpdate = tuple[str, Operation]  # with the key whose replicas differ; a transfer has two keys
 
 
-def find_divergences(spec: SequentialSpec, ending: FinalState, blamed: Iterable[int]) -> list[Anomaly]:
+def find_divergences(
+    spec: SequentialSpec, ending: FinalState, blamed: Iterable[int], applied: AppliedUpdates
+) -> list[Anomaly]:
     """Return a `diverged-write` for each disputed update, except for those whose ids are `blamed` already.
 
     Replicas that differ only in updates that were never acknowledged get one for the key.
@@ -45,16 +50,15 @@ def find_divergences(spec: SequentialSpec, ending: FinalState, blamed: Iterable[
     operations, finals = ending.operations, ending.finals
     if isinstance(spec, Feed):
         operations, finals = feed_history_as_registers(operations), final_feeds_as_registers(finals)
-    finals = {key: replicas for key, replicas in finals.items() if _differ(replicas.values())}
+        applied = {part: ids for key, ids in applied.items() for part in spec.keys(READ, key, None)}
+    differing = {key: replicas for key, replicas in finals.items() if _differ(replicas.values())}
     blamed = set(blamed)
-    if isinstance(spec, Counter):
-        disputed = _disputed_adds(operations, finals, spec.initial, blamed)
-    elif isinstance(spec, Bank):
-        disputed = _disputed_payments(operations, finals)
+    if isinstance(spec, Bank | Counter):
+        disputed = _disputed_sums(spec, operations, finals, applied, blamed)
     elif isinstance(spec, Cart | Tickets):
-        disputed = _disputed_elements(operations, finals)
+        disputed = _disputed_elements(operations, differing)
     else:
-        disputed = _disputed_writes(operations, finals)
+        disputed = _disputed_writes(operations, differing, applied)
     describe = replica_disagreement_message if isinstance(spec, Register | Feed) else phrases.replicas_disagree
     disagreements = {key: describe(key, replicas) for key, replicas in finals.items()}
     anomalies, explained = [], set()
@@ -63,7 +67,7 @@ def find_divergences(spec: SequentialSpec, ending: FinalState, blamed: Iterable[
         if op.id not in blamed:
             blamed.add(op.id)
             anomalies.append(_disputed_anomaly(key, op, finals[key], disagreements[key], ending.at))
-    for key in (key for key in finals if key not in explained):
+    for key in (key for key in differing if key not in explained):
         on_key = [op for op in operations if op.key == key]
         updates = [op for op in on_key if op.f not in READ_OPERATIONS and not had_no_effect(op)]
         if suspects := [op for op in updates if not took_effect(op)] or updates or on_key:
@@ -80,8 +84,7 @@ def _side(replicas: Mapping[str, Any], node: str | None) -> list[str]:
 
 
 def _disputed_anomaly(key: str, op: Operation, nodes: Iterable[str], disagreement: str, at: int) -> Anomaly:
-    update = describe_acknowledged_write(op) if op.f in REGISTER_UPDATES else phrases.describe_update(op)
-    message = tr("judge.disputed", update=update, copies=disagreement)
+    message = tr("judge.disputed", update=describe_acknowledged(op), copies=disagreement)
     return Anomaly(AnomalyKind.DIVERGED_WRITE, at, key, (op.id,), tuple(nodes), message)
 
 
@@ -94,11 +97,13 @@ def _disputed_elements(operations: Sequence[Operation], finals: FinalValues) -> 
             yield key, op
 
 
-def _disputed_writes(operations: Sequence[Operation], finals: FinalValues) -> Iterator[DisputedUpdate]:
+def _disputed_writes(
+    operations: Sequence[Operation], finals: FinalValues, applied: AppliedUpdates
+) -> Iterator[DisputedUpdate]:
     """Yield the writes that some side lacks.
 
-    A side that ends with a later value may have had the write and overwritten it. That is assumed if the side is known
-    to have received a write from the same side that is no older, on any of the keys that differ.
+    A side that ends with a later value may have had the write and overwritten it. Without a report, that is
+    assumed if the side is known to have received a write from the same side that is no older, on any key that differs.
     """
     writes = {(op.key, stored_value(op)): op for op in operations if op.key in finals and op.f in REGISTER_UPDATES}
     shown = [(op.key, op.node, op.value) for op in operations if op.f == READ and took_effect(op)]
@@ -115,6 +120,8 @@ def _disputed_writes(operations: Sequence[Operation], finals: FinalValues) -> It
             return False
         if last is None or covers_until(last) < write.called or stored_value(write) in replicas.values():
             return True
+        if copies := applied.get(write.key):
+            return write.id not in copies[node] and any(write.id in copies[other] for other in replicas)
         side, origins = _side(replicas, node), _side(replicas, write.node)
         newest = (received.get((name, origin), COVERS_NOTHING) for name in side for origin in origins)
         return side != origins and max(newest, default=write.called) < write.called
@@ -124,14 +131,30 @@ def _disputed_writes(operations: Sequence[Operation], finals: FinalValues) -> It
             yield write.key, write
 
 
+def _disputed_sums(
+    spec: Bank | Counter, operations: Sequence[Operation], finals: FinalValues, applied: AppliedUpdates, lost: set[int]
+) -> Iterator[DisputedUpdate]:
+    """Yield what only some sides report. Where that leaves a gap unexplained, infer from the sums too."""
+    entries = {key: list[Posting]() for key in finals} | postings_by_key(spec, operations)
+    unexplained = {}
+    for key, sums in finals.items():
+        copies = [applied[key][node] for node in sums] if key in applied else []
+        reported = [entry for entry in entries[key] if len({entry.op.id in ids for ids in copies}) > 1]
+        yield from ((key, op) for op, _ in reported if took_effect(op))
+        in_doubt = [entry for entry in entries[key] if not (took_effect(entry.op) or had_no_effect(entry.op))]
+        explained = sum(abs(amount) * op.attempts for op, amount in (*reported, *in_doubt)) if copies else 0
+        if explained < max(sums.values()) - min(sums.values()):
+            unexplained[key] = sums
+    if isinstance(spec, Counter):
+        yield from _disputed_adds(entries, unexplained, spec.initial, lost)
+    else:
+        yield from _disputed_payments(operations, unexplained)
+
+
 def _disputed_adds(
-    operations: Sequence[Operation], finals: FinalValues, initial: int, lost: set[int]
+    entries: PostingsByKey, finals: FinalValues, initial: int, lost: set[int]
 ) -> Iterator[DisputedUpdate]:
     """Yield as many adds as the lowest count lacks, beyond those that no replica has: the latest from other sides."""
-    entries: dict[str, list[Posting]] = {key: [] for key in finals}
-    for op in operations:
-        if op.key in finals and op.f not in READ_OPERATIONS:
-            entries[op.key] += [Posting(op, amount) for _, amount in add_postings(op)]
     for key, replicas in finals.items():
         lowest, highest = min(replicas.values()), max(replicas.values())
         gap = min(highest, final_bounds(entries[key], initial)[0]) - lowest

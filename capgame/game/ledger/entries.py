@@ -1,0 +1,125 @@
+"""The ledger's input and output."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Set
+from dataclasses import dataclass, field
+from enum import StrEnum
+
+from capgame.checkers.anomaly import Anomaly
+from capgame.history.operation import OK, Operation
+from capgame.values.sequential import READ_OPERATIONS, Lock, SequentialSpec
+
+AppliedUpdates = Mapping[str, Mapping[str, Set[int]]]  # key -> node -> the ids of the updates that its value includes
+
+
+class UpdateState(StrEnum):
+    """The first three occur only during a shift; `KEPT` and `DIVERGED` only after it."""
+
+    SAFE = "safe"
+    AT_RISK = "at_risk"
+    WAITING = "waiting"  # for a replay or a refund
+    KEPT = "kept"
+    REPLAYED = "replayed"
+    COMPENSATED = "compensated"
+    LOST = "lost"
+    DIVERGED = "diverged"
+
+
+@dataclass(frozen=True, slots=True)
+class StrategyReport:
+    """What is known beyond the history and the replicas' values. It may be empty. All numbers are operation ids."""
+
+    applied: AppliedUpdates = field(default_factory=dict)  # a key is listed with all its copies, or not at all
+    discarded: tuple[int, ...] = ()  # what a replay would try now, in its order
+    replayed: Set[int] = frozenset()  # what earlier replays tried
+    followers: Set[str] = frozenset()  # nodes that only copy a leader, and so may lag
+    unreadable: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by key: nodes with no answer and no copy
+
+
+NO_REPORT = StrategyReport()
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerTotals:
+    """How the acknowledged updates ended. The five fates add up to `acknowledged`."""
+
+    acknowledged: int = 0
+    kept: int = 0
+    replayed: int = 0
+    compensated: int = 0
+    lost: int = 0
+    diverged: int = 0
+    replayable: int = 0  # of the lost: those that a replay at the end would have saved
+    refundable: int = 0  # of the lost: the sales for which there was no seat
+    exact: bool = True  # if not, at least `lost` + `diverged` updates came to harm
+
+
+@dataclass(frozen=True, slots=True)
+class LiveTotals:
+    """How the acknowledged updates stand during a shift. The six states add up to `acknowledged`."""
+
+    acknowledged: int = 0
+    safe: int = 0
+    at_risk: int = 0
+    waiting: int = 0
+    replayed: int = 0
+    compensated: int = 0
+    lost: int = 0
+    exact: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Ledger:
+    """The closed ledger. `anomalies` is all the harm in the final state, with one for each lost or diverged update."""
+
+    fates: Mapping[int, UpdateState] = field(default_factory=dict)
+    anomalies: tuple[Anomaly, ...] = ()
+    replayable: Set[int] = frozenset()
+    refundable: Set[int] = frozenset()
+    exact: bool = True
+
+    @property
+    def totals(self) -> LedgerTotals:
+        counts = _count(self.fates) | {"replayable": len(self.replayable), "refundable": len(self.refundable)}
+        return LedgerTotals(**counts, exact=self.exact)
+
+
+@dataclass(frozen=True, slots=True)
+class LiveLedger:
+    states: Mapping[int, UpdateState]
+    exact: bool
+
+    @property
+    def totals(self) -> LiveTotals:
+        return LiveTotals(**_count(self.states), exact=self.exact)
+
+
+def acknowledged_updates(spec: SequentialSpec, operations: Iterable[Operation]) -> list[Operation]:
+    """Return the updates that a client was told had happened. Locks expire by design, so they have none to keep."""
+    if isinstance(spec, Lock):
+        return []
+    return [op for op in operations if op.completion is OK and not op.no and op.f not in READ_OPERATIONS]
+
+
+def enter_updates(
+    updates: Iterable[Operation],
+    intact: UpdateState,
+    harmed: Mapping[int, UpdateState],
+    replayed: Set[int],
+    refunds: Mapping[int, int],
+) -> dict[int, UpdateState]:
+    """Return each update's state. `refunds` maps the operator's cancellations to their sales.
+
+    A refund has no entry of its own. Its sale is compensated, or shares the harm that came to the refund.
+    """
+    states = {op.id: harmed.get(op.id) or (UpdateState.REPLAYED if op.id in replayed else intact) for op in updates}
+    for refund, sale in refunds.items():
+        if states.pop(refund, None) is not None:
+            states[sale] = harmed.get(refund, UpdateState.COMPENSATED)
+    return states
+
+
+def _count(states: Mapping[int, UpdateState]) -> dict[str, int]:
+    return {"acknowledged": len(states)} | {state.value: count for state, count in Counter(states.values()).items()}
