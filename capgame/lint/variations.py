@@ -50,15 +50,18 @@ def latest_page_time(level: Level, at: int, seed: str = "") -> int | None:
 def delayed_moves(level: Level, play: Play) -> list[Move]:
     """Delay each page's moves together, so that the first comes at least `REACTION_TIME_US` after the page.
 
-    Moves before the first page keep their times.
+    Moves before the first page keep their times. A recovery that the delay would push past the end of the shift keeps
+    its time too, and so does an undo: they respond to the heal, which comes no later for a slow player.
     """
     delays: dict[int | None, int] = {None: 0}
-    moved = []
+    moved: list[Move] = []
     for at, move in timed_moves(level, play):
         page = latest_page_time(level, at, play.seed)
         if page is not None:
             delays.setdefault(page, max(0, page + REACTION_TIME_US - at))
-        moved.append(replace(move, at=at + delays[page]))
+        follows_heal = (move.row.recovers or move.row.undoes) and bool(moved) and (moved[-1].at or 0) <= at
+        is_too_late = at + delays[page] + move.row.takes_us >= level.duration_us
+        moved.append(replace(move, at=at if follows_heal and is_too_late else at + delays[page]))
     return sorted(moved, key=lambda move: move.at or 0)
 
 

@@ -1,6 +1,5 @@
 """The search behind `capgame frontier --search`: which mixes of uptime and correctness can a level be played to?
 
-`anchors` finds when moves are worth making, `planner` lists the variations of a play, and `explorer` decides which to
-try next. `targets` proposes promises and star thresholds, `tuning` makes the runs that it needs, and
-`frontier` puts these steps together.
+`planner` lists the variations of a play, and `explorer` decides which to try next. `targets` proposes promises and star
+thresholds, `tuning` makes the runs that it needs, and `frontier` puts these steps together.
 """

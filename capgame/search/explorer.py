@@ -17,8 +17,8 @@ from functools import lru_cache
 from itertools import islice, zip_longest
 from typing import NamedTuple
 
-from capgame.search.anchors import find_anchors
 from capgame.search.planner import Planner, Prospect, Variation
+from capgame.trials.anchors import find_anchors
 from capgame.trials.outcome import TrialOutcome, spent_share, uncapped_score
 from capgame.trials.runner import Runner
 from capgame.trials.space import Candidate, PlaySpace

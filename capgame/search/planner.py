@@ -5,13 +5,14 @@ All that the planner knows about a move is its row in `VERBS`, and all that it k
 
 from __future__ import annotations
 
+import math
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.moves import Move
-from capgame.search.anchors import Anchors
+from capgame.trials.anchors import NEAR_US, Anchors
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US
@@ -81,14 +82,14 @@ class Planner:
         move = next((move for move in self._space.first_moves(play.offer, play.knobs) if move.row.compensates), None)
         if not count or move is None or play != _without_compensation(play):
             return None
-        at = self._space.nearest_time(move, max(self._anchors.recoveries or self._space.instants[-2:][:1]))
+        at = self._space.nearest_time(move, max(self._anchors.heals or self._space.instants[-2:][:1]))
         return play.with_moves([replace(_with_amount(move, str(count)), at=at), *play.moves])
 
     def outline(self, play: Candidate) -> Hashable:
         """Return what plays share if they differ only in knobs, amounts and the timing within an incident."""
         moves = (
             (
-                sum(at <= (move.at or 0) for at in self._anchors.onsets),
+                sum(at - NEAR_US <= (move.at or 0) for at in self._anchors.onsets),
                 move.verb,
                 move.args[: len(move.args) - bool(self._space.amounts(play.offer, move))],
             )
@@ -99,8 +100,10 @@ class Planner:
     def _times_for(self, move: Move) -> list[tuple[int, Prospect]]:
         anchors = self._anchors
         if move.row.recovers:
-            return [(at, Prospect.MEDIUM) for at in anchors.recoveries or anchors.onsets]
-        groups = {Prospect.HIGH: anchors.onsets, Prospect.MEDIUM: anchors.later, Prospect.LOW: anchors.heals}
+            return [(at, Prospect.MEDIUM) for at in anchors.heals or anchors.onsets]
+        lead_us = math.ceil(move.row.takes_us / SECOND_US) * SECOND_US
+        onsets = tuple(max(anchors.onsets[0], at - lead_us) if at in anchors.announced else at for at in anchors.onsets)
+        groups = {Prospect.HIGH: onsets, Prospect.MEDIUM: anchors.later, Prospect.LOW: anchors.heals}
         return [(at, prospect) for prospect, times in groups.items() for at in times]
 
     def _with_response(self, play: Candidate, move: Move, prospect: Prospect) -> Iterator[Variation]:
@@ -122,7 +125,7 @@ class Planner:
         """Return what undoes a move at the next heal, or what completes it at the last, unless the play has that."""
         if undo := self._space.undo(play, move):
             return next((replace(undo, at=at) for at in self._anchors.heals if at > (move.at or 0)), None)
-        at = max(self._anchors.recoveries, default=0)
+        at = max(self._anchors.heals, default=0)
         for other in self._space.first_moves(play.offer, play.knobs):
             if other.text == move.row.completed_by and at > (move.at or 0) and replace(other, at=at) not in play.moves:
                 return replace(other, at=at)
@@ -161,7 +164,7 @@ class Planner:
                 yield _with_amount(move, amount), Prospect.HIGH
         if move.row.recovers and not move.row.compensates:
             return
-        is_anchored = move.at in (*self._anchors.heals, *self._anchors.recoveries)
+        is_anchored = move.at in self._anchors.heals
         for step in (*COARSE_STEPS, *FINE_STEPS):
             for at in ((move.at or 0) + sign * step * SECOND_US for sign in (1, -1)):
                 if self._space.instants[0] <= at == self._space.nearest_time(move, at):

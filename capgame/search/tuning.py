@@ -63,9 +63,10 @@ class Tuner:
         except BadInput:  # a page doesn't ring on one of those nights
             return Vetting(is_playable=False)
         trials = [trial for group in groups for trial in group]
-        results = self._runner.measure(trials)
+        # A run that lacks a move would loosen the promises until they allow the harm that the move prevents.
+        results = self._runner.measure(trial for trial in trials if trial_on_night(level, trial) == trial)
         starred, late, others, without = (tuple(results[run] for run in group if run in results) for group in groups)
-        is_playable = all(trial in results and trial_on_night(level, trial) == trial for trial in trials)
+        is_playable = all(trial in results for trial in trials)
         return Vetting(starred, late, others, without, is_playable)
 
 

@@ -1,6 +1,6 @@
 """Varies a play and runs it again, for the lint, the search, the what-if and the debrief's advice.
 
 A trial is a `RunChoices` with every default filled in, so that identical runs compare equal. `plays` makes trials of a
-level's plays, and `space` lists what a player can vary. `runner` runs each trial once, `branching` simulates what
-several have in common only once, and `outcome` is what comes back.
+level's plays. `space` lists what a player can vary, and `anchors` the events to which moves respond. `runner` runs each
+trial once, `branching` simulates what several have in common only once, and `outcome` is what comes back.
 """

@@ -17,7 +17,6 @@ from capgame.game.headless import RunChoices
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
 from capgame.levels.loader import load_file, load_text
-from capgame.levels.nights import draw_night
 from capgame.lint.variations import play_per_cause, reference_play
 from capgame.runtime.pools.base import InlinePool, Pool
 from capgame.runtime.pools.processes import ProcessPool
@@ -29,7 +28,8 @@ from capgame.trials.space import PlaySpace
 
 MAIN = Path(__file__).parents[2] / "levels" / "main"
 FINALE, FINALE_RUNS = "closing-night", 1000
-FREEZE_TIMES = {"two-box-offices": "24s", "cash-in-hand": "29s"}  # of the plays that beat the reference
+# When the plays that beat the reference freeze n2, and when they recover.
+BETTER_PLAYS = {"two-box-offices": ("24s", "page 2 + 26.5s"), "cash-in-hand": ("29s", "page 2 + 22.5s")}
 
 
 def nights(name: str) -> Iterator[tuple[str, Level, RunChoices]]:
@@ -43,13 +43,12 @@ def nights(name: str) -> Iterator[tuple[str, Level, RunChoices]]:
 
 def known_play(level: Level, reference: RunChoices) -> tuple[RunChoices, int]:
     """Return the play to compare with, and by how many points the search may fall short."""
-    if level.id not in FREEZE_TIMES:
+    if level.id not in BETTER_PLAYS:
         return reference, 15
-    (cut,) = draw_night(level, reference.seed).faults
-    healed = f"{(cut.at + cut.for_us) // 1000 + 500}ms"
+    frozen, healed = BETTER_PLAYS[level.id]
     moves = (
         "5s promote n2",
-        f"{FREEZE_TIMES[level.id]} freeze n2",
+        f"{frozen} freeze n2",
         f"{healed} reconcile all replay",
         f"{healed} thaw n2",
     )

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from capgame.game.headless import RunChoices
+from capgame.levels.forecast import forecast_at
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
 from capgame.levels.paging import page_times
+from capgame.moves.parser import parse_timed_move
 from capgame.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
 
 HEAL_MARGIN_US = SECOND_US // 2  # for the replicas to hear from each other again
 NEAR_US = 3 * SECOND_US  # of two anchors that are closer, one is enough, because moves are shifted afterwards
-SAMPLED_NIGHTS = 30
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,8 +23,9 @@ class Anchors:
 
     onsets: tuple[int, ...]  # the first page, and the start of each later fault
     later: tuple[int, ...]  # the other pages, and the middle of each fault
-    heals: tuple[int, ...]  # just after each fault ends
-    recoveries: tuple[int, ...]  # the same, but late enough for the nights on which the fault lasts longer
+    announced: tuple[int, ...]  # the onsets that the forecast shows, so that a move can take effect by then
+    heals: tuple[int, ...]  # just after each fault ends, late enough for the nights on which it lasts longer
+    overruns: tuple[int, ...]  # how much sooner than that each of them comes on this night
 
 
 def find_anchors(level: Level, seed: str) -> Anchors:
@@ -35,13 +38,29 @@ def find_anchors(level: Level, seed: str) -> Anchors:
     )
     onsets = _spaced([pages[0], *sorted(starts)], range(pages[0], end))
     later = _spaced([*onsets, *pages, *middles], range(pages[0], end))[len(onsets) :]
-    seeds = list(seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS)[:SAMPLED_NIGHTS]
+    seeds = seeds_with_cause(level, night.cause) if level.causes else NIGHT_SEEDS
     others = [draw_night(level, other) for other in seeds]
     ends = {index: at + HEAL_MARGIN_US for index, fault in enumerate(night.faults) if (at := _end_us(fault))}
     heals = {index: at for index, at in ends.items() if pages[0] < at < end}
     delayed = ((at, at + _longest_overrun_us(night, index, others)) for index, at in heals.items())
-    recoveries = {late if late < end else at for at, late in delayed}
-    return Anchors(onsets, later, tuple(sorted({*heals.values()})), tuple(sorted(recoveries)))
+    overruns = dict(sorted((late, late - at) if late < end else (at, 0) for at, late in delayed))
+    announced = (
+        at
+        for at in onsets
+        if any(fault.begins.low <= at <= fault.begins.high for fault in forecast_at(night, at - 1).faults)
+    )
+    return Anchors(onsets, later, tuple(announced), tuple(overruns), tuple(overruns.values()))
+
+
+def with_prompt_recovery(level: Level, play: RunChoices) -> RunChoices:
+    """Return a play whose moves don't wait for the latest possible heal, because a player can see tonight's."""
+    anchors = find_anchors(level, play.seed)
+    moves = []
+    for move in map(parse_timed_move, play.moves):
+        heals = zip(anchors.heals, anchors.overruns, strict=True)
+        sooner = next((overrun for heal, overrun in heals if 0 <= (move.at or 0) - heal < NEAR_US), 0)
+        moves.append(replace(move, at=(move.at or 0) - sooner))
+    return replace(play, moves=tuple(move.line for move in sorted(moves, key=lambda move: move.at or 0)))
 
 
 def _end_us(fault: Fault) -> int:
