@@ -81,16 +81,10 @@ def watch_for_clipping() -> Iterator[ClippedText]:
         cuts.look(canvas)
         show(painting, canvas, *how)
 
-    lines = Canvas.lines
-
-    def listed(canvas):  # the rows of lists are not shown by a `CanvasWidget`
-        cuts.look(canvas)
-        return lines(canvas)
-
     render_text._break_lines.cache_clear()
     with (
         mock.patch.multiple(render_text, first_cells=clipped, _append_ellipsis=goes_on),
-        mock.patch.multiple(Canvas, put=marking, paste=pasting, lines=listed),
+        mock.patch.multiple(Canvas, put=marking, paste=pasting),
         mock.patch.object(CanvasWidget, "show", shown),
     ):
         yield cuts

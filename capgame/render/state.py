@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.i18n import tr_lazy
+from capgame.render.actions import INSPECT
 from capgame.render.canvas import Canvas
 from capgame.render.glyphs import ENTER, RenderMode
 from capgame.render.palette import DARK_PALETTE, Palette
@@ -24,7 +25,7 @@ SHIFT_KEYS = (
     ("- +", tr_lazy("keys.speed")),
     ("tab", tr_lazy("keys.focus")),
     (":", tr_lazy("keys.command")),
-    ("i", tr_lazy("keys.inspect")),
+    INSPECT,
     ("?", tr_lazy("keys.help")),
     ("esc", tr_lazy("keys.leave")),
 )

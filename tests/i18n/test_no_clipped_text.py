@@ -166,7 +166,7 @@ async def shift(player: Player) -> None:
 async def debrief(player: Player) -> None:
     await reach(player, DebriefScreen)
     await rest(player)
-    await player.press("w", "h", "h", "h", "d")
+    await player.press("e", "h", "h", "h", "d")
     await rest(player)
     for _ in player.app.screen.report.causes:
         await player.press("down")

@@ -59,7 +59,7 @@ def test_pages_trace_a_wrong_answer_to_its_cause(tmp_path: Path) -> None:
     assert "╱ cut off" not in healed + end
     assert "n0 ✕ n1" in messages
     assert "nothing ?[2J new" in stderr
-    assert quote("nodes.help-heal") in QuotableText(helped)
+    assert quote("keys.heal-everything") in QuotableText(helped)
 
 
 def test_keys_send_orders_and_toggle_active_faults(tmp_path: Path) -> None:

@@ -26,7 +26,6 @@ ROAMING_STARTS = ("home", "form", "node menu", "moves", "balance")  # these game
 HANG_S = 60
 OFFER_TO_QUIT = ("HomeScreen", "SplashScreen", "EditorScreen", "SafeCommandPalette", "ConfirmScreen")
 MAY_STACK = (
-    "ScrollingPageScreen",
     "TextPageScreen",
     "CodeScreen",
     "ConfirmScreen",

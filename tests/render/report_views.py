@@ -14,12 +14,6 @@ from capgame.game.scoring.budgets import compute_points, compute_score
 from capgame.levels.sections.cluster import ClusterSpec, RateStep, RegionSpec
 from capgame.levels.sections.rules import Debrief, ScoreRules
 from capgame.nemesis.faults import Fault
-from capgame.render.canvas import Canvas
-from capgame.render.glyphs import RenderMode
-from capgame.render.pages.help import draw_help_page
-from capgame.render.screen import draw_page
-from capgame.render.state import RenderState
-from capgame.tui.widgets.help_screen import GAME_HELP as HELP_KEYS
 from capgame.views.debrief.view import DebriefView, WinScore, debrief_view
 
 S = 1_000_000
@@ -144,20 +138,8 @@ def report(of: RunResult, best: int | None = None, unlocked: tuple[str, ...] | N
     return debrief_view(of, LEVEL, None if best is None else WinScore(of.stars, best), unlocked)
 
 
-def help_screen(size: tuple[int, int], look: RenderState) -> Canvas:
-    """Return the top of the help page, in the frame that its screen puts around it."""
-    page = draw_help_page(size[0], HELP_KEYS, look)
-    return draw_page(size, "Help", look, lambda canvas: canvas.paste(0, 1, page))
-
-
-def picture(name: str, size: tuple[int, int], ink: RenderMode) -> Canvas:
-    """Draw the screen `name` from `SCREENS`."""
-    return help_screen(size, RenderState(mode=ink, keys=(("esc", "back"),)))
-
-
 REPORTS = {
     "won": lambda: report(won()),
     "lost_by_uptime": lambda: report(lost_by_uptime(), unlocked=("raft",)),
     "lost_by_truth": lambda: report(lost_by_truth(), best=861),
 }
-SCREENS = ("help",)

@@ -14,11 +14,9 @@ import pytest
 from golden import check_golden_with_messages
 
 from capgame.render.canvas import Canvas
-from capgame.render.glyphs import RenderMode
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.views.shift.view import ShiftView
-from tests.render import report_views
 from tests.render.shift_views import VIEWS, first_cut, fork, look, picking
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
@@ -33,7 +31,6 @@ SCREENS: dict[str, Callable[[], Canvas]] = {
     **{name: partial(shift, view, look()) for name, view in VIEWS.items()},
     "picking": partial(shift, first_cut, picking(look())),
     "focused": partial(shift, fork, replace(look(), focus="n4", drawer="inspect")),
-    **{name: partial(report_views.picture, name, SIZE, RenderMode.FULL) for name in report_views.SCREENS},
 }
 
 

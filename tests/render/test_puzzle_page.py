@@ -2,20 +2,27 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from unittest import mock
 
 import pytest
 from golden import check_golden_with_messages
+from players import playing
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.flow import Flow
 from capgame.render.glyphs import RenderMode
-from capgame.render.pages.puzzles import draw_puzzle, puzzle_column, puzzle_time_at
+from capgame.render.pages.puzzles import draw_tracks, puzzle_column, puzzle_time_at
 from capgame.render.state import RenderState
 from capgame.tui.playground.survivors import describe_trials
+from capgame.tui.preferences.options import PlayerOptions
+from capgame.tui.puzzles import screens
 from capgame.views.puzzles.runs import AttackTimeline, LaneState, MachineLane, StrategyTrial
 from capgame.views.puzzles.view import FaultChoiceView, PlacedFaultView, PuzzleView, StatusMessage, StatusMood
+from tests.random_input.scenes import PUZZLE
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "draw"
 SIZES = ((80, 24), (120, 40))
@@ -49,18 +56,34 @@ VIEW = PuzzleView(
 )
 
 
+def screen_text(size, view, ink=RenderMode.FULL):
+    async def look(folder):
+        async with playing(folder, size=size, home=True, options=PlayerOptions(ink=ink)) as player:
+            await player.app.push_screen(screens.PuzzleScreen(PUZZLE))
+            await player.look()
+            return player.text
+
+    with (
+        TemporaryDirectory() as folder,
+        mock.patch.object(screens, "puzzle_view", return_value=view),
+        mock.patch.object(screens.ScriptEvaluator, "run"),
+    ):
+        return asyncio.run(look(Path(folder)))
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "size"), [("puzzle_small", SIZES[0]), ("puzzle_wide", SIZES[1])])
 def test_puzzle_screen_matches_its_golden(name: str, size: tuple[int, int]) -> None:
-    check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: draw_puzzle(size, VIEW, RenderState()).text() + "\n")
+    check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: screen_text(size, VIEW) + "\n")
 
 
-@pytest.mark.parametrize("ink", RenderMode)
-@pytest.mark.parametrize("size", SIZES)
+@pytest.mark.slow
+@pytest.mark.parametrize(("size", "ink"), [(SIZES[0], RenderMode.ASCII), (SIZES[1], RenderMode.FULL)])
 def test_claim_selected_fault_and_violation_are_visible_with_many_faults(
     size: tuple[int, int], ink: RenderMode
 ) -> None:
     tracks = (*[VIEW.tracks[0]] * 12, VIEW.tracks[1])
-    text = draw_puzzle(size, VIEW._replace(tracks=tracks), RenderState(mode=ink)).text()
+    text = screen_text(size, VIEW._replace(tracks=tracks), ink)
     assert all(
         part in text for part in ("No confirmed write", "pause n1", tr("puzzles.tag-broken"), "is par", "0:04.9")
     )
@@ -70,7 +93,8 @@ def test_claim_selected_fault_and_violation_are_visible_with_many_faults(
 @pytest.mark.parametrize("size", SIZES)
 def test_click_targets_match_where_a_fault_is_drawn(size: tuple[int, int]) -> None:
     """The last cell is the handle for its end."""
-    canvas = draw_puzzle(size, VIEW, RenderState())
+    canvas = RenderState().canvas(*size)
+    draw_tracks(canvas, VIEW)
     y = next(y for y, line in enumerate(canvas.text().splitlines()) if "pause n1" in line and "▸" in line)
     first, after = (puzzle_column(size[0], VIEW.duration, at * S) for at in (4, 5))
     assert (canvas.click_target_at(first, y), canvas.click_target_at(after - 1, y)) == (("fault", "1"), ("end", "1"))
@@ -78,7 +102,7 @@ def test_click_targets_match_where_a_fault_is_drawn(size: tuple[int, int]) -> No
 
 @pytest.mark.parametrize("width", [80, 120, 200])
 def test_column_and_time_conversions_agree_within_one_column(width: int) -> None:
-    column = 14 * S // (width - 17)
+    column = 14 * S // (width - 14)
     for at in range(0, 14 * S, 100_000):
         assert at - column <= puzzle_time_at(width, 14 * S, puzzle_column(width, 14 * S, at)) <= at
 

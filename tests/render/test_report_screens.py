@@ -4,55 +4,23 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
-from quotes import QuotableText, quote
-from rich.cells import cell_len
 
 from capgame.game.results.schema import BoundShares
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
 from capgame.render.glyphs import RenderMode
-from capgame.render.pages.help import draw_help_page
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.state import RenderState
-from capgame.tui.widgets.help_screen import GAME_HELP
 from capgame.views.debrief.causes import BOUND_LABEL_IDS
 from capgame.views.debrief.view import (
     AvailabilitySegment,
 )
 from tests.render.report_views import (
-    SCREENS,
     lost_by_uptime,
-    picture,
     report,
 )
-
-
-@settings(deadline=None, max_examples=40)
-@given(st.integers(20, 200), st.integers(5, 60), st.sampled_from(SCREENS), st.sampled_from(RenderMode))
-def test_screen_fills_any_size(width: int, height: int, name: str, ink: RenderMode) -> None:
-    """From 20x5 to 200x60, every row is as wide as the screen, and ASCII mode draws only ASCII."""
-    rows = ["".join(run.text for run in line) for line in picture(name, (width, height), ink).lines()]
-    assert [cell_len(row) for row in rows] == [width] * height
-    assert ink is not RenderMode.ASCII or all(row.isascii() for row in rows)
-
-
-@pytest.mark.parametrize("width", [79, 119])
-def test_help_lists_keys_under_their_screens_and_ends_with_the_glossary(width: int) -> None:
-    text = QuotableText(draw_help_page(width, GAME_HELP, RenderState()).text())
-    order = tr("keyhelp.shift"), tr("keyhelp.type"), tr("keyhelp.look-back"), tr("keyhelp.resume")
-    assert sorted(order, key=text.index) == list(order)
-    assert quote("help.settle-word") in text
-
-
-def test_help_says_that_uptime_is_goodput() -> None:
-    """Uptime counts answers in time, even wrong ones; those are charged to correctness."""
-    text = QuotableText(draw_help_page(120, GAME_HELP, RenderState()).text())
-    assert quote("help.uptime") in text
-
 
 # -- parts
 

@@ -25,7 +25,7 @@ async def test_loser_steps_through_the_case_and_returns_to_the_debrief(tmp_path:
         await player.until(lambda: screen.steps)
         assert quote("case.key-other") not in player.text
         await player.press("enter")
-        assert screen.is_playing
+        assert screen.animation.is_playing
         assert quote("tutorial.waiting") in player.text
         await player.frames(1, real_us=10_000_000)
         assert "seat 300 of 300" in player.text
@@ -53,7 +53,7 @@ async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_p
     async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))
         hints = " ".join(player.text.splitlines()[-2:])
-        assert f"↵ {tr('keys.next-level')}  i {tr('whatif.key')}  o {tr('case.key')}" in hints
+        assert f"↵ {tr('keys.next-level')}  w {tr('whatif.key')}  v {tr('case.key')}" in hints
         assert tr("tradeoff.retry-this-night") not in hints
         assert tr("tradeoff.another-night") not in hints
         await player.press("s")

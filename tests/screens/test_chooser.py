@@ -110,7 +110,7 @@ async def test_the_debrief_opens_on_the_trade_off_and_one_key_replays_the_night(
         await player.end_with(lost)
         await player.until(lambda: quote("whatif.name-strategy", offer="crdt") in player.text)
         assert quote("tradeoff.gave-up-consistency") in player.text
-        await player.press("w")
+        await player.press("e")
         assert quote("report.happened") in player.text
         await player.press("escape", "2")
         assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "MANGO")

@@ -75,7 +75,7 @@ def test_a_locked_offer_is_not_shown():
     assert "pb-async" not in debrief_text(report(lost_by_uptime(), unlocked=("raft",)), LARGE, "d")
 
 
-@pytest.mark.parametrize("key", ["w", "d"])
+@pytest.mark.parametrize("key", ["e", "d"])
 def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(key):
     prose = replace(LEVEL.debrief, aha=HOSTILE, ask=HOSTILE, sources=(HOSTILE,))
     level = replace(LEVEL, title=HOSTILE, teaches=HOSTILE, debrief=prose)
@@ -86,7 +86,7 @@ def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(
     assert not {"\x1b", "\u202e", "\t"} & set(text)
 
 
-@pytest.mark.parametrize("keys", [(), ("w",), ("d",), ("i",)])
+@pytest.mark.parametrize("keys", [(), ("e",), ("d",), ("i",)])
 def test_ascii_ink_draws_only_ascii(keys):
     options = PlayerOptions(ink=RenderMode.ASCII, kernel="stepped", prepares_rewind=False)
     view = replace(report(won()), score=1890)
@@ -114,8 +114,8 @@ def test_best_and_new_best_go_by_stars_before_points():
     assert tr("screens.new-best") in shown(3, 975, WinScore(2, 974))
     assert tr("screens.new-best-by-stars") in shown(3, 943, WinScore(2, 974))
     assert tr("screens.best-score", best=943) + " ★★★" in shown(2, 974, WinScore(3, 943))
-    assert tr("verdict.stars-first", score=934) in shown(3, 922, WinScore(2, 934), "w")
-    assert quote("verdict.stars-first") not in shown(3, 922, WinScore(3, 934), "w")
+    assert tr("verdict.stars-first", score=934) in shown(3, 922, WinScore(2, 934), "e")
+    assert quote("verdict.stars-first") not in shown(3, 922, WinScore(3, 934), "e")
 
 
 def test_the_summary_has_the_latest_hint_on_top_and_scrolls_to_the_longest_lesson():

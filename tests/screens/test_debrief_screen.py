@@ -32,7 +32,7 @@ def lost() -> RunResult:
 async def test_loss_shows_the_summary_with_details_and_hints_one_key_away(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(lost)
-        await player.press("w")
+        await player.press("e")
         await player.until(
             lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
         )
@@ -89,7 +89,7 @@ async def test_abandoned_shift_is_marked_as_not_counted(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), won=True, skip_home=True) as player:
         await player.end_with(result, left=True)
         assert quote("tradeoff.so-far") in player.text
-        await player.press("w")
+        await player.press("e")
         await player.until(lambda: player.app.screen.report.summary and quote("report.cost") in player.text)
         assert quote("report.you-left", left="0:06") in player.text
         assert quote("report.you-left") in QuotableText(" ".join(player.text.split()))
@@ -125,7 +125,7 @@ async def test_the_outcome_is_shown_while_the_analysis_is_running(
 
         monkeypatch.setattr(player.app.analysis, "run_on_level", slowly)
         await player.end_with(lost)
-        await player.press("w")
+        await player.press("e")
         await player.until(lambda: quote("report.cost") in player.text)
         assert quote("causes.lost-uptime") in player.text
         assert quote("report.waiting") in player.text
@@ -168,7 +168,7 @@ async def test_a_loser_sees_the_mistake_but_no_solution_until_the_what_if(tmp_pa
     async with playing(tmp_path, level=level, home=True) as player:
         await finish(player, level.id, "raft", "3s reads n3 stale")
         assert quote("whatif.name-new-move", count=1) in player.text
-        for key in ("w", "d", "tab"):
+        for key in ("e", "d", "tab"):
             assert not any(secret in words(player.text) for secret in ("strong", "fence", lesson))
             await player.press(key)
         await player.press("i")

@@ -10,7 +10,8 @@ from capgame.levels.catalogue import find_level
 from capgame.playground.comparison import list_candidates, measure
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import Rect
-from capgame.render.pages.comparison import ComparisonRow, draw_table_heading, draw_table_row
+from capgame.render.flow import Flow
+from capgame.render.pages.comparison import ComparisonRow, table_cells
 from capgame.render.shift.playground_top import draw_playground_budget
 from capgame.render.state import RenderState
 from capgame.report.text import debrief_text
@@ -34,8 +35,7 @@ def test_the_playgrounds_meter_counts_seats():
 
 def test_the_playgrounds_comparison_counts_seats():
     crdt = next(entry for entry in list_candidates(PlaygroundState(OVERBOOKED.source)) if entry.name == "crdt")
-    rows, canvas = [ComparisonRow("1", crdt, measure(OVERBOOKED.source, crdt))], RenderState().canvas(120, 2)
-    draw_table_heading(canvas, rows)
-    draw_table_row(canvas, rows, 0, 120)
-    assert "of 59" in canvas.text()
-    assert re.search(rf"100% +{rows[0].result.wrong} ", canvas.text())
+    row = ComparisonRow("1", crdt, measure(OVERBOOKED.source, crdt))
+    headings, cells = ([Flow(cell).plain for cell in line] for line in table_cells([row], 0, brief=False))
+    assert "of 59" in headings[3]
+    assert cells[2:4] == ["100%", str(row.result.wrong)]

@@ -7,7 +7,7 @@ from capgame.levels.catalogue import find_level
 from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
-from capgame.tui.playground.comparison_screen import ComparisonScreen
+from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.start import open_playground
 from tests.random_input.events import key_event
 from tests.screens.test_hasty_input import stack, write
@@ -61,7 +61,7 @@ async def test_unpinning_keeps_the_other_pins_of_the_same_strategy(tmp_path):
         player.app.switch_screen(open_playground(player.app, PlaygroundState(level_text_from_form({"length": "10s"}))))
         await built(player)
         await player.frames(15, real_us=1_000_000)
-        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
+        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
         screen = player.app.screen
         screen._set_pins((first, second), second)
         await player.press("delete")

@@ -127,7 +127,7 @@ async def test_a_player_without_the_pack_takes_over_a_shared_run_and_returns_hom
     async with playing(tmp_path, home=True) as player:
         app = player.app
         app.post_message(events.Paste(code))
-        await player.until(lambda: tr("keys.look-at-it") in player.text)
+        await player.until(lambda: f"v {tr('keys.watch')}" in player.text)
         await player.press("v")
         await player.until(lambda: hasattr(app.screen, "takeover"))
         await player.press("home", "enter")

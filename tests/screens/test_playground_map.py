@@ -9,7 +9,7 @@ from quotes import quote
 from capgame.i18n import tr
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
 from capgame.playground.state import PlaygroundState
-from capgame.tui.playground.comparison_screen import ComparisonScreen
+from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground
@@ -41,7 +41,10 @@ async def begin(player: Player) -> PlaygroundScreen:
 
 async def compared(player: Player) -> dict:
     await player.until(
-        lambda: isinstance(player.app.screen, ComparisonScreen) and all(row.result for row in player.app.screen.table)
+        lambda: (
+            isinstance(player.app.screen, StrategyComparisonScreen)
+            and all(row.result for row in player.app.screen.table)
+        )
     )
     return {row.candidate.name: row.result for row in player.app.screen.table}
 
@@ -158,6 +161,6 @@ async def test_only_a_plain_digit_selects_a_compared_run(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         await begin(player)
         await player.press("V")
-        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
+        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
         await player.press("2", "²")  # a key of its own on French keyboards
-        assert player.app.screen.rows.index == 2
+        assert player.app.screen.rows.cursor_row == 2

@@ -18,7 +18,7 @@ from capgame.playground.state import PlaygroundState
 from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.screen import DebriefScreen
-from capgame.tui.playground.comparison_screen import ComparisonScreen
+from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.request_form import RequestForm
@@ -129,8 +129,8 @@ async def test_a_shift_without_traffic_has_a_debrief(tmp_path, text):
     async with playing(tmp_path) as player:
         await open_playground(player, text)
         await player.frames(9, real_us=SECOND_US)
-        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
-        await player.press("w")
+        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
+        await player.press("e")
         await player.until(lambda: isinstance(player.app.screen, DebriefScreen))
 
 

@@ -22,7 +22,7 @@ from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.home.screen import HomeScreen
-from capgame.tui.playground.comparison_screen import ComparisonScreen
+from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground, open_smallest_cluster
@@ -184,8 +184,8 @@ async def test_finished_run_opens_the_comparison_and_can_be_rewound(tmp_path: Pa
         player.app.switch_screen(open_playground(player.app, PlaygroundState(begin_text({"length": "10s"}))))
         await built(player)
         await player.frames(15, real_us=S)
-        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
-        await player.press("w")
+        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
+        await player.press("e")
         assert isinstance(player.app.screen, DebriefScreen)
         await player.press("a", "enter", "escape")  # there is no level to be tried again
         await built(player)
@@ -198,7 +198,7 @@ async def test_finished_run_opens_the_comparison_and_can_be_rewound(tmp_path: Pa
         assert 8 * S <= player.app.screen.live.session.now < 10 * S
         player.app.screen.attempt.set_running(True)
         await player.frames(5, real_us=S)
-        await player.until(lambda: isinstance(player.app.screen, ComparisonScreen))
+        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
 
 
 @pytest.mark.slow

@@ -391,7 +391,7 @@ async def test_a_debrief_offers_the_same_night_on_an_installed_server(tmp_path, 
         await player.press("r")
         await shown(player, BriefingScreen)
         assert [offer.name for offer in player.app.campaign.level.offers] == ["pb-async"]
-        assert player.app.screen.help_keys == RealShiftScreen.help_keys  # no pause, speed or rewind
+
         await player.press("enter")
         await shown(player, RealShiftScreen)
         assert (player.shift.session.backend.name, player.shift.view.seed) == ("redis", "MANGO")

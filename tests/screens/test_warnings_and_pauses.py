@@ -132,7 +132,7 @@ async def test_debrief_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path)
 
     async with playing(tmp_path, level=LEVEL, won=True, skip_home=True, size=(80, 24)) as player:
         await player.end_with(tempted)
-        await player.press("w")
+        await player.press("e")
         await player.until(lambda: "Only the cable was cut." in player.text)
         await player.press("c")
         await player.until(lambda: "n1 was dead." in player.text)

@@ -156,7 +156,7 @@ async def test_a_page_scrolls_to_its_end_and_needs_the_minimum_size(tmp_path):
         await player.until(lambda: "80x24" in player.text)
         await player.resize(120, 90)
         await player.until(lambda: tr("keys.scroll") not in player.text.splitlines()[-1])
-        assert quote("keyhelp.type") in player.text
+        assert quote("keyhelp.paste") in player.text
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,6 @@ from pathlib import Path
 
 from golden import check_golden_with_messages
 
-from capgame.render.flow import Flow
 from capgame.tui.real.comparison import RunColumn, comparison_table, mark_if_unfinished
 from tests.render.report_views import lost_by_truth, report, won
 
@@ -16,7 +15,7 @@ def test_the_table_has_a_column_for_each_run():
             RunColumn("simulator", report(won())),
             RunColumn("etcd", placeholder="running"),
         ]
-        return Flow(comparison_table(columns)).plain + "\n"
+        return "".join(" | ".join(cell.text for cell in row).rstrip() + "\n" for row in comparison_table(columns))
 
     check_golden_with_messages(Path(__file__).parents[1] / "golden" / "real-comparison.txt", draw)
 

@@ -219,16 +219,6 @@ def _draw_verdict_page(canvas: Canvas, view_state: MaelstromViewState, _: Playba
     canvas.paste_scrollable(Rect(0, 0, canvas.width, canvas.height), render_text_lines(canvas, canvas.width, lines))
 
 
-def draw_maelstrom_help(width: int, keys: Sequence[tuple[str, str]], state: RenderState) -> Canvas:
-    lines = [
-        VerdictLine(""),
-        *(VerdictLine(f" {key_label:<13}", description) for key_label, description in keys),
-        VerdictLine(""),
-        VerdictLine(" ", tr("nodes.legend")),
-    ]
-    return render_text_lines(state.canvas(0, 0), width - 1, lines)
-
-
 PAGE_RENDERERS: dict[str, Callable[[Canvas, MaelstromViewState, PlaybackFrame, RenderState], None]] = dict(
     zip(
         PAGES,

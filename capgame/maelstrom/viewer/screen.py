@@ -20,22 +20,22 @@ from capgame import maelstrom
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.maelstrom import MaelstromPlayback, MaelstromRecording, MaelstromReport
-from capgame.maelstrom.viewer.pages import PAGES, draw_maelstrom, draw_maelstrom_help
+from capgame.maelstrom.viewer.pages import PAGES, draw_maelstrom
 from capgame.maelstrom.viewer.state import MaelstromViewState
 from capgame.records.progress import Progress
+from capgame.render.actions import INSPECT
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.glyphs import RenderMode
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
-from capgame.tui.preferences.keys import HELP_KEY, KeyHints
+from capgame.tui.preferences.keys import HELP_KEY, KeyHints, bind
 from capgame.tui.preferences.options import default_options
 from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals
-from capgame.tui.widgets.help_screen import HELP_SCREEN_NAME
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
+from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.tui.widgets.scroll_pane import ScrollPane
-from capgame.tui.widgets.scrolling_page import ScrollingPageScreen
 
 WIDE_FOOTER_WIDTH = 110
 PAGE_ROWS = 15
@@ -87,17 +87,35 @@ def _run_viewer(screen: MaelstromScreen, saves: str | None, ink: str) -> None:
         raise save_crash_report(app.failure.error, app.progress.folder, "")
 
 
-class MaelstromScreen(PageScreen, inherit_bindings=False):
+class MaelstromScreen(DrawingScreen, inherit_bindings=False):
     """The viewer. Leaving it exits the app, after which the command prints the verdict."""
 
     BINDINGS = [
-        Binding("space", "toggle_hold", tr_lazy("keys.hold-everything-or-resume"), id="nodes.hold"),
-        Binding("left", "seek(-1)", tr_lazy("keys.earlier"), id="nodes.earlier"),
-        Binding("right", "seek(1)", tr_lazy("keys.later"), id="nodes.later"),
+        Binding(
+            "space",
+            "toggle_hold",
+            tr_lazy("keys.hold-everything-or-resume"),
+            tooltip=tr_lazy("nodes.help-space"),
+            id="nodes.hold",
+        ),
+        Binding("left", "seek(-1)", tr_lazy("keys.earlier"), tooltip=tr_lazy("nodes.help-time"), id="nodes.earlier"),
+        Binding("right", "seek(1)", tr_lazy("keys.later"), tooltip=tr_lazy("nodes.help-time"), id="nodes.later"),
         Binding("home", "seek(-1000000000)", tr_lazy("keys.to-the-beginning"), id="nodes.first"),
         Binding("end", "seek(1000000000)", tr_lazy("keys.to-the-end"), id="nodes.last"),
-        Binding("left_square_bracket", "step(-1)", tr_lazy("keys.previous-step"), id="nodes.last_step"),
-        Binding("right_square_bracket", "step(1)", tr_lazy("keys.next-step"), id="nodes.next_step"),
+        Binding(
+            "left_square_bracket",
+            "step(-1)",
+            tr_lazy("keys.previous-step"),
+            tooltip=tr_lazy("nodes.help-step"),
+            id="nodes.last_step",
+        ),
+        Binding(
+            "right_square_bracket",
+            "step(1)",
+            tr_lazy("keys.next-step"),
+            tooltip=tr_lazy("nodes.help-step"),
+            id="nodes.next_step",
+        ),
         Binding("left_curly_bracket", "finding(-1)", tr_lazy("keys.previous-wrong-answer"), id="nodes.last_wrong"),
         Binding("right_curly_bracket", "finding(1)", tr_lazy("keys.next-wrong-answer"), id="nodes.next_wrong"),
         Binding("up", "scroll_by(-1)", tr_lazy("keys.up"), id="nodes.up"),
@@ -109,11 +127,23 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
         Binding("tab", "focus_node(1)", tr_lazy("keys.next-node"), id="nodes.next_node"),
         Binding("shift+tab", "focus_node(-1)", tr_lazy("keys.previous-node"), id="nodes.previous_node"),
         *(
-            Binding(str(number), f"page('{page}')", tr_lazy(f"screens.page-{page}"), id=f"nodes.page{number}")
+            Binding(
+                str(number),
+                f"page('{page}')",
+                tr_lazy(f"screens.page-{page}"),
+                tooltip=tr_lazy("nodes.help-pages"),
+                id=f"nodes.page{number}",
+            )
             for number, page in enumerate(PAGES, 1)
         ),
-        Binding("i", "page('stderr')", tr_lazy("keys.the-node-s-stderr"), id="nodes.inspect"),
-        Binding("C", "inject_fault('cut')", tr_lazy("keys.cut-the-node-off-or-reconnect-it"), id="nodes.cut"),
+        bind(INSPECT, "page('stderr')", "nodes.inspect", tooltip=tr_lazy("nodes.help-stderr")),
+        Binding(
+            "C",
+            "inject_fault('cut')",
+            tr_lazy("keys.cut-the-node-off-or-reconnect-it"),
+            tooltip=tr_lazy("nodes.help-cut"),
+            id="nodes.cut",
+        ),
         Binding("X", "inject_fault('kill')", tr_lazy("keys.kill-the-node-or-start-it-again"), id="nodes.kill"),
         Binding("B", "inject_fault('restart')", tr_lazy("keys.restart-the-node"), id="nodes.restart"),
         Binding("P", "inject_fault('pause')", tr_lazy("keys.pause-the-node-or-resume-it"), id="nodes.pause"),
@@ -121,7 +151,13 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
         Binding("H", f"inject_fault('{maelstrom.ORDER_REPAIR}')", tr_lazy("keys.heal-everything"), id="nodes.heal"),
         Binding("E", f"inject_fault('{maelstrom.ORDER_FINISH}')", tr_lazy("keys.end-the-load-now"), id="nodes.finish"),
         Binding("question_mark", "help", tr_lazy("keys.help"), id="nodes.help"),
-        Binding("escape,ctrl+c,ctrl+q", "leave", tr_lazy("keys.leave"), id="nodes.leave"),
+        Binding(
+            "escape,ctrl+c,ctrl+q",
+            "leave",
+            tr_lazy("keys.leave"),
+            tooltip=tr_lazy("nodes.help-leave"),
+            id="nodes.leave",
+        ),
     ]
 
     def __init__(
@@ -302,13 +338,7 @@ class MaelstromScreen(PageScreen, inherit_bindings=False):
             runner.send(command, *arguments)
 
     def action_help(self) -> None:
-        self.app.push_screen(
-            ScrollingPageScreen(
-                HELP_SCREEN_NAME,
-                tr("game.help"),
-                lambda width, render_state: draw_maelstrom_help(width, _help_keys(), render_state),
-            )
-        )
+        self.app.push_screen(HelpScreen(self, legend=tr_lazy("nodes.legend")))
 
     def action_leave(self) -> None:
         self.app.exit(0)
@@ -343,14 +373,3 @@ def _footer_keys(scene: MaelstromViewState, *, live: bool, wide: bool) -> KeyHin
         page_keys += (("-+", tr("nodes.key-zoom")),) if scene.page == "space-time" else (node,)
     trail = (("[]", tr("nodes.key-step")), ("{}", tr("nodes.key-wrong"))) if scene.finding else ()
     return (*page_keys, *trail, HELP_KEY, leave)
-
-
-def _help_keys() -> KeyHints:
-    return (
-        ("space", tr("nodes.help-space")), ("← → home end", tr("nodes.help-time")),
-        ("1–6", tr("nodes.help-pages")),
-        ("tab", tr("nodes.help-node")), ("i", tr("nodes.help-stderr")), ("C", tr("nodes.help-cut")),
-        ("X B", tr("nodes.help-kill")), ("P", tr("nodes.help-pause")), ("S", tr("nodes.help-slow")),
-        ("H", tr("nodes.help-heal")), ("E", tr("nodes.help-end")), ("{ }", tr("nodes.help-wrong")),
-        ("[ ]", tr("nodes.help-step")), ("↑ ↓ - +", tr("nodes.help-scroll")), ("esc", tr("nodes.help-leave")),
-    )  # fmt: skip

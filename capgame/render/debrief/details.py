@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Span
@@ -36,7 +38,7 @@ def draw_budgets(canvas: Canvas, report: DebriefView) -> int:
 
 
 def budget_points(report: DebriefView) -> StyledText:
-    rows = (
+    rows: Iterable[StyledText] = (
         [
             Span(_remaining(budget), "muted" if budget.kept else colour, not budget.kept),
             COLUMN,

@@ -1,21 +1,10 @@
-"""The help page: key bindings, the legend of glyphs, and the glossary. A wide canvas has two columns."""
+"""The help's legend of glyphs, and its glossary."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
-from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas
-from capgame.render.screen import WIDE_COLUMNS
-from capgame.render.state import RenderState
-from capgame.render.text import text_width, wrap
-
-KeyDescriptions = Sequence[tuple[str, str]]
-
-_GLYPH_WIDTH = 9
-_TERM_WIDTH = 14
-_KEY_COLUMN_WIDTH = 48  # on a wide page
+from capgame.i18n import tr_lazy
 
 
 class HelpEntry(NamedTuple):
@@ -31,56 +20,6 @@ class HelpSection(NamedTuple):
 
     title: str
     entries: tuple[HelpEntry, ...]
-
-
-def draw_help_page(width: int, keys: KeyDescriptions, state: RenderState, first: Sequence[HelpSection] = ()) -> Canvas:
-    """Draw the page at its full height. A row of `keys` without keys is a heading; `first` is specific to the level."""
-    page = state.canvas(width, 400)
-    top = _draw_sections(page, 1, 1, width - 2, first, _TERM_WIDTH) if first else 1
-    is_wide = width >= WIDE_COLUMNS
-    below_keys = _draw_sections(page, 1, top, _KEY_COLUMN_WIDTH if is_wide else width - 2, _key_sections(keys), 0)
-    x, y = (_KEY_COLUMN_WIDTH + 4, top) if is_wide else (1, below_keys)
-    y = _draw_sections(page, x, y, width - x - 1, LEGEND, _GLYPH_WIDTH)
-    y = _draw_sections(page, x, y, width - x - 1, GLOSSARY, _TERM_WIDTH)
-    for line in wrap(ANIMATION_NOTE, width - x - 1):
-        page.put(x, y, line, page.palette.muted)
-        y += 1
-    cropped = state.canvas(width, max(y, below_keys - 1))
-    cropped.paste(0, 0, page)
-    return cropped
-
-
-def _key_sections(keys: KeyDescriptions) -> list[HelpSection]:
-    sections: list[tuple[str, list[HelpEntry]]] = [(tr("help.keys"), [])]
-    for key, label in keys:
-        if key:
-            sections[-1][1].append(HelpEntry(key, label, "you"))
-        else:
-            sections.append((label, []))
-    return [HelpSection(title, tuple(entries)) for title, entries in sections if entries]
-
-
-def _draw_sections(
-    page: Canvas, x: int, y: int, width: int, sections: Sequence[HelpSection], term_width: int
-) -> int:  # fmt: skip
-    """Draw the sections with a blank row after each. Return the next free row."""
-    term_width = max([term_width, *(text_width(entry.term) + 1 for section in sections for entry in section.entries)])
-    for section in sections:
-        page.heading(x, y, width, section.title)
-        y += 1
-        for entry in section.entries:
-            y = _draw_entry(page, x + 1, y, width - 1, entry, term_width)
-        y += 1
-    return y
-
-
-def _draw_entry(page: Canvas, x: int, y: int, width: int, entry: HelpEntry, term_width: int) -> int:
-    palette = page.palette
-    page.put(x, y, entry.term, getattr(palette, entry.colour), bold=True)
-    for line in wrap(entry.meaning, max(1, width - term_width)):
-        page.put(x + term_width, y, line, palette.data)
-        y += 1
-    return y
 
 
 LEGEND = (
@@ -172,5 +111,3 @@ GLOSSARY = (
         ),
     ),
 )
-
-ANIMATION_NOTE = tr_lazy("help.stretched")

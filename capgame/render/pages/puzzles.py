@@ -1,4 +1,4 @@
-"""The puzzle screen: a claim to break, faults to buy, and the resulting run, node by node.
+"""The parts of a puzzle's page: a claim to break, faults to buy, and the resulting run, node by node.
 
  CLAIM  Every answer is up to date.
  Raft with leader=n1, reads=lease.
@@ -18,17 +18,14 @@ from __future__ import annotations
 from capgame.i18n import join_sentences, tr
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.time_axis import TimeAxis, fault_pattern
-from capgame.render.indicators import star_spans
-from capgame.render.screen import TALL_ROWS, draw_page
-from capgame.render.state import RenderState
-from capgame.render.text import clip, text_width, wrap, wrap_whole_sentences
+from capgame.render.flow import COLUMN, NEXT_LINE, StyledText, join_styled, unbroken
+from capgame.render.text import clip, text_width
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.puzzles.runs import LANE_SAMPLE_US, LaneState, MachineLane
-from capgame.views.puzzles.view import PlacedFaultView, PuzzleView, StatusMessage, StatusMood
+from capgame.views.puzzles.view import PlacedFaultView, PuzzleView, StatusMood
 
-LEFT_MARGIN, RIGHT_MARGIN = 14, 3  # columns beside the timeline
-_MIN_OUTCOME_ROWS = 4
-_ROWS_FOR_SPACED_LANES = 14  # spare rows needed to double-space the node lanes
+LEFT_MARGIN, RIGHT_MARGIN = 13, 1  # columns beside the timeline
+_MAX_SPACED_LANES = 5
 _MAX_PRICE_GLYPHS = 4
 _OUTCOME_COLOURS = {
     StatusMood.BROKEN: "wrong",
@@ -40,7 +37,7 @@ _STOPPED_GLYPHS = {LaneState.DOWN: ("✕", " "), LaneState.PAUSED: ("‖", "·")
 
 
 def puzzle_column(width: int, duration: int, at: int) -> int:
-    """Return the column of time `at` on a screen `width` cells wide."""
+    """Return the column of time `at` on a canvas `width` cells wide."""
     return TimeAxis(LEFT_MARGIN, width - LEFT_MARGIN - RIGHT_MARGIN, duration).column(min(at, duration))
 
 
@@ -49,91 +46,45 @@ def puzzle_time_at(width: int, duration: int, x: int) -> int:
     return max(0, min(duration, TimeAxis(LEFT_MARGIN, width - LEFT_MARGIN - RIGHT_MARGIN, duration).time_at(x)))
 
 
-def draw_puzzle(size: tuple[int, int], view: PuzzleView, state: RenderState) -> Canvas:
-    return draw_page(size, f"{tr('puzzles.title')}  {view.title}", state, lambda canvas: _draw_body(canvas, view))
+def claim_text(view: PuzzleView, *, with_story: bool) -> StyledText:
+    """Return the claim to break and the cluster that makes it."""
+    about = join_sentences(*((view.story, view.cluster_lines[0]) if with_story else view.cluster_lines))
+    tag = Span(f" {tr('puzzles.claim')} ", "background", True, "you")
+    return [tag, COLUMN, Span(view.claim, bold=True), "\n", Span(" ".join(about.split()), "data")]
 
 
-def _draw_body(canvas: Canvas, view: PuzzleView) -> None:
-    spacing = int(canvas.height >= TALL_ROWS)
-    canvas.put_right(canvas.width - 2, 0, *star_spans(canvas, view.stars), bg=canvas.palette.panel)
-    y = _draw_claim(canvas, 1 + spacing, view) + spacing
-    y = _draw_fault_menu(canvas, y, view) + spacing
-    lanes = len(view.timeline.lanes)
-    lane_spacing = 2 if canvas.height - y - _MIN_OUTCOME_ROWS - 2 * lanes > _ROWS_FOR_SPACED_LANES else 1
-    fault_rows = canvas.height - 1 - y - _MIN_OUTCOME_ROWS - 4 - lanes * lane_spacing - 2 * spacing
-    y = _draw_placed_faults(canvas, y, view, max(1, fault_rows)) + spacing
-    y = _draw_lanes(canvas, y, view, lane_spacing) + spacing
-    y = _draw_outcome(canvas, y, view.outcome, waiting=view.waiting)
-    story = wrap(view.story, canvas.width - 3)
-    free_rows = canvas.height - 2 - y
-    if canvas.height < TALL_ROWS and (len(story) <= free_rows or not view.tracks):  # at the bottom, if it fits
-        story = wrap_whole_sentences(view.story, canvas.width - 3, max(0, free_rows))
-        for row, line in enumerate(story, start=canvas.height - 1 - len(story)):
-            canvas.put(1, row, line, canvas.palette.data)
+def menu_text(view: PuzzleView) -> StyledText:
+    """Return the available faults with their keys and prices."""
+    entries = []
+    for number, choice in enumerate(view.fault_choices, start=1):
+        spans = (
+            Span(f" {number} ", "background", True, "you" if choice.affordable else "muted"),
+            Span(f" {choice.name} ", "text" if choice.affordable else "dim"),
+            Span(format_price(choice.price), "unanswered"),
+        )
+        entries.append(unbroken([span._replace(meta=("key", str(number))) for span in spans]))
+    return join_styled("   ", entries)
 
 
-def _draw_claim(canvas: Canvas, y: int, view: PuzzleView) -> int:
-    """Draw the claim to break and the cluster that makes it. Return the row below."""
-    palette = canvas.palette
-    x = canvas.put(1, y, f" {tr('puzzles.claim')} ", palette.background, palette.you, bold=True) + 1
-    for line in wrap(view.claim, canvas.width - x - 1, 3):
-        canvas.put(x, y, line, palette.text, bold=True)
-        y += 1
-    tall = canvas.height >= TALL_ROWS
-    for line in wrap(
-        join_sentences(*((view.story, view.cluster_lines[0]) if tall else view.cluster_lines)),
-        canvas.width - 3,
-        6 if tall else 3,
-    ):
-        canvas.put(1, y, line, palette.data)
-        y += 1
-    return y
-
-
-def _draw_fault_menu(canvas: Canvas, y: int, view: PuzzleView) -> int:
-    """Draw the available faults with their keys and prices. Return the row below."""
-    palette = canvas.palette
-    x = 1
-    for index, choice in enumerate(view.fault_choices, start=1):
-        meta = ("key", str(index))
-        colour = palette.text if choice.affordable else palette.dim
-        parts = (
-            Span(f" {index} ", palette.background, True, palette.you if choice.affordable else palette.muted, meta),
-            Span(f" {choice.name} ", colour, meta=meta),
-            Span(format_price(choice.price), palette.unanswered, meta=meta),
-        )  # fmt: skip
-        width = sum(text_width(part.text) for part in parts)
-        if x > 1 and x + width >= canvas.width:
-            x, y = 1, y + 1
-        x = canvas.put_spans(x, y, *parts) + 3
-    return y + 1
+def outcome_text(view: PuzzleView, *, with_story: bool) -> StyledText:
+    outcome = view.outcome
+    tag = Span(f" {outcome.tag} ", "background", True, "muted" if view.waiting else _OUTCOME_COLOURS[outcome.mood])
+    sentences = (Span(text, "data" if index else "text") for index, text in enumerate(outcome.sentences) if text)
+    story = Span("\n\n" + " ".join(view.story.split()), "data") if with_story else ""
+    return [tag, COLUMN, join_styled(NEXT_LINE, sentences), story]
 
 
 def format_price(price: int) -> str:
     return "◆" * price if price <= _MAX_PRICE_GLYPHS else f"{price}◆"
 
 
-def _draw_placed_faults(canvas: Canvas, y: int, view: PuzzleView, max_rows: int) -> int:
-    """Draw up to `max_rows` faults around the selected one, and its explanation. Return the row below."""
-    spent = tr("puzzles.purse", spent=view.spent, purse=view.fault_budget)
-    canvas.heading(1, y, canvas.width - 2, tr("puzzles.faults"), spent)
-    if not view.tracks:
-        return _draw_note(canvas, y + 1, tr("puzzles.none-yet"))
-    selected = next(index for index, fault in enumerate(view.tracks) if fault.chosen)
-    first = max(0, min(selected - max_rows // 2, len(view.tracks) - max_rows))
-    for index, fault in enumerate(view.tracks[first : first + max_rows], start=first):
-        y += 1
-        _draw_placed_fault(canvas, y, view.duration, fault, index)
-    return _draw_note(canvas, y + 1, view.tracks[selected].explanation)
-
-
-def _draw_note(canvas: Canvas, y: int, text: str) -> int:
-    """Draw a note aligned with the timeline, or with the left edge if it is too long. Return the row below."""
-    x = LEFT_MARGIN if text_width(text) < canvas.width - LEFT_MARGIN else 1
-    lines = wrap(text, canvas.width - 2) or [""]
-    for row, line in enumerate(lines, y):
-        canvas.put(x, row, line, canvas.palette.muted)
-    return y + len(lines)
+def draw_tracks(canvas: Canvas, view: PuzzleView) -> int:
+    """Draw as many faults as fit, around the selected one. Return the rows that all would need."""
+    selected = next((index for index, fault in enumerate(view.tracks) if fault.chosen), 0)
+    first = max(0, min(selected - canvas.height // 2, len(view.tracks) - canvas.height))
+    for y, fault in enumerate(view.tracks[first : first + canvas.height]):
+        _draw_placed_fault(canvas, y, view.duration, fault, first + y)
+    return len(view.tracks)
 
 
 def _draw_placed_fault(canvas: Canvas, y: int, duration: int, fault: PlacedFaultView, index: int) -> None:
@@ -156,9 +107,9 @@ def _draw_placed_fault(canvas: Canvas, y: int, duration: int, fault: PlacedFault
     canvas.set_click_target(Rect(begins + length - 1, y, 1, 1), ("end", str(index)))
 
 
-def _draw_lanes(canvas: Canvas, y: int, view: PuzzleView, lane_spacing: int) -> int:
-    """Draw a lane per node and the time axis. Return the row below."""
-    canvas.heading(1, y, canvas.width - 2, tr("puzzles.night"), tr("puzzles.legend"))
+def draw_lanes(canvas: Canvas, view: PuzzleView, *, spaced: bool) -> int:
+    """Draw a lane per node and the time axis. Return the number of rows."""
+    y, lane_spacing = -1, 2 if spaced and len(view.timeline.lanes) <= _MAX_SPACED_LANES else 1
     wrong_x = None if view.wrong_at is None else puzzle_column(canvas.width, view.duration, view.wrong_at)
     for lane in view.timeline.lanes:
         y += lane_spacing
@@ -219,16 +170,3 @@ def _draw_axis(canvas: Canvas, y: int, duration: int, taken: range) -> None:
         x = puzzle_column(canvas.width, duration, second * SECOND_US)
         if x + 5 < canvas.width and x not in taken:
             canvas.put(x, y, format_clock(second * SECOND_US, tenths=False), palette.muted)
-
-
-def _draw_outcome(canvas: Canvas, y: int, outcome: StatusMessage, *, waiting: bool) -> int:
-    """Draw the outcome's tag and sentences. Return the row below."""
-    palette = canvas.palette
-    colour = palette.muted if waiting else getattr(palette, _OUTCOME_COLOURS[outcome.mood])
-    x = canvas.put(1, y, f" {outcome.tag} ", palette.background, colour, bold=True) + 1
-    for index, sentence in enumerate(outcome.sentences):
-        for line in wrap(sentence, canvas.width - x - 2):
-            if y < canvas.height - 1:
-                canvas.put(x, y, line, palette.text if index == 0 else palette.data)
-            y += 1
-    return y

@@ -6,10 +6,11 @@ from dataclasses import dataclass, replace
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.flow import COLUMN, RULE, SPACER, StyledText, unbroken
 from capgame.render.indicators import draw_budget_bar
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
-from capgame.render.text import clip, pad, text_width, wrap
+from capgame.render.text import pad, text_width
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -23,7 +24,7 @@ from capgame.views.shift.view import (
     ShiftView,
 )
 
-_TITLE_WIDTH, _VALUE_WIDTH, _KEY_WIDTH = 18, 17, 10  # columns
+_VALUE_WIDTH, _KEY_WIDTH = 15, 6  # columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,29 +38,18 @@ class SettingRow:
     is_key_binding: bool = False
 
 
-def setting_title_lines(row: SettingRow, width: int) -> list[str]:
-    """Return the row's title as it is wrapped in a list of this width."""
-    if row.value:
-        width = width - _KEY_WIDTH - 1 if row.is_key_binding else _TITLE_WIDTH
-    return wrap(row.title, max(1, width)) or [""]
-
-
-def draw_setting_row(canvas: Canvas, row: SettingRow) -> None:
-    """Draw one row. Its arrows have the click targets `("turn", "-1")` and `("turn", "1")`."""
-    palette = canvas.palette
+def setting_text(row: SettingRow) -> StyledText:
+    """Return one row. Its arrows have the click targets `("turn", "-1")` and `("turn", "1")`."""
     if not row.value:
-        canvas.heading(0, 0, canvas.width, row.title)
-        return
-    for y, line in enumerate(setting_title_lines(row, canvas.width)):
-        canvas.put(_KEY_WIDTH if row.is_key_binding else 2, y, line, palette.data)
+        return [Span(row.title, bold=True), RULE]
     if row.is_key_binding:
-        canvas.put(2, 0, row.value, palette.you, bold=True)
-        return
-    x = 2 + _TITLE_WIDTH
-    if row.has_choices:
-        canvas.put(x, 0, " ◂ ", palette.you, bold=True, meta=("turn", "-1"))
-        canvas.put(x + 3 + _VALUE_WIDTH, 0, " ▸ ", palette.you, bold=True, meta=("turn", "1"))
-    canvas.put(x + 3, 0, pad(clip(row.value, _VALUE_WIDTH), _VALUE_WIDTH, str.center), palette.text, bold=True)
+        return [Span(pad(row.value, _KEY_WIDTH), "you", bold=True), COLUMN, Span(row.title, "data")]
+    previous, following = (
+        Span(arrow, "you", bold=True, meta=("turn", delta)) if row.has_choices else "  "
+        for arrow, delta in (("◂ ", "-1"), (" ▸", "1"))
+    )
+    value = Span(pad(row.value, _VALUE_WIDTH, str.center), bold=True)
+    return [Span(row.title, "data"), SPACER, unbroken([previous, value, following, " "])]
 
 
 _SAMPLE_NOW_US = 23_400_000
@@ -94,9 +84,11 @@ SAMPLE_VIEW = ShiftView(
 )  # fmt: skip
 
 
-def draw_theme_preview(width: int, height: int, state: RenderState) -> Canvas:
+def draw_theme_preview(canvas: Canvas, state: RenderState) -> None:
     """Draw the sample map, both budget bars and sample text in the current theme."""
-    canvas = state.canvas(width, height)
+    width, height = canvas.width, canvas.height
+    if height <= _SAMPLE_BAR_ROWS:
+        return
     part = state.canvas(width, height - _SAMPLE_BAR_ROWS)
     draw_map(part, SAMPLE_VIEW, replace(state, side_panel_hidden=True))
     canvas.paste(0, 0, part)
@@ -117,4 +109,3 @@ def draw_theme_preview(width: int, height: int, state: RenderState) -> Canvas:
     while samples and spans_width(samples) >= width:
         samples.pop()
     canvas.put_spans(1, y + 2, *samples)
-    return canvas

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
+from capgame.render.actions import SKIP
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.palette import DARK_PALETTE, Palette
 from capgame.render.state import RenderState
@@ -16,7 +17,7 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Draw the attention and the verbs: on separate rows if they fit that way, otherwise in one flow."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.surface)
-    skip_key = state.key_labels.get("j", "j")
+    skip_key = state.key_labels.get(SKIP.key, SKIP.key)
     if state.no_decision_left:
         title = Span(tr("display.no-decision") + "  ", palette.you, bold=True)
         canvas.put_spans(

@@ -91,12 +91,43 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     COMMANDS = {PaletteProvider}
     CSS_PATH = [*sorted((Path(__file__).parents[1] / "styles").glob("*.tcss"))]
     BINDINGS = [
-        Binding("ctrl+p", "command_palette", tr_lazy("keys.palette"), show=False, priority=True, id="app.palette"),
+        Binding(
+            "ctrl+p",
+            "command_palette",
+            tr_lazy("keys.palette"),
+            show=False,
+            priority=True,
+            tooltip=tr_lazy("keys.find-any-command"),
+            id="app.palette",
+        ),
         Binding("ctrl+q", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.quit"),
-        Binding("ctrl+c", "copy_selection", tr_lazy("keys.copy-selection"), priority=True, id="app.copy"),
-        Binding("ctrl+c", "interrupt", tr_lazy("keys.quit"), show=False, priority=True, id="app.interrupt"),
-        Binding("ctrl+v", "paste", tr_lazy("keys.paste-a-code"), show=False, id="app.paste"),
-        Binding("ctrl+o", "settings", tr_lazy("keys.settings"), show=False, priority=True, id="app.settings"),
+        Binding("ctrl+c", "copy_selection", tr_lazy("keys.copy-selection"), show=False, priority=True, id="app.copy"),
+        Binding(
+            "ctrl+c",
+            "interrupt",
+            tr_lazy("keys.quit"),
+            show=False,
+            priority=True,
+            tooltip=tr_lazy("keys.quit"),
+            id="app.interrupt",
+        ),
+        Binding(
+            "ctrl+v",
+            "paste",
+            tr_lazy("keys.paste-a-code"),
+            show=False,
+            tooltip=tr_lazy("keyhelp.paste"),
+            id="app.paste",
+        ),
+        Binding(
+            "ctrl+o",
+            "settings",
+            tr_lazy("keys.settings"),
+            show=False,
+            priority=True,
+            tooltip=tr_lazy("keys.settings-and-keys"),
+            id="app.settings",
+        ),
     ]
 
     def __init__(
@@ -399,13 +430,13 @@ class CapgameApp(BaseApp, inherit_bindings=False):
             self.push_screen(SafeCommandPalette(placeholder=tr("game.search")))
 
     def action_help(self) -> None:
-        from capgame.tui.widgets.game_screen import GameScreen
-        from capgame.tui.widgets.help_screen import GAME_HELP, HELP_SCREEN_NAME, help_screen
+        from capgame.tui.widgets.help_screen import HELP_SCREEN_NAME, HelpScreen
 
-        if self.screen.name != HELP_SCREEN_NAME:
-            screens = [screen for screen in reversed(self.screen_stack) if isinstance(screen, GameScreen)]
-            keys = next((screen.help_keys for screen in screens if screen.help_keys), GAME_HELP)
-            self.push_screen(help_screen(keys, next(filter(None, (screen.run_config for screen in screens)), None)))
+        screens = [screen for screen in reversed(self.screen_stack) if isinstance(screen, GameScreen)]
+        if screens and self.screen.name != HELP_SCREEN_NAME:
+            self.push_screen(
+                HelpScreen(screens[0], next(filter(None, (screen.run_config for screen in screens)), None))
+            )
 
     def action_settings(self) -> None:
         from capgame.tui.app.settings_screen import SETTINGS_SCREEN_NAME, SettingsScreen

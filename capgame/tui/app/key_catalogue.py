@@ -11,16 +11,16 @@ from textual.binding import Binding
 
 from capgame.i18n import catalogue, current_language, join_names, tr
 from capgame.tui.preferences.keys import is_rebindable
+from capgame.tui.widgets.drawing_screen import DrawingScreen
 from capgame.tui.widgets.game_screen import GameScreen
-from capgame.tui.widgets.page_screen import PageScreen
 from capgame.tui.widgets.widget_screen import WidgetScreen
 
 # The modules whose screens are listed, in display order. A test checks that none is missing.
 SCREEN_MODULES = (
     "shift.screen",
     "widgets.widget_screen",
-    "widgets.scrolling_page",
-    "widgets.list_screen",
+    "widgets.text_page",
+    "widgets.help_screen",
     "lookback.screen",
     "lookback.space_time_screen",
     "home.screen",
@@ -102,4 +102,4 @@ def _listed_screens() -> Iterator[type[GameScreen]]:
         ]
     shift, *others = screens
     yield shift
-    yield from sorted(others, key=lambda screen: not issubclass(screen, PageScreen | WidgetScreen))
+    yield from sorted(others, key=lambda screen: not issubclass(screen, DrawingScreen | WidgetScreen))

@@ -1,4 +1,4 @@
-"""The settings overlay. Changes take effect immediately."""
+"""The settings. Changes take effect immediately."""
 
 from __future__ import annotations
 
@@ -9,29 +9,21 @@ from typing import NamedTuple
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.containers import Container, Horizontal
+from textual.containers import Horizontal
 
 from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas, ClickTarget, Span
-from capgame.render.pages.settings import SettingRow, draw_setting_row, draw_theme_preview, setting_title_lines
+from capgame.render.canvas import ClickTarget, Span
+from capgame.render.pages.settings import SettingRow, draw_theme_preview, setting_text
 from capgame.tui.app.key_catalogue import key_actions
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, key_label
+from capgame.tui.preferences.keys import key_label
 from capgame.tui.preferences.store import AUTOPAUSE_PREFERENCES, DISPLAY_PREFERENCES, PreferenceSpec, PreferenceStore
 from capgame.tui.widgets.appearance import DARK_THEME_NAME, LIGHT_THEME_NAME
-from capgame.tui.widgets.canvas_block import CanvasBlock, Paragraph
-from capgame.tui.widgets.list_screen import ListScreen
+from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.text_list import TextList
+from capgame.tui.widgets.widget_screen import WidgetScreen
 
 SETTINGS_SCREEN_NAME = "settings"
-MAX_PREVIEW_HEIGHT = 26
-KEYS: KeyHints = (("↑↓", tr_lazy("keys.choose")), ("←→", tr_lazy("keys.change")), BACK_KEY, HELP_KEY)
-KEY_ROW_KEYS: KeyHints = (
-    ("↑↓", tr_lazy("keys.choose")),
-    ("↵", tr_lazy("keys.another-key")),
-    ("backspace", tr_lazy("keys.reset")),
-    BACK_KEY,
-    HELP_KEY,
-)
-CAPTURE_KEYS: KeyHints = (("esc", tr_lazy("keys.cancel")),)
 
 
 class _SettingsEntry(NamedTuple):
@@ -43,20 +35,12 @@ class _SettingsEntry(NamedTuple):
     key: str = ""  # the game key that this row rebinds
 
 
-class SettingsScreen(ListScreen):
+class SettingsScreen(WidgetScreen):
     """A list of settings and key bindings; keys change the selected row."""
 
-    DEFAULT_CSS = """
-    SettingsScreen {
-        & RowList { width: 5fr; min-width: 44; margin: 0 1; }
-        & #preview { width: 4fr; margin: 1 1 0 0; }
-        & #message-area { height: auto; min-height: 2; }
-        & #message { margin: 0 1; }
-    }
-    """
     BINDINGS = [
-        Binding("left,h", "cycle_value(-1)", tr_lazy("keys.previous-value"), id="settings.left"),
-        Binding("right,l", "cycle_value(1)", tr_lazy("keys.next-value"), id="settings.right"),
+        Binding("left,h", "cycle_value(-1)", tr_lazy("keys.change"), show=False, id="settings.left"),
+        Binding("right,l", "cycle_value(1)", tr_lazy("keys.change"), key_display="←→", id="settings.right"),
         Binding("enter,space", "choose", tr_lazy("keys.change"), id="settings.take"),
         Binding("backspace,delete", "reset_key", tr_lazy("keys.reset"), id="settings.put_back"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="settings.help"),
@@ -65,19 +49,25 @@ class SettingsScreen(ListScreen):
 
     def __init__(self, settings: PreferenceStore) -> None:
         super().__init__(SETTINGS_SCREEN_NAME)
+        self.rows = TextList("settings", menu=True)
         self._settings = settings
         self._entries: list[_SettingsEntry] = []
         self._status = ""  # the response to the player's last action
         self._capturing_key = False  # waiting for the new key of the highlighted binding
         self._acted_on = 0  # the row that `_status` and `_capturing_key` refer to
-        self._message = Paragraph(id="message", max_lines=4)
+        self._message = Text(id="message")
+
+    @property
+    def scroll_area(self) -> TextList:
+        return self.rows
 
     def compose_body(self) -> ComposeResult:
         self._entries = self._list_entries()
-        headings = [index for index, entry in enumerate(self._entries) if not entry.row.value]
-        self.rows.set_rows(len(self._entries), 1, headings)
-        yield Horizontal(self.rows, CanvasBlock(self._paint_preview, "preview"))
-        yield Container(self._message, id="message-area")
+        self.update_body()
+        yield Horizontal(
+            self.rows, Drawing(lambda canvas: draw_theme_preview(canvas, self.render_state()), id="preview")
+        )
+        yield self._message
 
     @property
     def _entry(self) -> _SettingsEntry:
@@ -113,35 +103,30 @@ class SettingsScreen(ListScreen):
     def page_title(self) -> str:
         return tr("settings.title")
 
-    def title_note(
-        self,
-    ) -> Span:
+    def title_note(self) -> Span:
         return Span(tr("settings.kept"), "muted")
 
-    def footer_keys(self) -> KeyHints:
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         if self._capturing_key:
-            return CAPTURE_KEYS
-        return KEY_ROW_KEYS if self._entries and self._entry.key else KEYS
-
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        draw_setting_row(canvas, self._entries[index].row)
-
-    def row_height(self, width: int, index: int) -> int:
-        return len(setting_title_lines(self._entries[index].row, width))
-
-    def _paint_preview(self, width: int) -> Canvas:
-        height = min(self.app.size.height - 5, MAX_PREVIEW_HEIGHT)
-        return draw_theme_preview(width, height, self.render_state())
+            return ("esc", tr("keys.cancel")) if binding.key == "escape" else None
+        if self._entries and self._entry.key:
+            if binding.action == "choose":
+                return "↵", tr("keys.another-key")
+            return None if binding.id == "settings.right" else super().key_hint(binding)
+        return None if binding.action in ("choose", "reset_key") else super().key_hint(binding)
 
     def repaint(self) -> None:
         self._entries = self._list_entries()
         super().repaint()
 
-    def show_highlighted(self) -> None:
+    def update_body(self) -> None:
         if self._acted_on != self.rows.index:
             self._status, self._capturing_key = "", False
-        super().show_highlighted()
-        self._message.update(self._status or self._entry.row.description, "unanswered" if self._status else "data")
+        headings = [index for index, entry in enumerate(self._entries) if not entry.row.value]
+        self.rows.show((setting_text(entry.row) for entry in self._entries), self.rows.index or 1, headings)
+        self._message.update(
+            Span(self._status or self._entry.row.description, "unanswered" if self._status else "data")
+        )
 
     def _report(self, status: str, *, capture_key: bool = False) -> None:
         """Show the response to an action on the highlighted row, and the settings as they now are."""

@@ -13,23 +13,33 @@ from textual.binding import Binding
 from capgame.game.config import RunConfig
 from capgame.game.demo import StrategyDemo, can_demonstrate
 from capgame.i18n import tr, tr_lazy
+from capgame.render.actions import GO_ON
 from capgame.render.briefing.demo import draw_demo, frame_count
 from capgame.render.canvas import Canvas
-from capgame.tui.preferences.keys import BACK_KEY, KeyHints
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.preferences.keys import BACK_KEY, KeyHints, bind
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.views.briefing.chooser import OfferCard
 from capgame.views.briefing.demo import DemoStepView, demo_step_view
 
 FRAME_S = 0.08
 
 
-class DemoScreen(PageScreen, inherit_bindings=False):
+class DemoScreen(DrawingScreen, inherit_bindings=False):
     """Shows the offer at `index` first. Looking at another one does not select it."""
 
     BINDINGS = [
-        Binding("space,enter,right,l", "step(1)", tr_lazy("demo.next"), id="demo.next"),
+        bind(GO_ON, "step(1)", "demo.next", aliases="space,right,l"),
         Binding("left,h", "step(-1)", tr_lazy("demo.previous"), id="demo.previous"),
-        *(Binding(str(n), f"offer({n})", tr_lazy("game.strategy-n", n=n), id=f"demo.offer{n}") for n in range(1, 10)),
+        *(
+            Binding(
+                str(n),
+                f"offer({n})",
+                tr_lazy("game.strategy-n", n=n),
+                tooltip=tr_lazy("keyhelp.strategy"),
+                id=f"demo.offer{n}",
+            )
+            for n in range(1, 10)
+        ),
         Binding("b", "open_playground", tr_lazy("keys.break-it-in-the-playground"), id="plan.build"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="demo.help"),
         Binding("escape,p", "dismiss", tr_lazy("keys.back"), id="demo.close"),
@@ -64,7 +74,7 @@ class DemoScreen(PageScreen, inherit_bindings=False):
 
     def _footer_keys(self) -> KeyHints:
         last = self.step is None or self.step.number == self.step.count
-        steps = (("space", tr("demo.done" if last else "demo.next")), ("←", tr("demo.previous")))
+        steps = ((GO_ON.key, tr("demo.done")) if last else GO_ON, ("←", tr("demo.previous")))
         count = len(self._offers)
         offers = (("1 2" if count == 2 else f"1–{count}", tr("demo.compare")),) if count > 1 else ()
         return (*steps, *offers, BACK_KEY, ("b", tr("demo.playground")))

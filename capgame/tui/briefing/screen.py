@@ -11,6 +11,7 @@ from textual.binding import Binding
 from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.forecast import reveals_night
+from capgame.render.actions import DETAILS, HINT, SHARE, WATCH
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.briefing.cards import StrategyCard
@@ -18,9 +19,9 @@ from capgame.tui.briefing.choice import ChoicePage, describe_moves
 from capgame.tui.briefing.details import PlanPage, ScenarioPage
 from capgame.tui.briefing.planning import PlanEditor
 from capgame.tui.messages import GoHome, StartShift
+from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.widgets.canvas_widget import click_target
-from capgame.tui.widgets.help_screen import REAL_SHIFT_HELP
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
@@ -38,21 +39,43 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     """The briefing of the campaign's level. Posts `StartShift` once every product has a strategy, or `GoHome`."""
 
     BINDINGS = [
-        *(Binding(str(n), f"offer({n})", tr_lazy("game.strategy-n", n=n), id=f"plan.offer{n}") for n in range(1, 10)),
-        Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-knob"), show=False, id="plan.up"),
-        Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-knob"), show=False, id="plan.down"),
+        *(
+            Binding(
+                str(n),
+                f"offer({n})",
+                tr_lazy("game.strategy-n", n=n),
+                tooltip=tr_lazy("keyhelp.strategy"),
+                id=f"plan.offer{n}",
+            )
+            for n in range(1, 10)
+        ),
+        Binding(
+            "up,k",
+            "move_vertically(-1)",
+            tr_lazy("keys.previous-knob"),
+            show=False,
+            tooltip=tr_lazy("keys.choose"),
+            id="plan.up",
+        ),
+        Binding(
+            "down,j",
+            "move_vertically(1)",
+            tr_lazy("keys.next-knob"),
+            show=False,
+            tooltip=tr_lazy("keys.choose"),
+            id="plan.down",
+        ),
         Binding("left", "move_horizontally(-1)", tr_lazy("keys.turn-down"), show=False, id="plan.left"),
         Binding("right,l", "move_horizontally(1)", tr_lazy("keys.turn-up"), id="plan.right"),
         Binding("enter", "start", tr_lazy("keys.start"), id="plan.start"),
         Binding("p", "demo", tr_lazy("keys.how-the-strategy-works"), id="plan.paper"),
-        Binding("d", "details", tr_lazy("keys.details"), id="plan.details"),
+        bind(DETAILS, "details", "plan.details"),
         Binding("tab", "page(1)", tr_lazy("chooser.next-page"), id="plan.page"),
         Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), show=False, id="plan.page_back"),
-        Binding("i", "hint", tr_lazy("keys.hint"), id="plan.hint"),
-        Binding("h", "hint_or_left", tr_lazy("chooser.hint-or-turn"), show=False, id="plan.hint_or_left"),
+        bind(HINT, "hint", "plan.hint", aliases="i"),
         Binding("s", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
-        Binding("w", "watch", tr_lazy("keys.watch-it-left-alone"), id="plan.watch"),
-        Binding("y", "share", tr_lazy("keys.share-your-best-run"), show=False, id="plan.share"),
+        bind(WATCH, "watch", "plan.watch", aliases="w", tooltip=tr_lazy("keyhelp.watch")),
+        bind(SHARE, "share", "plan.share", tooltip=tr_lazy("keyhelp.share-best"), show=False),
         Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="plan.page_up"),
         Binding("pagedown", "scroll_pages(1)", tr_lazy("keys.page-down"), id="plan.page_down"),
         Binding("escape", "back", tr_lazy("keys.home"), id="plan.back"),
@@ -86,8 +109,6 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def on_mount(self) -> None:
         self.set_timer(PREPARE_DETAILS_S, self._mount_details)
-        if self._campaign.backend:
-            self.help_keys = REAL_SHIFT_HELP
 
     @property
     def run_config(self) -> RunConfig:
@@ -116,7 +137,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             score = Span(f" {best.score} ", bold=True)
             parts.append([Span(tr("screens.best"), "muted"), score, stars(best.stars, best.hollow_stars)])
         if best is not None and best.is_replayable:
-            parts.append(self.hint_text("y", tr("keys.share")))
+            parts.append(self.hint_text(*SHARE))
         return join_styled("  ", parts)
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
@@ -135,16 +156,16 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             case "demo" if on_choice:
                 return "p", tr("screens.how-key")
             case "hint" if self.plan.chooser.hints:
-                return "i" if self._shows_knobs else "h", binding.description
+                return HINT
             case "same_night" if offers_extras and self.plan.briefing.last_night:
                 return "s", tr("game.same-night")
             case "watch" if offers_extras:
-                return "w", tr("keys.watch")
+                return WATCH
             case "scroll_pages(1)" if self.body.show_vertical_scrollbar and not on_choice:
                 return "pagedown" if knob_count else "↑↓", tr("keys.scroll")
             case "back":
                 return "esc", tr("keys.home" if on_choice else "keys.back")
-        is_plain = binding.action in ("app.help", "copy_selection", "details" if on_choice else "page(1)")
+        is_plain = binding.action in ("app.help", "details" if on_choice else "page(1)")
         return super().key_hint(binding) if is_plain else None
 
     @property
@@ -320,13 +341,6 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._hints_asked += 1
         self._is_hint_open = True
         self._show()
-
-    def action_hint_or_left(self) -> None:
-        """`h` is the hint key, except among the knobs, where it is vi's left."""
-        if self._shows_knobs:
-            self.action_move_horizontally(-1)
-        else:
-            self.action_hint()
 
     def action_back(self) -> None:
         """Close a hint, then the details, then the briefing."""

@@ -17,9 +17,10 @@ from capgame.render.debrief import details, trade_off
 from capgame.render.debrief.causes import cause_row, unserved_note, wrong_answers_note
 from capgame.render.debrief.summary import describe_events, lesson_text, summary_text
 from capgame.render.flow import StyledText
-from capgame.tui.debrief.parts import TextList, overview
+from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, heading
+from capgame.tui.widgets.text_list import TextList
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView

@@ -11,6 +11,7 @@ from textual.widgets import OptionList
 
 from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy
+from capgame.render.actions import DETAILS, EXPLAIN, GO_ON, HINT, SHARE, WATCH, WHAT_IF
 from capgame.render.canvas import ClickTarget
 from capgame.render.debrief.figures import offers_text, score_text, title_text
 from capgame.render.flow import StyledText
@@ -25,6 +26,7 @@ from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
+from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
@@ -43,27 +45,48 @@ class DebriefScreen(WidgetScreen):
     """
 
     BINDINGS = [
-        Binding("enter", "continue", tr_lazy("keys.resume"), key_display="↵", id="debrief.go_on"),
-        Binding("i", "what_if", tr_lazy("whatif.key"), id="debrief.what_if"),
-        Binding("o", "case", tr_lazy("case.key"), id="debrief.case"),
+        bind(GO_ON, "continue", "debrief.go_on"),
+        bind(WHAT_IF, "what_if", "debrief.what_if", aliases="i", tooltip=tr_lazy("whatif.help")),
+        bind(WATCH, "watch", "debrief.watch", tooltip=tr_lazy("keyhelp.watch-play")),
+        bind(WATCH, "case", "debrief.case", aliases="o", tooltip=tr_lazy("case.key")),
         Binding("s", "again(0, True)", tr_lazy("tradeoff.retry-this-night"), id="debrief.same_night"),
         Binding("a", "again", tr_lazy("tradeoff.another-night"), id="debrief.again"),
         Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
         Binding("p", "brief(False)", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
-        Binding("n", "brief(True)", tr_lazy("keys.next-level"), id="debrief.next"),
+        Binding("n", "brief(True)", tr_lazy("keys.next-level-anyway"), id="debrief.next"),
         Binding("b", "compare_runs", tr_lazy("keys.both-runs"), id="debrief.both"),
         Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="debrief.servers"),
         Binding("c", "causes", tr_lazy("keys.other-causes"), id="debrief.causes"),
-        Binding("up,k", "select(-1)", tr_lazy("keys.previous-cause"), show=False, id="debrief.up"),
-        Binding("down,j", "select(1)", tr_lazy("keys.next-cause"), key_display="↑↓", id="debrief.down"),
-        Binding("v", "watch", tr_lazy("keys.watch"), id="debrief.watch"),
-        Binding("w", "summary", tr_lazy("tradeoff.what-happened"), id="debrief.summary"),
-        Binding("d", "details", tr_lazy("keys.details"), id="debrief.details"),
-        Binding("h", "hint", tr_lazy("keys.hint"), id="debrief.hint"),
-        Binding("y", "share", tr_lazy("keys.share"), id="debrief.share"),
+        Binding(
+            "up,k",
+            "select(-1)",
+            tr_lazy("keys.previous-cause"),
+            show=False,
+            tooltip=tr_lazy("keys.choose"),
+            id="debrief.up",
+        ),
+        Binding(
+            "down,j",
+            "select(1)",
+            tr_lazy("keys.next-cause"),
+            key_display="↑↓",
+            tooltip=tr_lazy("keys.choose"),
+            id="debrief.down",
+        ),
+        bind(EXPLAIN, "summary", "debrief.summary"),
+        bind(DETAILS, "details", "debrief.details"),
+        bind(HINT, "hint", "debrief.hint"),
+        bind(SHARE, "share", "debrief.share", tooltip=tr_lazy("keyhelp.share")),
         Binding("tab", "next_page", tr_lazy("chooser.next-page"), show=False, id="debrief.page"),
         *(
-            Binding(str(n), f"again({n})", tr_lazy("game.with-strategy-n", n=n), show=False, id=f"debrief.offer{n}")
+            Binding(
+                str(n),
+                f"again({n})",
+                tr_lazy("game.with-strategy-n", n=n),
+                show=False,
+                tooltip=tr_lazy("keyhelp.retry-with"),
+                id=f"debrief.offer{n}",
+            )
             for n in range(1, 10)
         ),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="debrief.help"),
@@ -165,6 +188,7 @@ class DebriefScreen(WidgetScreen):
         if hint is None or not self._is_worth_a_hint(name):
             return None
         labels = {
+            "case": tr("case.key"),
             "go_on": self._continue_label,
             "servers": tr("servers.offer", backend=self._backend),
             "down": tr("balance.select-key" if self.page is DebriefPage.TRADE_OFF else "keys.cause"),
@@ -187,7 +211,6 @@ class DebriefScreen(WidgetScreen):
             "both": self._race.rival_run is not None,
             "causes": page is DebriefPage.SUMMARY and bool(self.report.other_causes),
             "down": self._selected_play is None,
-            "watch": page is DebriefPage.TRADE_OFF and self._selected_play is not None,
             "summary": page is DebriefPage.TRADE_OFF,
             "hint": self._hints_left,
         }.get(name, True)
@@ -221,6 +244,8 @@ class DebriefScreen(WidgetScreen):
         return self._result.stars < 3 and self._hints_shown < len(self.report.hints)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        if action == "watch":  # otherwise its key shows a case
+            return self.page is DebriefPage.TRADE_OFF and self._selected_play is not None
         if action == "play_on_servers":
             return bool(self._backend)
         return not (self._in_playground and action in LEVEL_ONLY_ACTIONS) and super().check_action(action, parameters)
@@ -300,8 +325,6 @@ class DebriefScreen(WidgetScreen):
     def action_watch(self) -> None:
         if self._selected_play is not None:
             watch_run(self, RewindableRun.of(self._findings.level, self._selected_play.choices), 0, self._play_on)
-        else:
-            self.notify(tr("whatif.watch-needs"), markup=False)
 
     def _play_on(self, played: PlayedRun, takeover: Takeover) -> None:
         """Resume a run. Only the player's own can be resumed tentatively, to come back here without a move."""

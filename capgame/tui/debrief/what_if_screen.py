@@ -15,22 +15,23 @@ from textual.widgets import OptionList
 from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_names, join_sentences, tr, tr_lazy
+from capgame.render.actions import WATCH
 from capgame.render.canvas import ClickTarget
 from capgame.render.debrief import what_if as parts
 from capgame.render.flow import StyledText
 from capgame.rewind.jobs import play_point_job
 from capgame.rewind.keeper import KeeperRequest
 from capgame.rewind.past import Moment, RewindableRun
-from capgame.tui.debrief.parts import TextList
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
-from capgame.tui.preferences.keys import BACK_KEY
+from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.tui.widgets.text import Text, heading
+from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.plays import PlayPoint, measure_play
@@ -48,31 +49,62 @@ class WhatIfScreen(WidgetScreen):
     """
 
     BINDINGS = [
-        Binding("up,k", "select(-1)", tr_lazy("whatif.key-decision"), show=False, id="whatif.up"),
-        Binding("down,j,tab", "select(1)", tr_lazy("whatif.key-decision"), key_display="↑↓", id="whatif.down"),
-        Binding("left", "turn(-1)", tr_lazy("whatif.key-turn"), show=False, id="whatif.left"),
-        Binding("right", "turn(1)", tr_lazy("whatif.key-turn"), key_display="←→", id="whatif.right"),
+        Binding(
+            "up,k",
+            "select(-1)",
+            tr_lazy("whatif.key-decision"),
+            show=False,
+            tooltip=tr_lazy("whatif.help-decision"),
+            id="whatif.up",
+        ),
+        Binding(
+            "down,j,tab",
+            "select(1)",
+            tr_lazy("whatif.key-decision"),
+            key_display="↑↓",
+            tooltip=tr_lazy("whatif.help-decision"),
+            id="whatif.down",
+        ),
+        Binding(
+            "left",
+            "turn(-1)",
+            tr_lazy("whatif.key-turn"),
+            show=False,
+            tooltip=tr_lazy("whatif.help-turn"),
+            id="whatif.left",
+        ),
+        Binding(
+            "right",
+            "turn(1)",
+            tr_lazy("whatif.key-turn"),
+            key_display="←→",
+            tooltip=tr_lazy("whatif.help-turn"),
+            id="whatif.right",
+        ),
         Binding("home", "turn(-100000)", tr_lazy("keys.to-the-beginning"), show=False, id="whatif.first"),
         Binding("end", "turn(100000)", tr_lazy("keys.to-the-end"), show=False, id="whatif.last"),
-        Binding("comma", "nudge(-1)", tr_lazy("keys.a-second-back"), show=False, id="whatif.sooner"),
-        Binding("full_stop", "nudge(1)", tr_lazy("keys.a-second-forward"), id="whatif.later"),
-        Binding("b", "best", tr_lazy("whatif.key-best"), id="whatif.best"),
-        Binding("enter", "watch", tr_lazy("keys.watch"), key_display="↵", id="whatif.watch"),
-        Binding("p", "play_on", tr_lazy("whatif.key-play"), id="whatif.play_on"),
-        Binding("r", "reset", tr_lazy("whatif.key-reset"), id="whatif.reset"),
+        Binding(
+            "comma",
+            "nudge(-1)",
+            tr_lazy("keys.a-second-back"),
+            show=False,
+            tooltip=tr_lazy("whatif.help-nudge"),
+            id="whatif.sooner",
+        ),
+        Binding(
+            "full_stop",
+            "nudge(1)",
+            tr_lazy("keys.a-second-forward"),
+            tooltip=tr_lazy("whatif.help-nudge"),
+            id="whatif.later",
+        ),
+        Binding("b", "best", tr_lazy("whatif.key-best"), tooltip=tr_lazy("whatif.help-best"), id="whatif.best"),
+        bind(WATCH, "watch", "whatif.watch", aliases="enter", tooltip=tr_lazy("whatif.help-watch")),
+        Binding("p", "play_on", tr_lazy("whatif.key-play"), tooltip=tr_lazy("whatif.help-play"), id="whatif.play_on"),
+        Binding("r", "reset", tr_lazy("whatif.key-reset"), tooltip=tr_lazy("whatif.help-reset"), id="whatif.reset"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="whatif.help"),
         Binding("escape", "dismiss", tr_lazy("keys.back"), id="whatif.close"),
     ]
-    help_keys = (
-        ("↑ ↓", tr_lazy("whatif.help-decision")),
-        ("← →", tr_lazy("whatif.help-turn")),
-        (", .", tr_lazy("whatif.help-nudge")),
-        ("b", tr_lazy("whatif.help-best")),
-        ("r", tr_lazy("whatif.help-reset")),
-        ("↵", tr_lazy("whatif.help-watch")),
-        ("p", tr_lazy("whatif.help-play")),
-        BACK_KEY,
-    )
 
     def __init__(
         self, what_if: WhatIf, measured: dict[RunChoices, PlayPoint | None], play_on: PlayOn, faults: Sequence[str] = ()

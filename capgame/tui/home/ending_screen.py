@@ -6,10 +6,12 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
+from capgame.render.actions import GO_ON
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled, unbroken
 from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text
 from capgame.tui.messages import GoHome, OpenBriefing
+from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
@@ -20,7 +22,7 @@ class EndingScreen(WidgetScreen):
     """Posts `OpenBriefing` for the level to continue with, or `GoHome`."""
 
     BINDINGS = [
-        Binding("enter", "continue", tr_lazy("keys.next-level"), id="ending.next"),
+        bind(GO_ON, "continue", "ending.next"),
         Binding("escape", "app.home", tr_lazy("keys.home"), id="ending.home"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="ending.help"),
     ]

@@ -8,6 +8,7 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import has_acts, is_main_level
 from capgame.records.save_file import FORMER_ACTS
+from capgame.render.actions import SHARE
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, flatten, join_styled
 from capgame.tui.home.acts import ActList, group_by_act
@@ -15,7 +16,7 @@ from capgame.tui.home.level_panel import describe_level, describe_remaining_goal
 from capgame.tui.home.masthead import campaign_tabs, large_masthead, logo_rows, small_masthead
 from capgame.tui.home.modes import describe_modes, other_modes
 from capgame.tui.messages import OpenBriefing, OpenEnding
-from capgame.tui.preferences.keys import SETTINGS_KEY, KeyHints, key_for_label
+from capgame.tui.preferences.keys import SETTINGS_KEY, KeyHints, bind, key_for_label
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.scrolling import ScrollArea
@@ -57,7 +58,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         Binding("e", "ending", tr_lazy("ending.key"), id="home.ending"),
         Binding("m", "my_levels", tr_lazy("keys.your-levels"), id="home.own"),
         Binding("d", "achievements", tr_lazy("keys.deeds"), id="home.deeds"),
-        Binding("y", "share", tr_lazy("keys.share-your-best-run"), show=False, id="home.share"),
+        bind(SHARE, "share", "home.share", tooltip=tr_lazy("keyhelp.share-best"), show=False),
         Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="home.page_up"),
         Binding("pagedown", "scroll_pages(1)", tr_lazy("keys.page-down"), show=False, id="home.page_down"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="home.help"),
@@ -157,7 +158,7 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     def _describe_level(self) -> StyledText:
         """A player who has won knows the story, so its rows go to the lesson or to the remaining goals."""
-        home, share = self._home, self.hint_text("y", tr("keys.share"))
+        home, share = self._home, self.hint_text(*SHARE)
         if self._has_won_on_call:
             goals = describe_remaining_goals(home, has_shell=self.game.platform.desktop)
             return [describe_level(home, share_hint=share), "\n", goals]

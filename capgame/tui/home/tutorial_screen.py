@@ -5,15 +5,17 @@ from __future__ import annotations
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
+from capgame.render.actions import GO_ON
 from capgame.render.canvas import Canvas
 from capgame.render.pages.tutorial import TutorialView, draw_tutorial
 from capgame.tui.messages import TutorialOver
-from capgame.tui.widgets.animated_screen import AnimatedScreen
-from capgame.tui.widgets.page_screen import ScreenSize
+from capgame.tui.preferences.keys import bind
+from capgame.tui.widgets.animation_player import AnimationPlayer
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.tutorial.steps import Tutorial, TutorialAction
 
 
-class TutorialScreen(AnimatedScreen, inherit_bindings=False):
+class TutorialScreen(DrawingScreen, inherit_bindings=False):
     """Posts `TutorialOver` at its end, or when it is skipped."""
 
     BINDINGS = [
@@ -22,28 +24,32 @@ class TutorialScreen(AnimatedScreen, inherit_bindings=False):
         Binding("H,h,c", "take('H')", tr_lazy("playground.key-partition"), id="tutorial.cut"),
         Binding("1", "take('1')", tr_lazy("tutorial.key-refuse"), id="tutorial.refuse"),
         Binding("2", "take('2')", tr_lazy("tutorial.key-answer"), id="tutorial.answer"),
-        Binding("enter,space,right", "next", tr_lazy("tutorial.key-next"), id="tutorial.next"),
+        bind(GO_ON, "next", "tutorial.next", aliases="space,right"),
         Binding("left,backspace", "back", tr_lazy("tutorial.key-back"), id="tutorial.back"),
         Binding("escape", "skip", tr_lazy("tutorial.key-skip"), id="tutorial.skip"),
     ]
 
     def __init__(self) -> None:
         super().__init__()
+        self.animation = AnimationPlayer(self)
         self.tutorial = Tutorial()
         self._action_label = ""  # of the action that led to this step
 
     def paint(self, size: ScreenSize) -> Canvas:
         tutorial = self.tutorial
-        picture = self.frame_of(tutorial.step.animation)
-        label = self._action_label if self.is_playing else ""
+        picture = self.animation.frame_of(tutorial.step.animation)
+        label = self._action_label if self.animation.is_playing else ""
         view = TutorialView(tutorial.step, picture, tutorial.index + 1, len(tutorial.steps), label)
         back = (("←", tr_lazy("tutorial.key-back")),) if tutorial.index else ()
         keys = (("esc", tr_lazy("tutorial.key-skip")), *back, ("ctrl+o", tr_lazy("tutorial.key-settings")))
         return draw_tutorial(size, view, self.render_state(keys))
 
+    def on_screen_suspend(self) -> None:
+        self.animation.show_end()
+
     def retranslate(self) -> None:
         self.tutorial.rebuild()
-        self.show_end()
+        self.animation.show_end()
 
     def action_take(self, key: str) -> None:
         for action in self.tutorial.step.actions:
@@ -55,21 +61,21 @@ class TutorialScreen(AnimatedScreen, inherit_bindings=False):
     def action_next(self) -> None:
         """End the animation, or take the step's only action. The choice between two is left to the player."""
         actions = self.tutorial.step.actions
-        if self.is_playing:
-            self.show_end()
+        if self.animation.is_playing:
+            self.animation.show_end()
         elif len(actions) == 1:
             self._take(actions[0])
 
     def _take(self, action: TutorialAction) -> None:
         if self.tutorial.advance(action):
             self._action_label = action.label
-            self.play(self.tutorial.step.animation)
+            self.animation.play(self.tutorial.step.animation)
         else:
             self.post_message(TutorialOver(finished=True))
 
     def action_back(self) -> None:
         self.tutorial.back()
-        self.show_end()
+        self.animation.show_end()
 
     def action_skip(self) -> None:
         self.post_message(TutorialOver(finished=False))

@@ -16,6 +16,7 @@ from textual import events
 from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
+from capgame.render.actions import STEP
 from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.footer import draw_key_hints
 from capgame.render.shift.screen import draw_shift
@@ -24,9 +25,9 @@ from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.space_time_screen import SpaceTimeScreen
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, key_for_label
+from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, bind, key_for_label
 from capgame.tui.widgets.canvas_widget import click_target
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.shift.view import Headline, ShiftView
 
@@ -38,8 +39,7 @@ EXACT_VIEW_DELAY_S = 0.7  # after this long, fetch exact figures; doing so delay
 MAX_PLAYBACK_STEP_S = 0.5  # longest step between two views during playback
 PREPARE_SLICE_S = 0.03  # preparation time per frame
 KEYS: KeyHints = (
-    ("←→", tr_lazy("keys.second")),
-    (",.", tr_lazy("keys.step")),
+    ("←→", STEP.name),
     ("[]", tr_lazy("keys.event")),
     ("()", tr_lazy("keys.page")),
     ("{}", tr_lazy("keys.wrong-answer")),
@@ -50,7 +50,7 @@ KEYS: KeyHints = (
     HELP_KEY,
 )
 KEYS_BRIEF: KeyHints = (
-    ("←→", "1 s"),
+    ("←→", STEP.name),
     ("[]", tr_lazy("keys.event")),
     ("()", tr_lazy("keys.page")),
     ("{}", tr_lazy("keys.wrong")),
@@ -75,7 +75,7 @@ class Takeover(NamedTuple):
     key: str = ""
 
 
-class LookBackScreen(PageScreen, inherit_bindings=False):
+class LookBackScreen(DrawingScreen, inherit_bindings=False):
     """Browses a run's moments. After it closes, `takeover` says where to resume, or is None.
 
     `get_ready(moment, deadline)` prepares a session for resuming and returns whether work remains. `whole` is the view
@@ -83,8 +83,8 @@ class LookBackScreen(PageScreen, inherit_bindings=False):
     """
 
     BINDINGS = [
-        Binding("left", "second(-1)", tr_lazy("keys.a-second-back"), id="past.back"),
-        Binding("right", "second(1)", tr_lazy("keys.a-second-forward"), id="past.on"),
+        Binding("left", "second(-1)", tr_lazy("keys.a-second-back"), tooltip=tr_lazy("keyhelp.second"), id="past.back"),
+        bind(STEP, "second(1)", "past.on", tooltip=tr_lazy("keyhelp.second")),
         Binding("pageup", "second(-10)", tr_lazy("keys.ten-seconds-back"), id="past.ten_back"),
         Binding("pagedown", "second(10)", tr_lazy("keys.ten-seconds-forward"), id="past.ten_on"),
         Binding("home", "second(-100000)", tr_lazy("keys.to-the-beginning"), id="past.first"),
@@ -100,7 +100,13 @@ class LookBackScreen(PageScreen, inherit_bindings=False):
             for key, delta, word in zip(keys, (-1, 1), ("last", "next"), strict=True)
         ),
         *(
-            Binding(str(n), f"product({n})", tr_lazy("game.product-n", n=n), id=f"past.product{n}")
+            Binding(
+                str(n),
+                f"product({n})",
+                tr_lazy("game.product-n", n=n),
+                tooltip=tr_lazy("keyhelp.product"),
+                id=f"past.product{n}",
+            )
             for n in range(1, 10)
         ),
         Binding("comma", "visible_event(-1)", tr_lazy("keys.previous-visible-change"), id="past.last_seen"),

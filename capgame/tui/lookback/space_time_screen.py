@@ -18,7 +18,7 @@ from capgame.rewind.space_time import WINDOW_US, SpaceTimeView
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US
 
 DIAGRAM_KEYS: KeyHints = (
@@ -46,7 +46,7 @@ KEY_FILTER_KEYS: KeyHints = (
 DIAGRAM_LOADING_TEXT, DIAGRAM_UNAVAILABLE_TEXT = tr_lazy("game.fetching"), tr_lazy("game.not-fetched")
 
 
-class SpaceTimeScreen(PageScreen, inherit_bindings=False):
+class SpaceTimeScreen(DrawingScreen, inherit_bindings=False):
     """The messages that prove the latest wrong answer up to `moment`, or, zoomed out, all that precede it."""
 
     BINDINGS = [

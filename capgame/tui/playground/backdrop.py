@@ -5,12 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from textual.geometry import clamp
+
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.shift.backdrop import draw_backdrop, panel_area
+from capgame.render.shift.screen import SIDE_WIDTH
 from capgame.render.state import RenderState
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
-from capgame.tui.widgets.page_screen import ScreenSize
+from capgame.tui.widgets.drawing_screen import ScreenSize
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,14 +24,17 @@ class Backdrop:
     state: ShiftScreenState
     refresh: Callable[[], None] | None = None
     focus: str = ""  # a node to mark, instead of the focused one
+    timeline: bool = False  # keep the timeline visible on a narrow screen too
+    panel_widths: tuple[int, int] = (SIDE_WIDTH, SIDE_WIDTH)  # the least and the most, beside the map
 
-    def panel_area(self, size: ScreenSize, width: int, *, timeline: bool = False) -> Rect:
-        return panel_area(size, self.shift.view, self._render_state, width, timeline=timeline)
+    def panel_area(self, size: ScreenSize) -> Rect:
+        width = clamp(size[0] * 3 // 8, *self.panel_widths)
+        return panel_area(size, self.shift.view, self._render_state, width, timeline=self.timeline)
 
-    def paint(self, size: ScreenSize, panel: Rect, *, timeline: bool = False) -> Canvas:
+    def paint(self, size: ScreenSize) -> Canvas:
         if self.refresh is not None:
             self.refresh()
-        return draw_backdrop(size, self.shift.view, self._render_state, panel, timeline=timeline)
+        return draw_backdrop(size, self.shift.view, self._render_state, self.panel_area(size), timeline=self.timeline)
 
     @property
     def _render_state(self) -> RenderState:
@@ -38,6 +44,3 @@ class Backdrop:
             speed=state.speed_name, script=state.script, actions=state.actions, scored=state.scored,
             focus=self.focus or state.focused_node,
         )  # fmt: skip
-
-
-REFRESH_S = 1.0  # a shift that keeps running behind a panel is painted again this often

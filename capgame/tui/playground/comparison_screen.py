@@ -27,17 +27,17 @@ from capgame.playground.comparison import (
 )
 from capgame.playground.settings import StrategySetting, make_setting, setting_fields
 from capgame.playground.state import PlaygroundState
+from capgame.render.actions import EXPLAIN, WHAT_IF
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.flow import StyledText
-from capgame.render.glyphs import ENTER
 from capgame.render.pages.comparison import (
+    FIGURE_COLUMNS,
     MARKERS,
     ComparisonRow,
     describe_comparison,
     draw_comparison_chart,
-    draw_run_details,
-    draw_table_heading,
-    draw_table_row,
+    run_details,
+    table_cells,
 )
 from capgame.render.shift.playground_top import MODEL_KEY
 from capgame.rewind.snapshots import TimedMoves
@@ -50,15 +50,14 @@ from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.map_actions import PARTITION_KEY
 from capgame.tui.playground.setup_form import StrategyForm
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
-from capgame.tui.widgets.canvas_block import CanvasBlock, Paragraph
-from capgame.tui.widgets.list_screen import ListScreen
+from capgame.tui.preferences.keys import bind
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.scrolling import ScrollArea
-from capgame.tui.widgets.text import key_cap
+from capgame.tui.widgets.table import Table
+from capgame.tui.widgets.text import Text, key_cap
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
 from capgame.views.wording.models import model_in_brief
-
-CHART_ROWS_MIN = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,46 +72,28 @@ class ComparisonActions:
     play_on: Callable[[StrategySetting, TimedMoves, int], object]  # from a time, after these moves
 
 
-class _Chart(CanvasBlock):
-    """Unlike other blocks, it takes its height from the layout."""
-
-    def on_resize(self) -> None:
-        self.repaint()
-
-
-class ComparisonScreen(ListScreen):
-    DEFAULT_CSS = """
-    ComparisonScreen {
-        & #summary { margin: 0 1; height: 2; }
-        & #upper { height: 1fr; max-height: 22; margin: 0 1; }
-        & #chart { width: 48%; height: 100%; }
-        & #upper > ScrollArea { margin-left: 2; }
-        & RowList { margin: 0; height: auto; }
-    }
-    """
+class StrategyComparisonScreen(WidgetScreen):
     BINDINGS = [
-        Binding("enter", "choose", tr_lazy("compare.key-switch"), id="build.compare_switch"),
-        Binding("i", "what_if", tr_lazy("whatif.key"), id="build.compare_what_if"),
-        Binding("p", "pin", tr_lazy("compare.key-pin"), id="build.compare_pin"),
+        Binding(
+            "enter",
+            "choose",
+            tr_lazy("compare.key-switch"),
+            tooltip=tr_lazy("compare.help-switch"),
+            id="build.compare_switch",
+        ),
+        bind(WHAT_IF, "what_if", "build.compare_what_if", aliases="i", tooltip=tr_lazy("whatif.help")),
+        Binding("p", "pin", tr_lazy("compare.key-pin"), tooltip=tr_lazy("compare.help-pin"), id="build.compare_pin"),
         Binding("delete", "unpin", tr_lazy("compare.key-unpin"), id="build.compare_unpin"),
-        Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.compare_model"),
+        Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), show=False, id="build.compare_model"),
         Binding(PARTITION_KEY, "partition", tr_lazy("playground.partition"), id="build.compare_partition"),
-        Binding("w", "explain", tr_lazy("tradeoff.what-happened"), id="build.compare_explain"),
-        Binding("pageup", "scroll_details(-1)", tr_lazy("compare.key-scroll-up"), id="build.compare_page_up"),
+        bind(EXPLAIN, "explain", "build.compare_explain"),
+        Binding(
+            "pageup", "scroll_details(-1)", tr_lazy("compare.key-scroll-up"), show=False, id="build.compare_page_up"
+        ),
         Binding("pagedown", "scroll_details(1)", tr_lazy("compare.key-scroll-down"), id="build.compare_page_down"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="build.compare_help"),
         Binding("escape,V", "dismiss", tr_lazy("keys.back"), id="build.compare_close"),
     ]
-    help_keys = (
-        ("↑ ↓", tr_lazy("compare.help-select")),
-        (ENTER, tr_lazy("compare.help-switch")),
-        ("i", tr_lazy("whatif.help")),
-        ("p", tr_lazy("compare.help-pin")),
-        ("del", tr_lazy("compare.key-unpin")),
-        (MODEL_KEY, tr_lazy("playground.key-model")),
-        ("pagedown", tr_lazy("compare.key-scroll-down")),
-        ("esc", tr_lazy("keys.back")),
-    )
 
     def __init__(self, state: PlaygroundState, actions: ComparisonActions, backdrop: Backdrop) -> None:
         super().__init__("comparison")
@@ -122,9 +103,8 @@ class ComparisonScreen(ListScreen):
         # By candidate and by the number of faults; None stands for all of them.
         self._results: dict[tuple[Candidate, int | None], Measurement | NotMeasured] = {}
         self._is_measuring = False
-        self._summary = Paragraph(id="summary", colour="text", max_lines=2)
-        self._chart = _Chart(self._paint_chart, "chart")
-        self._details = CanvasBlock(self._paint_details, "details")
+        self._summary, self._details = Text(id="summary"), Text()
+        self.rows = Table(figures=FIGURE_COLUMNS, selectable=True)
         self._details_area = ScrollArea(self._details)
 
     @property
@@ -136,14 +116,20 @@ class ComparisonScreen(ListScreen):
 
     @property
     def _selected(self) -> Candidate:
-        return self._candidates[self.rows.index]
+        return self._candidates[self.rows.cursor_row]
+
+    @property
+    def scroll_area(self) -> Table:
+        return self.rows
 
     def compose_body(self) -> ComposeResult:
-        self._list_rows(0)
+        self.update_body()
         yield self._summary
-        yield Horizontal(self._chart, self._details_area, id="upper")
-        yield CanvasBlock(self._paint_heading, "heading")
+        yield Horizontal(Drawing(self._draw_chart, id="chart"), self._details_area, id="upper")
         yield self.rows
+
+    def layout_changed(self) -> None:
+        self.repaint()
 
     def page_title(self) -> str:
         return tr("compare.title" if self._actions.explain is None else "compare.title-over")
@@ -153,17 +139,12 @@ class ComparisonScreen(ListScreen):
         text = tr("compare.judged-by", brief=model_in_brief(self._model))
         return [key_cap(key), Span(f" {text} ▾", "you", meta=("key", key))]
 
-    def footer_keys(self) -> KeyHints:
-        hints = (
-            ("partition", (PARTITION_KEY, tr("playground.partition"))),
-            ("switch", (ENTER, tr("compare.key-switch"))),
-            ("what_if", ("i", tr("whatif.key"))),
-            ("pin", ("p", tr("compare.key-pin"))),
-            ("unpin", ("del", tr("compare.key-unpin"))),
-            ("explain", ("w", tr("tradeoff.what-happened"))),
-        )
-        more = [("pagedown", tr("playground.more"))] if self._details_area.show_vertical_scrollbar else []
-        return *(hint for action, hint in hints if self.check_action(action, ())), BACK_KEY, *more, HELP_KEY
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.id == "build.compare_page_down":
+            return ("pagedown", tr("playground.more")) if self._details_area.show_vertical_scrollbar else None
+        if binding.id == "page.down" or (binding.action == "choose" and not self.check_action("switch", ())):
+            return None
+        return super().key_hint(binding)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool:  # noqa: ARG002 (Textual's)
         candidate = self._selected
@@ -183,15 +164,10 @@ class ComparisonScreen(ListScreen):
                 return not self._faults
         return True
 
-    def draw_row(self, canvas: Canvas, index: int) -> None:
-        if index < len(self._candidates):
-            draw_table_row(canvas, self.table, index, self.app.size.width)
-
-    def show_highlighted(self) -> None:
-        super().show_highlighted()
+    def update_body(self) -> None:
+        self.rows.show(table_cells(self.table, self.rows.cursor_row, brief=not self.is_wide))
         self._summary.update(describe_comparison(self.table, self._model, self._faults))
-        self._chart.repaint()
-        self._details.repaint()
+        self._details.update(self._details_text())
         if not self._is_measuring and self._next_run() is not None:
             self._is_measuring = True
             self.run_worker(self._measure_all(), exit_on_error=False)
@@ -199,14 +175,19 @@ class ComparisonScreen(ListScreen):
     async def on_key(self, event: events.Key) -> None:
         """A run's digit selects it."""
         if event.key.isdecimal() and 0 < int(event.key) < len(self._candidates):
-            self.rows.highlighted = int(event.key)
+            self.rows.move_cursor(row=int(event.key))
 
-    def on_option_list_option_highlighted(self) -> None:
+    def on_data_table_row_highlighted(self) -> None:
         self._details_area.scroll_home(animate=False)
+        self.repaint()
+
+    def on_data_table_row_selected(self) -> None:
+        if self.app.screen is self:  # a double click selects twice
+            self.action_choose()
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         if target[0] == "run":
-            self.rows.highlighted = int(target[1])
+            self.rows.move_cursor(row=int(target[1]))
             if clicks > 1:
                 self.action_choose()
 
@@ -282,15 +263,11 @@ class ComparisonScreen(ListScreen):
     def _set_pins(self, pins: tuple[StrategySetting, ...], selected: StrategySetting | None) -> None:
         self._actions.set_pins(pins)
         self._stage = self._stage._replace(pins=pins)
-        self.rows.highlighted = 0
+        self.rows.move_cursor(row=0)
         self._candidates = list_candidates(self._stage)
         matching = [index for index, candidate in enumerate(self._candidates) if candidate.setting == selected]
-        self._list_rows(max(matching, default=0))
         self.repaint()
-
-    def _list_rows(self, highlighted: int) -> None:
-        self.rows.set_rows(len(self._candidates), highlighted)
-        self.rows.styles.max_height = "42%"
+        self.rows.move_cursor(row=max(matching, default=0))
 
     def _close_and(self, action: Callable[..., object], *args: object) -> None:
         self.dismiss()
@@ -312,20 +289,13 @@ class ComparisonScreen(ListScreen):
             self.repaint()
         self._is_measuring = False
 
-    def _paint_chart(self, width: int) -> Canvas:
-        canvas = self.render_state().canvas(width, max(CHART_ROWS_MIN, self._chart.size.height))
+    def _draw_chart(self, canvas: Canvas) -> None:
         view = self._backdrop.shift.view
         draw_comparison_chart(
-            canvas, self.table, self.rows.index, (view.uptime.slo_ppm, view.truth.slo_ppm), self._model
+            canvas, self.table, self.rows.cursor_row, (view.uptime.slo_ppm, view.truth.slo_ppm), self._model
         )
-        return canvas
 
-    def _paint_heading(self, width: int) -> Canvas:
-        canvas = self.render_state().canvas(width, 2)
-        draw_table_heading(canvas, self.table)
-        return canvas
-
-    def _paint_details(self, width: int) -> Canvas:
+    def _details_text(self) -> StyledText:
         nights = []
         for count in (*range(len(self._faults)), None):
             night = self._results.get((self._selected, count))
@@ -333,4 +303,4 @@ class ComparisonScreen(ListScreen):
                 break
             nights.append(night)
         costs = fault_costs(self._faults, nights)
-        return draw_run_details(width, self.table[self.rows.index], costs, len(self._faults), self.render_state())
+        return run_details(self.table[self.rows.cursor_row], costs, len(self._faults))

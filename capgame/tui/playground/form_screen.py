@@ -3,53 +3,39 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from textual import events, on
 from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.containers import Container, Horizontal, VerticalGroup
+from textual.containers import VerticalGroup
 from textual.geometry import clamp
 from textual.timer import Timer
 from textual.widget import Widget
 from textual.widgets import Input, Select
 
-from capgame.i18n import tr, tr_lazy
-from capgame.render.canvas import Canvas, ClickTarget, Rect
-from capgame.render.footer import draw_footer
+from capgame.i18n import tr_lazy
+from capgame.render.canvas import ClickTarget, Span
 from capgame.render.glyphs import ENTER
-from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.text import text_width
-from capgame.tui.playground.backdrop import REFRESH_S, Backdrop
+from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.form import FormRow, FormState
 from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
-from capgame.tui.widgets.canvas_block import Paragraph
-from capgame.tui.widgets.dialog import Dialog, KeyButton
 from capgame.tui.widgets.fields import Field, FieldSpec
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.group import Group
+from capgame.tui.widgets.overlay_screen import OverlayScreen
+from capgame.tui.widgets.text import Text
 
 CHOICE_KEYS: KeyHints = (("←→", tr_lazy("keys.another-value")), ("space", tr_lazy("forms.key-list")))
 TYPE_KEY = ("a–z", tr_lazy("sandbox.type-it"))
 LIST_KEYS: KeyHints = (("↑↓", tr_lazy("keys.choose")), (ENTER, tr_lazy("keys.confirm")), ("esc", tr_lazy("keys.close")))
-FORM_WIDTH, MIN_FORM_WIDTH = 62, 42
-MAX_MESSAGE_LINES = 9
+FORM_WIDTHS = 42, 62
 VALIDATION_DELAY_S = 0.15  # time from the last change to validation
 
 
-class FormScreen(PageScreen, inherit_bindings=False):
-    """Shows a form. `on_submit` receives the valid answers.
+class FormScreen(OverlayScreen, inherit_bindings=False):
+    """Shows a form. `on_submit` receives the valid answers."""
 
-    With a `backdrop`, the form stands beside or below the map, which stays clickable.
-    """
-
-    DEFAULT_CSS = """
-    FormScreen {
-        & > Dialog { position: absolute; }
-        & #message-area { dock: bottom; height: auto; padding-top: 1; }
-        & #message-area > Container { height: auto; min-height: 3; }
-        & > Dialog.-below-map #message-area { dock: right; width: 34; height: 100%; padding: 0 1 0 2; }
-        & > Dialog.-below-map #message-area > Container { height: 1fr; }
-    }
-    """
     BINDINGS = [
         Binding("up,shift+tab", "move_cursor(-1)", tr_lazy("keys.previous-row"), id="sheet.up"),
         Binding("down,tab", "move_cursor(1)", tr_lazy("keys.next-row"), id="sheet.down"),
@@ -65,58 +51,41 @@ class FormScreen(PageScreen, inherit_bindings=False):
         self, form_state: FormState, on_submit: Callable[[dict[str, str]], None], on_cancel: Callable[[], object],
         backdrop: Backdrop | None = None, first_row: str = "",
     ) -> None:  # fmt: skip
-        super().__init__()
-        self.form_state, self._backdrop = form_state, backdrop
+        has_time = any(row.name == "at" for row in form_state.rows)  # a click on the timeline answers that row
+        backdrop = backdrop and replace(backdrop, timeline=has_time, panel_widths=FORM_WIDTHS)
+        super().__init__("", form_state.form.title, backdrop)
+        self.form_state = form_state
         self._on_submit, self._on_cancel = on_submit, on_cancel
         self._rows = {row.name: row for row in form_state.rows}
         self._fields = {name: Field(name, self._field_spec(row)) for name, row in self._rows.items()}
         self._current = first_row if first_row in self._rows else next(iter(self._rows))  # it has the focus
-        self._shows_timeline = "at" in self._rows  # a click there answers that row
         self._error = ""  # the result of the last validation
         self._validation_timer: Timer | None = None
-        self._shown_keys: KeyHints = ()  # the background is repainted only when the footer changes
         self._field_group = VerticalGroup(*self._fields.values())
-        self._message = Paragraph(id="message", max_lines=MAX_MESSAGE_LINES)
-        self._buttons = Horizontal(classes="buttons")
-        message_area = VerticalGroup(Container(self._message), self._buttons, id="message-area")
-        self._dialog = Dialog(form_state.form.title, self._field_group, message_area)
+        self._message, self._buttons = Text(id="message"), Text()
 
-    def compose(self) -> ComposeResult:
-        yield from super().compose()
-        self._place_dialog(*self.app.size)
+    @property
+    def is_typing(self) -> bool:
+        return self.focused is not None
+
+    def compose_body(self) -> ComposeResult:
         self._align_labels()
-        yield self._dialog
+        self.update_body()
+        yield self._field_group
+        yield Group(self._message, self._buttons, id="aside")
 
-    async def on_mount(self) -> None:
-        await self._show_buttons()
+    def update_body(self) -> None:
+        self._message.update(Span(self._error, "fault") if self._error else self._rows[self._current].help)
+        self._buttons.update(self.buttons(self.form_state.form.submit_label))
+
+    def on_mount(self) -> None:
         self._fields[self._current].take_focus()
         self._show_current()
         self._validate_soon()
-        if self._backdrop is not None and self._backdrop.refresh is not None:
-            self.set_interval(REFRESH_S, self.repaint)
-
-    def on_resize(self, event: events.Resize) -> None:
-        self._place_dialog(*event.size)
 
     async def on_screen_resume(self) -> None:
-        """Follow a change of theme, language or render mode in the settings."""
-        await self._show_buttons()
+        """Follow a change of language in the settings."""
         await self._show_rows()
-        for paragraph in self.query(Paragraph):
-            paragraph.repaint()
-
-    def paint(self, size: ScreenSize) -> Canvas:
-        render_state = self.render_state(self._footer_keys())
-        if is_too_small(*size):
-            canvas = render_state.canvas(*size)
-            draw_too_small_notice(canvas)
-            return canvas
-        if self._backdrop is None:
-            canvas = render_state.canvas(*size)
-        else:
-            canvas = self._backdrop.paint(size, self._area(size), timeline=self._shows_timeline)
-        draw_footer(canvas, render_state)
-        return canvas
 
     async def on_key(self, event: events.Key) -> None:
         """Run the key's binding, or else type it into the current field."""
@@ -223,46 +192,14 @@ class FormScreen(PageScreen, inherit_bindings=False):
         for field in self._fields.values():
             field.set_label_width(width)
 
-    def _area(self, size: ScreenSize) -> Rect:
-        """Return the most room that the dialog may take."""
-        width, height = size
-        if self._backdrop is not None:
-            beside_map = clamp(width * 3 // 8, MIN_FORM_WIDTH, FORM_WIDTH)
-            return self._backdrop.panel_area(size, beside_map, timeline=self._shows_timeline)
-        top = max(1, (height - 20) // 3)
-        return Rect((width - FORM_WIDTH) // 2, top, FORM_WIDTH, height - top - 1)
-
-    def _place_dialog(self, width: int, height: int) -> None:
-        area = self._area((width, height))
-        is_below_map = area.width == width
-        styles = self._dialog.styles
-        styles.offset, styles.width, styles.max_height = (area.x, area.y), area.width, max(1, area.height)
-        styles.height = area.height if is_below_map else "auto"
-        self._dialog.set_class(is_below_map, "-below-map")
-        self._dialog.visible = not is_too_small(width, height)
-
-    async def _show_buttons(self) -> None:
-        submit = KeyButton(self.game.appearance.key_labels.get(ENTER, ENTER), self.form_state.form.submit_label)
-        with self.app.batch_update():
-            await self._buttons.remove_children()
-            await self._buttons.mount(submit, KeyButton("esc", tr("screens.back")))
-
     def _show_current(self) -> None:
         """Mark the current row, and show its help and keys."""
         for name, field in self._fields.items():
             field.set_class(name == self._current, "-current")
-        self._show_message()
-        if self._shown_keys != (keys := self._footer_keys()):
-            self._shown_keys = keys
-            self.repaint()
+        self.update_body()
+        self.repaint_frame()
 
-    def _show_message(self) -> None:
-        if self._error:
-            self._message.update(self._error, "fault")
-        else:
-            self._message.update(self._rows[self._current].help, "muted")
-
-    def _footer_keys(self) -> KeyHints:
+    def footer_keys(self) -> KeyHints:
         row = self._rows[self._current]
         if self._fields[self._current].is_list_open:
             return LIST_KEYS
@@ -283,4 +220,4 @@ class FormScreen(PageScreen, inherit_bindings=False):
 
     def _validate(self) -> None:
         self._error = self.form_state.form.validate(self.form_state.answers)
-        self._show_message()
+        self.update_body()

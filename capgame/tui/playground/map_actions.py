@@ -20,6 +20,7 @@ from capgame.playground.quick_faults import (
     faults_to_start,
     toggle_partition,
 )
+from capgame.render.actions import INSPECT
 from capgame.render.canvas import ClickTarget
 from capgame.render.glyphs import ENTER
 from capgame.tui.playground.backdrop import Backdrop
@@ -163,7 +164,7 @@ class MapActions:
 
         return [
             self._key_entry("R", tr("playground.node-request"), tr("playground.node-request-help"), node),
-            MenuEntry(tr("playground.node-inspect"), inspect, "i", tr("playground.node-inspect-help")),
+            MenuEntry(tr("playground.node-inspect"), inspect, INSPECT.key, tr("playground.node-inspect-help")),
         ]
 
     def _node_links(self, node: str) -> list[MenuEntry]:

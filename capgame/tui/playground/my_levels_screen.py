@@ -18,23 +18,14 @@ from capgame.render.flow import COLUMN, StyledText
 from capgame.render.text import pad, text_width
 from capgame.tui.playground.level_files import edit_file, play_file
 from capgame.tui.playground.start import open_new_playground, open_playground
-from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
-from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.text import Text, stars
+from capgame.tui.widgets.text_list import TextList
+from capgame.tui.widgets.widget_screen import WidgetScreen
 
-LEVEL_KEYS: KeyHints = (
-    ("↵", tr_lazy("keys.play")),
-    ("↑↓", tr_lazy("keys.another")),
-    ("e", tr_lazy("keys.edit")),
-    ("f4", tr_lazy("keys.lint")),
-    ("b", tr_lazy("keys.build-on")),
-    ("del", tr_lazy("keys.unlist")),
-)
 TITLE_COLUMN_MAX = 34
-DESKTOP_ONLY_KEYS = ("e", "f4")  # a browser player cannot edit the server's files
 
 
-class MyLevelsScreen(ListScreen):
+class MyLevelsScreen(WidgetScreen):
     """Lists the player's levels and acts on the selected one."""
 
     BINDINGS = [
@@ -42,36 +33,44 @@ class MyLevelsScreen(ListScreen):
         Binding("e,f2", "edit(False)", tr_lazy("keys.edit"), id="own.edit"),
         Binding("f4", "edit(True)", tr_lazy("keys.lint"), id="own.lint"),
         Binding("b", "open_playground", tr_lazy("keys.build-on"), id="own.build"),
-        Binding("delete", "unlist", tr_lazy("keys.remove-from-the-list"), id="own.drop"),
+        Binding(
+            "delete", "unlist", tr_lazy("keys.unlist"), tooltip=tr_lazy("keys.remove-from-the-list"), id="own.drop"
+        ),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="own.help"),
         Binding("escape,m", "app.home", tr_lazy("keys.home"), id="own.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:
         super().__init__()
+        self.rows = TextList("levels", menu=True)
         self._progress = progress
         self._levels = list_own_levels(progress)
         self._location = Text()
-        self.rows.set_rows(len(self._levels))
 
     @property
     def _selected_level(self) -> OwnLevel | None:
         return self._levels[self.rows.index] if self._levels else None
 
+    @property
+    def scroll_area(self) -> TextList:
+        return self.rows
+
     def compose_body(self) -> ComposeResult:
+        self.update_body()
         yield self.rows
         yield self._location
 
     def page_title(self) -> str:
         return tr("screens.own")
 
-    def footer_keys(self) -> KeyHints:
-        all_keys = LEVEL_KEYS if self._levels else (("b", tr_lazy("keys.build-one")),)
-        keys = (key for key in all_keys if self.game.platform.desktop or key[0] not in DESKTOP_ONLY_KEYS)
-        return (*keys, HOME_KEY, HELP_KEY)
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if not self._levels and not binding.action.startswith("app."):
+            return (binding.key, tr("keys.build-one")) if binding.action == "open_playground" else None
+        if binding.action.startswith("edit") and not self.game.platform.desktop:  # a browser has no files to edit
+            return None
+        return super().key_hint(binding)
 
-    def row_text(self, index: int) -> StyledText:
-        level = self._levels[index]
+    def _row_text(self, level: OwnLevel) -> StyledText:
         title = pad(level.title, min(TITLE_COLUMN_MAX, max(text_width(other.title) for other in self._levels)))
         if level.error:
             return [title, COLUMN, Span(level.error, "fault")]
@@ -80,8 +79,8 @@ class MyLevelsScreen(ListScreen):
             record = [stars(level.stars), Span(f" {level.score}", bold=True)]
         return [title, COLUMN, record, "  ", Span(", ".join(level.offers), "data")]
 
-    def show_highlighted(self) -> None:
-        super().show_highlighted()
+    def update_body(self) -> None:
+        self.rows.show(map(self._row_text, self._levels), self.rows.index)
         level, desktop = self._selected_level, self.game.platform.desktop
         if level is None:
             self._location.update(Span(tr("screens.own-none" if desktop else "screens.own-none-here"), "data"))
@@ -113,5 +112,4 @@ class MyLevelsScreen(ListScreen):
         if self._selected_level is not None:
             unregister_own_level(self._progress, self._selected_level.file)
             self._levels = list_own_levels(self._progress)
-            self.rows.set_rows(len(self._levels), self.rows.index)
-            self.show_highlighted()
+            self.repaint()

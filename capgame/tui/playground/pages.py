@@ -14,7 +14,7 @@ from capgame.playground.state import (
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.widgets.game_screen import GameContext
-from capgame.tui.widgets.scrolling_page import TextPageScreen
+from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.views.debrief.view import WinScore
 
 

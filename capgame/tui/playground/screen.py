@@ -60,31 +60,75 @@ _FAULT_SPECS = tuple(FAULTS.values())
 class PlaygroundScreen(ShiftScreen):
     """Posts `GoHome` when the player leaves."""
 
+    MOUSE_HELP = tr_lazy("playground.help-click")
+    REWORDED = {
+        "product": tr_lazy("playground.help-node"),
+        "clock('start')": tr_lazy("keyhelp.change-fault"),
+        "details": tr_lazy("playground.key-details"),
+        "again": tr_lazy("keys.again-from-0-00"),
+        "back": tr_lazy("keys.home-nothing-is-lost"),
+    }
     BINDINGS = [
         *(
-            Binding(word.key, f"build('fault', '{word.word}')", word.word, id=f"build.{word.word}")
+            Binding(
+                word.key,
+                f"build('fault', '{word.word}')",
+                word.word,
+                tooltip=tr_lazy("keyhelp.quick-fault"),
+                id=f"build.{word.word}",
+            )
             for word in _FAULT_SPECS
         ),
-        Binding("up", "build('before')", tr_lazy("keys.previous-fault"), id="build.before"),
-        Binding("down", "build('next')", tr_lazy("keys.next-fault"), id="build.next"),
-        Binding("less_than_sign", "build('earlier')", tr_lazy("keys.a-second-earlier"), id="build.earlier"),
-        Binding("greater_than_sign", "build('later')", tr_lazy("keys.a-second-later"), id="build.later"),
-        Binding("delete", "build('drop')", tr_lazy("keys.remove-it"), id="build.drop"),
+        Binding(
+            "up",
+            "build('before')",
+            tr_lazy("keys.previous-fault"),
+            tooltip=tr_lazy("keys.choose-a-fault"),
+            id="build.before",
+        ),
+        Binding(
+            "down", "build('next')", tr_lazy("keys.next-fault"), tooltip=tr_lazy("keys.choose-a-fault"), id="build.next"
+        ),
+        Binding(
+            "less_than_sign",
+            "build('earlier')",
+            tr_lazy("keys.a-second-earlier"),
+            tooltip=tr_lazy("keyhelp.shift-fault"),
+            id="build.earlier",
+        ),
+        Binding(
+            "greater_than_sign",
+            "build('later')",
+            tr_lazy("keys.a-second-later"),
+            tooltip=tr_lazy("keyhelp.shift-fault"),
+            id="build.later",
+        ),
+        Binding(
+            "delete",
+            "build('drop')",
+            tr_lazy("keys.remove-it"),
+            tooltip=tr_lazy("keyhelp.remove-fault"),
+            id="build.drop",
+        ),
         Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
         Binding(STRATEGY_KEY, "build('strategy')", tr_lazy("playground.key-strategy"), id="build.strategy"),
         Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.model"),
         Binding("V", "build('compare')", tr_lazy("playground.key-compare"), id="build.compare"),
         Binding("E", "drafts", tr_lazy("playground.key-drafts"), id="build.drafts"),
         Binding(ALL_ACTIONS_KEY, "all_actions", tr_lazy("playground.key-all"), id="build.all"),
-        Binding("F", "build('fault')", tr_lazy("keys.a-fault"), id="build.fault"),
+        Binding(
+            "F", "build('fault')", tr_lazy("keys.a-fault"), tooltip=tr_lazy("keyhelp.fault-form"), id="build.fault"
+        ),
         Binding("R", "build('request')", tr_lazy("requests.key-send"), id="build.request"),
         Binding("G", "build('traffic')", tr_lazy("requests.key-traffic"), id="build.traffic"),
         Binding(
             "left_square_bracket", "show_request(-1)", tr_lazy("requests.key-previous"), id="build.previous_request"
         ),
         Binding("right_square_bracket", "show_request(1)", tr_lazy("requests.key-next"), id="build.next_request"),
-        Binding("W", "build('setup')", tr_lazy("keys.the-cluster"), id="build.setup"),
-        Binding("ctrl+s", "build('save')", tr_lazy("keys.save"), id="build.save"),
+        Binding(
+            "W", "build('setup')", tr_lazy("keys.the-cluster"), tooltip=tr_lazy("keyhelp.cluster"), id="build.setup"
+        ),
+        Binding("ctrl+s", "build('save')", tr_lazy("keys.save"), tooltip=tr_lazy("keyhelp.save"), id="build.save"),
         Binding("f3", "build('survivors')", tr_lazy("keys.who-else-survives-it"), id="build.survivors"),
         Binding("f5", "build('play')", tr_lazy("keys.play-what-was-saved"), id="build.play"),
         Binding("f2", "build('edit')", tr_lazy("keys.edit-what-was-saved"), id="build.edit"),
@@ -170,6 +214,11 @@ class PlaygroundScreen(ShiftScreen):
         if action == "product" and self.is_mounted:  # with a single product, the digits open the nodes' menus
             action = "node"
         return action != "hint" and super().check_action(action, parameters)
+
+    def listed_bindings(self) -> list[Binding]:
+        """A browser has no files to edit."""
+        unlisted = () if self.game.platform.desktop else ("build.edit", "build.lint")
+        return [binding for binding in super().listed_bindings() if binding.id not in unlisted]
 
     def action_details(self) -> None:
         super().action_details()

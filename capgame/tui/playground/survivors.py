@@ -9,7 +9,7 @@ from capgame.puzzles.puzzle import FaultScript, Puzzle
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.tui.widgets.game_screen import GameContext
-from capgame.tui.widgets.scrolling_page import TextPageScreen
+from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.views.puzzles.runs import StrategyTrial, candidate_strategies, try_script_on
 
 

@@ -35,7 +35,7 @@ from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop
-from capgame.tui.playground.comparison_screen import ComparisonActions, ComparisonScreen
+from capgame.tui.playground.comparison_screen import ComparisonActions, StrategyComparisonScreen
 from capgame.tui.playground.fault_form import answers_for_fault, fault_form, next_fault_time
 from capgame.tui.playground.fault_script import (
     adjacent_fault,
@@ -56,7 +56,7 @@ from capgame.tui.playground.saving import LevelSaver
 from capgame.tui.playground.setup_form import SetupForm, StrategyForm
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
-from capgame.tui.widgets.help_screen import help_screen, playground_help
+from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import Headline
 
@@ -192,7 +192,7 @@ class Workshop:
         if command == "compare":
             self._open_comparison()
         elif command == "help":
-            screen.app.push_screen(help_screen(playground_help(desktop=screen.game.platform.desktop)))
+            screen.app.push_screen(HelpScreen(screen))
         else:
             screen.app.push_screen(playground_survivors_screen(screen.game, self.stage))
         screen.attempt.set_running(self._was_running)  # takes effect when the page closes
@@ -220,7 +220,7 @@ class Workshop:
             lambda setting, moves, at: screen.run_before_input(self._switch_to(setting, moves, at)),
         )
         if screen.app.screen is screen:
-            screen.app.push_screen(ComparisonScreen(self._accepted_stage, actions, self.backdrop))
+            screen.app.push_screen(StrategyComparisonScreen(self._accepted_stage, actions, self.backdrop))
 
     def open_model_menu(self, *, then_compare: bool = False) -> None:
         screen = self._screen

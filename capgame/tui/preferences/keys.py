@@ -11,9 +11,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from textual.binding import Binding
 from textual.keys import format_key
 
 from capgame.i18n import tr_lazy
+from capgame.render.actions import Action
 from capgame.tui.compat.common import character_to_key
 from capgame.tui.terminal.keyboard_layouts import KEYPAD_KEYS, MODIFIER_KEYS
 
@@ -27,7 +29,6 @@ KeyHints = tuple[tuple[str, str], ...]
 
 HELP_KEY = ("?", tr_lazy("keys.help"))
 HOME_KEY, BACK_KEY = ("esc", tr_lazy("keys.home")), ("esc", tr_lazy("keys.back"))
-SHOW_KEY = ("v", tr_lazy("keys.show-me"))
 SETTINGS_KEY = ("ctrl+o", tr_lazy("keys.settings"))
 
 # Textual's names for the keys whose labels differ from them.
@@ -44,6 +45,14 @@ FIXED_KEYS = frozenset(
 def key_for_label(label: str) -> str:
     """Return the Textual key name for an on-screen label."""
     return KEY_NAMES_BY_LABEL.get(label) or (character_to_key(label) if len(label) == 1 else label)
+
+
+def bind(
+    action: Action, run: str, binding_id: str, *, aliases: str = "", tooltip: str = "", show: bool = True
+) -> Binding:
+    """Return a screen's binding of a shared action. `aliases` work but are not listed. The help shows `tooltip`."""
+    keys = ",".join(filter(None, (key_for_label(action.key), aliases)))
+    return Binding(keys, run, action.name, show=show, tooltip=tooltip, id=binding_id)
 
 
 def is_rebindable(key: str) -> bool:

@@ -39,18 +39,20 @@ from capgame.records.puzzle_progress import (
     update_puzzle_entry,
 )
 from capgame.records.save_entries import WRONG_GUESS_KEY
-from capgame.render.canvas import Canvas, ClickTarget, Span
+from capgame.render.actions import GO_ON, HINT, SHARE, WATCH, WHAT_IF
+from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import COLUMN, StyledText
-from capgame.render.pages.puzzles import draw_puzzle, puzzle_time_at
+from capgame.render.pages import puzzles as parts
 from capgame.render.text import pad, text_width
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.survivors import survivors_screen
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, SHOW_KEY, KeyHints
+from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.canvas_widget import click_target
-from capgame.tui.widgets.list_screen import ListScreen
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
-from capgame.tui.widgets.text import Text, stars
+from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.text import Text, heading, stars
+from capgame.tui.widgets.text_list import TextList
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
 from capgame.views.puzzles.runs import record_attack_timeline, run_as_level, run_undefended
 from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_list_entries, puzzle_view
@@ -58,47 +60,9 @@ from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_li
 T = TypeVar("T")
 
 FINE_STEP_US, COARSE_STEP_US = 2 * TIME_GRID_US, SECOND_US
-PUZZLE_HELP: KeyHints = (
-    ("1 2 3", tr_lazy("keys.add-a-fault")),
-    ("↑ ↓", tr_lazy("keys.choose-a-fault")),
-    ("← →", tr_lazy("keys.earlier-later")),
-    ("< >", tr_lazy("keys.by-a-whole-second")),
-    ("- +", tr_lazy("keys.shorter-longer")),
-    ("tab", tr_lazy("keys.on-another-machine")),
-    ("del", tr_lazy("keys.remove-it")),
-    ("ctrl+z", tr_lazy("keys.undo-a-change")),
-    ("v", tr_lazy("keys.how-the-lie-came-about")),
-    ("w", tr_lazy("keys.who-else-survives-it")),
-    ("y", tr_lazy("keys.dare-a-friend-to-defend-it")),
-    ("ctrl+r", tr_lazy("keys.your-best-script-again")),
-    ("b", tr_lazy("keys.sit-through-it-live")),
-    ("h", tr_lazy("keys.a-hint")),
-    ("H", tr_lazy("keys.no-script-can-break-it")),
-    ("n", tr_lazy("keys.next-puzzle")),
-    (tr_lazy("keys.mouse"), tr_lazy("keys.drag-a-fault-or-its-end")),
-    ("esc", tr_lazy("keys.back-to-all-puzzles")),
-)
-KEYS: KeyHints = (
-    ("←→", tr_lazy("keys.move")),
-    ("-+", tr_lazy("keys.length")),
-    ("tab", tr_lazy("keys.machine")),
-    ("del", tr_lazy("keys.out")),
-    ("H", tr_lazy("keys.it-holds")),
-    ("h", tr_lazy("keys.hint")),
-    HELP_KEY,
-    BACK_KEY,
-)
-BROKEN_KEYS: KeyHints = (
-    SHOW_KEY,
-    ("w", tr_lazy("keys.others")),
-    ("y", tr_lazy("keys.share")),
-    ("n", tr_lazy("keys.next")),
-    ("←→", tr_lazy("keys.move")),
-    ("-+", tr_lazy("keys.length")),
-    ("tab", tr_lazy("keys.machine")),
-    HELP_KEY,
-    BACK_KEY,
-)
+# Keys that get a hint only before, and only after, the claim is broken.
+_HINTS_BEFORE = frozenset({"chair.drop", "chair.holds", "chair.hint"})
+_HINTS_AFTER = frozenset({"chair.show", "chair.survivors", "chair.share", "chair.next"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,38 +73,119 @@ class DraggedFault:
     offset_us: int = 0
 
 
-class PuzzleScreen(PageScreen, inherit_bindings=False):
+class PuzzleScreen(WidgetScreen):
     """The fault script editor for one puzzle."""
 
-    help_keys = PUZZLE_HELP
+    ALLOW_SELECT = False  # a drag moves a fault
+    MOUSE_HELP = tr_lazy("keys.drag-a-fault-or-its-end")
     BINDINGS = [
-        *(Binding(str(n), f"add_fault({n})", tr_lazy("game.fault-n", n=n), id=f"chair.put{n}") for n in range(1, 10)),
-        Binding("up,k", "select_fault(-1)", tr_lazy("keys.previous-fault"), id="chair.up"),
-        Binding("down,j", "select_fault(1)", tr_lazy("keys.next-fault"), id="chair.down"),
-        Binding("left", f"move({-FINE_STEP_US})", tr_lazy("keys.earlier"), id="chair.earlier"),
-        Binding("right", f"move({FINE_STEP_US})", tr_lazy("keys.later"), id="chair.later"),
-        Binding(
-            "less_than_sign", f"move({-COARSE_STEP_US})", tr_lazy("keys.a-second-earlier"), id="chair.second_earlier"
+        *(
+            Binding(
+                str(n),
+                f"add_fault({n})",
+                tr_lazy("game.fault-n", n=n),
+                show=False,
+                tooltip=tr_lazy("keys.add-a-fault"),
+                id=f"chair.put{n}",
+            )
+            for n in range(1, 10)
         ),
         Binding(
-            "greater_than_sign", f"move({COARSE_STEP_US})", tr_lazy("keys.a-second-later"), id="chair.second_later"
+            "up,k",
+            "select_fault(-1)",
+            tr_lazy("keys.previous-fault"),
+            show=False,
+            tooltip=tr_lazy("keys.choose-a-fault"),
+            id="chair.up",
         ),
-        Binding("minus", f"stretch({-COARSE_STEP_US // 2})", tr_lazy("keys.shorter"), id="chair.shorter"),
-        Binding("plus,equals_sign", f"stretch({COARSE_STEP_US // 2})", tr_lazy("keys.longer"), id="chair.longer"),
-        Binding("tab", "cycle_target(1)", tr_lazy("keys.next-machine"), id="chair.next_machine"),
-        Binding("shift+tab", "cycle_target(-1)", tr_lazy("keys.previous-machine"), id="chair.last_machine"),
-        Binding("delete,backspace", "remove_fault", tr_lazy("keys.remove-the-fault"), id="chair.drop"),
-        Binding("ctrl+z", "undo", tr_lazy("keys.undo"), id="chair.undo"),
-        Binding("H", "declare_unbreakable", tr_lazy("keys.it-holds"), id="chair.holds"),
-        Binding("h", "hint", tr_lazy("keys.a-hint"), id="chair.hint"),
-        Binding("v", "show", tr_lazy("keys.show-me"), id="chair.show"),
-        Binding("w", "survivors", tr_lazy("keys.who-survives-it"), id="chair.survivors"),
-        Binding("y", "share", tr_lazy("keys.share-the-attack"), id="chair.share"),
-        Binding("ctrl+r", "load_best", tr_lazy("keys.your-best-script"), id="chair.best"),
-        Binding("b", "open_playground", tr_lazy("keys.live-in-the-playground"), id="chair.live"),
-        Binding("n", "next", tr_lazy("keys.next-puzzle"), id="chair.next"),
+        Binding(
+            "down,j",
+            "select_fault(1)",
+            tr_lazy("keys.next-fault"),
+            show=False,
+            tooltip=tr_lazy("keys.choose-a-fault"),
+            id="chair.down",
+        ),
+        Binding(
+            "left",
+            f"move({-FINE_STEP_US})",
+            tr_lazy("keys.earlier"),
+            show=False,
+            tooltip=tr_lazy("keys.earlier-later"),
+            id="chair.earlier",
+        ),
+        Binding(
+            "right",
+            f"move({FINE_STEP_US})",
+            tr_lazy("keys.move"),
+            key_display="←→",
+            tooltip=tr_lazy("keys.earlier-later"),
+            id="chair.later",
+        ),
+        Binding(
+            "less_than_sign",
+            f"move({-COARSE_STEP_US})",
+            tr_lazy("keys.a-second-earlier"),
+            show=False,
+            tooltip=tr_lazy("keyhelp.shift-fault"),
+            id="chair.second_earlier",
+        ),
+        Binding(
+            "greater_than_sign",
+            f"move({COARSE_STEP_US})",
+            tr_lazy("keys.a-second-later"),
+            show=False,
+            tooltip=tr_lazy("keyhelp.shift-fault"),
+            id="chair.second_later",
+        ),
+        Binding(
+            "minus",
+            f"stretch({-COARSE_STEP_US // 2})",
+            tr_lazy("keys.shorter"),
+            show=False,
+            tooltip=tr_lazy("keys.shorter-longer"),
+            id="chair.shorter",
+        ),
+        Binding(
+            "plus,equals_sign",
+            f"stretch({COARSE_STEP_US // 2})",
+            tr_lazy("keys.length"),
+            key_display="-+",
+            tooltip=tr_lazy("keys.shorter-longer"),
+            id="chair.longer",
+        ),
+        Binding(
+            "tab",
+            "cycle_target(1)",
+            tr_lazy("keys.machine"),
+            tooltip=tr_lazy("keys.next-machine"),
+            id="chair.next_machine",
+        ),
+        Binding("shift+tab", "cycle_target(-1)", tr_lazy("keys.previous-machine"), show=False, id="chair.last_machine"),
+        Binding(
+            "delete,backspace",
+            "remove_fault",
+            tr_lazy("keys.unlist"),
+            tooltip=tr_lazy("keyhelp.remove-fault"),
+            id="chair.drop",
+        ),
+        Binding("ctrl+z", "undo", tr_lazy("keys.undo"), show=False, id="chair.undo"),
+        Binding(
+            "H",
+            "declare_unbreakable",
+            tr_lazy("keys.it-holds"),
+            tooltip=tr_lazy("keys.no-script-can-break-it"),
+            id="chair.holds",
+        ),
+        bind(HINT, "hint", "chair.hint"),
+        bind(WATCH, "show", "chair.show", tooltip=tr_lazy("keys.how-the-lie-came-about")),
+        bind(WHAT_IF, "survivors", "chair.survivors", tooltip=tr_lazy("keys.who-else-survives-it")),
+        bind(SHARE, "share", "chair.share", tooltip=tr_lazy("keys.dare-a-friend-to-defend-it")),
+        Binding("ctrl+r", "load_best", tr_lazy("keys.your-best-script"), show=False, id="chair.best"),
+        Binding("b", "open_playground", tr_lazy("keys.live-in-the-playground"), show=False, id="chair.live"),
+        bind(GO_ON, "next", "chair.next", aliases="n", tooltip=tr_lazy("keys.next-puzzle")),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="chair.help"),
-        Binding("escape", "back", tr_lazy("keys.all-puzzles"), id="chair.back"),
+        Binding("escape", "back", tr_lazy("keys.back"), id="chair.back"),
     ]
 
     def __init__(self, level: Level) -> None:
@@ -151,6 +196,9 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         self._undo_stack: list[PuzzleAttempt] = []
         self._drag: DraggedFault | None = None
         self._dragged = False  # the click that ends a drag must be ignored
+        self._texts = {name: Text(id=name) for name in ("claim", "menu", "note", "night", "outcome")}
+        self._tracks = Drawing(lambda canvas: parts.draw_tracks(canvas, self.view), id="tracks")
+        self.view = puzzle_view(self.attempt, self.evaluator.results, 0)
 
     def on_mount(self) -> None:
         self.attempt = restore_attempt(
@@ -163,11 +211,35 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         if self._undo_stack:
             update_puzzle_entry(self.game.progress, self._level.id, {DRAFT_SCRIPT_KEY: serialize_attempt(self.attempt)})
 
-    def paint(self, size: ScreenSize) -> Canvas:
-        view = puzzle_view(
-            self.attempt, self.evaluator.results, puzzle_stars(self.game.progress).get(self._level.id, 0)
-        )
-        return draw_puzzle(size, view, self.render_state(KEYS if view.wrong_at is None else BROKEN_KEYS))
+    def page_title(self) -> str:
+        return f"{tr('puzzles.title')}  {self.view.title}"
+
+    def title_note(self) -> StyledText:
+        return stars(self.view.stars)
+
+    def compose_body(self) -> ComposeResult:
+        claim, menu, note, night, outcome = self._texts.values()
+        lanes = Drawing(lambda canvas: parts.draw_lanes(canvas, self.view, spaced=self.is_tall))
+        yield from (claim, menu, self._tracks, note, night, lanes, outcome)
+
+    def update_body(self) -> None:
+        earned = puzzle_stars(self.game.progress).get(self._level.id, 0)
+        view = self.view = puzzle_view(self.attempt, self.evaluator.results, earned)
+        claim, menu, note, night, outcome = self._texts.values()
+        spent = tr("puzzles.purse", spent=view.spent, purse=view.fault_budget)
+        explanation = next((track.explanation for track in view.tracks if track.chosen), tr("puzzles.none-yet"))
+        claim.update(parts.claim_text(view, with_story=self.is_tall))
+        menu.update(parts.menu_text(view), "\n\n" if self.is_tall else "\n", heading(tr("puzzles.faults"), spent))
+        note.update(Span(explanation, "muted"))
+        night.update(heading(tr("puzzles.night"), tr("puzzles.legend")))
+        outcome.update(parts.outcome_text(view, with_story=not self.is_tall and view.wrong_at is None))
+
+    def layout_changed(self) -> None:
+        self.repaint()
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        unlisted = _HINTS_AFTER if self.view.wrong_at is None else _HINTS_BEFORE
+        return None if binding.id in unlisted else super().key_hint(binding)
 
     def _apply_edit(self, attempt: PuzzleAttempt, *, merge_undo: bool = False) -> None:
         """Switch to an edited attempt and evaluate it. With `merge_undo`, it shares an undo step with the last edit."""
@@ -247,7 +319,8 @@ class PuzzleScreen(PageScreen, inherit_bindings=False):
         self._drag = None
 
     def _time_under_pointer(self, event: events.MouseEvent) -> int:
-        return puzzle_time_at(self.size.width, self._level.duration_us, int(event.screen_x))
+        region = self._tracks.region
+        return parts.puzzle_time_at(region.width, self._level.duration_us, int(event.screen_x) - region.x)
 
     def action_declare_unbreakable(self) -> None:
         """Declare the claim unbreakable. This needs a second press, because a wrong guess costs a star."""
@@ -404,13 +477,12 @@ class ScriptEvaluator:
             self._screen.repaint()
 
 
-class PuzzleListScreen(ListScreen):
+class PuzzleListScreen(WidgetScreen):
     """The list of puzzles, which unlock with the campaign's acts.
 
     The puzzle with id `after` starts selected. With `open_next`, the next unlocked puzzle opens at once.
     """
 
-    help_keys = PUZZLE_HELP
     BINDINGS = [
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="road.play"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="road.help"),
@@ -419,6 +491,7 @@ class PuzzleListScreen(ListScreen):
 
     def __init__(self, after: str = "", *, open_next: bool = False) -> None:
         super().__init__()
+        self.rows = TextList("puzzles", menu=True)
         self._after, self._open_next = after, open_next
         self._levels: Sequence[Level] = ()
         self._played_acts: set[int] = set()  # acts in which a level has been played
@@ -448,8 +521,8 @@ class PuzzleListScreen(ListScreen):
         if self._open_next:
             following = ((index + delta) % len(puzzles) for delta in range(1, len(puzzles) + 1))
             index = next(index for index in following if not puzzles[index].unlock_hint)
-        self.rows.set_rows(len(puzzles), index)
         self.repaint()
+        self.rows.highlighted = index
         if self._open_next:
             self.action_choose()
 
@@ -457,7 +530,12 @@ class PuzzleListScreen(ListScreen):
     def _puzzle_views(self) -> Sequence[PuzzleListEntry]:
         return puzzle_list_entries(self._levels, puzzle_stars(self.game.progress), self._played_acts)
 
+    @property
+    def scroll_area(self) -> TextList:
+        return self.rows
+
     def compose_body(self) -> ComposeResult:
+        self.update_body()
         yield self._introduction
         yield self.rows
         yield self._story
@@ -471,17 +549,16 @@ class PuzzleListScreen(ListScreen):
         earned = sum(puzzle.stars for puzzle in self._puzzle_views)
         return [Span(f"★ {earned}", bold=True), Span(f" / {3 * len(self._levels)}", "muted")]
 
-    def row_text(self, index: int) -> StyledText:
-        puzzles = self._puzzle_views
-        puzzle = puzzles[index]
+    def _row_text(self, puzzle: PuzzleListEntry, puzzles: Sequence[PuzzleListEntry]) -> StyledText:
         if puzzle.unlock_hint:
             return Span(f"· {puzzle.title}", "muted")
         title = pad(puzzle.title, max(text_width(other.title) for other in puzzles) + 1)
         mark = Span("● ", "ok") if puzzle.stars else Span("○ ", "muted")
         return [mark, title, stars(puzzle.stars), COLUMN, Span(puzzle.claim, "data")]
 
-    def show_highlighted(self) -> None:
-        super().show_highlighted()
+    def update_body(self) -> None:
+        puzzles = self._puzzle_views
+        self.rows.show((self._row_text(puzzle, puzzles) for puzzle in puzzles), self.rows.index)
         self._introduction.update(tr("puzzles.introduction"))
         if self._levels:
             puzzle = self._puzzle_views[self.rows.index]

@@ -12,16 +12,12 @@ from capgame.game.scoring.refusals import ResponseStatus
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Span
-from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import format_percent
-from capgame.render.text import pad, text_width
 from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_headless
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.view import DebriefView
 from capgame.views.wording.anomalies import anomaly_name
-
-COLUMN_GAP = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,15 +47,12 @@ def mark_if_unfinished(result: RunResult, stopped_us: int, duration_us: int) -> 
     return replace(result, outcome=RunOutcome.PENDING, virtual_s=stopped_us / SECOND_US)
 
 
-def comparison_table(columns: list[RunColumn]) -> StyledText:
-    """Return a table with a column for each run. Its names and scores are bold."""
-    rows = _table(columns)
-    width = max(text_width(cell) for _, *cells in rows for cell in cells) + COLUMN_GAP
-    lines = (
-        [Span(label, "muted"), COLUMN, Span("".join(pad(cell, width, str.rjust) for cell in cells), bold=index <= 1)]
-        for index, (label, *cells) in enumerate(rows)
-    )
-    return join_styled("\n", lines)
+def comparison_table(columns: list[RunColumn]) -> list[list[Span]]:
+    """Return the rows of a table with a column for each run. Its names and scores are bold."""
+    return [
+        [Span(label, "muted"), *(Span(cell, "text", bold=index <= 1) for cell in cells)]
+        for index, (label, *cells) in enumerate(_table(columns))
+    ]
 
 
 def _table(columns: list[RunColumn]) -> list[tuple[str, ...]]:

@@ -20,6 +20,7 @@ from capgame.tui.real.comparison import RunColumn, comparison_table, mark_if_unf
 from capgame.tui.real.logs import LogScreen
 from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.table import Table
 from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
@@ -96,7 +97,7 @@ class RealDebriefScreen(WidgetScreen):
     def compose_body(self) -> ComposeResult:
         yield Text("\n".join(filter(None, (self._save_note, *self._notes))))
         if self._columns:
-            yield Text(comparison_table(self._columns), classes="section")
+            yield Table(comparison_table(self._columns), figures=range(1, len(self._columns) + 1)).add_class("section")
         if self._lesson and self._shows_lesson:
             yield Text(self._lesson, classes="section")
         for column in self._columns:

@@ -13,7 +13,7 @@ from capgame.render.screen import draw_page
 from capgame.render.text import hard_wrap
 from capgame.tui.preferences.keys import BACK_KEY
 from capgame.tui.real.run import ServerRun
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import format_clock
 
 LOG_KEY = ("l", tr_lazy("servers.key-log"))
@@ -23,7 +23,7 @@ MAX_LINE_LENGTH = 2_000  # wrapping a huge line would stall the runner
 FRAME_ROWS = 3  # the title, the tabs and the footer
 
 
-class LogScreen(PageScreen, inherit_bindings=False):
+class LogScreen(DrawingScreen, inherit_bindings=False):
     """Follows the end of one node's log. While it is scrolled back, the text stays as it is."""
 
     BINDINGS = [

@@ -36,7 +36,6 @@ from capgame.tui.real.starting import ScreenFactory, StartingScreen
 from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.widgets.canvas_widget import click_target
-from capgame.tui.widgets.help_screen import REAL_PLAYGROUND_HELP
 
 OWN_ACTIONS = (
     ("W", tr_lazy("playground.key-cluster")),
@@ -49,21 +48,30 @@ _FAULT_SPECS = tuple(spec for spec in FAULTS.values() if any(spec.word in each.f
 
 
 class RealPlaygroundScreen(RealShiftScreen):
+    REWORDED = {**RealShiftScreen.REWORDED, "product": tr_lazy("playground.help-node")}
     BINDINGS = [
-        *(Binding(spec.key, f"fault('{spec.word}')", spec.word, id=f"build.{spec.word}") for spec in _FAULT_SPECS),
-        Binding("F", "fault", tr_lazy("keys.a-fault"), id="build.fault"),
+        *(
+            Binding(
+                spec.key,
+                f"fault('{spec.word}')",
+                spec.word,
+                tooltip=tr_lazy("keyhelp.quick-fault"),
+                id=f"build.{spec.word}",
+            )
+            for spec in _FAULT_SPECS
+        ),
+        Binding("F", "fault", tr_lazy("keys.a-fault"), tooltip=tr_lazy("keyhelp.fault-form"), id="build.fault"),
         Binding("R", "request", tr_lazy("requests.key-send"), id="build.request"),
         Binding(
             "left_square_bracket", "show_request(-1)", tr_lazy("requests.key-previous"), id="build.previous_request"
         ),
         Binding("right_square_bracket", "show_request(1)", tr_lazy("requests.key-next"), id="build.next_request"),
-        Binding("W", "cluster", tr_lazy("keys.the-cluster"), id="build.setup"),
+        Binding("W", "cluster", tr_lazy("keys.the-cluster"), tooltip=tr_lazy("servers.help-cluster"), id="build.setup"),
         Binding(STRATEGY_KEY, "cluster", tr_lazy("playground.key-strategy"), id="build.strategy"),
         Binding(MODEL_KEY, "cluster('model')", tr_lazy("playground.key-model"), id="build.model"),
         Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
         Binding(ALL_ACTIONS_KEY, "all_actions", tr_lazy("playground.key-all"), id="build.all"),
     ]
-    help_keys = REAL_PLAYGROUND_HELP
 
     def __init__(self, run: ServerRun, again: ScreenFactory) -> None:
         super().__init__(run, again, running=True)

@@ -11,18 +11,17 @@ from textual.screen import Screen
 
 from capgame.game.config import RunConfig
 from capgame.i18n import join_sentences, tr, tr_lazy
+from capgame.render.actions import HINT, INSPECT
 from capgame.render.shift.headline import suggestions_fit
 from capgame.tui.engine.autopause import AutoPause
-from capgame.tui.preferences.keys import KeyHints
 from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.logs import LOG_KEY, LogScreen
 from capgame.tui.real.run import ServerRun, WallClock
 from capgame.tui.real.starting import ScreenFactory, StartingScreen
-from capgame.tui.shift.footer_keys import SHOW_HINT_KEY, TRAILING_KEYS
+from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.picture import START_SUGGESTION
 from capgame.tui.shift.screen import ShiftScreen
-from capgame.tui.widgets.help_screen import REAL_SHIFT_HELP
 from capgame.values.units import SECOND_US
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
@@ -31,14 +30,18 @@ from capgame.views.shift.view import Headline, KeySuggestion
 BANNER_US = 8 * SECOND_US  # how long a page or a hint replaces the headline
 CLOCK_KEYS = frozenset({"space", "minus", "plus", "equals_sign", "full_stop", "backspace", "left", "right"})
 CLOSE_SUGGESTION = KeySuggestion("esc", tr_lazy("keys.close"))
-INSPECT_KEYS = (("i", tr_lazy("keys.inspect")), ("g", tr_lazy("keys.pager")))
+INSPECT_KEYS = (INSPECT, ("g", tr_lazy("keys.pager")))
 
 
 class RealShiftScreen(ShiftScreen):
     """Shows `run`, and closes it when the screen is left. `again` returns the screen that starts it anew."""
 
-    BINDINGS = [Binding("l", "log", tr_lazy("servers.key-log"), id="servers.log")]
-    help_keys: KeyHints = REAL_SHIFT_HELP
+    REWORDED = {
+        "again": tr_lazy("servers.help-again"),
+        "back": tr_lazy("servers.help-leave"),
+        "clock('pause')": tr_lazy("game.start-clock"),
+    }
+    BINDINGS = [Binding("l", "log", tr_lazy("servers.key-log"), tooltip=tr_lazy("servers.help-log"), id="servers.log")]
 
     def __init__(self, run: ServerRun, again: ScreenFactory, *, running: bool = False) -> None:
         assert run.session is not None
@@ -48,7 +51,7 @@ class RealShiftScreen(ShiftScreen):
         self._paged_until_us = -1
         self._banner_until_us = 0
         self._state.speed_name = run.session.server
-        hint = (SHOW_HINT_KEY,) if run.config.level.hints else ()
+        hint = (HINT,) if run.config.level.hints else ()
         self._state.idle_keys = (LOG_KEY, (":", tr_lazy("keys.command")), *INSPECT_KEYS, *hint, *TRAILING_KEYS)
         sentence = tr("servers.ready", count=len(run.session.logs), server=run.session.server)
         self._ready_banner = Headline(tr("servers.ready-tag"), "you", sentence, (START_SUGGESTION,))

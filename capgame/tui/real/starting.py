@@ -4,22 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.screen import Screen
 
 from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy, tr_prose
-from capgame.render.canvas import Canvas
-from capgame.render.screen import draw_page
-from capgame.tui.preferences.keys import HOME_KEY
 from capgame.tui.real.debrief import RealDebriefScreen
 from capgame.tui.real.run import ServerRun
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.widget_screen import WidgetScreen
 
 ScreenFactory = Callable[[], Screen[None]]
 
 
-class StartingScreen(PageScreen, inherit_bindings=False):
+class StartingScreen(WidgetScreen, inherit_bindings=False):
     """Starts the servers, then switches to `open_shift(run, again)`, or to a debrief that says why they failed.
 
     The shift takes over the run. `again` returns a screen that starts the same shift on new servers.
@@ -60,12 +59,8 @@ class StartingScreen(PageScreen, inherit_bindings=False):
     def _start_again(self) -> Screen[None]:
         return StartingScreen(self._config, self._backend, self._open_shift)
 
-    def paint(self, size: ScreenSize) -> Canvas:
-        level = self._config.level
-        message = tr("servers.starting", count=len(level.cluster.nodes), backend=self._backend)
+    def page_title(self) -> str:
+        return tr("servers.title-on", title=tr_prose(self._config.level.title), server=self._backend)
 
-        def draw(canvas: Canvas) -> None:
-            canvas.put(2, 2, message, canvas.palette.text)
-
-        title = tr("servers.title-on", title=tr_prose(level.title), server=self._backend)
-        return draw_page(size, title, self.render_state((HOME_KEY,)), draw)
+    def compose_body(self) -> ComposeResult:
+        yield Text(tr("servers.starting", count=len(self._config.level.cluster.nodes), backend=self._backend))

@@ -10,8 +10,8 @@ from textual.app import ComposeResult
 from capgame.i18n import tr
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, NEXT_LINE, ShellFlow, StyledText, join_styled
-from capgame.tui.widgets.scrolling_page import OverlayScreen
 from capgame.tui.widgets.text import Text, facts, heading
+from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.views.share_code import CodeState, CodeView
 
 _STATE_COLOURS = {
@@ -28,24 +28,24 @@ class ShellText(Text):
     FLOW = ShellFlow
 
 
-class CodeScreen(OverlayScreen):
+class CodeScreen(TextPageScreen):
     def __init__(self, name: str, view: CodeView, on_open: Callable[[Self], Awaitable[None]] | None = None) -> None:
-        super().__init__(name, view.title, on_open)
-        self.view = view
+        super().__init__(name, view.title, self._verdict, on_open)
+        self.view, self._line = view, ShellText(id="line")
 
     def compose_body(self) -> ComposeResult:
-        yield Text(id="verdict")
-        yield ShellText(id="line")
-
-    def on_mount(self) -> None:
-        self.repaint()
+        yield from super().compose_body()
+        yield self._line
 
     def show_view(self, view: CodeView) -> None:
         self.view, self._title = view, view.title
         self.repaint()
 
-    def repaint(self) -> None:
-        """Update the text in place, so that a selected code stays selected."""
+    def update_body(self) -> None:
+        super().update_body()
+        self._line.update(self.view.line)
+
+    def _verdict(self) -> StyledText:
         view = self.view
         tag = Span(
             f" {tr(f'shared.tag-{view.state.value}')} ", "background", True, _STATE_COLOURS.get(view.state, "muted")
@@ -56,8 +56,4 @@ class CodeScreen(OverlayScreen):
             facts(view.facts),
             heading(tr("screens.the-line")) if view.line else "",
         )
-        for text in self.query("#verdict").results(Text):
-            text.update(join_styled("\n\n", sections))
-        for text in self.query("#line").results(Text):
-            text.update(view.line)
-        self.repaint_frame()
+        return join_styled("\n\n", sections)

@@ -19,6 +19,7 @@ from capgame.records.extraction import read_first_recording
 from capgame.records.replay_file import Replay
 from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
+from capgame.render.actions import GO_ON, WATCH
 from capgame.rewind.past import RewindableRun
 from capgame.rewind.storage import SavedRun
 from capgame.tui.lookback.played_run import PlayedRun
@@ -166,11 +167,9 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
         view = await verify_code(text, screen.game.platform)
         if view.is_attack:
             defend = OpenLevel(load_replay_level(read_first_recording(text, CODE_SOURCE_NAME)), view.result)
-            screen.set_extra_action(tr("puzzles.defend-it"), partial(_post, screen, defend))
+            screen.offer(GO_ON, partial(_post, screen, defend), tr("puzzles.defend-it"))
         elif view.result is not None:
-            screen.set_extra_action(
-                tr("keys.look-at-it"), partial(open_replay, screen, read_first_recording(text, CODE_SOURCE_NAME), view)
-            )
+            screen.offer(WATCH, partial(open_replay, screen, read_first_recording(text, CODE_SOURCE_NAME), view))
         screen.show_view(view)
         if autoplay and view.result is not None and not view.is_attack and screen.is_active:
             open_replay(screen, read_first_recording(text, CODE_SOURCE_NAME), view, autoplay=True)

@@ -27,7 +27,7 @@ class ShareScreen(CodeScreen):
 
     BINDINGS = [
         Binding("s", "save_replay", tr_lazy("saving.replay-key"), id="share.save_replay"),
-        Binding("w", "save_page", tr_lazy("saving.page-key"), id="share.save_page"),
+        Binding("p,w", "save_page", tr_lazy("saving.page-key"), id="share.save_page"),
     ]
 
     def __init__(self, view: CodeView, on_open: Callable[[ShareScreen], Awaitable[None]]) -> None:

@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 from capgame.i18n import tr_lazy
+from capgame.render.actions import HINT, INSPECT, SKIP, STEP
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.views.shift.view import ShiftView
 
-REWIND_KEY, AGAIN_KEY, SHOW_HINT_KEY = (
-    ("backspace", tr_lazy("keys.rewind")),
-    ("ctrl+r", tr_lazy("keys.again")),
-    ("h", tr_lazy("keys.hint")),
-)
+REWIND_KEY, AGAIN_KEY = ("backspace", tr_lazy("keys.rewind")), ("ctrl+r", tr_lazy("keys.again"))
 DEBRIEF_KEY = ("↵", tr_lazy("whatif.to-debrief"))
 LOOK_BACK_KEY = ("←", tr_lazy("keys.go-back"))
-SKIP_KEY, RECALL_KEY = ("j", tr_lazy("display.skip")), ("!", tr_lazy("game.stop-page"))
+RECALL_KEY = ("!", tr_lazy("game.stop-page"))
 TRAILING_KEYS = (HELP_KEY, ("esc", tr_lazy("keys.leave")))
 # The footer shows as many as fit; the rest are in the help.
 IDLE_KEYS = (
@@ -22,19 +19,19 @@ IDLE_KEYS = (
     ("- +", tr_lazy("keys.speed")),
     ("tab", tr_lazy("keys.focus")),
     (":", tr_lazy("keys.command")),
-    ("i", tr_lazy("keys.inspect")),
+    INSPECT,
     LOOK_BACK_KEY,
     AGAIN_KEY,
     *TRAILING_KEYS,
-    SKIP_KEY,
-    (".", tr_lazy("keys.step")),
+    SKIP,
+    STEP,
 )
 NARROW_KEYS = (
     ("space", tr_lazy("keys.pause")),
     ("-+", tr_lazy("keys.speed")),
     ("←", tr_lazy("keys.rewind")),
     (":", tr_lazy("keys.type")),
-    ("i", tr_lazy("keys.inspect")),
+    INSPECT,
     ("g", tr_lazy("keys.pager")),
     *TRAILING_KEYS,
 )
@@ -42,7 +39,7 @@ LOST_KEYS = (
     ("space", tr_lazy("keys.pause")),
     REWIND_KEY,
     AGAIN_KEY,
-    SHOW_HINT_KEY,
+    HINT,
     (":", tr_lazy("keys.type")),
     *TRAILING_KEYS,
 )
@@ -81,7 +78,7 @@ WATCHING_KEYS = (
     ("space", tr_lazy("keys.pause")),
     ("-+", tr_lazy("keys.speed")),
     ("tab", tr_lazy("keys.focus")),
-    ("i", tr_lazy("keys.inspect")),
+    INSPECT,
     HELP_KEY,
     ("esc", tr_lazy("keys.plan")),
 )
@@ -96,7 +93,7 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool
     if shows_both:
         keys.append(SKIP_KEY)
     if not decided:
-        keys.append(("→", tr_lazy("balance.second-key")) if timing else SKIP_KEY)
+        keys.append(STEP if timing else SKIP)
     keys.append(("←", tr_lazy("keys.rewind")))
     if was_paged and not decided:
         keys.append(RECALL_KEY)

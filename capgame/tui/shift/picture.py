@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
+from capgame.render.actions import HINT
 from capgame.render.animation import Animator
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.timeline import draw_timeline
@@ -39,7 +40,6 @@ from capgame.tui.shift.footer_keys import (
     NARROW_PLAYGROUND_KEYS,
     PLAYGROUND_KEYS,
     RECALL_KEY,
-    SHOW_HINT_KEY,
     TYPING_KEYS,
     WATCHING_KEYS,
     picking_keys,
@@ -222,13 +222,13 @@ class ShiftPicture:
             )
         if cannot_be_won(view):
             keys = (DEBRIEF_KEY, *keys)
-        keys = tuple(key for key in keys if key != SHOW_HINT_KEY and (view.verbs or key[0] != ":"))
+        keys = tuple(key for key in keys if key != HINT and (view.verbs or key[0] != ":"))
         if not live.session.level.hints:
             return keys
         if self.is_narrow:  # the move bar and the command row already say how to move
             keys = tuple(key for key in keys if key[0] != ":")
         index = keys.index(HELP_KEY)
-        return (*keys[:index], SHOW_HINT_KEY, *keys[index:])
+        return (*keys[:index], HINT, *keys[index:])
 
     def _keys(
         self, view: ShiftView, input_state: InputState, state: ShiftScreenState, *, running: bool

@@ -23,6 +23,7 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.moves import VERBS
+from capgame.render.actions import HINT, INSPECT, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.rewind.past import Moment
 from capgame.rewind.race import Race
@@ -37,7 +38,7 @@ from capgame.tui.engine.rewind_history import current_moment
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import GoHome, OpenBriefing, ShiftOver, StartShift
-from capgame.tui.preferences.keys import key_for_label
+from capgame.tui.preferences.keys import bind, key_for_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.headlines import HintSequence
 from capgame.tui.shift.input_state import HINT_KEY, InputMode
@@ -90,33 +91,72 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     With `watch` it runs unattended, fast and without pauses, and leaving returns to the briefing.
     """
 
+    MOUSE_HELP = tr_lazy("keyhelp.click")
     BINDINGS = [
-        Binding("space", "clock('pause')", tr_lazy("keys.pause"), id="shift.pause"),
-        Binding("enter", "clock('start')", tr_lazy("keys.start"), id="shift.confirm"),
-        Binding("minus", "clock('slower')", tr_lazy("keys.slower"), id="shift.slower"),
-        Binding("plus,equals_sign", "clock('faster')", tr_lazy("keys.faster"), id="shift.faster"),
-        Binding("full_stop", "clock('step')", tr_lazy("keys.step"), id="shift.step"),
-        Binding("right", "clock('second')", tr_lazy("balance.second-key"), id="shift.second"),
-        Binding("j", "clock('skip')", tr_lazy("display.skip-ahead"), id="shift.skip"),
-        Binding("backspace", "clock('take_back')", tr_lazy("keys.back-to-the-last-stop"), id="shift.take_back"),
-        Binding("left", "look('past')", tr_lazy("keys.look-back"), id="shift.look_back"),
-        Binding("tab", "look('next')", tr_lazy("keys.focus"), id="shift.next"),
+        Binding("space", "clock('pause')", tr_lazy("keys.pause"), tooltip=tr_lazy("keyhelp.run"), id="shift.pause"),
+        Binding(
+            "enter", "clock('start')", tr_lazy("keys.start"), tooltip=tr_lazy("keyhelp.confirm"), id="shift.confirm"
+        ),
+        Binding(
+            "minus", "clock('slower')", tr_lazy("keys.slower"), tooltip=tr_lazy("keyhelp.speed"), id="shift.slower"
+        ),
+        Binding(
+            "plus,equals_sign",
+            "clock('faster')",
+            tr_lazy("keys.faster"),
+            tooltip=tr_lazy("keyhelp.speed"),
+            id="shift.faster",
+        ),
+        Binding("full_stop", "clock('step')", tr_lazy("keys.next-visible-change"), id="shift.step"),
+        bind(STEP, "clock('second')", "shift.second", tooltip=tr_lazy("balance.second-help")),
+        bind(SKIP, "clock('skip')", "shift.skip", tooltip=tr_lazy("keyhelp.skip")),
+        Binding(
+            "backspace",
+            "clock('take_back')",
+            tr_lazy("keys.back-to-the-last-stop"),
+            tooltip=tr_lazy("keyhelp.last-stop"),
+            id="shift.take_back",
+        ),
+        Binding(
+            "left", "look('past')", tr_lazy("keys.look-back"), tooltip=tr_lazy("keyhelp.rewind"), id="shift.look_back"
+        ),
+        Binding("tab", "look('next')", tr_lazy("keys.focus"), tooltip=tr_lazy("keyhelp.select"), id="shift.next"),
         Binding("shift+tab", "look('previous')", tr_lazy("keys.previous-focus"), id="shift.previous"),
-        Binding("i", "look('node')", tr_lazy("keys.inspect"), id="shift.inspect"),
-        Binding("g", "look('pager')", tr_lazy("keys.pager"), id="shift.pager"),
-        Binding(_RECALL_KEY, "recall_page", tr_lazy("display.recall-page"), id="shift.recall_page"),
-        Binding("asterisk", "details", tr_lazy("display.show-all"), id="shift.details"),
-        Binding("colon", "move", tr_lazy("keys.command"), id="shift.command"),
+        bind(INSPECT, "look('node')", "shift.inspect", tooltip=tr_lazy("keyhelp.inspect")),
+        Binding("g", "look('pager')", tr_lazy("keys.pager"), tooltip=tr_lazy("keyhelp.pager"), id="shift.pager"),
+        Binding(
+            _RECALL_KEY,
+            "recall_page",
+            tr_lazy("display.recall-page"),
+            tooltip=tr_lazy("keyhelp.recall-page"),
+            id="shift.recall_page",
+        ),
+        Binding(
+            "asterisk", "details", tr_lazy("display.show-all"), tooltip=tr_lazy("keyhelp.details"), id="shift.details"
+        ),
+        Binding("colon", "move", tr_lazy("keys.command"), tooltip=tr_lazy("keyhelp.type"), id="shift.command"),
         *(
-            Binding(key_for_label(verb.key), f"move('{verb.name}')", verb.name, id=f"shift.{verb.name}")
+            Binding(
+                key_for_label(verb.key),
+                f"move('{verb.name}')",
+                verb.name,
+                tooltip=tr_lazy("keyhelp.move"),
+                id=f"shift.{verb.name}",
+            )
             for verb in _BOUND_VERBS
         ),
         *(
-            Binding(str(n), f"product({n})", tr_lazy("game.product-n", n=n), id=f"shift.product{n}")
+            Binding(
+                str(n),
+                f"product({n})",
+                tr_lazy("game.product-n", n=n),
+                tooltip=tr_lazy("keyhelp.product"),
+                id=f"shift.product{n}",
+            )
             for n in range(1, 10)
         ),
         Binding("ctrl+r", "again", tr_lazy("keys.again-another-night"), id="shift.again"),
-        Binding("h", "hint", tr_lazy("keys.hint"), id="shift.hint"),
+        bind(HINT, "hint", "shift.hint"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="shift.help"),
         Binding("escape", "back", tr_lazy("keys.leave"), id="shift.back"),
     ]

@@ -16,8 +16,7 @@ from capgame.render.footer import draw_key_hints
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.text import clip, first_that_fits, text_width, wrap
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
-from capgame.tui.widgets.help_screen import HISTORY_HELP
-from capgame.tui.widgets.page_screen import PageScreen, ScreenSize
+from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 
 WIDE_FOOTER_WIDTH = 110
 EVENTS_PER_ROW = (1, 2, 5, 10, 50)  # the zoom levels
@@ -45,10 +44,9 @@ KEYS_BRIEF: KeyHints = (
 )
 
 
-class HistoryScreen(PageScreen, inherit_bindings=False):
+class HistoryScreen(DrawingScreen, inherit_bindings=False):
     """Shows the history's sessions as columns. Leaving it exits the app."""
 
-    help_keys = HISTORY_HELP
     BINDINGS = [
         Binding("up", "scroll_by(-1)", tr_lazy("keys.up"), id="history.up"),
         Binding("down", "scroll_by(1)", tr_lazy("keys.down"), id="history.down"),

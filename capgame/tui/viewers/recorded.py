@@ -15,6 +15,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.replay_file import Replay
+from capgame.render.actions import WATCH
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.launch import run_app
@@ -31,8 +32,8 @@ def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -
     view = share_code.replayed_code_view(replay, result, verified=verified)
 
     async def open_at_once(screen: CodeScreen) -> None:
-        screen.set_extra_action(tr("keys.look-at-it"), partial(open_replay, screen, replay, view))
-        screen.action_extra()
+        screen.offer(WATCH, partial(open_replay, screen, replay, view))
+        open_replay(screen, replay, view)
 
     return CodeScreen("run", replace(view, title=tr("game.recorded")), open_at_once)
 

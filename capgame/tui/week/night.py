@@ -10,6 +10,7 @@ from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
 from capgame.moves import VERBS, Move, MoveKind
+from capgame.render.actions import INSPECT
 from capgame.render.week.top_bar import NightStatus
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
@@ -147,7 +148,7 @@ class NightPicture(ShiftPicture):
             ("h", tr("week.key.runbook")),
             ("l", tr("week.key.loan")),
             *((("k", tr(f"week.key.{kit}")),) if (kit := self.usable_kit()) else ()),
-            ("i", tr_lazy("keys.inspect")),
+            INSPECT,
             *(
                 (("g", tr_lazy("keys.pager")),)
                 if self.is_narrow

@@ -10,7 +10,7 @@ from capgame import week as weeks
 from capgame.i18n import catalogue, join_sentences, punctuate, tr
 from capgame.records import daily
 from capgame.render.canvas import Span
-from capgame.render.flow import COLUMN, StyledText, join_styled
+from capgame.render.flow import StyledText, join_styled
 from capgame.tui.week.status import calendar_text
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.week import Week, WeekRecord
@@ -83,8 +83,8 @@ def describe_runbook(week: Week, first: str, *, brief: bool = False) -> StyledTe
         if name not in week.used_kits
     )
     if brief and first not in runbook:
-        names = ([Span("·", "data"), COLUMN, Span(tr(f"week.page.{page}"), "data")] for page in runbook)
-        return join_styled("\n", (*helpful, tr("week.runbook-index"), *names))
+        names = facts(("·", Span(tr(f"week.page.{page}"), "data")) for page in runbook)
+        return join_styled("\n", (*helpful, tr("week.runbook-index"), names))
     pages = [first] if brief else sorted(runbook, key=lambda page: page != first)
     return join_styled(
         "\n\n", (join_styled("\n", helpful), *(join_styled("\n", _alert_rows(week, page)) for page in pages))

@@ -23,12 +23,14 @@ from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.records.links import ShareLink
 from capgame.records.progress import Progress
 from capgame.records.share_code import find_codes
+from capgame.render.actions import DETAILS, GO_ON, SHARE
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
+from capgame.tui.preferences.keys import bind
 from capgame.tui.sharing.code_screen import CodeScreen
 from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
 from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
@@ -47,10 +49,10 @@ from capgame.tui.week.status import compose_status, mark_span
 from capgame.tui.widgets.clipboard import copy
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.tui.widgets.game_screen import GameContext, GameScreen
-from capgame.tui.widgets.help_screen import help_screen
-from capgame.tui.widgets.list_screen import ListScreen
-from capgame.tui.widgets.scrolling_page import TextPageScreen
+from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.tui.widgets.text import Text
+from capgame.tui.widgets.text_list import TextList
+from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.seed import pronounceable_seed
 from capgame.views.share_code import CodeState, CodeView
@@ -146,7 +148,7 @@ def week_verdict_screen(text: str) -> CodeScreen | None:
     async def verify(screen: CodeScreen) -> None:
         view = await verify_code(text, screen.game.platform, verifier=weeks.verify_pasted_week)
         if view.state is CodeState.VERIFIED:
-            screen.set_extra_action(tr("week.key.same"), partial(play, screen, view.facts[0][1]))
+            screen.offer(GO_ON, partial(play, screen, view.facts[0][1]), tr("week.key.same"))
         screen.show_view(replace(view, title=title))
 
     title = tr("week.pasted")
@@ -173,13 +175,13 @@ def _share_week(screen: GameScreen, attempt: WeekAttempt) -> None:
     screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view(SENDING_TEXT), send))
 
 
-class WeekListScreen(ListScreen):
+class WeekListScreen(WidgetScreen):
     """Lists the current week, a new random one, the player's own weeks and earlier dated ones."""
 
     BINDINGS = [
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="weeks.play"),
         Binding("a", "practise", tr_lazy("keys.again-as-practice"), id="weeks.practise"),
-        Binding("y", "share", tr_lazy("keys.share"), id="weeks.share"),
+        bind(SHARE, "share", "weeks.share"),
         Binding("o", "daily_shifts", tr_lazy("keys.single-shifts-of-earlier-days"), id="weeks.old"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="weeks.help"),
         Binding("escape,t", "app.home", tr_lazy("keys.home"), id="weeks.back"),
@@ -187,20 +189,25 @@ class WeekListScreen(ListScreen):
 
     def __init__(self, progress: Progress, name: str = "") -> None:
         super().__init__()
+        self.rows = TextList("weeks", menu=True)
         self._progress = progress
         records = {record.name: record for record in weeks.load_records(progress)}
         current, *earlier = weeks.dated_weeks()
         custom = [week_name for week_name in reversed(records) if week_name not in (current, *earlier)]
         self._rows = [WeekRow(week_name, records.get(week_name)) for week_name in (current, "", *custom, *earlier)]
         self._introduction = Text(classes="data")
-        index = next((index for index, row in enumerate(self._rows) if name and row.name == name), 0)
-        self.rows.set_rows(len(self._rows), index)
+        self._first_index = next((index for index, row in enumerate(self._rows) if name and row.name == name), 0)
 
     def on_mount(self) -> None:
         if warning := weeks.describe_unreadable_records(self._progress):
             self.notify(warning, severity="warning", markup=False)
 
+    @property
+    def scroll_area(self) -> TextList:
+        return self.rows
+
     def compose_body(self) -> ComposeResult:
+        self.update_body()
         yield self._introduction
         yield self.rows
 
@@ -215,7 +222,7 @@ class WeekListScreen(ListScreen):
             (binding.key, short_labels[binding.action]) if binding.action in short_labels else super().key_hint(binding)
         )
 
-    def row_text(self, index: int) -> StyledText:
+    def _row_text(self, index: int) -> StyledText:
         name, record = self._rows[index]
         title, status = weeks.week_title(name) if name else tr("week.list.new"), ""
         if name == weeks.this_week():
@@ -232,8 +239,9 @@ class WeekListScreen(ListScreen):
             Span(status if name else tr("week.list.all-open"), "muted"),
         ]
 
-    def show_highlighted(self) -> None:
-        super().show_highlighted()
+    def update_body(self) -> None:
+        index = self.rows.index if self.rows.option_count else self._first_index
+        self.rows.show(map(self._row_text, range(len(self._rows))), index)
         self._introduction.update(tr("week.list.about"))
 
     def action_choose(self) -> None:
@@ -264,7 +272,7 @@ class WeekListScreen(ListScreen):
         _share_week(self, WeekAttempt.resume(self._progress, replace(row.record or WeekRecord("A"), tonight=None)))
 
     def action_rules(self) -> None:
-        self.app.push_screen(_rules_screen())
+        self.app.push_screen(_rules_screen(self))
 
     def action_daily_shifts(self) -> None:
         from capgame.tui.week.tonight_screen import TonightScreen
@@ -283,15 +291,21 @@ class DayScreen(WidgetScreen):
     """Shows Monday's briefing or the dawn report, and then the morning's choice, a wait or the week's summary."""
 
     BINDINGS = [
-        Binding("enter", "continue", tr_lazy("week.key.next"), id="day.go_on"),
+        bind(GO_ON, "continue", "day.go_on"),
         *(
-            Binding(str(n), f"select_offer({n - 1})", tr_lazy("game.choice-n", n=n), id=f"day.choice{n}")
+            Binding(
+                str(n),
+                f"select_offer({n - 1})",
+                tr_lazy("game.choice-n", n=n),
+                tooltip=tr_lazy("keys.choose"),
+                id=f"day.choice{n}",
+            )
             for n in range(1, 5)
         ),
         Binding("left,backspace", "dawn", tr_lazy("keys.last-night"), id="day.dawn"),
         Binding("c", "coffee", tr_lazy("keys.coffee-last-night-again"), id="day.coffee"),
         Binding("h", "runbook", tr_lazy("keys.runbook"), id="day.runbook"),
-        Binding("y", "share", tr_lazy("keys.share"), id="day.share"),
+        bind(SHARE, "share", "day.share"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="day.help"),
         Binding("escape", "back", tr_lazy("keys.the-list-of-weeks"), id="day.back"),
     ]
@@ -367,7 +381,7 @@ class DayScreen(WidgetScreen):
 
     def _describe_next_step(self) -> str:
         if self._shows_dawn:
-            return tr("week.key.next")
+            return GO_ON.name
         if not self._night_is_open:
             return tr("week.key.another")
         day = self.week_attempt.week.day
@@ -451,7 +465,7 @@ class DayScreen(WidgetScreen):
             self.app.push_screen(ConfirmScreen(question, warning, tr("week.key.coffee"), drink))
 
     def action_rules(self) -> None:
-        self.app.push_screen(_rules_screen())
+        self.app.push_screen(_rules_screen(self))
 
     def action_runbook(self) -> None:
         self.app.push_screen(_runbook_screen(self.week_attempt.week))
@@ -472,9 +486,9 @@ class DayScreen(WidgetScreen):
                 self.action_continue()
 
 
-def _rules_screen() -> TextPageScreen:
+def _rules_screen(origin: GameScreen) -> TextPageScreen:
     screen = TextPageScreen("rules", tr("week.name"), describe_rules)
-    screen.set_extra_action(tr("week.key.marks"), lambda: screen.app.push_screen(help_screen()))
+    screen.offer(DETAILS, lambda: screen.app.push_screen(HelpScreen(origin)), tr("week.key.marks"))
     return screen
 
 
@@ -486,13 +500,14 @@ def _runbook_screen(week: Week, first: str = "") -> TextPageScreen:
 
     title = tr("week.runbook")
     screen = TextPageScreen("runbook", title, partial(describe_runbook, week, first, brief=True))
-    screen.set_extra_action(tr("week.key.whole-runbook"), open_all)
+    screen.offer(DETAILS, open_all, tr("week.key.whole-runbook"))
     return screen
 
 
 class NightScreen(ShiftScreen):
     """One night of a week. It is saved continuously, so leaving loses nothing."""
 
+    REWORDED = {"hint": tr_lazy("keys.runbook"), "again": "", "look('past')": "", "clock('take_back')": ""}
     BINDINGS = [
         Binding("l", "loan", tr_lazy("keys.borrow-attention"), id="night.loan"),
         Binding("k", "kit", tr_lazy("week.key.kit"), id="night.kit"),
@@ -561,7 +576,7 @@ class NightScreen(ShiftScreen):
         self.run_before_input(self.action_look("past"))
 
     def action_rules(self) -> None:
-        self.app.push_screen(_rules_screen())
+        self.app.push_screen(_rules_screen(self))
 
     def action_hint(self) -> None:
         tonight = self._tonight

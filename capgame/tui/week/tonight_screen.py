@@ -2,46 +2,57 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.i18n import join_sentences, tr, tr_lazy
 from capgame.records.daily import FIRST_DATE, daily_best, format_daily_share, recent_dates, today
 from capgame.records.progress import Progress
+from capgame.render.actions import SHARE
 from capgame.render.canvas import Span
 from capgame.render.flow import StyledText, join_styled
 from capgame.render.text import pad
 from capgame.tui.messages import PlayTonight
+from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.clipboard import copy_and_notify
-from capgame.tui.widgets.list_screen import ListScreen
 from capgame.tui.widgets.text import Text, stars
+from capgame.tui.widgets.text_list import TextList
+from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.home import DailyShiftView, daily_shift_views
 
 _DATE_WIDTH, _TITLE_WIDTH, _NIGHT_WIDTH = 16, 28, 9
 
 
-class TonightScreen(ListScreen):
+class TonightScreen(WidgetScreen):
     """Posts `PlayTonight` with the selected date, or `GoHome`."""
 
     BINDINGS = [
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="tonight.play"),
-        Binding("y", "share", tr_lazy("keys.share"), id="tonight.share"),
+        bind(SHARE, "share", "tonight.share"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="tonight.help"),
         Binding("escape,t", "app.home", tr_lazy("keys.home"), id="tonight.back"),
     ]
 
     def __init__(self, progress: Progress) -> None:
         super().__init__()
+        self.rows = TextList("dates", menu=True)
         self._progress = progress
         self._dates = recent_dates((today() - FIRST_DATE).days + 1, today())
         self._introduction = Text(classes="data")
         self._story = Text(classes="data")
-        self.rows.set_rows(len(self._dates))
+        self._lazy_rows = [partial(self._row_text, index) for index in range(len(self._dates))]  # each loads a level
 
     def _view(self, index: int) -> DailyShiftView:
         return daily_shift_views(self._progress, 1, self._dates[index])[0]
 
+    @property
+    def scroll_area(self) -> TextList:
+        return self.rows
+
     def compose_body(self) -> ComposeResult:
+        self.update_body()
         yield self._introduction
         yield self.rows
         yield self._story
@@ -49,10 +60,7 @@ class TonightScreen(ListScreen):
     def page_title(self) -> str:
         return tr("screens.tonights-shift")
 
-    def row_height(self, width: int, index: int) -> int:  # noqa: ARG002 (measuring would load every day's level)
-        return 1
-
-    def row_text(self, index: int) -> StyledText:
+    def _row_text(self, index: int) -> StyledText:
         day = self._view(index)
         date = Span(pad(day.date if index else tr("screens.tonight"), _DATE_WIDTH), "data")
         shift: StyledText = [
@@ -64,8 +72,8 @@ class TonightScreen(ListScreen):
             return [shift, Span("–", "dim")]
         return [shift, stars(day.stars), Span(f" {day.score:>4}", bold=True)]
 
-    def show_highlighted(self) -> None:
-        super().show_highlighted()
+    def update_body(self) -> None:
+        self.rows.show(self._lazy_rows, self.rows.index)
         self._introduction.update(join_sentences(tr("screens.tonight-about"), tr("screens.tonight-apart")))
         day = self._view(self.rows.index)
         moves = tr("screens.moves", count=day.moves) if day.moves else tr("screens.no-moves")

@@ -6,23 +6,17 @@ from collections.abc import Callable
 
 from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.containers import Horizontal
 from textual.screen import ModalScreen
 
-from capgame.i18n import tr, tr_lazy
-from capgame.render.glyphs import ENTER
-from capgame.tui.widgets.canvas_block import Paragraph
-from capgame.tui.widgets.dialog import Dialog, KeyButton
-from capgame.tui.widgets.game_screen import GameScreen
+from capgame.i18n import tr_lazy
+from capgame.tui.widgets.overlay_screen import OverlayScreen
+from capgame.tui.widgets.text import Text
 
 
-class ConfirmScreen(GameScreen, ModalScreen[None], inherit_bindings=False):
+class ConfirmScreen(OverlayScreen, ModalScreen[None], inherit_bindings=False):
     """Enter or `y` calls `on_confirm`, which `label` describes."""
 
-    DEFAULT_CSS = """
-    ConfirmScreen { background: transparent; align: center middle; }
-    ConfirmScreen Paragraph { margin: 1 0; }
-    """
+    DEFAULT_CLASSES = "-question"
     BINDINGS = [
         Binding("enter,y", "confirm", tr_lazy("keys.confirm"), id="quit.yes"),
         Binding("escape,space,n", "dismiss", tr_lazy("keys.back"), id="quit.no"),
@@ -31,16 +25,18 @@ class ConfirmScreen(GameScreen, ModalScreen[None], inherit_bindings=False):
     def __init__(
         self, question: str, warning: str, label: str, on_confirm: Callable[[], object], name: str = ""
     ) -> None:
-        super().__init__(name)
-        self._question, self._warning, self._label, self._on_confirm = question, warning, label, on_confirm
+        super().__init__(name, question)
+        self._warning, self._label, self._on_confirm = warning, label, on_confirm
+        self._buttons = Text()
 
     def action_confirm(self) -> None:
         self.dismiss()
         self.app.screen.call_later(self._on_confirm)
 
-    def compose(self) -> ComposeResult:
-        with Dialog(self._question):
-            yield Paragraph(self._warning, colour="text", id="warning")
-            with Horizontal(classes="buttons"):
-                yield KeyButton(self.game.appearance.key_labels.get(ENTER, ENTER), self._label)
-                yield KeyButton("esc", tr("keys.back"))
+    def compose_body(self) -> ComposeResult:
+        self.update_body()
+        yield Text(self._warning, id="warning")
+        yield self._buttons
+
+    def update_body(self) -> None:
+        self._buttons.update(self.buttons(self._label))

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from rich.text import Text
+from rich.text import Text as RichText
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -20,8 +20,8 @@ from textual.widget import Widget
 from textual.widgets import Input, Label, OptionList, Select
 
 from capgame.errors import sanitize
-from capgame.tui.widgets.canvas_block import Paragraph
 from capgame.tui.widgets.scrolling import SCROLLBAR_CSS
+from capgame.tui.widgets.text import Text
 
 
 class FieldSpec(NamedTuple):
@@ -78,7 +78,7 @@ class Field(Vertical):
         self.spec = spec
         self._typed = ""  # typed into the `Select` since it got the focus
         self._label = Label(Content(_displayed(spec.label)))
-        self._note = Paragraph(spec.note, id="note")
+        self._note = Text(spec.note, classes="data")
         self._input = None if spec.choices_only else _TextInput(spec)
         self._select = _ChoiceSelect(spec) if spec.choices else None
 
@@ -225,8 +225,8 @@ def _listed_texts(spec: FieldSpec) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*spec.choices, spec.text)))
 
 
-def _options(texts: Sequence[str]) -> list[tuple[Text, str]]:
-    return [(Text(_displayed(text)), text) for text in texts]
+def _options(texts: Sequence[str]) -> list[tuple[RichText, str]]:
+    return [(RichText(_displayed(text)), text) for text in texts]
 
 
 def _displayed(text: str) -> str:

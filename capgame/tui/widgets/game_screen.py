@@ -1,4 +1,4 @@
-"""The base class of all screens: clickable key hints, no inherited bindings, and the rules that all keys follow.
+"""What pages and drawings have in common: clickable key hints, and the rules that all keys follow.
 
 1. Escape goes back one step, and so does `q` wherever it is not text. A screen binds only Escape.
 2. A letter that a screen has no use for acts as its other case, or else says that it does nothing.
@@ -7,11 +7,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Awaitable
-from typing import TYPE_CHECKING, Protocol, cast
+from collections.abc import Awaitable, Mapping
+from typing import TYPE_CHECKING, ClassVar, Protocol, cast
 
 from textual import events
 from textual.await_complete import AwaitComplete
+from textual.binding import Binding
 from textual.screen import Screen
 from textual.worker import Worker, WorkerState
 
@@ -19,6 +20,7 @@ from capgame.game.config import RunConfig
 from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.render.canvas import ClickTarget
+from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost
@@ -69,7 +71,8 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     AUTO_FOCUS = ""
     ALLOW_SELECT = False
-    help_keys: KeyHints = ()  # replaces the game's keys on the help screen
+    REWORDED: ClassVar[Mapping[str, str]] = {}  # help for inherited actions that do something else here; empty to omit
+    MOUSE_HELP = ""  # what the help says about the mouse
     _explained_until_s = 0.0  # an input method sends a whole phrase at once
     _was_clicked = False
 
@@ -126,6 +129,20 @@ class GameScreen(Screen[None], inherit_bindings=False):
         """Return whether a game key does something now. A screen that handles keys outside its bindings adds those."""
         return key in self.active_bindings
 
+    def listed_bindings(self) -> list[Binding]:
+        """Return this screen's bindings that work now, without aliases, in the order of their declaration."""
+        active = {
+            (bound.binding.id, key): bound.binding for key, bound in self.active_bindings.items() if bound.enabled
+        }
+        declared = (binding for cls in type(self).__mro__ for binding in vars(cls).get("BINDINGS", ()))
+        names = dict.fromkeys((binding.id, binding.key.partition(",")[0]) for binding in declared)
+        return [active[name] for name in names if name in active]
+
+    def render_state(self, keys: KeyHints = ()) -> RenderState:
+        """Return what the functions in `capgame.render` need to draw for this player."""
+        appearance = self.game.appearance
+        return RenderState(appearance.palette, appearance.ink, appearance.key_labels, keys=keys)
+
     def run_before_input(self, work: Awaitable[None]) -> None:
         """Run work that may change the screen. Painting goes on meanwhile, and input waits."""
         self.run_worker(work, group=BLOCKS_INPUT)
@@ -165,6 +182,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     def retranslate(self) -> None:
         """Rebuild any cached text after the language has changed."""
+        self.repaint()
 
     def repaint(self) -> None:
         """Paint again, after the contents or the theme have changed."""

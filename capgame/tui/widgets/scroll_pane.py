@@ -10,7 +10,7 @@ from capgame.tui.widgets.scrolling import ScrollArea
 class ScrollPane(ScrollArea):
     """Covers the region that a renderer marked with `Canvas.paste_scrollable`, and is hidden while there is none.
 
-    A `PageScreen` composes it after its page, and calls `show` with the `scroll_region` of each canvas it paints.
+    A `DrawingScreen` composes it after its page, and calls `show` with the `scroll_region` of each canvas it paints.
     """
 
     DEFAULT_CSS = """

@@ -11,8 +11,10 @@ from functools import lru_cache
 from itertools import takewhile
 from typing import TYPE_CHECKING, cast
 
+from rich.console import JustifyMethod
 from rich.segment import Segment
 from rich.style import Style as RichStyle
+from rich.text import Text as RichText
 from textual import events
 from textual.css.styles import RulesMap
 from textual.geometry import Offset
@@ -99,7 +101,7 @@ class Text(Widget):
 
 
 class WrappedText(Visual):
-    """What a `Text` shows. It can also be an option of an `OptionList`, which is then the `owner`."""
+    """What a `Text` shows. It can also be a part of a list or a table, which is then the `owner`."""
 
     def __init__(self, text: StyledText, owner: Widget, flow: type[Flow] = Flow) -> None:
         self.flow, self._owner = flow(text), owner
@@ -115,6 +117,12 @@ class WrappedText(Visual):
         appearance = cast("GameContext", self._owner.app).appearance
         lines = self.flow.lines(width)[:height]
         return [Strip(self._segments(line, style.rich_style, options.selection, appearance)) for line in lines]
+
+    def to_rich(self, width: int, justify: JustifyMethod) -> RichText:
+        appearance = cast("GameContext", self._owner.app).appearance
+        lines = (self._segments(line, RichStyle(), None, appearance) for line in self.flow.lines(width))
+        texts = (RichText.assemble(*((part.text, part.style or "") for part in line)) for line in lines)
+        return RichText("\n", justify=justify, no_wrap=True).join(texts)
 
     def _segments(
         self, line: Line, base: RichStyle, selection: Selection | None, appearance: Appearance

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from itertools import starmap
+from typing import TYPE_CHECKING
 
 from textual import events, on
 from textual.app import ComposeResult
@@ -10,38 +11,36 @@ from textual.binding import Binding
 from textual.geometry import Offset, Region
 from textual.strip import Strip
 from textual.widget import Widget
-from textual.widgets import Input
+from textual.widgets import Input, OptionList
 
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Span
 from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
 from capgame.render.footer import hint_spans, split_keys
 from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH, TALL_ROWS, WIDE_COLUMNS, is_too_small, too_small_notice
-from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.preferences.keys import KeyHints, key_label
 from capgame.tui.widgets.appearance import Appearance
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.tui.widgets.group import background_lines
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.text import Text
 
+if TYPE_CHECKING:
+    from capgame.tui.widgets.table import Table
+    from capgame.tui.widgets.text_list import TextList
+
 WIDTH_CLASSES = [(0, "-too-narrow"), (MIN_WIDTH, "-narrow"), (WIDE_COLUMNS, "-wide")]
 HEIGHT_CLASSES = [(0, "-too-short"), (MIN_HEIGHT, "-short"), (TALL_ROWS, "-tall")]
-_LAST_HINTS = (
-    "list.down",
-    "page.down",
-    "escape",
-    "question_mark",
-    "q",
-)  # binding ids and keys, in the order of their hints
+_LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
 
 
 class WidgetScreen(GameScreen, inherit_bindings=False):
     """Subclasses implement `page_title` and `compose_body`. Sizes and colours are in `tui/styles/`.
 
     Every active binding has a key hint, unless it has `show=False`. Of two bindings of one key, the first that
-    `check_action` allows is active.
+    `check_action` allows is active. A page with a menu (see `TextList`) also has `update_body` and `action_choose`.
     """
 
     ALLOW_SELECT = True
@@ -59,7 +58,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def __init__(self, name: str = "") -> None:
         super().__init__(name)
         self._title_row, self._hint_row = Text(id="title"), _HintRow(id="keys")
-        self.body = _Body(id="body")
+        self.body: ScrollArea = _Body(id="body")
         self._shape = False, False  # `is_wide` and `is_tall` at the last resize
         self._seen_appearance: Appearance | None = None
 
@@ -83,24 +82,24 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         """Return the key and the label of a binding's hint, or None to show none."""
         if binding.id in ("page.down", "page.page_down"):
+            if not isinstance(self.scroll_area, ScrollArea):
+                return ("↑↓", tr("keys.choose")) if binding.id == "page.down" else None
             arrows_scroll = any(active.binding.id == "page.down" for active in self.active_bindings.values())
             if not self.scroll_area.show_vertical_scrollbar or arrows_scroll != (binding.id == "page.down"):
                 return None
             return "↑↓" if arrows_scroll else "pagedown", tr("keys.scroll")
-        if (binding.id in self.WIDE_HINTS and not self.is_wide) or (binding.id == "app.copy" and not self.selections):
+        if binding.id in self.WIDE_HINTS and not self.is_wide:
             return None
         return binding.key_display or key_label(binding.key), binding.description
 
     def footer_keys(self) -> KeyHints:
-        shown: dict[object, Binding] = {}
-        for active in self.active_bindings.values():
-            if active.enabled and active.binding.show:
-                shown.setdefault(active.binding.id or active.binding.action, active.binding)  # the others are aliases
-        return tuple(filter(None, map(self.key_hint, sorted(shown.values(), key=self._hint_order))))
+        bindings = [binding for binding in self.listed_bindings() if binding.show]
+        hints = filter(None, map(self.key_hint, sorted(bindings, key=_hint_order)))
+        return *hints, *([("ctrl+c", tr("keys.copy-selection"))] if self.selections else [])
 
     @property
-    def scroll_area(self) -> ScrollArea:
-        """What the scrolling keys move."""
+    def scroll_area(self) -> ScrollArea | TextList | Table:
+        """What the scrolling keys move. In a list or a table, they choose a row."""
         return self.body
 
     @property
@@ -115,11 +114,6 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def is_typing(self) -> bool:
         return isinstance(self.focused, Input)
 
-    def render_state(self) -> RenderState:
-        """Return what the functions in `capgame.render` need to draw for this player."""
-        appearance = self.game.appearance
-        return RenderState(appearance.palette, appearance.ink, appearance.key_labels)
-
     def hint_text(self, key: str, label: str) -> StyledText:
         """Return a clickable hint, with the key that the player has bound."""
         appearance = self.game.appearance
@@ -133,9 +127,12 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         self._shape = self.is_wide, self.is_tall
         self.repaint_frame()
         yield self._title_row
+        yield from self.compose_content()
+        yield self._hint_row
+
+    def compose_content(self) -> ComposeResult:
         yield self.body
         yield from self.compose_pinned()
-        yield self._hint_row
 
     def on_mount(self) -> None:
         self.bindings_updated_signal.subscribe(self._hint_row, lambda _: self.repaint_frame())
@@ -159,6 +156,16 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
     def body_resized(self) -> None:
         """Override this to keep a selection in view."""
 
+    @on(OptionList.OptionHighlighted, ".-menu")
+    def _follow_menu(self) -> None:
+        self.update_body()
+        self.repaint_frame()
+
+    @on(OptionList.OptionSelected, ".-menu")
+    async def _choose_from_menu(self) -> None:
+        if self.app.screen is self:  # a double click selects twice
+            await self.run_action("choose")
+
     def on_scroll_area_overflow_changed(self) -> None:
         self.repaint_frame()
 
@@ -177,15 +184,18 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             )
 
     def repaint(self) -> None:
-        """Compose the body again. To change a part of a page, update its widgets instead, which is much faster."""
-        self.repaint_frame()
         for text in self.query(Text):  # the ink may have changed
             text.refresh()
+        for drawing in self.query(Drawing):
+            drawing.update()
+        with contain_errors(Extra.PAGE):
+            self.update_body()
+        self.repaint_frame()
+
+    def update_body(self) -> None:
+        """Compose the body again. A page that keeps its widgets updates them here instead, which is much faster."""
         self.clear_selection()
         self.body.refresh(recompose=True)
-
-    def retranslate(self) -> None:
-        self.repaint()
 
     def action_scroll_lines(self, count: int) -> None:
         self.scroll_area.scroll_lines(count)
@@ -201,11 +211,9 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         widget = next((widget for widget, _ in self.get_widgets_at(x, y)), None)
         return super().get_widget_and_offset_at(x, y) if widget is not None and widget.is_attached else (None, None)
 
-    def _hint_order(self, binding: Binding) -> tuple[int, int]:
-        """Order hints as the screen's class lists its bindings, but end with scrolling, leaving and help."""
-        last = next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
-        own_ids = [own.id for own in self.BINDINGS if isinstance(own, Binding)]
-        return last, own_ids.index(binding.id) if binding.id in own_ids else len(own_ids)
+
+def _hint_order(binding: Binding) -> int:
+    return next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
 
 
 class _HintRow(Text):

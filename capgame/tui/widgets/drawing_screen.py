@@ -1,4 +1,4 @@
-"""The base class of screens that consist of one canvas, repainted when the size, theme or contents change."""
+"""The base class of full-screen drawings: one canvas, repainted when the size, theme or contents change."""
 
 from __future__ import annotations
 
@@ -8,17 +8,16 @@ from textual.app import ComposeResult
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas
 from capgame.render.screen import draw_page
-from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
-from capgame.tui.preferences.keys import BACK_KEY, KeyHints
+from capgame.tui.preferences.keys import BACK_KEY
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.tui.widgets.game_screen import GameScreen
 
 ScreenSize = tuple[int, int]
 
 
-class PageScreen(GameScreen, inherit_bindings=False):
-    """A single page. Subclasses implement `paint` and call `repaint` when their contents change."""
+class DrawingScreen(GameScreen, inherit_bindings=False):
+    """Subclasses implement `paint` and call `repaint` when their contents change."""
 
     def __init__(self, name: str = "") -> None:
         super().__init__(name)
@@ -31,9 +30,6 @@ class PageScreen(GameScreen, inherit_bindings=False):
     def repaint(self) -> None:
         self._paint_at(self.size)
 
-    def retranslate(self) -> None:
-        self.repaint()
-
     def _paint_at(self, available: geometry.Size) -> None:
         size = (available.width, available.height)
         if all(size):
@@ -44,10 +40,6 @@ class PageScreen(GameScreen, inherit_bindings=False):
         with contain_errors(Extra.PAGE):
             return self.paint(size)
         return draw_page(size, tr(Extra.PAGE.value), self.render_state((BACK_KEY,)), lambda _: None)
-
-    def render_state(self, keys: KeyHints = ()) -> RenderState:
-        appearance = self.game.appearance
-        return RenderState(appearance.palette, appearance.ink, appearance.key_labels, keys=keys)
 
     def compose(self) -> ComposeResult:
         self._paint_at(self.app.size)  # paint before the first layout to avoid a blank frame
