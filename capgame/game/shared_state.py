@@ -2,22 +2,30 @@
 
 Such a strategy passes any partition without sending a message. The data is summarized before a run and compared
 afterwards, so nothing is hooked and the run is as fast as before.
+
+None of the user's code runs for this. So values are tested by their real type, since `isinstance` asks for `__class__`,
+and are read through the descriptors and methods of built-in types.
 """
 
 from __future__ import annotations
 
 import sys
 from collections import deque
-from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import lru_cache
 from itertools import count, islice
 from pathlib import Path
-from types import CodeType, FunctionType, ModuleType
+from types import CodeType, FunctionType, GetSetDescriptorType, MemberDescriptorType, MethodType, ModuleType
+from typing import Any
 
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
-from capgame.strategies.user_strategies import is_users_class
+from capgame.strategies.user_strategies import is_users_module
 
+SCALARS = (float, str, bytes, bytearray, count)
+CONTAINERS = (list, tuple, set, frozenset, deque)
+FUNCTION_WRAPPERS = {classmethod: "__func__", staticmethod: "__func__", MethodType: "__func__", property: "fget"}
 MAX_DEPTH = 6
 MAX_ITEMS = 1_000  # of one attribute; beyond that only sizes are compared, because a constant table may be huge
 
@@ -29,12 +37,15 @@ class SharedState:
     """The class and module data of some strategies at one moment. It is empty for the built-in ones."""
 
     def __init__(self, strategies: Iterable[type]) -> None:
-        self._classes = [base for strategy in strategies for base in strategy.__mro__ if is_users_class(base)]
+        self._classes = [base for strategy in strategies for base in _of_class(strategy, "__mro__") if _is_users(base)]
         self._before = self._summarize()
 
     def changed_names(self) -> tuple[str, ...]:
         """Return the attributes that have changed since, such as `Abd.data`."""
-        return tuple(name for name, summary in self._summarize().items() if self._before.get(name) != summary)
+        after = self._summarize()
+        if self._before is None or after is None:
+            return ()
+        return tuple(name for name, summary in after.items() if self._before.get(name) != summary)
 
     def report(self) -> None:
         """Print a notice for each attribute that has changed."""
@@ -42,8 +53,11 @@ class SharedState:
             unreported_notices[notice] = None
             print_notice(notice)
 
-    def _summarize(self) -> dict[str, Hashable]:
-        return {name: _summary(value, count(), MAX_DEPTH) for name, value in _variables(self._classes)}
+    def _summarize(self) -> dict[str, Hashable] | None:
+        try:
+            return {name: _summary(value, count(), MAX_DEPTH) for name, value in _variables(self._classes)}
+        except Exception:  # for example, another thread resized a dict; a notice is not worth the run
+            return None
 
 
 def shared_state_notice(name: str) -> str:
@@ -55,21 +69,40 @@ def _variables(classes: Sequence[type]) -> Iterator[tuple[str, object]]:
 
     Other variables are left out, because a script or test in the same file may change them during a game.
     """
-    folders = [_folder(cls.__module__) for cls in classes]
-    pending: list[type | FunctionType] = [*dict.fromkeys(classes)]
+    folders = [_folder(_module_name(cls)) for cls in classes]
+    pending: list[Any] = [*classes]
     for holder in pending:  # grows on the way
-        for name, value in _attributes(holder) if isinstance(holder, type) else _globals(holder, folders):
-            if not isinstance(value, type | FunctionType):
+        for name, value in _globals(holder, folders) if type(holder) is FunctionType else _attributes(holder):
+            if not issubclass(type(value), type | FunctionType):
                 yield name, value
-            elif value not in pending and _folder(value.__module__) in folders:
+            elif all(value is not seen for seen in pending) and _folder(_module_name(value)) in folders:
                 pending.append(value)
 
 
 def _attributes(cls: type) -> Iterator[tuple[str, object]]:
-    for name, value in list(vars(cls).items()):
-        value = value.fget if isinstance(value, property) else getattr(value, "__func__", value)
-        if isinstance(value, FunctionType) or not name.startswith("__"):
-            yield f"{cls.__name__}.{name}", value
+    for name, value in list(_of_class(cls, "__dict__").items()):
+        for wrapper, field in FUNCTION_WRAPPERS.items():
+            if issubclass(type(value), wrapper):
+                value = vars(wrapper)[field].__get__(value)
+        if type(value) is FunctionType or not name.startswith("__"):
+            yield f"{_of_class(cls, '__name__')}.{name}", value
+
+
+def _of_class(cls: type, name: str) -> Any:
+    """Return an attribute that `type` defines, without asking the metaclass."""
+    return vars(type)[name].__get__(cls)
+
+
+def _module_name(holder: Any) -> str:
+    return str(holder.__module__ if type(holder) is FunctionType else _of_class(holder, "__module__"))
+
+
+def _module_vars(module: object) -> Mapping[str, Any]:
+    return vars(ModuleType)["__dict__"].__get__(module) if issubclass(type(module), ModuleType) else {}
+
+
+def _is_users(cls: type) -> bool:
+    return is_users_module(_module_name(cls))
 
 
 def _globals(function: FunctionType, folders: Sequence[str]) -> Iterator[tuple[str, object]]:
@@ -78,10 +111,9 @@ def _globals(function: FunctionType, folders: Sequence[str]) -> Iterator[tuple[s
     global_names, all_names = _names(function.__code__)
     for name in filter(namespace.__contains__, global_names):
         value = namespace[name]
-        if not isinstance(value, ModuleType):
+        if not issubclass(type(value), ModuleType):
             yield f"{_module_label(namespace)}.{name}", value
-        elif _folder(value.__name__) in folders:
-            members = vars(value)
+        elif _folder((members := _module_vars(value)).get("__name__", "")) in folders:
             yield from ((f"{_module_label(members)}.{used}", members[used]) for used in all_names if used in members)
 
 
@@ -99,7 +131,7 @@ def _names(code: CodeType) -> tuple[tuple[str, ...], tuple[str, ...]]:
 
 def _folder(module: str) -> str:
     """Return the folder of a module's file. One without a file, such as a notebook, counts as its own folder."""
-    path = getattr(sys.modules.get(module), "__file__", None)
+    path = _module_vars(sys.modules.get(module)).get("__file__")
     return str(Path(path).parent) if path else module
 
 
@@ -107,25 +139,41 @@ def _module_label(namespace: Mapping[str, object]) -> str:
     return Path(str(namespace.get("__file__") or namespace.get("__name__"))).stem
 
 
-def _summary(value: object, visits: Iterator[int], depth: int) -> Hashable:
+def _summary(value: Any, visits: Iterator[int], depth: int) -> Hashable:
     """Return something that is equal for two states of a value if it has not changed."""
-    if value is None or isinstance(value, int | str | bytes):
-        return value
-    if isinstance(value, float | bytearray | count):
-        return repr(value)
-    if isinstance(value, dict):
-        parts: Collection[object] = value.items()
-    elif isinstance(value, list | tuple | set | frozenset | deque):
-        parts = value
-    elif is_users_class(type(value)):
-        parts = _fields(value)
+    kind = type(value)
+    if issubclass(kind, int):
+        return int.__int__(value)
+    if kind is str or kind is bytes:
+        return (value,)
+    if scalar := _base_among(kind, SCALARS):
+        return str(scalar.__repr__(value))
+    if issubclass(kind, dict):
+        size, parts = dict.__len__(value), iter(dict.items(value))
+    elif container := _base_among(kind, CONTAINERS):
+        size, parts = container.__len__(value), container.__iter__(value)
+    elif _is_users(kind) and not issubclass(kind, type):
+        fields = _fields(value)
+        size, parts = len(fields), iter(fields)
     else:
         return id(value)  # only a rebinding is noticed
     if depth == 0 or next(visits) > MAX_ITEMS:
-        return len(parts)
-    return len(parts), *(_summary(part, visits, depth - 1) for part in islice(parts, MAX_ITEMS))
+        return size
+    return size, *(_summary(part, visits, depth - 1) for part in islice(parts, MAX_ITEMS))
 
 
-def _fields(instance: object) -> list[object]:
-    slots = (name for cls in type(instance).__mro__ for name in vars(cls).get("__slots__", ()))
-    return [*getattr(instance, "__dict__", {}).values(), *(getattr(instance, name, None) for name in slots)]
+def _base_among(kind: type, bases: Iterable[type]) -> Any:
+    return next((base for base in bases if issubclass(kind, base)), None)
+
+
+def _fields(instance: object) -> list[Any]:
+    """Return the values in an instance's `__dict__` and slots."""
+    fields: list[Any] = []
+    for cls in _of_class(type(instance), "__mro__"):
+        for name, descriptor in _of_class(cls, "__dict__").items():
+            if type(descriptor) is GetSetDescriptorType and name == "__dict__":
+                fields += dict.values(descriptor.__get__(instance))
+            elif type(descriptor) is MemberDescriptorType:
+                with suppress(AttributeError):  # the slot is empty
+                    fields.append(descriptor.__get__(instance))
+    return fields

@@ -37,6 +37,8 @@ def collect_handlers(cls: type) -> HandlerTable:
     handlers: dict[type, tuple[str, bool]] = {}
     for base in reversed(cls.__mro__):
         for name, method in vars(base).items():
+            if not (callable(method) or hasattr(type(method), "__get__")):
+                continue  # data may have a `__getattr__` that raises anything
             for message in getattr(method, "handles", ()):
                 handlers[message] = (name, inspect.iscoroutinefunction(method))
     return handlers

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from capgame.strategies.knob import ANY_VALUE, Choice, Count, Duration, FailureMode, Risk, Switch, declare_knobs
     from capgame.strategies.latency import BaselineLatency, nearest_replies_us
     from capgame.strategies.strategy import NodeStatus, Strategy
-    from capgame.values.sequential import Register, SequentialSpec
+    from capgame.values.sequential import Counter, Register, SequentialSpec
     from capgame.values.version import ZERO_VERSION, Version
 else:
     __getattr__, __dir__ = lazy_exports(
@@ -43,7 +43,7 @@ else:
             "capgame.strategies.knob": "ANY_VALUE Choice Count Duration FailureMode Risk Switch declare_knobs",
             "capgame.strategies.latency": "BaselineLatency nearest_replies_us",
             "capgame.strategies.strategy": "NodeStatus Strategy",
-            "capgame.values.sequential": "Register SequentialSpec",
+            "capgame.values.sequential": "Counter Register SequentialSpec",
             "capgame.values.version": "ZERO_VERSION Version",
         },
     )
@@ -56,6 +56,7 @@ __all__ = [
     "BaselineLatency",
     "Choice",
     "Count",
+    "Counter",
     "Duration",
     "FailureMode",
     "Geography",

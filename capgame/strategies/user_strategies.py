@@ -134,7 +134,11 @@ def _register(strategy: type[Strategy]) -> str:
 
 
 def is_users_class(base: type) -> bool:
-    return not is_built_in(base) and base.__module__.partition(".")[0] not in sys.stdlib_module_names
+    return is_users_module(base.__module__)
+
+
+def is_users_module(name: str) -> bool:
+    return not name.startswith("capgame.") and name.partition(".")[0] not in sys.stdlib_module_names
 
 
 def _is_strategy(value: object) -> bool:

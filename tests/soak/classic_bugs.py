@@ -11,6 +11,9 @@ from capgame.strategies.user_strategies import StrategyFile
 
 TEXTBOOK = Path(__file__).with_name("textbook")
 ABD, RAFT = TEXTBOOK / "abd.py", TEXTBOOK / "small_raft.py"
+PAXOS, TWO_PHASE = TEXTBOOK / "cas_paxos.py", TEXTBOOK / "two_phase_commit.py"
+LEASE, COUNTER = TEXTBOOK / "leased_leader.py", TEXTBOOK / "state_counter.py"
+CASES = Path(__file__).with_name("cases")
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +35,11 @@ BUGS = {
     "no-sync": Bug(ABD, "            self.disk.sync()\n", ""),
     "no-overlap": Bug(ABD, "len(self.members) // 2 + 1", "(len(self.members) + 1) // 2"),
     "vote-not-stored": Bug(RAFT, '        self.disk["voted_for"] = self.voted_for\n', ""),
+}
+TIMING_BUGS = {  # as source; a class with a leading underscore is not registered
+    "stale-promise": (CASES / "caspaxos.py").read_text(encoding="utf-8").replace("CasPaxos", "_CasPaxos"),
+    "wall-clock": (CASES / "wall_clock.py").read_text(encoding="utf-8"),
+    "lease-ignores-pauses": Bug(LEASE, "= asked_at + LEASE_US", "= self.now + LEASE_US").source,
 }
 
 

@@ -13,12 +13,12 @@ from command import capgame
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.game.shared_state import shared_state_notice, unreported_notices
+from capgame.game.shared_state import SharedState, shared_state_notice, unreported_notices
 from capgame.levels.loader import load_text
 from capgame.runtime.user_errors import print_notice
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
-from tests.soak.classic_bugs import ABD, RAFT, loaded
+from tests.soak.classic_bugs import ABD, CASES, RAFT, loaded
 
 pytest_plugins = ["pytester"]
 LEVEL = """
@@ -146,3 +146,43 @@ def test_pytest_summary_names_the_attribute_of_a_passing_test(pytester: pytest.P
     result = pytester.runpytest_subprocess("--capgame-load", "mine.py", "-W", "error")
     result.assert_outcomes(passed=1)
     result.stdout.fnmatch_lines(["=* capgame =*", "Mine.data *"])
+
+
+def spy_class(calls: list[str], base: type, metaclass: type = type) -> type:
+    """Return a subclass of `base` that records every use of its hooks."""
+
+    def spy(name: str):
+        def hook(*_):
+            calls.append(name)
+            raise KeyError(name)
+
+        return hook
+
+    hooks = ("__getattribute__", "__getattr__", "__eq__", "__hash__", "__len__", "__iter__", "__repr__", "__bool__")
+    return metaclass("Spy", (base,), {"__module__": __name__, **{name: spy(name) for name in hooks}})
+
+
+@pytest.mark.parametrize("base", [object, dict, list, set, tuple, int, float, str, property])
+def test_no_hook_of_a_value_or_its_metaclass_is_run(base: type) -> None:
+    calls: list[str] = []
+    spy = spy_class(calls, base, metaclass=spy_class(calls, type))
+    holder = type("Holder", (), {"__module__": __name__, "data": []})
+    holder.value, holder.kind, holder.nested = spy(), spy, [spy(), spy]
+    state = SharedState([holder])
+    holder.data.append(1)
+    assert (state.changed_names(), calls) == (("Holder.data",), [])
+
+
+def test_failure_of_the_comparison_gives_no_notice() -> None:
+    holder = type("Holder", (), {"__module__": __name__, "data": []})
+    with mock.patch("capgame.game.shared_state._summary", side_effect=RuntimeError("dictionary changed size")):
+        state = SharedState([holder])
+    assert state.changed_names() == ()
+
+
+@pytest.mark.parametrize("owner", ["class Config:", "class Abd(Strategy):"])
+def test_dict_with_attribute_access_does_not_stop_a_run(owner: str, tmp_path: Path) -> None:
+    source = (CASES / "attribute_dict.py").read_text().replace(owner, f"{owner}\n    extra = Settings(size=3)")
+    (tmp_path / "settings.py").write_text(source)
+    finished = capgame("run", "first-cut", "--load", str(tmp_path / "settings.py"), "--until", "1s")
+    assert finished.returncode == 0, finished.stderr
