@@ -72,6 +72,7 @@ class ClaimViolation:
     raised: str = ""  # for a crash: the exception's repr, without node and time
     anomaly: Anomaly | None = field(default=None, compare=False)
     resent: str = ""  # the update that a retry applied twice, if that is the cause
+    assumptions: tuple[str, ...] = ()  # the entries of the default `Strategy.void` that excuse it
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,42 +4,70 @@
 2. A strategy that `rejoins` keeps its claim while fewer than half of its disks are wiped, and no majority of any
    membership that it is reconfigured to.
 3. Retries without a request identity look like new updates, so they void every claim.
+4. The author may never have thought of the conditions in the default `Strategy.void`. A case that has only such
+   inherited ones is still checked. Its failure is shown, but is no violation.
 
 `capgame.puzzles.claims` defines which anomalies violate a claim.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from capgame.game.config import RunConfig, build_workload, configure_run
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.moves import Move, MoveKind
+from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import WIPE
 from capgame.puzzles.claims import SafetyClaim, claim_of_model
-from capgame.soak.case import case_moves
+from capgame.soak.case import case_moves, with_moves
 from capgame.strategies import STRATEGIES
+from capgame.strategies.strategy import Strategy
+from capgame.strategies.user_strategies import is_users_class
 from capgame.workloads.base import Workload
 
 RETRY = "retry"  # in `Strategy.void`: a client resends an update
 
 
-def claim_for(config: RunConfig) -> SafetyClaim:
+def claim_for(config: RunConfig, despite: Collection[str] = ()) -> SafetyClaim:
+    """Return the claim for this case, as if the conditions `despite` did not void it."""
     workload = build_workload(config.level)
-    why = _void_reason(config, workload)
+    why = _void_reason(config, workload, despite)
     model = "" if why else config.strategy.claim(config.knobs, workload.sequential)
     return replace(claim_of_model(model, workload), why=why)
 
 
-def _void_reason(config: RunConfig, workload: Workload) -> str:
+def broken_assumptions(config: RunConfig) -> tuple[str, ...]:
+    """Return the conditions in the case that void its claim, in order of occurrence."""
+    level = config.level
+    voiding = config.strategy.voids(config.knobs, build_workload(level).sequential)
+    return tuple(dict.fromkeys(word for word in voiding_candidates(level, case_moves(level)) if word in voiding))
+
+
+def inherited_assumptions(config: RunConfig) -> tuple[str, ...]:
+    """Return the default `void` if a user's strategy has all of it, as with `void = (*Strategy.void, "retry")`."""
+    voiding = config.strategy.voids(config.knobs, build_workload(config.level).sequential)
+    return Strategy.void if is_users_class(config.strategy) and {*Strategy.void} <= {*voiding} else ()
+
+
+def without_condition(case: Level, condition: str) -> Level:
+    """Return the case without the faults and moves that `Strategy.void` calls `condition`."""
+    faults = tuple(fault for fault in case.faults if condition not in _conditions_of(fault))
+    return with_moves(replace(case, faults=faults), [move for move in case_moves(case) if move.verb != condition])
+
+
+def _conditions_of(fault: Fault) -> tuple[str, ...]:
+    return (fault.word, WIPE) if fault.wipes_disk else (fault.word,)
+
+
+def _void_reason(config: RunConfig, workload: Workload, despite: Collection[str]) -> str:
     level, strategy = config.level, config.strategy
     if level.workload.retry and not level.workload.identity:
         return tr("soak.no-identity")
     moves = case_moves(level)
-    voiding = strategy.voids(config.knobs, workload.sequential)
-    condition = next((word for word in voiding_candidates(level, moves) if word in voiding), "")
+    condition = next((word for word in broken_assumptions(config) if word not in despite), "")
     if condition:
         return tr("soak.voided", title=strategy.title, spoiled=condition)
     wiped = len(wiped_disks(level, moves))
@@ -55,9 +83,7 @@ def voiding_candidates(level: Level, moves: tuple[Move, ...]) -> Iterator[str]:
     if level.workload.retry:
         yield RETRY
     for fault in level.faults:
-        yield fault.word
-        if fault.wipes_disk:
-            yield WIPE
+        yield from _conditions_of(fault)
     for move in moves:
         yield move.verb
 

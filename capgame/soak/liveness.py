@@ -22,6 +22,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from capgame.game.config import RunConfig
+from capgame.game.settling import MAX_SETTLE_S
 from capgame.history.operation import Completion, Operation
 from capgame.i18n import tr
 from capgame.levels.level import Level
@@ -75,6 +76,14 @@ def recovery_window(config: RunConfig) -> RecoveryWindow | None:
     if len(core) < needs or required_from + MIN_WINDOW_US > level.duration_us - max(level.timeout_us.values()):
         return None
     return RecoveryWindow(healed_at, required_from, core)
+
+
+def must_answer_final_reads(config: RunConfig) -> bool:
+    """Return whether healing every fault is enough for the cluster to recover, and the final reads wait for that."""
+    moves = case_moves(config.level)
+    if _moves_still_restrict(moves) or any(move.row.appoints for move in moves) or wiped_disks(config.level, moves):
+        return False
+    return config.strategy.recovers_us(config.knobs) <= MAX_SETTLE_S * SECOND_US
 
 
 def find_liveness_failure(config: RunConfig, recovery: RecoveryWindow, operations: Sequence[Operation]) -> str:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.game.config import configure_run
 from capgame.game.shared_state import shared_state_notice
@@ -13,17 +14,23 @@ from capgame.levels.level import Level
 from capgame.puzzles.claims import ClaimViolation
 from capgame.runtime import shell
 from capgame.soak.case import PLAY_NAME, has_traffic
-from capgame.soak.claims import claim_for
+from capgame.soak.claims import claim_for, voiding_conditions
 from capgame.soak.counterexample import FEW_REQUESTS, is_small, message_lines, retry_lines
 from capgame.soak.level_file import to_level_file
+from capgame.soak.liveness import STUCK
 from capgame.soak.runner import FailingCase, SoakTotals
+from capgame.soak.summary import describe_excuse, strategy_lines
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, format_seconds
 
 
-def soak_document(
-    totals: SoakTotals, failures: Sequence[FailingCase], files: Sequence[str], commands: Sequence[str]
-) -> dict[str, Any]:
+class SavedCase(NamedTuple):
+    failure: FailingCase
+    file: str
+    command: str  # runs it again
+
+
+def soak_document(totals: SoakTotals, saved: Sequence[SavedCase]) -> dict[str, Any]:
     """Return the document for `capgame soak --json`."""
     plan = totals.plan
     return {
@@ -45,24 +52,32 @@ def soak_document(
             {"strategy": strategy, "workload": workload, "kind": kind, "runs": runs}
             for (strategy, workload, kind), runs in sorted(totals.violations.items())
         ],
-        "cases": [
-            {
-                "strategy": failure.strategy,
-                "workload": failure.case.workload.kind,
-                **violation_document(failure.case, failure.violation),
-                "faults": len(failure.case.faults),
-                "requests": len(failure.case.requests),
-                "traffic": has_traffic(failure.case),
-                "file": file,
-                "command": command,
-            }
-            for failure, file, command in zip(failures, files, commands, strict=True)
+        "cases": [_case_document(case) for case in saved if not case.failure.key.assumptions],
+        "excused": [
+            {**_case_document(case), "runs": totals.failed_runs[case.failure.key]}
+            for case in saved
+            if case.failure.key.assumptions
         ],
+        "coverage": {name: coverage.document() for name, coverage in totals.coverage.items()},
         "reached": {
             name: {probe: totals.reached[name, probe] for probe in STRATEGIES[name].probes} for name in plan.strategies
         },
         "never_reached": totals.never_reached(),
         "shared_state": list(totals.shared_state),
+    }
+
+
+def _case_document(saved: SavedCase) -> dict[str, Any]:
+    failure = saved.failure
+    return {
+        "strategy": failure.strategy,
+        "workload": failure.case.workload.kind,
+        **violation_document(failure.case, failure.violation),
+        "faults": len(failure.case.faults),
+        "requests": len(failure.case.requests),
+        "traffic": has_traffic(failure.case),
+        "file": saved.file,
+        "command": saved.command,
     }
 
 
@@ -72,6 +87,7 @@ def violation_document(case: Level, violation: ClaimViolation) -> dict[str, Any]
         "at_us": violation.at,
         "sentence": violation.sentence,
         "applied_twice": violation.resent or None,
+        "assumptions": list(violation.assumptions),
         "messages": message_lines(case, violation),
     }
 
@@ -116,36 +132,59 @@ def rerun_lines(case: Level, violation: ClaimViolation | None) -> list[str]:
     if violation is None:
         return [heading, tr("soak.nothing-wrong")]
     found = f"{violation.kind}: {violation.sentence}"
-    return [heading, found, *retry_lines(violation), *_indented(message_lines(case, violation))]
+    excuse = [f"{title}: {describe_excuse(violation.assumptions)}"] if violation.assumptions else []
+    return [heading, *excuse, found, *_advice_lines(case, violation), *_indented(message_lines(case, violation))]
 
 
-def summary_lines(totals: SoakTotals, failures: Sequence[FailingCase], commands: Sequence[str]) -> Iterator[str]:
-    """Yield the text summary: totals, each failure with its rerun command, and coverage gaps."""
-    strategies = ", ".join(totals.strategies) or tr("soak.nobody")
-    total = sum(totals.violations.values())
-    lasted, claimed = (f"{us // SECOND_US:,}" for us in (totals.virtual_us, totals.claimed_us))
-    yield tr("soak.tally", of=strategies, runs=totals.runs, lasted=lasted, claimed=claimed, answered=totals.answered)
-    yield tr("soak.liveness", demanded=totals.liveness_runs, total=total or tr("pages.none"))
-    if totals.interrupted:
-        yield tr("soak.interrupted")
+def summary_lines(totals: SoakTotals, saved: Sequence[SavedCase]) -> Iterator[str]:
+    """Yield the text report: each failure with its rerun command, and last, where a terminal shows it, the summary."""
     for name in totals.shared_state:  # first, because it may explain the failures
-        yield from ("", shared_state_notice(name))
-    for failure, command in zip(failures, commands, strict=True):
+        yield from (shared_state_notice(name), "")
+    failures = [case.failure for case in saved]
+    for failure, _, command in saved:
         yield from _failure_lines(totals, failure, command)
         if failure is _smallest_alike(failure, failures):
             yield from _indented(message_lines(failure.case, failure.violation))
+        yield ""
     if any(failure.violation.resent for failure in failures):
-        yield from ("", tr("soak.retry-advice"))
+        yield from (tr("soak.retry-advice"), "")
+    for name in () if totals.plan.crashes_only else totals.strategies:
+        yield from (*strategy_lines(totals, name), "")
+    strategies = ", ".join(totals.strategies) or tr("soak.nobody")
+    lasted, claimed = (f"{us // SECOND_US:,}" for us in (totals.virtual_us, totals.claimed_us))
+    yield tr("soak.tally", of=strategies, runs=totals.runs, lasted=lasted, claimed=claimed, answered=totals.answered)
+    yield _verdict_line(totals)
+    if totals.interrupted:
+        yield tr("soak.interrupted")
     yield from _coverage_gap_lines(totals)
+
+
+def _verdict_line(totals: SoakTotals) -> str:
+    blocked = sum(runs for key, runs in totals.failed_runs.items() if key.kind == STUCK)
+    excused = sum(runs for key, runs in totals.failed_runs.items() if key.assumptions)
+    unsafe, none = totals.failed_runs.total() - blocked - excused, tr("pages.none")
+    return tr("soak.verdict", total=unsafe or none, blocked=blocked or none, excused=excused or none)
+
+
+def _advice_lines(case: Level, violation: ClaimViolation) -> list[str]:
+    if violation.kind == STUCK:
+        return [tr("soak.blocking-advice")]
+    if violation.assumptions:
+        rest = [json.dumps(word) for word in voiding_conditions(case) if word not in violation.assumptions]
+        return [tr("soak.excused-advice"), f"  void = ({', '.join(rest)}{',' * (len(rest) == 1)})"]
+    return retry_lines(violation)
 
 
 def _failure_lines(totals: SoakTotals, failure: FailingCase, command: str) -> Iterator[str]:
     violation, case = failure.violation, failure.case
     times = totals.failed_runs[failure.key]
-    yield ""
-    yield tr("soak.violation", strategy=failure.strategy, kind=violation.kind, count=times, workload=case.workload.kind)
+    if violation.assumptions:
+        yield f"{failure.strategy}: {describe_excuse(violation.assumptions)}"
+    else:
+        kind = tr("soak.blocks") if violation.kind == STUCK else violation.kind
+        yield tr("soak.violation", strategy=failure.strategy, kind=kind, count=times, workload=case.workload.kind)
     yield f"  {violation.sentence}"
-    yield from (f"  {line}" for line in retry_lines(violation))
+    yield from (f"  {line}" for line in _advice_lines(case, violation))
     yield tr("soak.at-with", at=format_seconds(violation.at), case=_case_size_text(case))
     if violation.anomaly is not None and not is_small(case):
         yield tr("soak.not-small", most=FEW_REQUESTS)

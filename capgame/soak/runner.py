@@ -3,7 +3,8 @@
 1. Case `n`'s seed and strategy depend only on the plan and `n`, and outcomes are consumed in that order. The result is
    therefore the same for any number of processes.
 2. A soak ends after a number of runs, or with the run that reaches a number of virtual seconds.
-3. Each strategy gets `DENSE_CASES` with steady traffic, then `SPARSE_CASES`, and so on in turn.
+3. Each strategy gets `DENSE_CASES` with steady traffic, then `SPARSE_CASES`, and so on in turn. Every third sparse
+   case aims at timing.
 4. Of each `FailureKey`, only the failure with the simplest setup is kept for shrinking; the others are counted.
 """
 
@@ -22,11 +23,13 @@ from capgame.levels.level import Level
 from capgame.puzzles.claims import ClaimViolation
 from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, submit_in_order
 from capgame.soak.case import has_traffic, without_retries
+from capgame.soak.coverage import Coverage
 from capgame.soak.generation.case import generate_case
 from capgame.soak.generation.combinations import generate_combination
 from capgame.soak.generation.sparse import generate_sparse_case
+from capgame.soak.generation.timing import generate_timing_case
 from capgame.soak.shrink import Shrinker, find_violation
-from capgame.soak.trial import CaseOutcome, run_case, run_to_result
+from capgame.soak.trial import CaseOutcome, run_case, run_to_result, without_needless_excuses
 from capgame.strategies import STRATEGIES
 from capgame.strategies.user_strategies import load_strategies_once
 from capgame.values.seed import MAX_SEED_LENGTH, canonical_seed, seed_from_number
@@ -56,6 +59,7 @@ class FailureKey(NamedTuple):
     workload: str
     kind: str
     by_retry: bool
+    assumptions: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +71,8 @@ class FailingCase:
 
     @property
     def key(self) -> FailureKey:
+        if self.violation.assumptions:  # one example is enough to show that an assumption is needed
+            return FailureKey(self.strategy, "", "", False, self.violation.assumptions)
         return FailureKey(self.strategy, self.case.workload.kind, self.violation.kind, bool(self.violation.resent))
 
 
@@ -80,8 +86,8 @@ class SoakTotals:
     liveness_runs: int = 0  # runs in which liveness was checked
     runs_by_setup: Counter[tuple[str, str, str]] = field(default_factory=Counter)  # strategy, workload, claim: runs
     reached: Counter[tuple[str, str]] = field(default_factory=Counter)  # strategy, probe: times
-    violations: Counter[tuple[str, str, str]] = field(default_factory=Counter)  # strategy, workload, kind: runs
-    failures: list[FailingCase] = field(default_factory=list)  # one for each key of `failed_runs`
+    coverage: dict[str, Coverage] = field(default_factory=dict)  # by strategy
+    examples: dict[FailureKey, FailingCase] = field(default_factory=dict)
     failed_runs: Counter[FailureKey] = field(default_factory=Counter)
     shared_state: dict[str, None] = field(default_factory=dict)  # the class and module attributes that runs changed
     interrupted: bool = False
@@ -99,18 +105,43 @@ class SoakTotals:
         for probe, times in outcome.reached.items():
             self.reached[strategy, probe] += times
         self.shared_state |= dict.fromkeys(outcome.shared_state)
-        if outcome.violation is not None:
-            self._add_failure(FailingCase(strategy, case, outcome.violation, self.plan.crashes_only))
+        self.coverage.setdefault(strategy, Coverage()).add(outcome.coverage)
+        if outcome.finding is not None:
+            self._add_failure(FailingCase(strategy, case, outcome.finding, self.plan.crashes_only))
 
     def _add_failure(self, failure: FailingCase) -> None:
-        self.violations[failure.strategy, failure.case.workload.kind, failure.violation.kind] += 1
         self.failed_runs[failure.key] += 1
-        index = list(self.failed_runs).index(failure.key)
-        if index == len(self.failures):
-            self.failures.append(failure)
-        elif not failure.crashes_only and _complexity(failure.case) < _complexity(self.failures[index].case):
+        kept = self.examples.setdefault(failure.key, failure)
+        if not failure.crashes_only and _complexity(failure.case) < _complexity(kept.case):
             # It keeps the id, which names the file that has been saved and announced.
-            self.failures[index] = replace(failure, case=replace(failure.case, id=self.failures[index].case.id))
+            self.examples[failure.key] = replace(failure, case=replace(failure.case, id=kept.case.id))
+
+    def replace_example(self, failure: FailingCase, shrunk: FailingCase) -> None:
+        """Store a shrunk example. If it turned out not to need an assumption, it counts as what it is now."""
+        if shrunk.key == failure.key:
+            self.examples[failure.key] = shrunk
+            return
+        del self.examples[failure.key], self.failed_runs[failure.key]
+        self.failed_runs[shrunk.key] += 1
+        self.examples.setdefault(shrunk.key, shrunk)
+
+    @property
+    def failures(self) -> list[FailingCase]:
+        """An example of each kind of violation."""
+        return [failure for key, failure in self.examples.items() if not key.assumptions]
+
+    @property
+    def excused(self) -> list[FailingCase]:
+        """An example for each inherited assumption without which a strategy failed."""
+        return [failure for key, failure in self.examples.items() if key.assumptions]
+
+    @property
+    def violations(self) -> Counter[tuple[str, str, str]]:
+        """The number of runs by strategy, workload and kind."""
+        runs: Counter[tuple[str, str, str]] = Counter()
+        for failure in self.failures:
+            runs[failure.key[:3]] += self.failed_runs[failure.key]
+        return runs
 
     def is_over(self) -> bool:
         enough = self.plan.seconds is not None and self.virtual_us >= self.plan.seconds * SECOND_US
@@ -184,7 +215,8 @@ def _nth_case(plan: SoakPlan, number: int) -> tuple[str, Level]:
     if plan.crashes_only:
         case = generate_combination(strategy, seed, turn)
     elif step >= DENSE_CASES:
-        case = generate_sparse_case(strategy, seed, retries=plan.retries)
+        generate = generate_sparse_case if step % 3 else generate_timing_case
+        case = generate(strategy, seed, retries=plan.retries)
     else:  # numbered among themselves, so that a seed keeps its dense cases
         dense_number = (cycle * DENSE_CASES + step) * len(plan.strategies) + position
         case = generate_case(strategy, case_seed(plan.seed, dense_number))
@@ -193,7 +225,11 @@ def _nth_case(plan: SoakPlan, number: int) -> tuple[str, Level]:
 
 def _run_nth_case(plan: SoakPlan, number: int) -> tuple[str, Level, CaseOutcome]:
     strategy, case = _nth_case(plan, number)
-    return strategy, case, case_runner(plan.crashes_only)(case)
+    outcome = case_runner(plan.crashes_only)(case)
+    case, finding = without_needless_excuses(case, outcome)
+    if finding is not None and finding.assumptions:
+        return strategy, case, replace(outcome, excused=finding)
+    return strategy, case, replace(outcome, violation=finding, excused=None)
 
 
 def _run_in_worker(plan: SoakPlan, number: int) -> tuple[str, Level, CaseOutcome]:

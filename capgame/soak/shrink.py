@@ -47,7 +47,7 @@ def ignore_progress(done: int, total: int) -> None:
 def find_violation(case: Level, run: Callable[[Level], CaseOutcome] = run_case) -> ClaimViolation | None:
     """Run the case and return its violation, or None if it has none or is not a valid level."""
     try:
-        violation = run(case).violation
+        violation = run(case).finding
         if violation is not None:
             load_text(to_level_file(case))  # rejects, for example, the removal of an item that is no longer added
     except BadInput:
@@ -156,4 +156,6 @@ def _with_requests(case: Level, requests: Sequence[ManualRequest]) -> Level:
 
 def _is_same_violation(left: ClaimViolation, right: ClaimViolation) -> bool:
     """Return whether both have the same kind and cause and, for crashes, raised the same exception."""
+    if not {*left.assumptions} <= {*right.assumptions}:  # the smaller case, `left`, may need fewer excuses
+        return False
     return left.kind == right.kind and left.raised == right.raised and bool(left.resent) == bool(right.resent)

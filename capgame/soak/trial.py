@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from capgame.checkers.messages.operations import describe_operation
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import run_level
+from capgame.game.scoring.judge import Charge
 from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
 from capgame.i18n import tr
@@ -15,7 +16,9 @@ from capgame.levels.level import Level
 from capgame.puzzles.claims import CRASH_VIOLATION, ClaimViolation, violation_from_crash
 from capgame.sim.stepped import run_headless
 from capgame.soak.case import case_moves, case_script, without_retries
-from capgame.soak.claims import claim_for
+from capgame.soak.claims import broken_assumptions, claim_for, inherited_assumptions, without_condition
+from capgame.soak.coverage import Coverage, case_coverage
+from capgame.soak.final_reads import describe_blocked_read, proven_charges
 from capgame.soak.liveness import STUCK, find_liveness_failure, recovery_window
 from capgame.soak.retries import find_resent_update
 
@@ -33,6 +36,12 @@ class CaseOutcome:
     digest: str = ""
     reached: Mapping[str, int] = field(default_factory=dict)  # how often each coverage probe was hit
     shared_state: tuple[str, ...] = ()  # the class and module attributes that the run changed
+    excused: ClaimViolation | None = None  # a wrong answer that only an inherited assumption allows
+    coverage: Coverage = field(default_factory=Coverage)
+
+    @property
+    def finding(self) -> ClaimViolation | None:
+        return self.violation or self.excused
 
 
 def run_case(case: Level) -> CaseOutcome:
@@ -41,9 +50,23 @@ def run_case(case: Level) -> CaseOutcome:
     session = Session(config)
     session.service.requests.traces_paths = False
     outcome = replace(_check(session, config), shared_state=session.shared_state.changed_names())
+    outcome = replace(outcome, coverage=case_coverage(config, session.judge.history.operations))
+    if outcome.excused is not None and _with_resent_update(outcome.excused, case, session).resent:
+        return replace(outcome, excused=None)  # the assumption is not to blame
     if outcome.violation is None:
         return outcome
     return replace(outcome, violation=_with_resent_update(outcome.violation, case, session))
+
+
+def without_needless_excuses(case: Level, outcome: CaseOutcome) -> tuple[Level, ClaimViolation | None]:
+    """Return the case and its finding, without the excusing faults and moves that the failure doesn't need."""
+    finding = outcome.finding
+    for condition in outcome.excused.assumptions if outcome.excused else ():
+        control = without_condition(case, condition)
+        remaining = run_case(control).finding
+        if remaining is not None and remaining.anomaly is not None:
+            case, finding = control, remaining
+    return case, finding
 
 
 def _with_resent_update(violation: ClaimViolation, case: Level, session: Session) -> ClaimViolation:
@@ -53,7 +76,7 @@ def _with_resent_update(violation: ClaimViolation, case: Level, session: Session
     update = find_resent_update(session.service, violation.anomaly)
     if update is None:
         return violation
-    control = run_case(without_retries(case)).violation
+    control = run_case(without_retries(case)).finding
     if control is not None and control.anomaly is not None and control.anomaly.key == violation.anomaly.key:
         return violation
     return replace(violation, resent=str(describe_operation(update, session.service.workload.words.versions)))
@@ -72,15 +95,20 @@ def _check(session: Session, config: RunConfig) -> CaseOutcome:
             reached=dict(session.cluster.reached),
         )
     recovery = recovery_window(config) if claim.model else None
-    violation = claim.first_violation(session.judge.charges, live_charges)
+    charges = session.judge.charges
+    charges = [*charges[:live_charges], *proven_charges(session.service, charges[live_charges:])]
+    violation = claim.first_violation(charges, live_charges)
     if violation is None and claim.model and session.cluster.aborts:  # only a broken assumption may corrupt a log
         at, node = session.cluster.aborts[0]
         violation = ClaimViolation(CRASH_VIOLATION, tr("crashes.aborted", node=node), at)
     if violation is None and recovery is not None:
         why = find_liveness_failure(config, recovery, session.judge.history.operations)
         violation = ClaimViolation(STUCK, why, config.level.duration_us) if why else None
+    if violation is None and claim.model and (why := describe_blocked_read(session.service)):
+        violation = ClaimViolation(STUCK, why, config.level.duration_us)
     return CaseOutcome(
         claim=claim.model,
+        excused=None if claim.model else _excused_failure(config, charges, live_charges),
         liveness_checked=recovery is not None,
         violation=violation,
         virtual_us=session.now,
@@ -89,6 +117,11 @@ def _check(session: Session, config: RunConfig) -> CaseOutcome:
         digest=session.timeline.trace.digest,
         reached=dict(session.cluster.reached),
     )
+
+
+def _excused_failure(config: RunConfig, charges: Sequence[Charge], live_charges: int) -> ClaimViolation | None:
+    failure = claim_for(config, despite=inherited_assumptions(config)).first_violation(charges, live_charges)
+    return failure and replace(failure, assumptions=tuple(sorted(map(str, broken_assumptions(config)))))
 
 
 def run_to_result(case: Level) -> CaseOutcome:

@@ -84,15 +84,15 @@ def test_soak_reports_how_much_time_was_covered_by_a_claim() -> None:
     case = generate_case("crdt", "TESTS")
     for outcome in (idle, replace(idle, claim="eventual", virtual_us=8_000_000)):
         tally.add("crdt", case, outcome)
-    document = soak_document(tally, (), (), ())
+    document = soak_document(tally, ())
     assert (document["virtual_s"], document["claimed_s"]) == (11, 8)
-    assert quote("soak.tally", lasted=11, claimed=8) in QuotableText(next(summary_lines(tally, (), ())))
+    assert quote("soak.tally", lasted=11, claimed=8) in QuotableText("\n".join(summary_lines(tally, ())))
 
 
 def test_short_soak_lists_the_strategies_that_it_did_not_run() -> None:
     """A rare state that wasn't reached is not a failure."""
     tally = run_soak(runs=2)
-    lines = list(summary_lines(tally, (), ()))
+    lines = list(summary_lines(tally, ()))
     assert QuotableText(lines[0]).startswith(quote("soak.tally", of="raft, majority", runs=2))
     assert tr("soak.not-played", waiting=", ".join(list(STRATEGIES)[2:])) in lines
     assert tr("soak.rare") in lines
@@ -216,4 +216,4 @@ def test_interrupted_soak_reports_its_partial_results() -> None:
     tally = run_soak_plan(SoakPlan(("crdt",), "TESTS", runs=1_000), interrupt)
     assert tally.interrupted
     assert tally.runs == 3
-    assert soak_document(tally, [], [], [])["interrupted"] is True
+    assert soak_document(tally, [])["interrupted"] is True

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
@@ -20,6 +19,7 @@ from capgame.runtime.named_files import write_text
 from capgame.runtime.user_errors import print_notice
 from capgame.soak import shrink as shrinking
 from capgame.soak.report import (
+    SavedCase,
     case_file_text,
     case_path,
     rerun_command,
@@ -82,16 +82,15 @@ def run_soak(options: argparse.Namespace) -> int:
         totals = run_soak_plan(plan, partial(_on_progress, status, options, []), pool)
     if totals.pool_error:
         print_error(tr("cli.soak-gone", gone=totals.pool_error, count=totals.runs))
-    failures = _shrink_failures(totals, shrink_runs)
-    files = [_save_case(failure, options) for failure in failures]
-    commands = [rerun_command(file, options.load, options.crashes) for file in files]
+    _shrink_failures(totals, shrink_runs)
+    saved = [_save_case(failure, options) for failure in (*totals.excused, *totals.failures)]
     if options.json:
-        print_json(soak_document(totals, failures, files, commands))
+        print_json(soak_document(totals, saved))
     else:
-        print("\n".join(summary_lines(totals, failures, commands)))
+        print("\n".join(summary_lines(totals, saved)))
     if totals.interrupted:
         return EXIT_INTERRUPTED
-    return 1 if failures else 0
+    return 1 if totals.failures else 0
 
 
 def _create_output_folder(folder: str | None) -> None:
@@ -114,11 +113,12 @@ def _rerun_case(options: argparse.Namespace) -> int:
         print_notice(shared_state_notice(name))
     if options.json:
         violation_json = None if violation is None else violation_document(case, violation)
-        print_json({"claim": outcome.claim, "violation": violation_json, "digest": outcome.digest})
+        excused = None if outcome.excused is None else violation_document(case, outcome.excused)
+        print_json({"claim": outcome.claim, "violation": violation_json, "excused": excused, "digest": outcome.digest})
     elif options.crashes:
         print(tr("crashes.soak-no-crash") if violation is None else f"{violation.kind}: {violation.sentence}")
     else:
-        print("\n".join(rerun_lines(case, violation)))
+        print("\n".join(rerun_lines(case, outcome.finding)))
     return 1 if violation is not None else 0
 
 
@@ -158,31 +158,29 @@ def _on_progress(
 ) -> None:
     """Update the bar, and save and report each new failure at once, in case the soak is killed later."""
     for failure in totals.failures[len(saved_files) :]:
-        saved_files.append(_save_case(failure, options))
+        saved_files.append(_save_case(failure, options).file)
         print_error(f"{failure.strategy}, {failure.violation.kind}: {failure.violation.sentence} ({saved_files[-1]})")
     plan = totals.plan
     done = totals.runs / plan.runs if plan.runs else totals.virtual_us / SECOND_US / (plan.seconds or 1)
     status.update(tr("cli.soak-progress", runs=totals.runs, violations=sum(totals.violations.values())), done)
 
 
-def _save_case(failure: FailingCase, options: argparse.Namespace) -> str:
-    """Write a failing case and return the file's name. A shrunk case overwrites the original."""
+def _save_case(failure: FailingCase, options: argparse.Namespace) -> SavedCase:
+    """Write a failing case. A shrunk case overwrites the original."""
     file = case_path(failure, options.out or "")
     write_text(file, "--out", [case_file_text(failure, file, options.load)])
-    return file
+    return SavedCase(failure, file, rerun_command(file, options.load, options.crashes))
 
 
-def _shrink_failures(totals: SoakTotals, runs: int) -> Sequence[FailingCase]:
+def _shrink_failures(totals: SoakTotals, runs: int) -> None:
     """Shrink the first `MAX_SHRUNK_FAILURES` failures. Nothing is shrunk after Ctrl-C or with `--shrink 0`."""
-    failures = []
-    for index, failure in enumerate(totals.failures):
-        if totals.interrupted or not runs or index >= MAX_SHRUNK_FAILURES:
-            failures.append(failure)
-            continue
+    if totals.interrupted or not runs:
+        return
+    for failure in (*totals.failures, *totals.excused)[:MAX_SHRUNK_FAILURES]:
         status = ProgressStatus()
         with DelayedProgressBar(status.text, status.fraction):
-            failures.append(shrink_failure(failure, runs, partial(_on_shrink_progress, status, failure)))
-    return failures
+            shrunk = shrink_failure(failure, runs, partial(_on_shrink_progress, status, failure))
+        totals.replace_example(failure, shrunk)
 
 
 def _on_shrink_progress(status: ProgressStatus, failure: FailingCase, done: int, total: int) -> None:

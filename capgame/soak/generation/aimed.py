@@ -68,6 +68,15 @@ def aim_faults(rng: CaseRng, nodes: Sequence[str], message: Broadcast, now_us: i
     ]
 
 
+def reach_bare_majority(rng: CaseRng, nodes: Sequence[str], message: Broadcast, now_us: int) -> Iterator[Fault]:
+    """Yield the cuts that keep a message from all but a random majority."""
+    return _losses(message, _draw_receivers(rng, Reach.BARE_MAJORITY, nodes, message), now_us, lasting=False)
+
+
+def isolation(node: str, nodes: Sequence[str], at: int) -> Fault:
+    return Fault(at, FaultKind.CUT, f"{node} | {' '.join(_others(nodes, [node]))}")
+
+
 def power_failure(nodes: Sequence[str], at: int) -> Fault:
     return Fault(at, FaultKind.CRASH, " ".join(nodes), REBOOT_US, (("disk", "lose"),))
 
@@ -127,7 +136,7 @@ def _sequel_faults(
     others = " ".join(_others(nodes, [sender]))
     match sequel:
         case Sequel.CUT_OFF:
-            yield Fault(answered_us, FaultKind.CUT, f"{sender} | {others}")
+            yield isolation(sender, nodes, answered_us)
         case Sequel.DELAYED:
             options = (("delay", rng.choice(DELAYS_US)),)
             yield Fault(soon_us, FaultKind.LINK, f"{sender} -> {others}", answered_us + HANDLING_US - soon_us, options)

@@ -31,17 +31,35 @@ class CaseRecorder:
     """Plays a level without traffic or faults, and collects the requests and faults that are added on the way."""
 
     def __init__(self, setup: Level) -> None:
-        self.session = Session(configure_run(setup), traced=False)
-        self.session.service.requests.traces_paths = False
         self.sent: Counter[type] = Counter()  # the messages between nodes so far, except replies
         self._setup = setup
         self._requests: list[ManualRequest] = []
         self._faults: list[Fault] = []
         self._flights: deque[MessageInFlight] = deque()  # sent at the current instant
-        machines = self.session.cluster.machines
-        for (source, target), link in self.session.cluster.network.links.items():
+        self.session = self._start_session()
+
+    def _start_session(self) -> Session:
+        session = Session(configure_run(self._setup), traced=False)
+        session.service.requests.traces_paths = False
+        machines = session.cluster.machines
+        for (source, target), link in session.cluster.network.links.items():
             if source in machines and target in machines:
                 link.watcher = self._on_flight
+        for index, request in enumerate(self._requests):
+            session.service.requests.schedule(index, request)
+        for fault in self._faults:
+            session.nemesis.add(fault)
+        return session
+
+    def rewind(self, to_us: int) -> None:
+        """Replace `session` with a new one that has played the script until `to_us`."""
+        self.close()
+        self.sent.clear()
+        self.session = self._start_session()
+        self.wait(to_us)
+
+    def close(self) -> None:
+        self.session.close()
 
     @property
     def soon(self) -> int:
