@@ -22,6 +22,7 @@ from capgame.game.results.schema import (
     WrongAnswer,
     worst_product_index,
 )
+from capgame.game.results.takeovers import list_takeovers
 from capgame.game.scoring.bounds import AvailabilityBounds, OfferedOperation, compute_bounds
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, ErrorBudget, to_json_number
 from capgame.game.scoring.judge import MISSING_DATA_KINDS, Charge
@@ -77,6 +78,7 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         uncharged=worst.uncharged,
         waived=worst.waived,
         ledger=worst.ledger,
+        takeovers=list_takeovers(judged, judged.services[worst_product_index(products)], min(until, session.duration)),
     )
 
 

@@ -146,6 +146,18 @@ class TimelineRow:
     waived: int = field(default=0, kw_only=True)  # of the wrong: those whose charge the final check took back
 
 
+@wire("Takeover", "at_us node previous automatic previous_stayed")
+@dataclass(frozen=True, slots=True)
+class Takeover:
+    """A change of leader or primary during the shift."""
+
+    at_us: int
+    node: str
+    previous: str
+    automatic: bool  # neither a move nor the fault script had just asked for it
+    previous_stayed: bool  # both still led after every fault had healed
+
+
 @wire(
     "ProductResult",
     "name offer strategy knobs outcome stars score uptime truth contracts counts anomalies refusals timeline "
@@ -177,7 +189,7 @@ class ProductResult:
 @wire(
     "Result",
     "format rules level seed offer strategy knobs moves outcome stars score products uptime truth contracts "
-    "counts anomalies refusals timeline digest history_digest digests events virtual_s uncharged waived ledger",
+    "counts anomalies refusals timeline digest history_digest digests events virtual_s uncharged waived ledger takeovers",
 )
 @dataclass(frozen=True, slots=True)
 class RunResult:
@@ -214,6 +226,7 @@ class RunResult:
     uncharged: Mapping[str, int] = field(default_factory=dict, kw_only=True)
     waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
+    takeovers: tuple[Takeover, ...] = field(default=(), kw_only=True)
 
     @property
     def won(self) -> bool:

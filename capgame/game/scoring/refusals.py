@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import ReasonCode, join_names, reason_code, tr, tr_reason
+from capgame.values.units import SECOND_US
 from capgame.values.wire import wire
 
 
@@ -57,7 +58,7 @@ Pluralize = Callable[[str], str]
 CauseKey = tuple[str, ResponseStatus, str, AvailabilityBound]
 
 
-@wire("Cause", "cause group count first_us last_us ceiling sentence")
+@wire("Cause", "cause group count first_us last_us ceiling sentence per_second")
 @dataclass(frozen=True, slots=True)
 class RefusalCause:
     """Unserved operations with one cause: a line of NOT ANSWERED in the debrief. Times refer to first sends."""
@@ -69,6 +70,7 @@ class RefusalCause:
     last_us: int
     ceiling: AvailabilityBound
     sentence: str
+    per_second: tuple[int, ...] = field(default=(), kw_only=True)  # `count`, from the second of `first_us` on
 
     @property
     def fate(self) -> ResponseStatus:
@@ -98,6 +100,7 @@ def _build_cause(key: CauseKey, ops: list[Operation], plural: Pluralize) -> Refu
         sentence = _describe_late(ops, plural)
     else:
         sentence = describe_refusal(status, why, _describe_operations(ops, plural), ops)
+    seconds = Counter(op.at // SECOND_US for op in ops)
     return RefusalCause(
         cause=f"{status.value}: {why}" if why else status.value,
         group=group,
@@ -106,6 +109,7 @@ def _build_cause(key: CauseKey, ops: list[Operation], plural: Pluralize) -> Refu
         last_us=max(op.at for op in ops),
         ceiling=bound,
         sentence=sentence,
+        per_second=tuple(seconds[second] for second in range(min(seconds), max(seconds) + 1)),
     )
 
 
