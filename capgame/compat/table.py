@@ -798,6 +798,7 @@ MOVED: dict[str, dict[str, str]] = {
             " LATE_US=LONG_WAIT_US MANY=MANY_VERBS_MIN done=new_achievements"
         ),
     },
+    "capgame.records.extraction": {"records.recording": "assign_unique_names"},
     "capgame.records.progress": {
         "records.progress": "Apart=TemporaryProgress Best=LevelStats",
         "records.puzzle_progress": (
