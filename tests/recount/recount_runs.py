@@ -82,7 +82,7 @@ def compare(service):
     finals = {key: list(values.values()) for key, values in service.final_values.items()}
     bounds = recount(json_lines(judge.history, history_metadata(service)), finals)
     charged = Counter(declined=len(judge.free_declines))
-    for charge in judge.charges:
+    for charge in (charge for charge in judge.charges if charge.anomaly.kind not in ("refund", "no-seat")):
         op, harm = judge.history.operations[charge.anomaly.operations[0] - 1], HARM_BY_KIND[charge.anomaly.kind]
         charged["declined" if op.no and op.f != "cas" and harm in ("stale", "phantom") else harm] += 1
     session, any_order = bounds.pop("session", (0, 0)), bounds.pop("lost in any order", None)
@@ -91,6 +91,11 @@ def compare(service):
         if any_order and judge.model != "sequential":
             bounds["lost"] = any_order
     bounds.add("lost", *bounds.pop("diverged", (0, 0)))
+    hidden = bounds.pop("hidden in a sum", (0, 0))[1]
+    if hidden and judge.ledger.exact:  # `test_exact_sums.py` has the exact count of what a strategy's report adds
+        charged["lost"] += charged.pop("unbalanced", 0)
+        bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - charged["overdrawn"], hidden)
+        bounds.add("doubled", 0, sum(op.attempts > 1 for op in judge.history.operations))
     # An operation is charged once, so one that was charged for another harm may be missing from these.
     phantoms, splits = charged.pop("phantom", 0), charged.pop("split", 0)
     bounds.add("stale", -phantoms)

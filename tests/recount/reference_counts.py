@@ -144,6 +144,7 @@ def _sum_range(opening, changes, start, end, *, hindsight=False):
 
 def _sum_reads(bounds, ops, opening, changes):
     """Count the stale reads. Return how far any read was below, and above, every combination of the updates."""
+    bounds.add("hidden in a sum", 0, len(changes))
     below = above = 0
     for read in (op for op in ops if op.f in READS and op.done):
         floor, ceiling = _sum_range(opening, changes, -1, read.end, hindsight=True)
