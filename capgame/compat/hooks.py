@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from typing import Any
 
 PROMISED = frozenset(
-    "checkers errors game history levels moves nemesis records sim strategies values week workloads".split()  # noqa: SIM905
+    "api checkers errors game history levels moves nemesis records sim strategies values week workloads".split()  # noqa: SIM905
 )
 
 

@@ -5,6 +5,7 @@ The members of classes are in `renamed.py`.
 
 # Released module -> current module (without `capgame.`) -> its names there. `old=new` marks a renamed one.
 MOVED: dict[str, dict[str, str]] = {
+    "capgame.api.tables": {"api.result": "UnknownNameWarning"},
     "capgame.checkers.bank_referee": {
         "checkers.numeric.bank": (
             "Account=AccountState BALANCES=BALANCE_VALUE BANK=BANK_TYPE BankReferee=BankChecker MODEL=BANK_MODEL READ"

@@ -38,17 +38,12 @@ def places_of(module, name):
         module = module.rpartition(".")[0]
 
 
-def is_public(module, name):
-    """The API is promised as `capgame.NAME` only."""
-    return "._" not in f"{module}.{name}" and not module.startswith("capgame.api")
-
-
 if __name__ == "__main__":
     promised, names = set(promised_names()), defaultdict(set)
     for place in promised:
         with suppress(ImportError, AttributeError):
             for module, name in places_of(*place):
-                if (module, name) not in promised and is_public(module, name):
+                if (module, name) not in promised and "._" not in f"{module}.{name}" and "." not in name:
                     names[module].add(name)
     for module in sorted(names):
         print(module, *sorted(names[module]))
