@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import product
+from string import digits
 
 from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem, suggest_name
@@ -87,7 +88,8 @@ def _check_free_form(argument: MoveArgument, word: str, subject: str) -> None:
         return
     low, high = (0, 100) if argument is MoveArgument.PERCENT else (1, 1_000_000)
     if parse_whole_number(word, low, high) is None:
-        raise BadInput(Problem(subject, word, tr("moves.whole-number", low=low, high=high), tr("moves.in-digits")))
+        advice = "" if any(character in digits for character in word) else tr("moves.in-digits")
+        raise BadInput(Problem(subject, word, tr("moves.whole-number", low=low, high=high), advice))
 
 
 @aliased

@@ -73,18 +73,10 @@ class StyledRun(NamedTuple):
     reverse: bool = False
 
 
-class ScrollRegion(NamedTuple):
-    """A rectangle of a canvas, and contents that are too tall for it."""
-
-    rect: Rect
-    contents: Canvas
-
-
 class Canvas:
     """A grid of `width` x `height` cells. In line and ASCII mode, `palette` is replaced by a monochrome one."""
 
     key_labels: Mapping[str, str] = MappingProxyType({})  # default key label -> the player's rebound label
-    scroll_region: ScrollRegion | None = None  # set by `paste_scrollable`
 
     def __init__(
         self,
@@ -273,20 +265,6 @@ class Canvas:
             self._bg[row][left:right] = other._bg[source][left - x : right - x]
             self._attr[row][left:right] = other._attr[source][left - x : right - x]
             self._meta[row][left:right] = other._meta[source][left - x : right - x]
-        if other.scroll_region is not None:
-            rect, contents = other.scroll_region
-            self.scroll_region = ScrollRegion(rect._replace(x=x + rect.x, y=y + rect.y), contents)
-
-    def paste_scrollable(self, rect: Rect, contents: Canvas) -> None:
-        """Paste the rows of `contents` that fit into `rect`. If there are more, set `scroll_region`.
-
-        The column to the right of `rect` must be free for a scrollbar.
-        """
-        visible = self.blank(rect.width, min(rect.height, contents.height))
-        visible.paste(0, 0, contents)
-        self.paste(rect.x, rect.y, visible)
-        if contents.height > rect.height > 0:
-            self.scroll_region = ScrollRegion(rect, contents)
 
     def blank(self, width: int, height: int) -> Canvas:
         """Return an empty canvas with the same colours, render mode and key labels."""

@@ -100,7 +100,8 @@ def test_every_page_is_drawn_for_any_cluster(count: int, size: tuple[int, int], 
         )
         picture = QuotableText(draw_maelstrom(size, scene, RenderState(mode=RenderMode.ASCII)).text())
         assert picture.isascii()
-        assert size[0] < 80 or quote("nodes.id-twice") in picture
+        text = "\n".join(line.text for line in scene.text[: scene.text_rows])
+        assert size[0] < 80 or quote("nodes.id-twice") in QuotableText(picture + text)
 
 
 def test_ctrl_c_exits_the_maelstrom_screen(tmp_path: Path) -> None:

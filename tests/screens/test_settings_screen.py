@@ -1,5 +1,7 @@
 """The settings, as a player finds and changes them."""
 
+import re
+
 import pytest
 from players import playing
 from quotes import quote
@@ -32,7 +34,7 @@ async def test_rebound_key_works_and_is_shown_on_every_screen(tmp_path):
         await player.press("r")
         assert not player.shift.move_input.state.note
         await player.press("question_mark")
-        assert "J t z" in player.text
+        assert re.search(rf"\nJ[ a-z]* {tr('keyhelp.move')}", player.page_text)
 
 
 @pytest.mark.slow
@@ -45,7 +47,7 @@ async def test_setting_changes_apply_at_once_by_keys_and_clicks(tmp_path):
         assert player.app.theme == "cap-day"
         assert player.app.appearance.palette != before.palette
         _, y = player.where(f" {tr('settings.ink')} ")
-        await player.pilot.click(offset=(42, y))
+        await player.pilot.click(offset=(player.text.splitlines()[y].index("▸"), y))
         assert player.app.appearance.ink is RenderMode.LINE
         assert tr("settings.lines") in player.text.splitlines()[y]
         await player.press("escape")

@@ -97,7 +97,7 @@ async def test_typed_move_that_loses_data_needs_confirmation(tmp_path):
         await player.burst(":promote n2\r\r")
         assert quote("preview.stake") in player.text
         assert not records
-        await player.frames(1, MIN_READING_US)
+        await player.frames(3)  # the fewest frames between two of four keys a second
         await player.press("enter")
         assert [record.move.text for record in records] == ["promote n2"]
         assert quote("evidence.accepted-standing") in player.text
@@ -120,7 +120,7 @@ async def test_confirmation_resists_key_repeat_and_moves_that_would_make_it_unaf
         assert quote("game.answer-first", move="route north n2") in player.text
         assert quote("preview.stake") in player.text
         assert not records
-        await player.frames(1, MIN_READING_US)
+        await player.frames(3)  # the fewest frames between two of four keys a second
         await player.press("enter")
         assert [record.move.text for record in records] == ["promote n2"]
 

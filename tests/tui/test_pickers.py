@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from every_verb import run_until
 from previews import input_state, instant_preview
@@ -10,7 +12,12 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves.validation import suggest_arguments
 from capgame.moves.verbs import VERBS
+from capgame.render.shift.headline import draw_headline, headline_height
+from capgame.render.state import RenderState
+from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import Headline, KeySuggestion, NodeState
+from tests.render.shift_views import first_cut
 
 S = 1_000_000
 
@@ -72,3 +79,28 @@ def test_knob_range_covers_every_suggested_value():
     values = [int(value) for value in suggest_arguments(VERBS["tune"], ("resync-slots",), session.legal_moves)]
     expected = tr("strategies.takes-count", low=min(values), high=max(values))
     assert instant_preview(session, "tune resync-slots").allowed_values == expected
+
+
+def test_an_amount_of_zero_gets_the_range_and_backspace_never_closes_the_prompt():
+    state, _ = begin("home-crowd", "escrow", 15, "rebalance")
+    assert press(state, "1", "3", "0", "enter") is None
+    assert tr("moves.whole-number", low=1, high=1_000_000) in state.note
+    assert tr("moves.in-digits") not in state.note
+    assert press(state, *["backspace"] * 6, "1", "3", "7", "enter").text == "rebalance n1 n3 7"
+
+
+def test_a_narrow_headline_wraps_its_keys():
+    _, view = begin("home-crowd", "escrow", 1, "rebalance")
+    keys = tuple(KeySuggestion(key, f"profiles.knob-{key}: now semi") for key in "abcde")
+    headline = Headline("TUNE", "you", "Which knob?", keys)
+    canvas = RenderState().canvas(80, headline_height(headline, 80))
+    draw_headline(canvas, view, RenderState(headline=headline))
+    assert [row.count("now semi") for row in canvas.text().splitlines()] == [0, 2, 2, 1]
+
+
+@pytest.mark.parametrize(("primaries", "suggested"), [(1, True), (2, False)])
+def test_promotion_is_not_suggested_while_each_side_has_a_primary(primaries, suggested):
+    _, view = begin("keep-the-receipt", "semi-sync", 20, "promote")
+    nodes = tuple(replace(node, leads=index < primaries, state=NodeState.OK) for index, node in enumerate(view.nodes))
+    view = replace(view, nodes=nodes, cuts=first_cut().cuts)
+    assert ("promote" in [verb.verb for verb in moves_for_alert(view)]) is suggested

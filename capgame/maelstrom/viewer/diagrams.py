@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 
 from capgame import maelstrom
 from capgame.i18n import tr
-from capgame.maelstrom import PlaybackFrame, RecordedOperation, VerdictLine, format_seconds
+from capgame.maelstrom import PlaybackFrame, RecordedOperation
 from capgame.maelstrom.viewer.node_map import MIN_COLUMN_WIDTH
-from capgame.maelstrom.viewer.state import MaelstromViewState, render_text_lines
+from capgame.maelstrom.viewer.state import MaelstromViewState
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import draw_sequence, sequence_height
 from capgame.render.charts.space_time import SpaceTimeDiagram
@@ -98,12 +98,7 @@ def draw_why_page(canvas: Canvas, view_state: MaelstromViewState, _: PlaybackFra
         # A narrow diagram omits the times, which the list below also shows.
         draw_sequence(canvas, Rect(0, 0, canvas.width, sequence_height(view, spacing)), view, spacing, timed=is_wide)
         top = sequence_height(view, spacing) + 1
-    lines = [
-        VerdictLine(f"{number:>2} {format_seconds(step.at, 3):>7} s  ", step.sentence, step.kind)
-        for number, step in enumerate(steps, 1)
-    ]
-    text = render_text_lines(canvas, canvas.width, lines)
-    canvas.paste_scrollable(Rect(0, top, canvas.width, canvas.height - top), text)
+    view_state.text_rows = canvas.height - top
 
 
 def _trail_to_sequence(view_state: MaelstromViewState, *, labels: bool) -> view.SequenceView:

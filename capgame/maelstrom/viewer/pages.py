@@ -17,29 +17,30 @@ from capgame.i18n import join_sentences, tr, tr_term
 from capgame.maelstrom import PlaybackFrame, VerdictLine, format_seconds
 from capgame.maelstrom.viewer.diagrams import draw_space_time_page, draw_why_page
 from capgame.maelstrom.viewer.node_map import draw_map_page
-from capgame.maelstrom.viewer.state import LOOK_BACK_US, MaelstromViewState, render_text_lines, tone_colour
-from capgame.render.canvas import Canvas, Rect, Span
+from capgame.maelstrom.viewer.state import LOOK_BACK_US, MaelstromViewState, tone_colour
+from capgame.render.canvas import Canvas, Span
 from capgame.render.footer import draw_footer
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
 from capgame.render.text import clip, clip_middle, text_width, wrap
 
 PAGES = ("map", "space-time", "messages", "stderr", "why", "verdict")
+ROWS_BELOW_PAGE = 3  # the timeline and the footer
 _BAR_BLOCKS = "▁▂▃▄▅▆▇█"
 
 
 def draw_maelstrom(size: tuple[int, int], view_state: MaelstromViewState, state: RenderState) -> Canvas:
-    canvas = state.canvas(*size)
+    canvas, view_state.text_rows = state.canvas(*size), 0
     if is_too_small(*size):
         draw_too_small_notice(canvas)
         return canvas
     frame = view_state.playback.frame_at(view_state.at)
     _draw_title_rows(canvas, view_state, frame)
     top = 2 + _draw_headline(canvas, view_state, frame)
-    page = state.canvas(canvas.width - 2, canvas.height - top - 4)
+    page = state.canvas(canvas.width - 2, canvas.height - top - 1 - ROWS_BELOW_PAGE)
     PAGE_RENDERERS[view_state.page](page, view_state, frame, state)
     canvas.paste(1, top + 1, page)
-    _draw_timeline(canvas, canvas.height - 3, view_state)
+    _draw_timeline(canvas, canvas.height - ROWS_BELOW_PAGE, view_state)
     draw_footer(canvas, state)
     return canvas
 
@@ -215,8 +216,7 @@ def _draw_log(canvas: Canvas, view_state: MaelstromViewState, title: str, lines:
 
 
 def _draw_verdict_page(canvas: Canvas, view_state: MaelstromViewState, _: PlaybackFrame, __: RenderState) -> None:
-    lines = view_state.verdict or [VerdictLine("", tr("nodes.not-judged"), "muted")]
-    canvas.paste_scrollable(Rect(0, 0, canvas.width, canvas.height), render_text_lines(canvas, canvas.width, lines))
+    view_state.text_rows = canvas.height
 
 
 PAGE_RENDERERS: dict[str, Callable[[Canvas, MaelstromViewState, PlaybackFrame, RenderState], None]] = dict(

@@ -20,8 +20,8 @@ from capgame import maelstrom
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.maelstrom import MaelstromPlayback, MaelstromRecording, MaelstromReport
-from capgame.maelstrom.viewer.pages import PAGES, draw_maelstrom
-from capgame.maelstrom.viewer.state import MaelstromViewState
+from capgame.maelstrom.viewer.pages import PAGES, ROWS_BELOW_PAGE, draw_maelstrom
+from capgame.maelstrom.viewer.state import MaelstromViewState, render_text_lines
 from capgame.records.progress import Progress
 from capgame.render.actions import INSPECT
 from capgame.render.canvas import Canvas, ClickTarget
@@ -33,9 +33,10 @@ from capgame.tui.preferences.options import default_options
 from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.terminal.crashes import save_crash_report
 from capgame.tui.terminal.signals import handle_exit_signals
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.tui.widgets.help_screen import HelpScreen
-from capgame.tui.widgets.scroll_pane import ScrollPane
+from capgame.tui.widgets.scrolling import ScrollArea
 
 WIDE_FOOTER_WIDTH = 110
 PAGE_ROWS = 15
@@ -170,7 +171,8 @@ class MaelstromScreen(DrawingScreen, inherit_bindings=False):
         self.scene.row_us = min(MAX_ROW_US, int(row_us))
         self._recording, self._runner = recording, runner  # no runner: the run is over
         self._interacted = False  # after any input, stay open even if the test passes
-        self._text_pane = ScrollPane()
+        self._text = Drawing(self._draw_text)
+        self._text_pane = ScrollArea(self._text, id="text-pane")
         self._shown_text = ("", 0)  # the page and the finding that the pane's position belongs to
         if report is not None:
             self._show_report(report)
@@ -185,11 +187,20 @@ class MaelstromScreen(DrawingScreen, inherit_bindings=False):
     def paint(self, size: ScreenSize) -> Canvas:
         keys = _footer_keys(self.scene, live=self._runner is not None, wide=size[0] >= WIDE_FOOTER_WIDTH)
         canvas = draw_maelstrom(size, self.scene, self.render_state(keys))
-        self._text_pane.show(canvas.scroll_region)
+        rows, styles = self.scene.text_rows, self._text_pane.styles
+        self._text_pane.display = rows > 0
+        if rows > 0:
+            styles.offset, styles.width, styles.height = (1, size[1] - ROWS_BELOW_PAGE - rows), size[0] - 1, rows
+            self._text.update()
         if self._shown_text != (text := (self.scene.page, self.scene.finding_index)):
             self._shown_text = text
             self._text_pane.scroll_target_y = self._text_pane.scroll_y = 0
         return canvas
+
+    def _draw_text(self, canvas: Canvas) -> int:
+        lines = render_text_lines(canvas, canvas.width, self.scene.text)
+        canvas.paste(0, 0, lines)
+        return lines.height
 
     async def _frame(self, elapsed_us: int) -> None:
         scene, recording, runner = self.scene, self._recording, self._runner

@@ -6,7 +6,15 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from capgame import maelstrom
-from capgame.maelstrom import FindingTrail, MaelstromFinding, MaelstromPlayback, MaelstromReport, VerdictLine
+from capgame.i18n import tr
+from capgame.maelstrom import (
+    FindingTrail,
+    MaelstromFinding,
+    MaelstromPlayback,
+    MaelstromReport,
+    VerdictLine,
+    format_seconds,
+)
 from capgame.render.canvas import Canvas
 from capgame.render.palette import Palette
 from capgame.render.text import hanging_indent
@@ -31,6 +39,17 @@ class MaelstromViewState:
     finding_index: int = 0  # index into `report.findings`
     trail: FindingTrail = maelstrom.FindingTrail("", ())  # noqa: RUF009 (a tuple)
     remark: str = ""  # response to the last key press
+    text_rows: int = 0  # the rows at the bottom of the page that the last drawing left free for `text`
+
+    @property
+    def text(self) -> Sequence[VerdictLine]:
+        """The lines of the verdict, or else the steps that led to the wrong answer."""
+        if self.page == "verdict":
+            return self.verdict or [VerdictLine("", tr("nodes.not-judged"), "muted")]
+        return [
+            VerdictLine(f"{number:>2} {format_seconds(step.at, 3):>7} s  ", step.sentence, step.kind)
+            for number, step in enumerate(self.trail.steps, 1)
+        ]
 
     @property
     def finding(self) -> MaelstromFinding | None:

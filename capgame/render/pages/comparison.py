@@ -18,6 +18,7 @@ from capgame.strategies.cap import CapLabel
 from capgame.values.units import MILLISECOND_US, format_amount, format_clock
 from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.trade_off import ChartAxes, HarmScale, harm_scale
+from capgame.views.shift.controls import is_risky_by_default
 
 MARKERS = PLAYER_MARKER + NUMBERS
 FIGURE_COLUMNS = 2, 3, 5
@@ -78,7 +79,7 @@ def table_cells(rows: Sequence[ComparisonRow], selected: int, *, brief: bool) ->
     truth = tr("compare.head-allowed", allowed=format_amount(scale.allowed)) if scale else tr("compare.head-correct")
     headings: list[StyledText] = [
         ["\n", tr("compare.head-strategy")],
-        "",
+        [tr("compare.head-label-above"), "\n", tr("compare.head-label")],
         ["\n", tr("compare.head-uptime")],
         [scale.name if scale else "", "\n", truth],
         ["\n", tr("compare.head-wrong-brief" if brief else "compare.head-wrong")],
@@ -127,7 +128,7 @@ def _list_runs(rows: Sequence[ComparisonRow]) -> str:
     """Name the runs. One with its own knobs is known by its marker too, since a strategy may have several."""
     names = [
         f"{row.marker} {row.candidate.name.partition(' ')[0]}"
-        if " " in _run_name(row.candidate)
+        if " " in row.candidate.name or row.candidate.moves
         else row.candidate.name
         for row in rows
     ]
@@ -152,6 +153,8 @@ def _detail_paragraphs(row: ComparisonRow, costs: Sequence[FaultCost], fault_cou
         return
     yield Span(tr("compare.failed", failed=result.failed, offered=result.offered), _uptime_colour(result))
     yield Span(_wrong_kinds(result) or tr("compare.no-wrong-answers"), _wrong_colour(result))
+    if result.label is CapLabel.NEITHER and result.offered and not (result.failed and result.wrong):
+        yield Span(tr("compare.not-cp" if result.failed else "compare.not-ap"), "data")
     if result.broken_contracts:
         contracts = join_names([tr(f"briefing.never.{name}") for name in result.broken_contracts], "")
         yield Span(f"✕ {contracts}", "wrong")
@@ -196,9 +199,11 @@ def _cost_paragraphs(cost: FaultCost) -> Iterator[StyledText]:
 
 
 def _run_name(candidate: Candidate) -> str:
-    if not candidate.moves:
-        return candidate.name
-    return tr("compare.with-moves", name=candidate.name, count=len(candidate.moves))
+    name, setting = candidate.name, candidate.setting
+    if setting is not None and setting.strategy in STRATEGIES:
+        risky = filter(is_risky_by_default, STRATEGIES[setting.strategy].knobs.values())
+        name += "".join(f" {knob.name}={knob.default}" for knob in risky if knob.name not in dict(setting.knobs))
+    return tr("compare.with-moves", name=name, count=len(candidate.moves)) if candidate.moves else name
 
 
 def _uptime_colour(result: Measurement) -> str:

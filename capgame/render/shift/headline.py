@@ -18,6 +18,8 @@ from capgame.render.text import clip, first_sentences, last_cells, text_width, u
 from capgame.values.units import SECOND_US, format_duration
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
+_SUGGESTION_GAP = "  "
+
 
 def reserved_headline_height(view: ShiftView, state: RenderState, width: int, min_height: int) -> int:
     """Return the rows to reserve for the headline.
@@ -71,11 +73,12 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     suggestions = headline.suggestions
     if suggestions and len(lines) < rows and keys_row is None:
         # A single suggestion only continues the game, so it gets no "you can".
-        spans = [
-            Span(tr("screens.you-can") if len(suggestions) > 1 else "", palette.muted),
-            *_suggestion_spans(palette, suggestions),
-        ]
-        canvas.put_spans(max(1, min(lines[0].x, width - spans_width(spans))), len(lines), *spans)
+        label = tr("screens.you-can") if len(suggestions) > 1 else ""
+        key_rows = _wrap_suggestions(suggestions, width)
+        x = max(1, min(lines[0].x, width - text_width(label) - max(map(_suggestions_width, key_rows))))
+        x = canvas.put(x, len(lines), label, palette.muted)
+        for y, keys in enumerate(key_rows, len(lines)):
+            canvas.put_spans(x, y, *_suggestion_spans(palette, keys))
         suggestions = ()
     keys_row = min(len(lines), rows) - 1 if keys_row is None else keys_row
     for row, line in enumerate(_limit_rows(lines, rows)):
@@ -88,11 +91,13 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
 
 
 def headline_height(headline: Headline, width: int) -> int:
-    """Return the rows that a headline needs, at least two. Only the keys of a question or an alert get an extra row."""
+    """Return the rows that a headline needs, at least two. Only the keys of a question or an alert get extra rows."""
     keys_need_row = (
         _must_show_keys(headline) and bool(headline.suggestions) and _inline_keys_row(headline, width) is None
     )
-    return max(2, len(_wrap_headline(headline, width)) + keys_need_row)
+    return max(
+        2, len(_wrap_headline(headline, width)) + keys_need_row * len(_wrap_suggestions(headline.suggestions, width))
+    )
 
 
 def _must_show_keys(headline: Headline) -> bool:
@@ -156,6 +161,16 @@ def suggestions_fit(suggestions: tuple[KeySuggestion, ...], width: int) -> bool:
     return 1 + text_width(tr("screens.you-can")) + _suggestions_width(suggestions) <= width
 
 
+def _wrap_suggestions(suggestions: tuple[KeySuggestion, ...], width: int) -> list[tuple[KeySuggestion, ...]]:
+    rows: list[tuple[KeySuggestion, ...]] = []
+    for suggestion in suggestions:
+        if rows and suggestions_fit((*rows[-1], suggestion), width + len(_SUGGESTION_GAP)):
+            rows[-1] += (suggestion,)
+        else:
+            rows.append((suggestion,))
+    return rows
+
+
 def _suggestions_width(suggestions: tuple[KeySuggestion, ...]) -> int:
     return spans_width(_suggestion_spans(DARK_PALETTE, suggestions))
 
@@ -167,6 +182,6 @@ def _suggestion_spans(palette: Palette, suggestions: tuple[KeySuggestion, ...]) 
         meta = ("key", suggestion.key)
         spans += [
             Span(f" {suggestion.key} " if suggestion.key else "", palette.background, True, palette.you, meta),
-            Span(f" {suggestion.label}  ", palette.you, meta=meta),
+            Span(f" {suggestion.label}{_SUGGESTION_GAP}", palette.you, meta=meta),
         ]
     return spans

@@ -14,6 +14,7 @@ from capgame.levels.paging import may_hide_fault
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS, Move
 from capgame.moves.verbs import HOME, MoveArgument
+from capgame.render.actions import HINT
 from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.headline import suggestions_fit
 from capgame.render.shift.replica_logs import ROLES_WITHOUT_DATA
@@ -33,10 +34,11 @@ from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 BACK_SUGGESTION, HINT_SUGGESTION = (
     KeySuggestion("←", tr_lazy("keys.go-back")),
-    KeySuggestion("h", tr_lazy("keys.hint")),
+    KeySuggestion(*HINT),
 )
 CONFIRM_SUGGESTION = KeySuggestion("↵", tr_lazy("game.do-it"))
 _MAX_SUGGESTIONS = 5
+_KNOBS_PER_PAGE = 7
 _MAX_ALTERNATIVES = 2  # candidates that stay beside the key that confirms
 _SUGGESTION_PADDING, _NARROW_ROW_WIDTH = 5, 71  # in cells; the latter is what 80 columns leave for suggestions
 ARGUMENTS_ON_MAP = (
@@ -224,6 +226,8 @@ def _candidate_suggestions(draft: MoveDraft, input_state: InputState, *, brief: 
     central = draft.marked_candidate or input_state.current_value
     marked = names.index(central) if central in names else 0
     suggestions = [KeySuggestion(draft.shortcuts[name], _candidate_label(name, draft, input_state)) for name in names]
+    if draft.argument is MoveArgument.KNOB:  # unlike the values of a scale, the hidden ones could not be guessed
+        return _page_of(tuple(suggestions), marked)
     shown = suggestions
     for count in range(_MAX_SUGGESTIONS, 0, -1):
         first = max(0, min(marked - count // 2, len(suggestions) - count))
@@ -237,6 +241,14 @@ def _candidate_suggestions(draft: MoveDraft, input_state: InputState, *, brief: 
         ):
             break
     return tuple(shown)
+
+
+def _page_of(suggestions: tuple[KeySuggestion, ...], marked: int) -> tuple[KeySuggestion, ...]:
+    """Return the page that has the marked suggestion, and say how many others there are."""
+    first = marked - marked % _KNOBS_PER_PAGE
+    page = suggestions[first : first + _KNOBS_PER_PAGE]
+    hidden = len(suggestions) - len(page)
+    return (*page, KeySuggestion("tab", tr("display.more-knobs", count=hidden))) if hidden else page
 
 
 def _spread_indexes(length: int, count: int, marked: int) -> list[int]:

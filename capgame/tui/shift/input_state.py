@@ -19,12 +19,13 @@ from capgame.moves import VERBS, LegalMoves, Move, MoveKind, MoveStatus, parse_m
 from capgame.moves.parser import split_command
 from capgame.moves.validation import complete_command, parse_legal_move, validate_move
 from capgame.moves.verbs import MoveArgument
+from capgame.render.actions import HINT
 from capgame.render.state import RoutePreview, TargetHint
 from capgame.tui.shift.move_draft import MoveDraft, begin_draft
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.view import ShiftView
 
-HINT_KEY = "h"  # in a level with `show` it asks for a hint, even while a target is picked
+HINT_KEY = HINT.key  # in a level with `show` it asks for a hint, even while a target is picked
 MARK_STEPS = {"left": -1, "up": -1, "shift+tab": -1, "right": 1, "down": 1, "tab": 1}
 
 
@@ -156,8 +157,8 @@ class InputState:
             return True, draft.ready_move
         if key in MARK_STEPS:
             self._set_draft(draft.move_mark(MARK_STEPS[key]))
-        elif key == "backspace":
-            self.back()
+        elif key == "backspace":  # one press too many must not close the prompt, where the next would rewind
+            self._set_draft(draft.back() or replace(draft, marked=None))
         elif key == "enter" or (key == "space" and draft.verb.repeats):
             self._accept(draft)
         elif (typed := draft.type((character or key).lower())) is not None:

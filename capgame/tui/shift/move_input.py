@@ -13,7 +13,6 @@ from capgame.moves.verbs import MoveArgument
 from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.extras import Extra, contain_errors
-from capgame.tui.engine.live_run import MIN_READING_US
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.shift.command_line import MoveCommandLine
@@ -109,10 +108,10 @@ class MoveInput:
     async def press(self, key: str, character: str) -> bool:
         """Handle a key while picking and return whether it was used.
 
-        Enter is refused right after a warning appears: someone who types `p 2 ↵` in one go has not read it.
+        An Enter that is held down, or was sent together with the key before it, doesn't confirm a warning.
         """
-        if key == "enter" and self._prompt_us < MIN_READING_US and self._shows_warning:
-            self._prompt_us = min(self._prompt_us, MIN_READING_US - KEY_REPEAT_US)
+        if key == "enter" and self._prompt_us < KEY_REPEAT_US and self._shows_warning:
+            self._prompt_us = 0
             self.set_note(tr("game.too-fast"))
             self._on_change()
             return True

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from capgame.moves import MoveKind
+from capgame.views.shift.controls import has_several_primaries
 from capgame.views.shift.view import ShiftView, VerbView
 
 # By symptom, the most direct remedy first.
@@ -52,6 +53,8 @@ WRONG_ANSWER_REMEDIES = (
 def moves_for_alert(view: ShiftView) -> list[VerbView]:
     """Return the affordable verbs that fit the symptoms, or all of them where the map may not show the cause."""
     verbs = [verb for verb in view.verbs if verb.affordable and not (verb.undoes or verb.futile or verb.closed)]
+    if view.cuts and has_several_primaries(view.nodes):
+        verbs = [verb for verb in verbs if verb.verb != MoveKind.PROMOTE]
     if not view.cuts:  # with the partition over, offer to undo the moves made for it
         undoing = {verb.key: verb for verb in view.verbs if verb.undoes}
         verbs = [*undoing.values(), *(verb for verb in verbs if verb.key not in undoing)]

@@ -15,7 +15,7 @@ from capgame.levels.sections.offers import DIRECTORY_REQUIREMENT
 from capgame.moves import MoveKind, Verb
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.moves.verbs import READ_MODES
-from capgame.strategies.knob import Count, FailureMode, NodeName, Switch
+from capgame.strategies.knob import Count, FailureMode, Knob, NodeName, Switch
 from capgame.strategies.strategy import implements
 from capgame.values.sequential import READ
 from capgame.views.shift.aftermath import REPLAY_POLICY
@@ -69,13 +69,23 @@ def verb_views(session: Session, nodes: tuple[NodeView, ...]) -> tuple[VerbView,
             verb.help,
             _sole_product_with_verb(session, verb),
             undoes=bool(verb.undoes),
-            brief=_short_help(session, verb, flags),
+            brief=_short_help(session, verb, flags, nodes),
             futile=_is_futile(session, verb, nodes),
             closed=bool(operator.too_soon(now) or operator.outside_window(verb.name, now)),
         )
         for verb in session.legal_moves.verbs
         if not verb.undoes or verb.origin.sets in flags
     )
+
+
+def has_several_primaries(nodes: tuple[NodeView, ...]) -> bool:
+    return sum(node.leads and node.state not in ("down", "paused") for node in nodes) > 1
+
+
+def is_risky_by_default(knob: Knob) -> bool:
+    """Return whether a switch is on unless it is set, and then allows wrong answers. Its default needs mentioning."""
+    risk = knob.risks.get(knob.default)
+    return isinstance(knob, Switch) and knob.default == "on" and risk is not None and risk.sin is FailureMode.WRONG
 
 
 def _is_futile(session: Session, verb: Verb, nodes: tuple[NodeView, ...]) -> bool:
@@ -105,8 +115,10 @@ def _can_give_share(session: Session, nodes: tuple[NodeView, ...]) -> bool:
     return any((spare_share(service, name) or 0) > 0 for service in session.services for name in givers)
 
 
-def _short_help(session: Session, verb: Verb, flags: Container[str]) -> str:
+def _short_help(session: Session, verb: Verb, flags: Container[str], nodes: tuple[NodeView, ...]) -> str:
     config = session.service.config
+    if verb.name == MoveKind.PROMOTE and has_several_primaries(nodes):
+        return tr("display.move-promote-one")
     if verb.name == MoveKind.READS and ("stale" in flags or config.strategy.reads_laxly(session.cluster.knobs)):
         return tr("display.move-reads-strong")
     if verb.name == MoveKind.RECONCILE and session.legal_moves.merges == (REPLAY_POLICY,):
@@ -145,7 +157,7 @@ def knob_views(session: Session) -> tuple[KnobView, ...]:
 
 
 def changed_knob_views(session: Session) -> tuple[KnobView, ...]:
-    """Return the playground's knobs that differ from their defaults; none in a level."""
+    """Return the playground's knobs that differ from their defaults, or whose default is risky; none in a level."""
     if not _is_playground(session):
         return ()
     declared, values = session.service.config.strategy.knobs, session.cluster.knobs
@@ -153,6 +165,7 @@ def changed_knob_views(session: Session) -> tuple[KnobView, ...]:
         knob
         for knob in knob_views(session)
         if values[knob.name] != declared[knob.name].parse(declared[knob.name].default)
+        or is_risky_by_default(declared[knob.name])
     )
 
 
