@@ -43,7 +43,8 @@ KEEPER = LastingPool(1)
 
 
 class RandomGame:
-    def __init__(self, start, seed):
+    def __init__(self, start, seed, draw=draw_events):
+        self._draw = draw
         self.start, self.rng = start, random.Random(f"{start} {seed}")
         self.log = []  # a line for each key, click, turn of the wheel, paste and resize
         self._may_exit = False
@@ -80,7 +81,7 @@ class RandomGame:
             first_screen, left_at = type(player.app.screen), 0
             while len(self.log) < min(count, left_at + MAX_EVENTS_AWAY) and not has_ended(player.app):
                 gestures = rng.choice((1, 1, 1, 2, 3, 8))
-                await self._send(player, [event for _ in range(gestures) for event in draw_events(player.app, rng)])
+                await self._send(player, [event for _ in range(gestures) for event in self._draw(player.app, rng)])
                 if self.start in ROAMING_STARTS or first_screen in map(type, player.app.screen_stack):
                     left_at = len(self.log)
             await self._go_home(player, home)

@@ -28,6 +28,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "help": ("HelpScreen", "question_mark"),
     "palette": ("SafeCommandPalette", StartShift(), "space", 8, "ctrl+p"),
     "briefing": ("BriefingScreen", OpenBriefing("two-rooms")),
+    "cards": ("BriefingScreen", OpenBriefing("sold-out"), "1"),
     "scenario": ("BriefingScreen", OpenBriefing("two-rooms"), "1", "d"),
     "plan": ("BriefingScreen", OpenBriefing("man-overboard"), "2", "shift+tab", "i"),
     "modes": ("HomeScreen", "c", "up"),

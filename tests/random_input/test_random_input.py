@@ -3,6 +3,7 @@
 import pytest
 from sampling import soak_size
 
+from tests.random_input.events import draw_copying
 from tests.random_input.game import STARTS, RandomGame
 
 SOAKS = [pytest.param(seed, soak_size(300, 50), marks=pytest.mark.soak) for seed in range(5)]
@@ -14,3 +15,9 @@ TYPING_STARTS = ("tuning", "form", "moves")
 @pytest.mark.parametrize("start", STARTS)
 def test_random_input_crashes_nothing_and_escape_leads_home(tmp_path, start, seed, count):
     RandomGame(start, seed).play(tmp_path, max(count, 100) if start in TYPING_STARTS else count)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(3))
+def test_copying_between_changes_of_page_crashes_nothing(tmp_path, seed):
+    RandomGame("cards", seed, draw_copying).play(tmp_path, 90)
