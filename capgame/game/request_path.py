@@ -1,34 +1,31 @@
-"""Traces the messages that one request causes, by observing the links without changing the run.
+"""Selects the traced messages (`sim/causality.py`) that belong to one operation. Every picture and listing uses this.
 
-Protocols do not label their messages with the request behind them, so a message is on the path if
+A message is on the operation's path if
 
-1. it contains the request, as a forwarded call or a log entry does;
-2. it answers a call that is on the path;
-3. a node sends it at the instant when a message of the path arrives, or when the disk sync begun then completes;
-4. the request is an update, and a node that has it names its key to a replica that does not; or
-5. it belongs to a round trip that ended at the instant when a node answered, such as a round that Raft's leader
-   delays in order to confirm several reads at once.
-
-Rules 2, 3 and 5 apply while the client waits. Rule 4 continues after the answer, to show asynchronous replication.
-Retransmissions are left out.
+1. one of its attempts caused it while the client waited, or later and it names the key;
+2. it carries the update to a replica that does not have it yet, as a shared batch or a round of gossip does;
+3. it answers one of those; or
+4. it belongs to the round trip that a node waited for before it answered, as Raft's leader does to confirm reads.
 """
 
 from __future__ import annotations
 
-from bisect import insort
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from capgame.history.events import History
-from capgame.history.operation import FAIL
+from capgame.checkers.registers.durability import stored_value
+from capgame.history.operation import FAIL, Operation
+from capgame.sim.auditor import AUDITOR_ENDPOINT
+from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
-from capgame.sim.machine import DISK_SYNC_US
-from capgame.sim.network import MessageInFlight
 from capgame.sim.requests import CLIENT_PREFIX, Read, Write
-from capgame.sim.stream import StreamAck, StreamSegment
-from capgame.values.sequential import READ_OPERATIONS
+from capgame.sim.stream import StreamAck
+from capgame.values.sequential import READ_OPERATIONS, Register
 from capgame.values.wire import wire_name
+
+MAX_LOSSES = 20  # of one type on one link; a partition repeats large batches, which are slow to search
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,117 +37,151 @@ class RequestHop:
     sent_us: int
     arrives_us: int
     message: str  # its type in the protocol: "Append"
-    lost: bool  # the network dropped it, or its target was down when it was sent
+    lost: bool  # the network dropped it, or its target was down
     carries_request: bool  # it holds the request or its update, unlike an acknowledgement or a vote
     class_name: str = field(default="", compare=False)  # the type as the strategy's source names it: "AppendEntries"
 
 
-class PathTracer:
-    """Collects the hops of the operation that has the id `operation_id`, or is about to get it."""
+class RequestPath:
+    """The messages of the operation that has the id `operation_id`, or is about to get it.
 
-    def __init__(self, cluster: Cluster, history: History, operation_id: int) -> None:
-        self.hops: list[RequestHop] = []
-        self._cluster = cluster
-        self._history = history
-        self._operation_id = operation_id
-        self._calls: set[int] = set()  # ids of the calls on the path
-        self._other_hops: list[RequestHop] = []  # between nodes, and not known to be on the path
-        self._holders: dict[str, int] = {}  # node: when the request or its update arrives there
+    `observe` takes them in the order of sending, during the run or after it.
+    """
+
+    def __init__(self, cluster: Cluster, operations: Sequence[Operation], operation_id: int) -> None:
+        self.messages: dict[SentMessage, bool] = {}  # whether each carries the request or its update
+        self._cluster, self._operations, self._operation_id = cluster, operations, operation_id
+        self._attempts: set[SentMessage] = set()  # membership tests only
+        self._deliveries: dict[str, list[SentMessage]] = {}  # by node: the messages that bring it the update
+        self._losses: Counter[tuple[str, str, type]] = Counter()
+
+    @property
+    def _operation(self) -> Operation:
+        return self._operations[self._operation_id - 1]
 
     @property
     def finished(self) -> bool:
-        """Whether no later message can be on the path."""
-        operation = self._history.operations[self._operation_id - 1]
-        if operation.completion is None:
+        """Whether `hops` can no longer change."""
+        op, now = self._operation, self._cluster.timeline.now
+        if op.ended is None or now <= op.ended:
             return False
-        if operation.f in READ_OPERATIONS or operation.completion is FAIL or operation.no:
-            return True
-        return all(name in self._holders for name in self._cluster.copies)
+        spreads = op.f not in READ_OPERATIONS and op.completion is not FAIL and not op.no
+        if spreads and not all(self._has_update(name, now) for name in self._cluster.copies):
+            return False
+        to_nodes = (message for message in self.messages if message.target in self._cluster.machines)
+        return all(message.received or (message.arrives_us < now and self._is_lost(message)) for message in to_nodes)
 
-    def observe(self, flight: MessageInFlight) -> None:
-        source, target, sent_us, arrives_us, lost, call_id, body = flight
-        body = body.body if type(body) is StreamSegment else body
-        if type(body) is StreamAck:
+    @property
+    def hops(self) -> list[RequestHop]:
+        """The path in short: without local calls and retransmissions, and after the answer only its replication."""
+        hops: list[RequestHop] = []
+        for message in sorted(self.messages, key=lambda message: message.sent_us):
+            replicates = self.messages[message] and not self._has_update(message.target, message.sent_us)
+            if message.source != message.target and (self._is_open(message) or replicates):
+                hop = self._hop(message)
+                if not any(_is_retransmission(hop, earlier) for earlier in hops):
+                    hops.append(hop)
+        return hops
+
+    def observe(self, message: SentMessage) -> None:
+        op = self._operation
+        if message.sent_us < op.at or type(message.body) is StreamAck:
             return
-        if target in self._holders and self._history.operations[self._operation_id - 1].completion is not None:
-            return  # after the answer, only replication to a further node is on the path
-        if lost and not call_id and self._was_lost_before(source, target, body):
-            return  # a partition repeats large batches, which are slow to search
-        carries = self._carries_request(source, target, sent_us, body)
-        machine = self._cluster.machines.get(target)
-        lost = lost or (machine is not None and machine.node is None)
-        ends = _node_name(source), _node_name(target)
-        hop = RequestHop(*ends, sent_us, arrives_us, wire_name(type(body)), lost, carries, type(body).__name__)
-        if not (carries or self._follows_from_path(source, target, sent_us, call_id, body)):
-            if hop.source and hop.target and type(body) not in (Read, Write):
-                self._other_hops.append(hop)
+        if message.request is message and self._is_attempt(message):
+            self._attempts.add(message)
+        route = message.source, message.target, type(message.payload)
+        if message.dropped and self._losses[route] >= MAX_LOSSES:
             return
-        if call_id > 0:
-            self._calls.add(call_id)
-        elif call_id < 0 and not self._path_just_arrived(source, sent_us):
-            for awaited in self._awaited_round(source, sent_us):
-                self._add(awaited)
-        if carries and not lost:
-            self._holders.setdefault(target, arrives_us)
-        self._add(hop)
+        is_own = message.request in self._attempts
+        carries = (is_own or self._may_replicate(message)) and self._carries(message)
+        is_caused = is_own and (self._is_open(message) or names_key(message.body, op.key))
+        if not (carries or is_caused or self._answers_path(message)):
+            return
+        if is_own and message.call is not None and type(message.call.body) in (Read, Write):
+            self._add_awaited_round(message.trigger)
+        self.messages[message] = carries
+        self._losses[route] += message.dropped
+        if carries and not message.dropped:
+            self._deliveries.setdefault(message.target, []).append(message)
 
-    def _was_lost_before(self, source: str, target: str, body: Any) -> bool:
-        sent = source, target, wire_name(type(body))
-        return any(hop.lost and (hop.source, hop.target, hop.message) == sent for hop in self.hops)
+    def _is_attempt(self, message: SentMessage) -> bool:
+        if message.body.identity <= 0 and not self._is_open(message):
+            return False  # spare the search
+        op = find_operation(message, self._operations)
+        return op is not None and self._operation_id in (op.id, op.part_of)
 
-    def _add(self, hop: RequestHop) -> None:
-        if not any(_is_retransmission(hop, earlier) for earlier in self.hops):
-            insort(self.hops, hop, key=lambda hop: hop.sent_us)
+    def _is_open(self, message: SentMessage) -> bool:
+        return self._operation.ended is None or message.sent_us <= self._operation.ended
 
-    def _awaited_round(self, node: str, answered_us: int) -> list[RequestHop]:
-        """Return the node's messages, and the replies to them, of a round whose reply arrived at `answered_us`."""
+    def _has_update(self, node: str, at_us: int) -> bool:
+        return any(message.received and message.received[0] <= at_us for message in self._deliveries.get(node, ()))
 
-        def is_reply(hop: RequestHop, question: RequestHop) -> bool:
-            is_back = (hop.source, hop.target) == (question.target, question.source)
-            return is_back and not question.lost and hop.sent_us - question.arrives_us in (0, DISK_SYNC_US)
-
-        sent = [hop for hop in self._other_hops if hop.source == node]
-        arrived = [hop for hop in self._other_hops if (hop.target, hop.arrives_us) == (node, answered_us)]
-        first = next((question for question in sent for hop in arrived if is_reply(hop, question)), None)
-        if first is None:
-            return []
-        questions = [hop for hop in sent if (hop.sent_us, hop.message) == (first.sent_us, first.message)]
-        return questions + [hop for hop in self._other_hops if any(is_reply(hop, question) for question in questions)]
-
-    def _carries_request(self, source: str, target: str, sent_us: int, body: Any) -> bool:
-        operation = self._history.operations[self._operation_id - 1]
-        spreads = self._holders.get(source, sent_us + 1) <= sent_us and target not in self._holders
-        if operation.completion is not None and not spreads:
+    def _may_replicate(self, message: SentMessage) -> bool:
+        if self._operation.f in READ_OPERATIONS or message.target not in self._cluster.copies:
             return False
-        if requests := [part for part in walk_message(body) if type(part) in (Read, Write)]:
-            return any(map(self._is_own, requests))
-        if not spreads or operation.f in READ_OPERATIONS or target not in self._cluster.copies:
-            return False
-        names = (part for part in walk_message(body) if isinstance(part, str))
-        return any(name.rpartition(".")[2] == operation.key for name in names)  # a feed's keys are like `posts.u3`
+        sent_us = message.sent_us
+        return self._has_update(message.source, sent_us) and not self._has_update(message.target, sent_us)
 
-    def _is_own(self, request: Read | Write) -> bool:
-        """Return whether a request belongs to the traced operation, or to one of its steps (a job under a lock)."""
-        operations = self._history.operations
-        if not 0 < request.identity <= len(operations):
+    def _carries(self, message: SentMessage) -> bool:
+        op, parts = self._operation, list(walk_message(message.body))
+        if requests := [part for part in parts if type(part) in (Read, Write)]:
+            identities = {attempt.body.identity for attempt in self._attempts}
+            return any(request.identity in identities for request in requests)
+        if op.f in READ_OPERATIONS or not names_key(message.body, op.key):
             return False
-        return self._operation_id in (request.identity, operations[request.identity - 1].part_of)
+        # Only a register's value travels as it was written. A counter's add, for example, is part of a sum.
+        if isinstance(self._cluster.sequential, Register):
+            return stored_value(op) in parts
+        return message.request is None or message.request in self._attempts
 
-    def _follows_from_path(self, source: str, target: str, sent_us: int, call_id: int, body: Any) -> bool:
-        if self._history.operations[self._operation_id - 1].completion is not None:
+    def _answers_path(self, message: SentMessage) -> bool:
+        """An acknowledgement need not be the reply to a call: Raft's is a message of its own."""
+        if message.call is not None:
+            return message.call in self.messages
+        trigger = message.trigger
+        if trigger is None or trigger.source != message.target:
             return False
-        if call_id < 0:
-            return -call_id in self._calls
-        machines = self._cluster.machines
-        if source not in machines or target not in machines or type(body) in (Read, Write):
-            return False
-        return self._path_just_arrived(source, sent_us)
+        return self.messages.get(trigger, False) and self._is_open(message)
 
-    def _path_just_arrived(self, node: str, now_us: int) -> bool:
-        """Return whether a message of the path reaches the node now, or did when the disk sync that ends now began."""
-        machine = self._cluster.machines.get(node)
-        earliest_us = now_us - DISK_SYNC_US if machine and machine.disk.busy_until == now_us else now_us
-        return any(earliest_us <= hop.arrives_us <= now_us for hop in self.hops if hop.target == node and not hop.lost)
+    def _add_awaited_round(self, reply: SentMessage | None) -> None:
+        if reply is not None and reply not in self.messages:
+            for message in filter(None, (reply.call or reply.trigger, reply)):
+                if message.sent_us >= self._operation.at:
+                    self.messages.setdefault(message, False)
+
+    def _is_lost(self, message: SentMessage) -> bool:
+        if message.received or message.dropped or message.target_was_down:
+            return not message.received
+        machine = self._cluster.machines.get(message.target)
+        if machine is None or machine.paused or machine.queue:  # clients don't report what they receive
+            return False
+        return message.arrives_us < self._cluster.timeline.now
+
+    def _hop(self, message: SentMessage) -> RequestHop:
+        kind = type(message.payload)
+        ends, times = (_node_name(message.source), _node_name(message.target)), (message.sent_us, message.arrives_us)
+        return RequestHop(*ends, *times, wire_name(kind), self._is_lost(message), self.messages[message], kind.__name__)
+
+
+def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Operation | None:
+    """Return the operation that a client's message is an attempt of."""
+    body = attempt.body
+    if attempt.source == AUDITOR_ENDPOINT:
+        return None
+    if 0 < body.identity <= len(operations):
+        found: Operation = operations[body.identity - 1]
+        return found
+    for op in reversed(operations):  # with `identity: off`, an attempt does not name its operation
+        is_open = op.at <= attempt.sent_us and (op.ended is None or attempt.sent_us <= op.ended)
+        is_same = (op.f, op.key) == (body.f, body.key) and (type(body) is Read or op.value == body.value)
+        if is_open and is_same and (op.at == attempt.sent_us or op.attempts > 1):
+            return op
+    return None
+
+
+def names_key(body: Any, key: str) -> bool:
+    """A feed stores a user's data under keys like `posts.u3`."""
+    return any(isinstance(part, str) and key in (part, part.rpartition(".")[2]) for part in walk_message(body))
 
 
 def _node_name(endpoint: str) -> str | None:
@@ -159,7 +190,7 @@ def _node_name(endpoint: str) -> str | None:
 
 def _is_retransmission(hop: RequestHop, earlier: RequestHop) -> bool:
     """Client messages never count as retransmissions: a job under a lock has several steps of one type."""
-    if hop.source is None or hop.target is None:
+    if hop.source is None or hop.target is None or (hop.carries_request and not earlier.carries_request):
         return False
     same_link = (hop.source, hop.target) == (earlier.source, earlier.target)
     return same_link and (hop.message, hop.lost) == (earlier.message, earlier.lost)

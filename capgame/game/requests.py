@@ -18,16 +18,16 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.compat.members import aliased
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
-from capgame.game.request_path import PathTracer, RequestHop
+from capgame.game.request_path import RequestHop, RequestPath
 from capgame.game.scoring.budgets import lookup_amount, parse_amounts
 from capgame.game.scoring.judge import Judge
 from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
+from capgame.sim.causality import MessageTracer, SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.group import ClientGroup
-from capgame.sim.network import MessageInFlight, MessageObserver
 from capgame.sim.timeline import RANK_ARRIVAL
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import CAS
@@ -59,19 +59,6 @@ class RequestReport:
     replicas: tuple[ReplicaValue, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class _ChainedWatcher:
-    """A link's watcher that also calls the one which it replaced."""
-
-    observe: MessageObserver
-    previous: MessageObserver | None
-
-    def __call__(self, flight: MessageInFlight) -> None:
-        self.observe(flight)
-        if self.previous is not None:
-            self.previous(flight)
-
-
 @aliased
 class RequestSender:
     """Sends the manual requests of one product, and reports on them by their index in the level."""
@@ -82,8 +69,9 @@ class RequestSender:
         self._judge = judge
         self._clients = clients
         self._weights = parse_amounts(level.score.weights)
-        self._sent: dict[int, tuple[ManualRequest, Operation, PathTracer]] = {}
-        self._tracers: list[PathTracer] = []
+        self._sent: dict[int, tuple[ManualRequest, Operation, RequestPath]] = {}
+        self._open_paths: list[RequestPath] = []
+        self._tracer: MessageTracer | None = None
 
     def why_not_addable(self, request: ManualRequest) -> Problem | None:
         """Return why a request cannot be added to this run although it could be in a new one, or None."""
@@ -116,36 +104,36 @@ class RequestSender:
         clients = self._clients.get(region) or next(iter(self._clients.values()))
         if clients.gone:  # the session was settled early
             return
-        history = self._judge.history
-        tracer = PathTracer(self._cluster, history, len(history.operations) + 1)
+        operations = self._judge.history.operations
+        path = RequestPath(self._cluster, operations, len(operations) + 1)
         if self.traces_paths:
-            self._tracers = [*self._tracers[1 - MAX_TRACED_REQUESTS :], tracer]
-            self.tap_links()
+            self._open_paths = [*self._open_paths[1 - MAX_TRACED_REQUESTS :], path]
+            self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
         operation = clients.send(request.node, request.operation, request.key, request.value, retry=request.retry)
-        self._sent[index] = request, operation, tracer
+        self._sent[index] = request, operation, path
 
     def tap_links(self) -> None:
-        """Observe every link while a request is followed. Call it again after replacing their watchers."""
-        for link in self._cluster.network.links.values() if self._tracers else ():
-            if not isinstance(link.watcher, _ChainedWatcher):
-                link.watcher = _ChainedWatcher(self._observe, link.watcher)
+        """Go on following requests after the links' watchers were replaced."""
+        if self._tracer is not None:
+            self._tracer.tap_links()
 
-    def _observe(self, flight: MessageInFlight) -> None:
-        if not self._tracers:
-            return
-        self._tracers = [tracer for tracer in self._tracers if not tracer.finished]
-        for tracer in self._tracers:
-            tracer.observe(flight)
+    def _observe(self, message: SentMessage) -> None:
+        self._open_paths = [path for path in self._open_paths if not path.finished]
+        for path in self._open_paths:
+            path.observe(message)
+        if self._tracer is not None and not self._open_paths:
+            self._tracer.stop()
+            self._tracer = None
 
     def report(self, index: int) -> RequestReport | None:
         """Return None if the request has not been sent, or belongs to another product."""
         if index not in self._sent:
             return None
-        request, operation, tracer = self._sent[index]
+        request, operation, path = self._sent[index]
         anomalies = (charge.anomaly for charge in self._judge.charges)
         anomaly = next((candidate for candidate in anomalies if self._blames(candidate, operation)), None)
         replicas = self.replicas(request.key)
-        return RequestReport(request, replace(operation), tuple(tracer.hops), self._judge.model, anomaly, replicas)
+        return RequestReport(request, replace(operation), tuple(path.hops), self._judge.model, anomaly, replicas)
 
     def _blames(self, anomaly: Anomaly, operation: Operation) -> bool:
         charged = self._judge.history.operations[anomaly.operations[0] - 1]

@@ -6,7 +6,7 @@ It knows nothing about protocols, levels or scoring. Read it in this order:
 - `requests`: client requests and replies, and how messages are written to the trace.
 - `timeline`: the event queue, and the rules that make a run reproducible. `rng` and `trace` belong to it.
 - `stepped` and `live`: the two kernels that run a timeline, on plain coroutines and on trio.
-- `causality`: a stepped timeline that records which client request caused each message.
+- `causality`: records which client request caused each message.
 - `machine`, `clock`, `disk`, `capacity`, `load`, `incarnation`: one computer and its faults.
 - `network` and `stream`: unreliable links, and reliable ordered delivery on top of them.
 - `geography`, `cluster`, `monitor`: where machines are, what they share, and the failure detector that watches them.

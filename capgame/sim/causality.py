@@ -1,4 +1,4 @@
-"""A timeline that records messages, each with the client request that caused it. The run itself is unchanged.
+"""Traces messages, each with the client request that caused it, on either kernel. The run itself is unchanged.
 
 Protocols do not label their messages, so the request is propagated as the context of a distributed trace is:
 
@@ -9,16 +9,19 @@ Protocols do not label their messages, so the request is propagated as the conte
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.sim.cluster import Cluster
-from capgame.sim.network import MessageInFlight
+from capgame.sim.network import MessageInFlight, MessageObserver
 from capgame.sim.requests import Read, Write
-from capgame.sim.stepped import SteppedTimeline
-from capgame.sim.timeline import EventAction, EventOwner, Task, TaskScope
-from capgame.sim.trace import Trace
+from capgame.sim.stream import StreamSegment
+from capgame.sim.timeline import EventAction, Task, Timeline
+from capgame.values.units import SECOND_US
+
+MEMORY_US = 30 * SECOND_US  # how long after its arrival a message can still be matched with its handling and its reply
 
 
 @dataclass(slots=True, eq=False)
@@ -37,92 +40,138 @@ class SentMessage:
     received: tuple[int, ...] = ()  # each time at which a node took it
     is_late: bool = False  # a reply that came after its call had ended
     local_reply: Any = None  # the reply, if the node sent it to itself
+    target_was_down: bool = False  # when it was sent
+
+    @property
+    def payload(self) -> Any:
+        """The protocol's own message, without a stream's envelope."""
+        return self.body.body if type(self.body) is StreamSegment else self.body
 
 
-class CausalTimeline(SteppedTimeline):
-    """After `observe`, collects one cluster's `messages` in the order of sending. It computes no digest."""
+class Cause(NamedTuple):
+    request: SentMessage | None = None
+    trigger: SentMessage | None = None
 
-    def __init__(self, seed: str) -> None:
-        self.messages: list[SentMessage] = []
-        self._cluster: Cluster | None = None
-        self._watched_links = 0
-        self._context_event = -1  # `_request` and `_trigger` hold only during this event
-        self._request: SentMessage | None = None
-        self._trigger: SentMessage | None = None
-        self._task_requests: dict[int, SentMessage] = {}  # by task number
-        self._calls: dict[tuple[int, str], SentMessage] = {}  # by call id and target
-        # These are searched from the end with `is`, because equal bodies may belong to different requests.
-        self._emitted: list[tuple[Any, SentMessage | None, SentMessage | None]] = []  # body, request, trigger
-        self._sent: dict[tuple[type, str, str], list[SentMessage]] = {}  # by the body's type, source and target
-        super().__init__(seed, Trace(wanted=False))  # last, because it calls `at`
 
-    def observe(self, cluster: Cluster) -> None:
-        self._cluster = cluster
-        self.trace.words = self._on_send  # the one call between a node's `send` and the wait for its disk
-        cluster.observer = self
+class CausalContext:
+    """Knows what the running handler or task works for. The products on one timeline share it."""
 
-    def at(self, when: int, rank: int, owner: EventOwner, action: EventAction, argument: Any) -> None:
-        request, _ = self._context()
-        if request is not None and owner is not self.world:
-            action = partial(self._run_for, request, action)
-        super().at(when, rank, owner, action, argument)
+    def __init__(self, timeline: Timeline) -> None:
+        self._timeline = timeline
+        self._cause = Cause()
+        self._event = -1  # `_cause` holds only during this event
 
-    def spawn(self, owner: EventOwner, function: Any, *arguments: Any, scope: TaskScope | None = None) -> Task:
-        task = super().spawn(owner, function, *arguments, scope=scope)
-        request, _ = self._context()
-        if request is not None:
-            self._task_requests[task.number] = request
-        return task
+    @property
+    def cause(self) -> Cause:
+        return self._cause if self._event == self._timeline.events else Cause()
 
-    def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
-        copies = (sent for sent in reversed(self._sent.get((type(body), source, node), ())) if sent.body is body)
-        message = next((copy for copy in copies if copy.arrives_us <= self.now and not copy.dropped), None)
-        if message is not None:
-            message.is_late = message.is_late or (is_late and not message.received)
-            message.received += (self.now,)
-            self._enter(message.request, message)
+    def enter(self, request: SentMessage | None, trigger: SentMessage | None) -> None:
+        self._event, self._cause = self._timeline.events, Cause(request, trigger)
 
-    def on_local_call(self, node: str, body: Any, reply: Any) -> None:
-        now = self.now
-        self.messages.append(
-            SentMessage(node, node, now, now, False, body, *self._context(), received=(now,), local_reply=reply)
-        )
+    def wrap_timer(self, action: EventAction) -> EventAction:
+        request = self.cause.request
+        return action if request is None else partial(self._run_for, request, action)
 
-    def _step(self, task: Task) -> bool:
-        if request := self._task_requests.get(task.number):
-            self._enter(request, self._context()[1])
-        return super()._step(task)
+    def on_spawn(self, task: Task) -> None:
+        task.context = self.cause.request
+
+    def on_step(self, task: Task) -> None:
+        if task.context is not None:
+            self.enter(task.context, self.cause.trigger)
 
     def _run_for(self, request: SentMessage, action: EventAction, argument: Any) -> None:
-        self._enter(request, None)
+        self.enter(request, None)
         action(argument)
 
-    def _enter(self, request: SentMessage | None, trigger: SentMessage | None) -> None:
-        self._context_event, self._request, self._trigger = self.events, request, trigger
 
-    def _context(self) -> tuple[SentMessage | None, SentMessage | None]:
-        return (self._request, self._trigger) if self._context_event == self.events else (None, None)
+@dataclass(frozen=True, slots=True)
+class _Tap:
+    """A link's watcher that also calls the one which it replaced."""
 
-    def _on_send(self, body: tuple[Any, ...]) -> str:
-        assert self._cluster is not None
-        links = self._cluster.network.links
-        if len(links) != self._watched_links:  # lock workers and the final reads add links
-            self._watched_links = len(links)
-            for link in links.values():
-                link.watcher = self._on_carry
-        self._emitted.append((body, *self._context()))
-        return ""
+    observe: MessageObserver
+    previous: MessageObserver | None
+
+    def __call__(self, flight: MessageInFlight) -> None:
+        self.observe(flight)
+        if self.previous is not None:
+            self.previous(flight)
+
+
+class MessageTracer:
+    """Passes each of a cluster's messages to `on_message` as it is sent, from now until `stop`. A cluster has one."""
+
+    def __init__(self, cluster: Cluster, on_message: Callable[[SentMessage], None]) -> None:
+        assert cluster.observer is None, "the cluster is already being traced"
+        self._cluster, self._timeline, self._on_message = cluster, cluster.timeline, on_message
+        shared = self._timeline.observer
+        self._context = shared if isinstance(shared, CausalContext) else CausalContext(self._timeline)
+        self._calls: dict[tuple[int, str], SentMessage] = {}  # by call id and target
+        # These are searched with `is`, because equal bodies may belong to different requests.
+        self._held: dict[tuple[str, int, str], list[tuple[Any, Cause]]] = {}  # by source, its boot and target
+        self._sent: dict[tuple[type, str, str], list[SentMessage]] = {}  # by the body's type, source and target
+        self._forget_at = self._timeline.now + MEMORY_US
+        self._timeline.observer, cluster.observer = self._context, self
+        self.tap_links()
+
+    def stop(self) -> None:
+        self._cluster.observer = None
+        for link in self._cluster.network.links.values():
+            if isinstance(link.watcher, _Tap):
+                link.watcher = link.watcher.previous
+
+    def tap_links(self) -> None:
+        """Observe every link. Call it again after replacing their watchers."""
+        for link in self._cluster.network.links.values():
+            if not isinstance(link.watcher, _Tap):
+                link.watcher = _Tap(self._on_carry, link.watcher)
+
+    def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
+        now = self._timeline.now
+        copies = (sent for sent in reversed(self._sent.get((type(body), source, node), ())) if sent.body is body)
+        message = next((copy for copy in copies if copy.arrives_us <= now and not copy.dropped), None)
+        if message is not None:
+            message.is_late = message.is_late or (is_late and not message.received)
+            message.received += (now,)
+            self._context.enter(message.request, message)
+
+    def on_local_call(self, node: str, body: Any, reply: Any) -> None:
+        now, cause = self._timeline.now, self._context.cause
+        self._on_message(SentMessage(node, node, now, now, False, body, *cause, received=(now,), local_reply=reply))
+
+    def on_hold(self, source: str, target: str, body: Any) -> None:
+        self._held_between(source, target).append((body, self._context.cause))
+
+    def _held_between(self, source: str, target: str) -> list[tuple[Any, Cause]]:
+        machine = self._cluster.machines.get(source)
+        return self._held.setdefault((source, machine.boots if machine else 0, target), [])
 
     def _on_carry(self, flight: MessageInFlight) -> None:
-        assert self._cluster is not None
         source, target, sent_us, arrives_us, dropped, call_id, body = flight
-        _, request, trigger = next((entry for entry in reversed(self._emitted) if entry[0] is body), (body, None, None))
-        message = SentMessage(source, target, sent_us, arrives_us, dropped, body, request, trigger)
-        if type(body) in (Read, Write) and source not in self._cluster.machines:
+        machines, held = self._cluster.machines, self._held_between(source, target)
+        index = next((index for index, (waiting, _) in enumerate(held) if waiting is body), None)
+        cause = self._context.cause if index is None else held.pop(index)[1]
+        message = SentMessage(source, target, sent_us, arrives_us, dropped, body, *cause)
+        message.target_was_down = target in machines and machines[target].node is None
+        if type(body) in (Read, Write) and source not in machines:
             message.request, message.trigger = message, None
         if call_id > 0:
             self._calls[call_id, target] = message
-        elif call := self._calls.get((-call_id, source)):
-            message.call, message.request = call, call.request
+        elif call_id < 0:
+            message.call = self._calls.get((-call_id, source))  # None if it was made before tracing began
+            message.request = message.call and message.call.request
         self._sent.setdefault((type(body), source, target), []).append(message)
-        self.messages.append(message)
+        if sent_us >= self._forget_at:
+            self._forget_old_messages()
+        self._on_message(message)
+
+    def _forget_old_messages(self) -> None:
+        """Limit the memory of a long trace. Whatever a paused node has yet to take or to answer stays."""
+        now = self._timeline.now
+        paused = [name for name, machine in self._cluster.machines.items() if machine.paused]
+
+        def is_needed(message: SentMessage) -> bool:
+            return message.target in paused or max((message.arrives_us, *message.received)) > now - MEMORY_US
+
+        self._calls = {key: call for key, call in self._calls.items() if is_needed(call)}
+        self._sent = {key: list(filter(is_needed, messages)) for key, messages in self._sent.items()}
+        self._forget_at = now + MEMORY_US

@@ -39,6 +39,12 @@ class NodeObserver(Protocol):
 
     def on_local_call(self, node: str, body: Any, reply: Any) -> None: ...
 
+    def on_hold(self, source: str, target: str, body: Any) -> None:
+        """The message will leave when the node's disk has synced."""
+
+    def tap_links(self) -> None:
+        """Links were added."""
+
 
 class RecoveryRecord(NamedTuple):
     """What the operator's console remembers about discarded updates."""
@@ -146,6 +152,8 @@ class Cluster:
             self.links.setdefault(source, {})[target] = self.network.links[source, target]
             if target in self.machines:
                 self.network.attach(target, self.machines[target])
+        if self.observer is not None:
+            self.observer.tap_links()
 
     def turn(self, knob: str, value: Any) -> None:
         """Set a knob and notify the running nodes."""

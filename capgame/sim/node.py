@@ -232,6 +232,8 @@ class Node:
             timeline.at(synced_at, RANK_TIMER, self.owner, _flush_outbox, self._outbox)
         for to in targets:
             self._outbox.append((links[to], call_id, body, text))
+            if self.cluster.observer is not None:
+                self.cluster.observer.on_hold(self.name, to, body)
 
     async def quorum(
         self,

@@ -24,7 +24,7 @@ from abc import ABC, abstractmethod
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
 from heapq import heappop, heappush
-from typing import Any
+from typing import Any, Protocol
 
 from capgame.compat.members import follow_patches
 from capgame.errors import SimulationError
@@ -78,6 +78,7 @@ class Task:
         "arguments",
         "cancelling",
         "carrier",
+        "context",
         "done",
         "function",
         "number",
@@ -96,8 +97,19 @@ class Task:
         self.function: Callable[..., Coroutine[Any, Any, object]] = function
         self.arguments = arguments
         self.carrier: Any = None
+        self.context: Any = None  # belongs to the timeline's observer
         self.value: Any = None
         self.queued = self.cancelling = self.done = False
+
+
+class TaskObserver(Protocol):
+    """Follows work from one event to the timers and tasks that it starts. It must not affect the run."""
+
+    def wrap_timer(self, action: EventAction) -> EventAction: ...
+
+    def on_spawn(self, task: Task) -> None: ...
+
+    def on_step(self, task: Task) -> None: ...
 
 
 class Timeline(ABC):
@@ -115,6 +127,7 @@ class Timeline(ABC):
         self.trace = trace or Trace()
         self.closed = False
         self.world = EventOwner("world")  # owns script, network and client events; never dies or pauses
+        self.observer: TaskObserver | None = None
         self.current: Task | None = None
         self.heap: list[tuple[int, int, int, EventOwner, EventAction, Any]] = []
         # read-only callbacks, run every virtual second without counting as events.
@@ -127,6 +140,8 @@ class Timeline(ABC):
 
     def at(self, when: int, rank: int, owner: EventOwner, action: EventAction, argument: Any) -> None:
         """Schedule `action(argument)` at virtual time `when`. It is dropped if `owner` is dead by then."""
+        if self.observer is not None and owner is not self.world:
+            action = self.observer.wrap_timer(action)
         self.tickets = ticket = self.tickets + 1
         heappush(self.heap, (when, rank, ticket, owner, action, argument))
 
@@ -156,6 +171,8 @@ class Timeline(ABC):
         """Schedule a new task to start at the current instant, after timers that are already due."""
         self.tickets = number = self.tickets + 1
         task = Task(number, owner, scope, function, arguments)
+        if self.observer is not None:
+            self.observer.on_spawn(task)
         owner.tasks[number] = task
         if scope is not None:
             scope.tasks[number] = task
@@ -235,6 +252,8 @@ class Timeline(ABC):
         while not self._halted:
             if ready:
                 task = ready.popleft()
+                if self.observer is not None:
+                    self.observer.on_step(task)
                 if not task.done and not self._step(task):
                     return task
                 continue

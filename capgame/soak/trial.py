@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from capgame.checkers.messages.operations import describe_operation
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import run_level
+from capgame.game.retries import find_resent_update
 from capgame.game.scoring.judge import Charge
 from capgame.game.session import Session
 from capgame.game.settling import SettlePhase
@@ -20,7 +22,7 @@ from capgame.soak.claims import broken_assumptions, claim_for, inherited_assumpt
 from capgame.soak.coverage import Coverage, case_coverage
 from capgame.soak.final_reads import describe_blocked_read, proven_charges
 from capgame.soak.liveness import STUCK, find_liveness_failure, recovery_window
-from capgame.soak.retries import find_resent_update
+from capgame.views.sequence.messages import record_messages
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +75,8 @@ def _with_resent_update(violation: ClaimViolation, case: Level, session: Session
     """Blame a retry if a resent update fits the wrong answer, and the case has no such answer without retries."""
     if violation.anomaly is None:
         return violation
-    update = find_resent_update(session.service, violation.anomaly)
+    trace_since = partial(record_messages, session.config, case_script(case), until_us=violation.anomaly.at)
+    update = find_resent_update(session.service, violation.anomaly, trace_since)
     if update is None:
         return violation
     control = run_case(without_retries(case)).finding

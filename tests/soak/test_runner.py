@@ -93,7 +93,7 @@ def test_short_soak_lists_the_strategies_that_it_did_not_run() -> None:
     """A rare state that wasn't reached is not a failure."""
     tally = run_soak(runs=2)
     lines = list(summary_lines(tally, ()))
-    assert QuotableText(lines[0]).startswith(quote("soak.tally", of="raft, majority", runs=2))
+    assert quote("soak.tally", of="raft, majority", runs=2) in QuotableText("\n".join(lines))
     assert tr("soak.not-played", waiting=", ".join(list(STRATEGIES)[2:])) in lines
     assert tr("soak.rare") in lines
 

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from functools import cached_property
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.headless import HeadlessRun
+from capgame.game.retries import find_resent_update
 from capgame.history.operation import Operation
 from capgame.moves import MoveKind
 from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
-from capgame.values.sequential import READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, Register
+from capgame.values.sequential import READ_OPERATIONS, TRANSFER, Bank, Counter, Register
 from capgame.views.fallbacks import find_fallbacks
 
 
@@ -183,18 +184,13 @@ def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     service = evidence.service
     charged = evidence.involved(anomaly)[0]
     deduplicates = "retry" not in service.config.strategy.voids(service.config.knobs, service.cluster.sequential)
-    suspects: Iterator[Operation]
-    if anomaly.kind not in OLD_ANSWERS:
-        is_lost_debit = anomaly.kind is AnomalyKind.MONEY_MADE and charged.f == WITHDRAW
-        suspects = iter(() if is_lost_debit else (charged,))
-    elif isinstance(service.cluster.sequential, Register) and evidence.promises_fresh_reads(charged.at):
-        # The second application of a write brings its value back after newer ones.
-        values = [op.value for op in evidence.involved(anomaly) if op.f in READ_OPERATIONS]
-        suspects = (write for write in evidence.updates[anomaly.key] if write.value in values)
-    else:
+    if deduplicates and service.level.workload.identity:
         return None
-    resent = next((op for op in suspects if op.f not in READ_OPERATIONS and op.attempts > 1), None)
-    return _observed(mechanism, resent) if resent and (resent.anew or not deduplicates) else None
+    is_fresh_register = isinstance(service.cluster.sequential, Register) and evidence.promises_fresh_reads(charged.at)
+    if anomaly.kind in OLD_ANSWERS and not is_fresh_register:  # lag explains an old answer as well
+        return None
+    resent = find_resent_update(service, anomaly)
+    return resent and _observed(mechanism, resent)
 
 
 def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:

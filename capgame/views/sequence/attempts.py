@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from capgame.game.request_path import find_operation
 from capgame.history.operation import Operation
-from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage
-from capgame.sim.requests import Read
 
 
 class Attempts:
@@ -17,7 +16,7 @@ class Attempts:
         self._operations: dict[SentMessage, Operation] = {}
         self._retries: set[SentMessage] = set()  # membership tests only
         for message in messages:
-            if message.request is message and (op := _find_operation(message, operations)):
+            if message.request is message and (op := find_operation(message, operations)):
                 self._operations[message] = operations[op.part_of - 1] if op.part_of else op
                 if message.sent_us > op.at:
                     self._retries.add(message)
@@ -36,18 +35,3 @@ class Attempts:
     def first_targets(self) -> dict[int, str]:
         """Return the node that each operation was first sent to, by the operation's id."""
         return {op.id: attempt.target for attempt, op in reversed(self._operations.items())}
-
-
-def _find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Operation | None:
-    body = attempt.body
-    if attempt.source == AUDITOR_ENDPOINT:
-        return None
-    if body.identity > 0:
-        found: Operation = operations[body.identity - 1]
-        return found
-    for op in reversed(operations):  # with `identity: off`, an attempt does not name its operation
-        is_open = op.at <= attempt.sent_us and (op.ended is None or attempt.sent_us <= op.ended)
-        is_same = (op.f, op.key) == (body.f, body.key) and (type(body) is Read or op.value == body.value)
-        if is_open and is_same and (op.at == attempt.sent_us or op.attempts > 1):
-            return op
-    return None

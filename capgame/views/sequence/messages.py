@@ -1,12 +1,4 @@
-"""Finds the messages of the operations that prove an answer wrong, for any strategy.
-
-A message belongs to an operation if
-
-1. one of its attempts caused it (`sim/causality.py`) while the client waited, or later and it names the key;
-2. it carries the update to a replica that does not have it yet, as a shared batch or a round of gossip does;
-3. it answers one of those; or
-4. it belongs to the round trip that a node waited for before it answered the client.
-"""
+"""Finds the messages of the operations that prove an answer wrong, for any strategy."""
 
 from __future__ import annotations
 
@@ -14,23 +6,21 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from string import ascii_uppercase
-from typing import Any
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.messages.operations import describe_operation
 from capgame.checkers.registers.durability import stored_value
 from capgame.game.config import RunConfig
 from capgame.game.headless import ScriptRunner
-from capgame.game.request_path import walk_message
+from capgame.game.request_path import RequestPath, names_key
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import Move
 from capgame.sim.auditor import AUDITOR_ENDPOINT
-from capgame.sim.causality import CausalTimeline, SentMessage
+from capgame.sim.causality import MessageTracer, SentMessage
 from capgame.sim.requests import Write
 from capgame.sim.stepped import run_headless
 from capgame.sim.stream import StreamAck
-from capgame.values.seed import canonical_seed
 from capgame.values.sequential import CAS, READ_OPERATIONS, WRITE
 from capgame.views.sequence.attempts import Attempts
 from capgame.views.sequence.rows import LogBuilder
@@ -63,8 +53,9 @@ def record_messages(
 
     With `for_player`, the logs leave out what fog and undiscovered faults hide.
     """
-    timeline = CausalTimeline(canonical_seed(config.seed, "seed"))
-    session = Session(config, timeline=timeline)
+    session = Session(config, traced=False)
+    session.full_rounds = None  # the final reads may be part of the proof
+    messages: list[SentMessage] = []
     session.services[product].requests.traces_paths = False
     runner = ScriptRunner(session, script)
     end_us = session.duration if stopped_us is None else stopped_us
@@ -72,13 +63,13 @@ def record_messages(
     async def main() -> None:
         if since_us > 0:
             await runner.advance(min(since_us, end_us) - 1)
-        timeline.observe(session.services[product].cluster)
+        MessageTracer(session.services[product].cluster, messages.append)
         await runner.advance(min(until_us, end_us))
         if until_us > end_us:
             await session.settle()
 
-    run_headless(timeline, main)
-    return MessageRecording(session, product, timeline.messages, for_player=for_player)
+    run_headless(session.timeline, main)
+    return MessageRecording(session, product, messages, for_player=for_player)
 
 
 class MessageRecording:
@@ -88,6 +79,7 @@ class MessageRecording:
         service = session.services[product]
         self.operations = service.judge.history.operations
         self.attempts = Attempts(messages, self.operations)
+        self._cluster = service.cluster
         self._now = session.now
         self._versions = service.workload.words.versions
         self._messages = [message for message in messages if type(message.body) is not StreamAck]
@@ -114,7 +106,7 @@ class MessageRecording:
         """Return all messages from `since_us` on, or those about one key."""
         messages = [message for message in self._messages if message.sent_us >= since_us]
         if key:
-            messages = [message for message in messages if _names_key((message.request or message).body, key)]
+            messages = [message for message in messages if names_key((message.request or message).body, key)]
         return self._builder.build(messages, {}, since_us, self._now)
 
     def delivered_attempts(self, update: Operation) -> int:
@@ -129,21 +121,10 @@ class MessageRecording:
         return max((at for message in caused for at in message.received), default=0)
 
     def _related(self, op: Operation, messages: Sequence[SentMessage]) -> Collection[SentMessage]:
-        related: dict[SentMessage, None] = {}
-        holders: set[str] = set()  # membership tests only
-        for message in (message for message in messages if message.sent_us >= op.at):
-            is_own = self.attempts.caused(op, message)
-            is_open = op.ended is None or message.sent_us <= op.ended
-            carries = (is_own or message.target not in holders) and _carries(message, op)
-            is_caused = is_own and (is_open or _names_key(message.body, op.key))
-            replicates = carries and (message.request is None or _holds_request(message, op))
-            if is_own and message.call is message.request and message.trigger is not None:
-                related |= dict.fromkeys(filter(None, (message.trigger.trigger, message.trigger)))
-            if is_caused or replicates or message.call in related:
-                related[message] = None
-            if carries and message.received:
-                holders.add(message.target)
-        return related
+        path = RequestPath(self._cluster, self.operations, op.id)
+        for message in messages:
+            path.observe(message)
+        return path.messages
 
     def _final_reads(self, key: str) -> Iterator[SentMessage]:
         """Yield the messages of the last final read of the key at each node, once for each distinct answer."""
@@ -159,20 +140,3 @@ def _rare_messages(messages: Sequence[SentMessage]) -> list[SentMessage]:
     uncaused = [message for message in messages if message.request is None]
     counts = Counter(type((message.call or message).body) for message in uncaused)
     return [message for message in uncaused if counts[type((message.call or message).body)] <= MAX_RARE_MESSAGES]
-
-
-def _names_key(body: Any, key: str) -> bool:
-    """A feed stores a user's data under keys like `posts.u3`."""
-    return any(isinstance(part, str) and part.rpartition(".")[2] == key for part in walk_message(body))
-
-
-def _holds_request(message: SentMessage, op: Operation) -> bool:
-    return any(type(part) is Write and part.identity == op.id for part in walk_message(message.body))
-
-
-def _carries(message: SentMessage, op: Operation) -> bool:
-    if op.f in READ_OPERATIONS:
-        return False
-    if any(type(part) is Write for part in walk_message(message.body)):
-        return _holds_request(message, op)
-    return _names_key(message.body, op.key) and stored_value(op) in walk_message(message.body)

@@ -37,8 +37,10 @@ class LogBuilder:
         self, messages: Sequence[SentMessage], labels: Mapping[SentMessage, str], since_us: int, until_us: int
     ) -> MessageLog:
         """A client with a labelled message is named by its session, and any other by its region."""
-        shown = filter(self._is_shown, messages)
-        rows = _count_losses(_join_broadcasts(self._row(message, labels.get(message, "")) for message in shown))
+        shown = list(filter(self._is_shown, messages))
+        overtaken = {} if self._hides_losses else _find_overtaken(shown)
+        each = (self._row(message, labels.get(message, ""), overtaken.get(message)) for message in shown)
+        rows = _count_losses(_join_broadcasts(each))
         events = [*self._fault_rows(since_us, until_us), *self._move_rows(since_us, until_us)]
         ends = dict.fromkeys(name for row in rows for name in (row.source, *row.targets))
         clients = [name for name in ends if name not in self._cluster.machines]
@@ -52,12 +54,15 @@ class LogBuilder:
             return False
         return not (self._hides_losses and self._is_lost(message))
 
-    def _row(self, message: SentMessage, label: str) -> MessageRow:
+    def _row(self, message: SentMessage, label: str, overtaken: SentMessage | None) -> MessageRow:
         op = self._attempts.operation_of(message) if label else None
         client = "" if op is None else session_name(op)
         source, target = (self._name(endpoint, client) for endpoint in (message.source, message.target))
         kind = RowKind.LOST if self._is_lost(message) and not self._hides_losses else RowKind.MESSAGE
         remarks = tuple(self._remarks(message))
+        if overtaken is not None:
+            name, at = type(overtaken.payload).__name__, format_milliseconds(overtaken.sent_us)
+            remarks += (tr("messages.overtakes", name=name, source=overtaken.source, at=at),)
         return MessageRow(message.sent_us, self._text(message), kind, source, (target,), label, remarks)
 
     def _name(self, endpoint: str, client: str) -> str:
@@ -68,7 +73,7 @@ class LogBuilder:
         return client or endpoint.removeprefix(CLIENT_PREFIX)
 
     def _text(self, message: SentMessage) -> str:
-        body = message.body.body if type(message.body) is StreamSegment else message.body
+        body = message.payload
         if self._visibility and isinstance(body, Refused | Unsure) and not self._visibility.shows_error(body.why):
             return type(body).__name__
         if message.local_reply is not None:
@@ -116,6 +121,25 @@ class LogBuilder:
         for record in self._session.operator.records:
             if record.done and since_us <= record.due <= until_us:
                 yield MessageRow(record.due, tr("story.move", move=record.move.text), RowKind.MOVE)
+
+
+def _find_overtaken(messages: Sequence[SentMessage]) -> dict[SentMessage, SentMessage]:
+    """Map each message between nodes to the oldest one that was sent before it, but that its receiver took after it.
+
+    Replies are left out, because those of a quorum always race. So are segments that their stream puts back in order.
+    """
+    overtaken: dict[SentMessage, SentMessage] = {}
+    in_flight: dict[str, list[SentMessage]] = {}  # by target
+    for message in messages:
+        if not message.received or message.call is not None or message.request is message:
+            continue
+        earlier = [other for other in in_flight.get(message.target, ()) if other.received[0] > message.sent_us]
+        for other in earlier:
+            is_ordered = other.source == message.source and type(other.body) is type(message.body) is StreamSegment
+            if other.sent_us < message.sent_us and message.received[0] < other.received[0] and not is_ordered:
+                overtaken.setdefault(message, other)
+        in_flight[message.target] = [*earlier, message]
+    return overtaken
 
 
 def _describe_fault(active: ActiveFault) -> str:

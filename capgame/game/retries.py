@@ -1,16 +1,18 @@
-"""Finds the update whose second application explains a wrong answer.
+"""Finds the update whose second application explains a wrong answer, for `soak` and for debriefs.
 
 1. At least two of its attempts were delivered. One that a node only forwarded, and that was then lost, doesn't count.
 2. For a register, the linearizability checker accepts the wrong answer once the history has a second copy of the
    update. The copy of a write precedes every update that began after the nodes had stopped working on that write.
    Without that limit, any read of an old value that happened to be resent would be explained.
-3. Other data types have no such check, except that a repeated add can only make a counter too high.
+3. Other data types have no such check, except that a repeated add can only make a counter too high, and a repeated
+   withdrawal makes no money.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
+from typing import Protocol
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import unlimited_budget
@@ -20,19 +22,33 @@ from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.verdict import Verdict
 from capgame.game.service import Service
 from capgame.history.operation import FAIL, INFO, OK, Operation
-from capgame.soak.case import case_script
-from capgame.values.sequential import READ, READ_OPERATIONS, TRANSFER, WRITE, Counter, Register
-from capgame.views.sequence.messages import record_messages
+from capgame.values.sequential import READ, READ_OPERATIONS, TRANSFER, WITHDRAW, WRITE, Counter, Register
 
 
-def find_resent_update(service: Service, anomaly: Anomaly) -> Operation | None:
-    """Return the update of a finished run that most likely took effect twice, or None if the evidence fits none."""
-    suspects = [op for op in _resent_updates(service, anomaly) if _explains(service, anomaly, op, anomaly.at)]
-    if not suspects:  # spare the repeat of the run
-        return None
-    recording = record_messages(service.config, case_script(service.level), suspects[0].at, anomaly.at)
+class DeliveryRecord(Protocol):
+    """What the traced messages of a run tell about its updates."""
+
+    def delivered_attempts(self, update: Operation) -> int: ...
+
+    def last_activity_us(self, op: Operation) -> int: ...
+
+
+def find_resent_update(
+    service: Service, anomaly: Anomaly, trace_since: Callable[[int], DeliveryRecord] | None = None
+) -> Operation | None:
+    """Return the update of a finished run that most likely took effect twice, or None if the evidence fits none.
+
+    `trace_since` repeats the run from a time on. Without it, the history alone must point to the update.
+    """
+    resent = _resent_updates(service, anomaly)
+    if trace_since is None:
+        resent = [op for op in resent if _is_implicated(service, anomaly, op)]
+    suspects = [op for op in resent if _explains(service, anomaly, op, anomaly.at)]
+    if trace_since is None or not suspects:
+        return next(iter(suspects), None)
+    record = trace_since(suspects[0].at)
     for op in sorted(suspects, key=lambda op: (op.id not in anomaly.operations, -op.id)):
-        if recording.delivered_attempts(op) > 1 and _explains(service, anomaly, op, recording.last_activity_us(op)):
+        if record.delivered_attempts(op) > 1 and _explains(service, anomaly, op, record.last_activity_us(op)):
             return op
     return None
 
@@ -46,6 +62,14 @@ def _resent_updates(service: Service, anomaly: Anomaly) -> list[Operation]:
     ]
 
 
+def _is_implicated(service: Service, anomaly: Anomaly, update: Operation) -> bool:
+    """Return whether the update is the one charged, or wrote a register's value that a read of the anomaly saw."""
+    if not isinstance(service.workload.sequential, Register):
+        return update.id == anomaly.operations[0]
+    involved = (service.judge.history.operations[number - 1] for number in anomaly.operations)
+    return any(op.f == READ and op.value == update.value for op in involved)
+
+
 def _explains(service: Service, anomaly: Anomaly, update: Operation, active_until_us: int) -> bool:
     """Return whether the anomaly could come from applying the update again, by `active_until_us`."""
     sequential = service.workload.sequential
@@ -54,7 +78,7 @@ def _explains(service: Service, anomaly: Anomaly, update: Operation, active_unti
     if isinstance(sequential, Counter):
         return anomaly.kind is AnomalyKind.DOUBLE_ADD
     if not isinstance(sequential, Register):
-        return True
+        return not (anomaly.kind is AnomalyKind.MONEY_MADE and update.f == WITHDRAW)
     history = _register_history(service, anomaly)
     copy = _second_application(update, history, active_until_us)
     before, after = (_verdict_at(ops, anomaly.at) for ops in (history, [copy, *history]))

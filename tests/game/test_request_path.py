@@ -1,0 +1,77 @@
+"""A request has one path, whether it is followed live, on either kernel, or in a repeat of the run."""
+
+from collections import Counter
+
+import pytest
+
+from capgame.game.config import configure_run
+from capgame.game.request_path import RequestPath
+from capgame.game.session import Session
+from capgame.levels.loader import load_text
+from capgame.sim.causality import MessageTracer
+from capgame.sim.stepped import run_headless
+from tests.soak.classic_bugs import ABD, loaded
+
+LEVEL = """
+capgame: 1
+id: paths
+cluster:
+  regions: {{us: {{nodes: n1 n2 n3, clients: {rate}/s}}}}
+  rtt: {{inside: 10ms}}
+  jitter: 0%
+strategies: [{strategy}]
+workload: {{kind: register, keys: 1, retry: 0}}
+duration: {seconds}s
+faults: [{fault}]
+requests:
+  - {{at: 1s, to: n2, op: write, key: x, value: 9001}}
+  - {{at: 1s, to: n2, op: read, key: y}}
+score: {{uptime: 50%}}
+"""
+
+
+def new_session(strategy, fault="", rate=30, seconds=3, **options):
+    text = LEVEL.format(strategy=strategy, fault=fault, rate=rate, seconds=seconds)
+    return Session(configure_run(load_text(text)), **options)
+
+
+def play(session):
+    run_headless(session.timeline, lambda: session.advance(session.duration))
+    return [session.request_report(index) for index in (0, 1)]
+
+
+@pytest.mark.parametrize("strategy", ["raft", "majority", "quorum", "primary-backup", "chain", "crdt", "causal"])
+def test_live_path_equals_the_one_from_a_full_recording_and_tracing_keeps_the_digest(strategy):
+    cut = "{at: 900ms, for: 600ms, cut: n3 | n1 n2}"
+    live, recorded, plain = (new_session(strategy, cut, kernel=kernel) for kernel in ("live", "stepped", "stepped"))
+    recorded.service.requests.traces_paths = plain.service.requests.traces_paths = False
+    messages = []
+    MessageTracer(recorded.cluster, messages.append)
+    reports, _, _ = map(play, (live, recorded, plain))
+    for report in reports:
+        path = RequestPath(recorded.cluster, recorded.judge.history.operations, report.operation.id)
+        for message in messages:
+            path.observe(message)
+        assert tuple(path.hops) == report.path != ()
+    assert live.timeline.trace.digest == recorded.timeline.trace.digest == plain.timeline.trace.digest
+
+
+def test_requests_at_one_node_and_instant_keep_their_own_messages():
+    with loaded(ABD.read_text()) as name:
+        session = new_session(name)
+        write, read = play(session)
+    rounds = {"Query": 2, "Has": 2, "Store": 2, "Stored": 2, "Ok": 1}
+    assert Counter(hop.message for hop in write.path) == {"Write": 1, **rounds}
+    assert Counter(hop.message for hop in read.path) == {"Read": 1, **rounds}
+    assert [hop.message for hop in write.path if hop.carries_request] == ["Write", "Store", "Store"]
+    assert session.cluster.observer is None
+
+
+@pytest.mark.parametrize(
+    ("fault", "lost"),
+    [("{at: 1018ms, for: 1s, cut: n3 | n2}", True), ("{at: 1018ms, for: 70s, pause: n3}", False)],
+)
+def test_message_in_flight_is_lost_to_a_cut_but_not_to_a_long_pause(fault, lost):
+    with loaded(ABD.read_text()) as name:
+        write, _ = play(new_session(name, fault, rate=1, seconds=75))
+    assert [hop.lost for hop in write.path if (hop.message, hop.target) == ("Store", "n3")] == [lost]
