@@ -96,12 +96,12 @@ class Explorer:
         outcome = self.measured[play]
         other = self._planner.compensated(play, outcome)
         could_gain = uncapped_score(spent_share(outcome.result.uptime), 0) > self._value(parent)
-        return other if other and could_gain and not outcome.refusals and self._space.is_playable(other) else play
+        return other if other and could_gain and not outcome.refused_moves and self._space.is_playable(other) else play
 
     def _value(self, play: Candidate) -> float:
         """A play that breaks a contract keeps some value, because another move may mend that."""
         outcome = self.measured[play]
-        if outcome.refusals:
+        if outcome.refused_moves:
             return 0
         discount = 1 - ATTENTION_POINTS * sum(move.cost for move in play.moves) / 1000
         return discount * outcome.balance / (1 + outcome.broken_count)
@@ -113,7 +113,7 @@ class Explorer:
             max(after.uptime.value - before.uptime.value, after.truth.value - before.truth.value)
             for after, before in zip(new.products, old.products, strict=True)
         )
-        return not new.refusals and (self._value(play) > self._value(parent) or max(gains) >= NOTABLE_GAIN)
+        return not new.refused_moves and (self._value(play) > self._value(parent) or max(gains) >= NOTABLE_GAIN)
 
     def _propose(self, round_number: int) -> list[_Proposal]:
         by_outline: dict[Hashable, Candidate] = {}

@@ -115,7 +115,7 @@ def search_frontier(
     explorer.explore(budget)
     search_runs = runner.runs
 
-    measured = {play: result for play, result in explorer.measured.items() if not result.refusals}
+    measured = {play: result for play, result in explorer.measured.items() if not result.refused_moves}
     frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
     points = tuple(SearchedPlay(play.offer, play.knobs, space.script(play), measured[play]) for play in frontier)
     tried = {space.choices(play, ""): result for play, result in measured.items()}
@@ -174,7 +174,7 @@ def find_shortcut(
         explorer.explore(runner.runs + runs)
         found = shortcuts(explorer.measured)
     best = max(found, key=lambda play: (found[play].score, -len(play.moves)), default=None)
-    return best and SearchedPlay(best.offer, best.knobs, space.script(best), found[best])
+    return None if best is None else SearchedPlay(best.offer, best.knobs, space.script(best), found[best])
 
 
 def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:

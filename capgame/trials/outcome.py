@@ -62,7 +62,7 @@ class TrialOutcome:
         return sum(state == "broken" for product in self.products for state in product.contracts.values())
 
     @property
-    def refusals(self) -> tuple[tuple[str, str], ...]:
+    def refused_moves(self) -> tuple[tuple[str, str], ...]:
         """Each move that was refused, with the reason."""
         return tuple((move.text, move.why) for move in self.result.moves if move.refused)
 

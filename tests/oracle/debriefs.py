@@ -14,10 +14,14 @@ from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import (
     ChargedTotal,
+    FailedOver,
     FaultsSuffice,
+    LedgerCount,
+    LeftOn,
     LostOnOtherNights,
     MechanismAtWork,
     RivalScore,
+    UnservedDuring,
     UnservedTotal,
     WorstHitGroup,
     claims_of,
@@ -26,6 +30,7 @@ from capgame.views.analysis.claims import (
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.cost import describe_cost
+from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import describe_costliest_interval, describe_ending
 from capgame.views.debrief.summary import summarize_run
 from tests.oracle.facts import differs
@@ -51,6 +56,7 @@ def check_ending(level, run, report):
         describe_ending(level, run.result).sentence,
         describe_cost(run, ranked_impacts(run)),
         describe_costliest_interval(run.result),
+        diagnosis.text if (diagnosis := diagnose(level, run.result)) else "",
     ]
     _check_lines(join_statements(*lines), Night(level, run), report)
 
@@ -94,6 +100,47 @@ def unserved_total(claim, night):
     yield from differs("the count", claim.count, sum(outcome in claim.failures for outcome in outcomes))
     if claim.total is not None:
         yield from differs("the total", claim.total, len(outcomes))
+
+
+def unserved_during(claim, night):
+    requests = Truth(night.run.judged).outcomes(claim.product)
+    sent = (outcome for op, outcome in requests if op.group in claim.groups and op.at // SECOND_US in claim.seconds)
+    missed = [outcome for outcome in sent if outcome != SERVED]
+    yield from differs("the count", claim.count, len(missed))
+    yield from differs("the failures", set(claim.failures), set(missed))
+
+
+def ledger_count(claim, night):
+    """`tests/recount` checks the ledger itself."""
+    totals = Truth(night.run.judged).service(claim.product).judge.ledger.totals
+    yield from differs("the count", claim.count, getattr(totals, claim.total))
+
+
+def left_on(claim, night):
+    session = night.run.judged
+    records = (record for record in session.operator.records if record.done and record.due <= claim.until_us)
+    *_, last = (
+        each for each in records if (each.move.row.origin.name, *each.move.args[:1]) == (claim.verb, claim.args[0])
+    )
+    yield from differs(
+        "the move in force", (claim.verb, claim.args), (last.move.verb, last.move.args[: len(claim.args)])
+    )
+    if last.at > claim.healed_us or not last.move.cost:
+        yield f"{last.move.text} was made at {last.at}"
+    *_, state = (change for change in session.nemesis.changes if change.at <= claim.healed_us)
+    if state.down:
+        yield "links were still cut"
+
+
+def failed_over(claim, night):
+    change, reigns = claim.change, Truth(night.run.judged).service(claim.product).cluster.reigns
+    if (change.at_us, change.node) not in [(reign.at, reign.node) for reign in reigns]:
+        yield "it did not begin to lead then"
+    if change.previous not in [reign.node for reign in reigns if reign.at <= change.at_us]:
+        yield "the other had never led"
+    moves = [record.move.text for record in night.run.judged.operator.records if record.due == change.at_us]
+    if change.automatic and f"promote {change.node}" in moves:
+        yield "the player promoted it"
 
 
 def worst_hit_group(claim, night):
@@ -187,6 +234,10 @@ def lost_on_other_nights(claim, night):
 CHECKS = {
     UnservedTotal: unserved_total,
     ChargedTotal: charged_total,
+    UnservedDuring: unserved_during,
+    LedgerCount: ledger_count,
+    LeftOn: left_on,
+    FailedOver: failed_over,
     WorstHitGroup: worst_hit_group,
     FaultsSuffice: faults_suffice,
     MechanismAtWork: mechanism_at_work,

@@ -189,7 +189,8 @@ class ProductResult:
 @wire(
     "Result",
     "format rules level seed offer strategy knobs moves outcome stars score products uptime truth contracts "
-    "counts anomalies refusals timeline digest history_digest digests events virtual_s uncharged waived ledger takeovers",
+    "counts anomalies refusals timeline digest history_digest digests events virtual_s "
+    "uncharged waived ledger takeovers",
 )
 @dataclass(frozen=True, slots=True)
 class RunResult:

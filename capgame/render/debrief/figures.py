@@ -22,8 +22,7 @@ def stars_text(stars: int, *, hollow: bool = False) -> StyledText:
 
 
 def title_text(report: DebriefView) -> StyledText:
-    moves = tr("screens.moves", count=len(report.moves)) if report.moves else tr("screens.no-moves")
-    run = f"{report.offer} · {moves} · {tr('screens.night', night=report.seed)}"
+    run = f"{report.offer} · {tr('screens.night', night=report.seed)}"
     return [Span(tr("screens.debrief"), bold=True), f"  {report.title}  ", Span(run, "muted")]
 
 

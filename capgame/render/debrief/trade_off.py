@@ -2,21 +2,32 @@
 
 from __future__ import annotations
 
+from capgame.game.decisions import describe_knob
 from capgame.i18n import join_names, punctuate, tr
+from capgame.records.best_known import BEST_KNOWN_MARK
+from capgame.records.save_entries import RecentRun
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint
 from capgame.render.debrief.figures import cost_colours, draw_runs, result_text, stars_text
-from capgame.render.flow import COLUMN, SPACER, StyledText, join_styled
+from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled
 from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text, format_percent
 from capgame.render.text import pad
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import format_amount
-from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
+from capgame.views.debrief.plays import PlayPoint, unbeaten_plays
 from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss, harm_scale
 from capgame.views.debrief.view import DebriefView
 
 UPTIME_WIDTH, SCORE_WIDTH = 8, 9
-OPPONENT_MARKER, EARLIER_MARKER, OTHER_MARKER = "◆", "○", "●"
+OPPONENT_MARKER, EARLIER_MARKER, OTHER_NIGHT_MARKER, OTHER_MARKER = "◆", "○", "△", "●"
+
+
+def headline_text(report: DebriefView, view: TradeOffView) -> StyledText:
+    """Return the page's first line: the distinction if the run has earned it, or else its largest avoidable harm."""
+    if (run := view.distinction) is None:
+        return report.diagnosis
+    text = tr("tradeoff.beaten" if run.lead else "tradeoff.matched", score=run.score, known=run.known)
+    return Span(f"{BEST_KNOWN_MARK} {text}", "ok")
 
 
 def outcome_text(report: DebriefView, view: TradeOffView) -> StyledText:
@@ -48,10 +59,18 @@ def draw_plays(canvas: Canvas, report: DebriefView, view: TradeOffView, selected
         marks.append(ChartPoint(marker, label, *point.position, point in (selected, view.yours), target, is_faint))
     if not view.reveals_plays:
         marks += [ChartPoint(OTHER_MARKER, "", *point.position, faint=True) for point in view.best_of_each_offer]
-    for index, position in enumerate(view.earlier):
-        marks.append(ChartPoint(EARLIER_MARKER, "" if index else tr("whatif.earlier"), *position, faint=True))
+    marks += [
+        ChartPoint(_earlier_marker(view, run), "", *run.position, faint=True) for run in view.earlier if run.position
+    ]
     frontier = [point.position for point in unbeaten_plays(view.points)] if view.has_frontier else None
     draw_runs(canvas, marks, view.axes, frontier)
+
+
+def earlier_legend(view: TradeOffView) -> str:
+    """Explain the marks of earlier attempts. Those of other nights had other customers, so they compare less well."""
+    shown = [_earlier_marker(view, run) for run in view.earlier]
+    names = {EARLIER_MARKER: tr("tradeoff.this-night"), OTHER_NIGHT_MARKER: tr("tradeoff.other-nights")}
+    return "  ".join(f"{marker} {name}" for marker, name in names.items() if marker in shown)
 
 
 def table_head(view: TradeOffView) -> StyledText:
@@ -61,16 +80,18 @@ def table_head(view: TradeOffView) -> StyledText:
 
 
 def table_row(report: DebriefView, view: TradeOffView, point: PlayPoint, selected: PlayPoint | None) -> StyledText:
-    """Return a run's name and figures, and below them its decisions."""
+    """Return a run's name and figures, and below them any settings and remarks."""
     uptime_colour, harm_colour = cost_colours(point, view.axes)
     marker, (label, *changed) = _marker(report, view, point), point.labels
     name = "" if label is CapLabel.UNKNOWN else cap_label_text(label)
     notes = [
         _owner(view, point) or describe_hidden_loss(point),
-        *describe_play(view.level, point.choices, brief=point is not view.yours),
+        *(describe_knob(view.level, *knob) if point is view.yours else " ".join(knob) for knob in point.choices.knobs),
         tr("tradeoff.label-lost", label=name) if changed and point is view.yours else "",
     ]
+    is_drawn = point is selected or (point is view.compared_play(selected) and bool(view.lanes(selected)))
     return [
+        Span("▸" if is_drawn else " ", "you"),
         _marker_span(marker),
         COLUMN,
         Span(f"{point.name} ", "text", True),
@@ -80,9 +101,7 @@ def table_row(report: DebriefView, view: TradeOffView, point: PlayPoint, selecte
         Span(pad(format_percent(point.uptime_ppm), UPTIME_WIDTH, str.rjust), uptime_colour),
         Span(f"{point.score:>5} ", "text", True),
         stars_text(point.stars, hollow=point is view.yours and report.rewound),
-        Span("\n▸" if point is selected else "\n", "you"),
-        COLUMN,
-        " · ".join(filter(None, notes)),
+        [NEXT_LINE, " · ".join(filter(None, notes))] if any(notes) else "",
     ]
 
 
@@ -94,6 +113,10 @@ def _marker(report: DebriefView, view: TradeOffView, point: PlayPoint) -> str:
         return OPPONENT_MARKER
     keys = {offer.name: offer.key for offer in report.offers}
     return keys.get(point.name, OTHER_MARKER) if point in view.best_of_each_offer else OTHER_MARKER
+
+
+def _earlier_marker(view: TradeOffView, run: RecentRun) -> str:
+    return EARLIER_MARKER if run.night.casefold() == view.yours.choices.seed.casefold() else OTHER_NIGHT_MARKER
 
 
 def _marker_span(marker: str) -> Span:

@@ -177,7 +177,7 @@ def selected_result(what_if: WhatIf, measured: Measurements) -> StyledText:
     notes = [
         tr("whatif.over", share=f"{math.ceil(100 * point.overspent):,}%") if point.overspent else "",
         describe_hidden_loss(point),
-        *(tr("whatif.refused", move=move, why=why) for move, why in point.refusals),
+        *(tr("whatif.refused", move=move, why=why) for move, why in point.refused_moves),
     ]
     parts += [Span(note, "wrong") for note in notes if note]
     return [result_text(point, _axes(what_if, measured)), "\n", join_styled("  ", parts)]

@@ -472,6 +472,8 @@ class Navigator:
             went_back=message.went_back, earlier=earlier,
             opponent=opponent.result if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
+        if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once
+            self._app.run_worker(analysis.save_distinction(campaign.progress, campaign.key), exit_on_error=False)
         next_level_key = level_key(next_level) if next_level else ""
         backend = ""
         if offers_servers:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections import ChainMap
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
@@ -11,6 +12,8 @@ from typing import TYPE_CHECKING
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
+from capgame.records.best_known import Distinction
+from capgame.trials.anchors import with_prompt_recovery
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compare_with_rerun, rerun_with_each_cause
 from capgame.views.debrief.ending import weakest_product
@@ -32,6 +35,7 @@ from capgame.views.sequence.view import CauseDiagrams
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.records.achievements import Achievement
+    from capgame.records.progress import Progress
     from capgame.records.save_entries import RecentRun
     from capgame.rewind.past import RewindableRun
     from capgame.views.case.view import CaseOption, CaseSource, CaseStep
@@ -64,6 +68,7 @@ class DebriefAnalysis:
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
         self._went_back = went_back
+        self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None
         self._mistake: Mistake | None = None
@@ -78,7 +83,7 @@ class DebriefAnalysis:
             reveals_plays=result.won or best is not None,
             has_frontier=level.debrief.frontier,
             opponent=None if opponent is None else play_point(level, opponent, self._product),
-            earlier=tuple(run.position for run in earlier if run.position and level.debrief.frontier),
+            earlier=tuple(run for run in earlier if run.position and level.debrief.frontier),
         )
         # Every whole run of this night so far. The what-if adds its points.
         self.measured: dict[RunChoices, PlayPoint | None] = {yours.choices: yours} if result.stopped_us is None else {}
@@ -115,16 +120,41 @@ class DebriefAnalysis:
         if not self.level.debrief.frontier:
             theorem = await self._worker.run_on_level(explain_by_theorem, self.level, self.result)
             self._view = replace(self._view, theorem=theorem or "")
-        offers = [offer.offer for offer in self.report.offers]
-        for choices in known_plays(self.level, self.result.seed, self._product, offers):
-            on_update()
-            if choices not in self.measured:
-                self.measured[choices] = await self._measure(choices)
+        await self.find_distinction(on_update)
         on_update()
         if self._view.pending and self.result.stars < 3 and self.result.stopped_us is None and not self.watched:
             await self._find_mistake()
         self._view = replace(self._view, pending=False)
         on_update()
+
+    async def find_distinction(self, on_update: Callable[[], None] = lambda: None) -> Distinction | None:
+        """Measure the known plays, and return the run's distinction if it won without help and none scores more."""
+        level, result = self.level, self.result
+        plays = known_plays(level, result.seed, self._product, [offer.offer for offer in self.report.offers])
+        best = await self._best_of(plays, on_update)
+        if best is None or not result.won:
+            return None
+        if best.score <= result.score:  # the rest are worth the wait only now
+            plays += plays_on_night(level, winning_plays(level), result.seed)
+            best = await self._best_of(plays, on_update) or best
+        plays.append(with_prompt_recovery(level, best.choices))
+        best = await self._best_of(plays, on_update) or best
+        is_comparable = bool(winning_plays(level)) and all(self.measured[play] for play in plays)
+        if is_comparable and best.score <= result.score and not (self.watched or self._left or self._went_back):
+            self._view = replace(self._view, distinction=Distinction(result.seed, result.score, best.score))
+        return self._view.distinction
+
+    async def save_distinction(self, progress: Progress, key: str) -> None:
+        if distinction := await self.find_distinction():
+            progress.record_distinction(key, distinction)
+
+    async def _best_of(self, plays: Sequence[RunChoices], on_update: Callable[[], None]) -> PlayPoint | None:
+        for choices in plays:
+            async with self._measuring:
+                if choices not in self.measured:
+                    self.measured[choices] = await self._measure(choices)
+            on_update()
+        return max(filter(None, map(self.measured.get, plays)), key=lambda point: point.score, default=None)
 
     async def _find_mistake(self) -> None:
         own, known = self._view.yours, tuple(filter(None, self.measured.values()))

@@ -15,8 +15,9 @@ from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
 from capgame.render.debrief import details, trade_off
 from capgame.render.debrief.causes import cause_row, unserved_note, wrong_answers_note
+from capgame.render.debrief.lanes import draw_lanes
 from capgame.render.debrief.summary import describe_events, lesson_text, summary_text
-from capgame.render.flow import StyledText
+from capgame.render.flow import StyledText, join_styled
 from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, heading
@@ -45,32 +46,43 @@ class PageState:
 
 
 class TradeOffPage:
-    """The result, the decision with most to gain, the other plays of the night, and the lesson."""
+    """The diagnosis, the result, the decision with most to gain, the other plays of the night, and the lesson."""
 
     def __init__(self) -> None:
+        self._headline, self._lanes = Text(id="headline"), Drawing(lambda _: None, id="lanes")
         self._outcome, self._mistake = Text(id="outcome"), Text(id="mistake")
         self._chart, self._head, self._table = Drawing(lambda _: None, id="runs"), Text(id="head"), TextList("plays")
         self._hidden, self._theorem, self._lesson = Text(id="hidden"), Text(id="theorem"), Text(id="lesson")
 
     def compose(self) -> ComposeResult:
+        yield self._headline
         yield self._outcome
         yield self._mistake
         yield Horizontal(self._chart, Vertical(self._head, self._table, self._hidden, id="table"), id="trade-off")
+        yield self._lanes
         yield self._theorem
         yield self._lesson
 
     def show(self, state: PageState) -> None:
         report, view, selected = state.report, state.trade_off, state.selected_play
+        self._headline.update(trade_off.headline_text(report, view))
+        self._headline.display = bool(self._headline.plain)
+        self._headline.set_class(view.distinction is not None, "distinction")
+        self._lanes.update(partial(draw_lanes, report=report, lanes=view.lanes(selected)))
+        self._lanes.display = bool(view.lanes(selected))
         self._outcome.update(trade_off.outcome_text(report, view))
-        self._mistake.update(Span(tr("balance.working"), "muted") if view.pending else view.mistake or view.advice)
+        self._mistake.update(
+            Span(tr("balance.working"), "muted") if view.pending else view.mistake or view.brief_advice
+        )
         self._mistake.display = bool(self._mistake.plain)
         self._chart.update(partial(trade_off.draw_plays, report=report, view=view, selected=selected))
         self._head.update(trade_off.table_head(view))
         rows = (trade_off.table_row(report, view, point, selected) for point in view.rows)
         self._table.show(rows, view.rows.index(selected) if selected in view.rows else None)
-        self._hidden.update(tr("tradeoff.hidden"))
-        self._hidden.display = not view.reveals_plays
-        events = "" if view.reveals_plays or not report.summary else describe_events(report)
+        notes = trade_off.earlier_legend(view), "" if view.reveals_plays else tr("tradeoff.hidden")
+        self._hidden.update(join_styled("\n", notes))
+        self._hidden.display = any(notes)
+        events = "" if view.reveals_plays or report.diagnosis or not report.summary else describe_events(report)
         self._theorem.update(join_sentences(events, view.theorem))
         self._lesson.update(report.lesson.with_rule)
         self._lesson.display = bool(report.lesson.with_rule) and view.reveals_plays and report.is_finished

@@ -245,6 +245,10 @@ class WhatIfScreen(WidgetScreen):
             self._in_progress.add(missing[0])
             self.measured[missing[0]] = await run(missing[0])
             self._in_progress.remove(missing[0])
+            if not self._is_touched and (row := self.what_if.next_row_if_flat(self.measured)) is not None:
+                self.what_if.select(row)
+                self._followed_us = -1
+                self._has_work.set()
             self._show()
 
     async def _run_from_start(self, choices: RunChoices) -> PlayPoint | None:

@@ -14,6 +14,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import load_all_editions
+from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.extraction import read_first_recording
 from capgame.records.replay_file import Replay
@@ -71,7 +72,17 @@ async def _replay_and_copy_code(screen: ShareScreen, level: Level, result: RunRe
 
 async def _copy_code(screen: ShareScreen, level: Level, result: RunResult, went_back: bool | None) -> None:
     platform = screen.game.platform
-    page = partial(own_code_view, result, level, site=platform.site, bare=not platform.desktop, went_back=went_back)
+    earned = screen.game.campaign.progress.distinctions(level_key(level))
+    known = next((run.known for run in earned if (run.night, run.score) == (result.seed, result.score)), None)
+    page = partial(
+        own_code_view,
+        result,
+        level,
+        site=platform.site,
+        bare=not platform.desktop,
+        went_back=went_back,
+        best_known=known,
+    )
     view = page(SENDING_TEXT)
     screen.offer_files(level, result, went_back)
     screen.show_view(view)

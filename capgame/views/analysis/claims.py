@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Self
 
 from capgame.game.headless import RunChoices
+from capgame.game.results.schema import Takeover
 from capgame.i18n import join_sentences
 from capgame.views.claims import Claim, Failure
 
@@ -22,6 +23,42 @@ class UnservedTotal(Claim):
     count: int
     failures: tuple[Failure, ...] = tuple(Failure)
     total: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class UnservedDuring(Claim):
+    """Exactly `count` requests that `groups` sent in these `seconds` were unserved, each with one of `failures`."""
+
+    product: str
+    groups: tuple[str, ...]
+    count: int
+    failures: tuple[Failure, ...]
+    seconds: range
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerCount(Claim):
+    """The ledger's `total`, such as `lost`, is `count`."""
+
+    product: str
+    total: str
+    count: int
+
+
+@dataclass(frozen=True, slots=True)
+class LeftOn(Claim):
+    """A move that starts with `verb` and `args` was in force from `healed_us`, when no fault was, until `until_us`."""
+
+    verb: str
+    args: tuple[str, ...]
+    healed_us: int
+    until_us: int
+
+
+@dataclass(frozen=True, slots=True)
+class FailedOver(Claim):
+    product: str
+    change: Takeover
 
 
 @dataclass(frozen=True, slots=True)

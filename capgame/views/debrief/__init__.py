@@ -1,7 +1,8 @@
 """Views and sentences for the pages after a shift.
 
 - `view`: the debrief's view models, built from a result alone.
-- `plays`: any play of the night as a measured point.
+- `diagnosis`: its first line, the largest avoidable harm.
+- `plays`, `lanes`: any play of the night as a measured point, and as marks on a timeline.
 - `trade_off`, `theorem`: the first page, which relates the run to those points and to the CAP theorem.
 - `what_if`: the run's decisions, and the plays that differ in one of them. `mistake` finds the costliest.
 - `ending`, `causes`: how the run ended, and the list of causes with the points that each cost.

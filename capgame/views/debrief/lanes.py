@@ -5,7 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from capgame.game.results.schema import RunResult
+from capgame.i18n import tr
 from capgame.moves import Move
+
+NAMED_FAILOVERS_MAX = 2  # a cluster that flaps would fill the page with labels
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +39,10 @@ def lane_marks(result: RunResult, duration_us: int) -> tuple[LaneMark, ...]:
         if is_switch:
             switches[_switch(move)] = len(marks)
         marks.append(LaneMark(played.at_us, move.text, (result.stopped_us or duration_us) if is_switch else None))
+    failovers = [change for change in result.takeovers if change.automatic]
+    for index, change in enumerate(failovers):
+        label = tr("diagnosis.lane-failover", node=change.node) if index < NAMED_FAILOVERS_MAX else ""
+        marks.append(LaneMark(change.at_us, label, is_automatic=True))
     return tuple(marks)
 
 

@@ -7,6 +7,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, zip_longest
@@ -131,7 +132,9 @@ def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Chan
             value = plan_knob_values(result, level).get(decision.name) or tr("whatif.unset")
             return tr("whatif.name-setting", setting=describe_knob(level, decision.name, value))
         case DecisionKind.NEW_MOVE:
-            return tr("whatif.name-new-move", count=len(change.choices.moves) - len(own.choices.moves))
+            added = Counter(timed_moves(change.choices)) - Counter(timed_moves(own.choices))
+            at = format_clock(min(move.at or 0 for move in added), tenths=False)
+            return tr("whatif.name-new-move", count=added.total(), at=at)
     move = timed_moves(own.choices)[decision.slot]
     return tr(f"whatif.name-{decision.kind.value}", move=move.text, at=format_clock(move.at or 0, tenths=False))
 

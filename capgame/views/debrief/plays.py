@@ -32,6 +32,7 @@ from capgame.views.briefing.cards import offer_label, offer_names_by_product
 from capgame.views.debrief.cap_labels import run_label
 from capgame.views.wording.correctness import CorrectnessUsage, result_correctness
 
+BEST_KNOWN_PLAY = "best known"  # how the name of a play that beats the reference starts
 CLOSE_POINTS = 15  # a smaller lead is within what a second's delay changes
 
 
@@ -102,9 +103,11 @@ def unbeaten_plays(points: Iterable[PlayPoint]) -> list[PlayPoint]:
 
 
 def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) -> list[RunChoices]:
-    """Return each offer's best play and, if the level's debrief has a frontier, its other plays."""
+    """Return each offer's best play, the level's best known ones and, if its debrief has a frontier, all others."""
     best = [best_known_play(level, seed, product, offer) for offer in offers]
-    others = plays_on_night(level, level.plays if level.debrief.frontier else (), seed)
+    others = plays_on_night(
+        level, (play for play in level.plays if level.debrief.frontier or play.name.startswith(BEST_KNOWN_PLAY)), seed
+    )
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
 
 
@@ -126,9 +129,9 @@ def plays_on_night(level: Level, plays: Iterable[Play], seed: str) -> Iterator[R
             yield canonical_choices(level, replace(RunChoices.of_play(resolve_play(level, play, seed)), seed=seed))
 
 
-def describe_play(level: Level, choices: RunChoices, *, brief: bool = False) -> list[str]:
-    """Return a play's changed settings and its moves. `brief` names knobs instead of using the level's sentences."""
-    settings = [f"{name} {value}" if brief else describe_knob(level, name, value) for name, value in choices.knobs]
+def describe_play(level: Level, choices: RunChoices) -> list[str]:
+    """Return a play's changed settings and its moves."""
+    settings = [describe_knob(level, name, value) for name, value in choices.knobs]
     moves = [describe_timed_move(move.text, move.at or 0) for move in timed_moves(choices)]
     return [*settings, *moves] or [tr("screens.no-moves")]
 

@@ -26,6 +26,7 @@ from capgame.views.analysis.luck import describe_luck
 from capgame.views.analysis.mechanism import explain_impact
 from capgame.views.analysis.rerun import rerun_night, summary_runner
 from capgame.views.debrief.cost import describe_cost
+from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import describe_costliest_interval, format_score, weakest_product
 from capgame.views.debrief.faults import describe_fault_set
 from capgame.views.debrief.plays import CLOSE_POINTS, known_plays, play_point
@@ -46,7 +47,8 @@ def summarize_run(
     luck = describe_luck(level, result, runner)
     worst = impacts[0] if impacts else None
     move_effect = _describe_move_effect(level, result, worst, runner) if tries_moves else ""
-    cause_start_us = 0
+    cause_start_us, diagnosis = 0, diagnose(level, result)
+    oversight = diagnosis.fact if diagnosis and diagnosis.is_oversight else ""
     if result.won:
         happened: str = join_statements(
             _describe_divergence(run), tr("summary.kept"), describe_costliest_interval(result)
@@ -56,11 +58,12 @@ def summarize_run(
     else:
         worst = narrow_to_worst_interval(run, worst)
         fault_set = find_fault_set(level, run, worst, runner)
-        happened = join_statements(describe_fault_set(run, fault_set), explain_impact(run, worst))
+        failover = diagnosis.failover if diagnosis else ""
+        happened = join_statements(describe_fault_set(run, fault_set), failover, explain_impact(run, worst))
         if fault_set.faults and fault_set.claim.is_minimal:
             cause_start_us = fault_set.faults[-1].began
     return DebriefSummary(
-        happened=join_statements(happened, _describe_failed_moves(run), move_effect),
+        happened=join_statements(oversight, happened, _describe_failed_moves(run), move_effect),
         cost=describe_cost(run, impacts),
         advice=advice,
         is_wrong_answer=worst is not None and worst.is_wrong_answer,

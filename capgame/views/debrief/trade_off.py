@@ -10,9 +10,12 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed
+from capgame.records.best_known import Distinction
+from capgame.records.save_entries import RecentRun
 from capgame.records.share_text import format_outcome
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.cap_labels import STRICT_MODELS
+from capgame.views.debrief.lanes import Lane, lane_marks
 from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
 from capgame.views.wording.correctness import CorrectnessUsage
 
@@ -52,9 +55,10 @@ class TradeOffView:
     reveals_plays: bool = True  # they and the lesson stay hidden until the player wins, or asks for the what-if
     has_frontier: bool = False
     opponent: PlayPoint | None = None  # the shared run that the player tried to beat
-    earlier: tuple[tuple[int, int], ...] = ()  # positions of earlier attempts, on any night
+    earlier: tuple[RecentRun, ...] = ()  # earlier attempts, on any night
     theorem: str = ""
     mistake: str = ""  # names the decision with most to gain
+    distinction: Distinction | None = None  # the run matched or beat the best known play
 
     @property
     def points(self) -> list[PlayPoint]:
@@ -86,15 +90,39 @@ class TradeOffView:
         return listed[: max(MAX_LISTED, len(best))]
 
     @property
-    def advice(self) -> str:
+    def better_play(self) -> PlayPoint | None:
         """The best play that was run, preferably with the player's offer, if it is clearly better than theirs."""
         if self.pending or not self.reveals_plays or self.yours.outcome is RunOutcome.PENDING:
+            return None
+        better = (point for point in self.others if point.clearly_outscores(self.yours))
+        return max(better, key=lambda point: (point.stars, point.name == self.yours.name, point.score), default=None)
+
+    @property
+    def advice(self) -> str:
+        """`better_play` in words, for where it is not drawn."""
+        if (best := self.better_play) is None:
             return ""
-        better = [point for point in self.others if point.clearly_outscores(self.yours)]
-        if not better:
-            return ""
-        best = max(better, key=lambda point: (point.stars, point.name == self.yours.name, point.score))
         return Statement(tr("whatif.better", play=self.describe(best)), RivalScore(best.choices, best.score))
+
+    @property
+    def brief_advice(self) -> str:
+        if (best := self.better_play) is None:
+            return ""
+        return tr(
+            "whatif.better", play=punctuate("{}, {}", best.name, format_outcome(best.outcome, best.stars, best.score))
+        )
+
+    def compared_play(self, selected: PlayPoint | None) -> PlayPoint | None:
+        """Return the play for the second lane: the selected one, or else the rival's or the best that is listed."""
+        return selected or self.opponent or next(iter(self.listed), None)
+
+    def lanes(self, selected: PlayPoint | None) -> list[Lane]:
+        """Return the player's lane and the compared play's; none if there is nothing to draw in either."""
+        duration_us = self.level.duration_us
+        lanes = [Lane(tr("tradeoff.you"), lane_marks(self.yours.result, duration_us), is_own=True)]
+        if other := self.compared_play(selected):
+            lanes.append(Lane(f"▸ {other.score}", lane_marks(other.result, duration_us)))
+        return lanes if any(lane.marks for lane in lanes) else []
 
     @property
     def race_result(self) -> str:

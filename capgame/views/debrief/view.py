@@ -27,6 +27,7 @@ from capgame.views.analysis.claims import claims_of
 from capgame.views.briefing.cards import display_order, find_matching_offer
 from capgame.views.claims import Claim
 from capgame.views.debrief.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
+from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import (
     correctness_usage,
     describe_ending,
@@ -142,6 +143,7 @@ class DebriefView:
     free_harm: str = ""  # harm that the level puts no price on
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
+    diagnosis: str = ""  # the largest avoidable harm
 
     @property
     def causes(self) -> tuple[CauseView, ...]:
@@ -185,6 +187,7 @@ def debrief_view(
     lines: DebriefSummary | None = None, deeds: tuple[tuple[str, str], ...] = (), went_back: bool = False,
 ) -> DebriefView:  # fmt: skip
     """Build the view of a result. `best` is the best earlier win; `unlocked` names the offers to list (None: all)."""
+    diagnosis = diagnose(level, result)
     if varies_by_night(level):
         level = draw_night(level, result.seed)
     end = describe_ending(level, result)
@@ -227,6 +230,7 @@ def debrief_view(
         other_causes=max(0, len(level.causes) - 1),
         free_harm=describe_free_harm(result),
         rewound=went_back,
+        diagnosis=diagnosis.text if diagnosis else "",
     )
 
 

@@ -22,7 +22,7 @@ from capgame.moves import Move
 from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
-from capgame.views.debrief.plays import PlayPoint, best_known_play, timed_moves
+from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, best_known_play, timed_moves
 
 TIME_STOPS = 11  # with "none", they fill 80 columns
 MEASURED_MAX = 60  # of the stops nearest to the selected one; a dial of further moves can have hundreds
@@ -105,9 +105,9 @@ class WhatIf:
     def start_from(self, choices: RunChoices, row: int | None = None) -> None:
         """Show a play. Without a `row`, the dial is on its first setting, or else its first time or its strategy."""
         play = _candidate(choices)
-        kinds = [decision.kind for decision in self._decisions_of(play)]
-        dials = (index for index, kind in enumerate(kinds) if kind in (DecisionKind.SETTING, DecisionKind.TIME))
-        self._open_dial(play, next(dials, 0 if len(self._offers) > 1 else len(kinds) - 1) if row is None else row)
+        decisions = list(self._decisions_of(play))
+        dials = (index for index, decision in enumerate(decisions) if _is_worth_opening(play, decision))
+        self._open_dial(play, next(dials, 0 if len(self._offers) > 1 else len(decisions) - 1) if row is None else row)
 
     def select(self, row: int) -> None:
         self._open_dial(self.play, row % len(self.decisions))
@@ -138,6 +138,15 @@ class WhatIf:
         points = [measured.get(self.choices(stop.play)) for stop in self.stops]
         scores = [-1 if point is None else point.merit for point in points]
         return self.position if scores[self.position] == max(scores) else scores.index(max(scores))
+
+    def next_row_if_flat(self, measured: Measurements) -> int | None:
+        """Return the next decision worth showing, if the whole dial is measured and its bars would all look alike."""
+        points = [measured.get(self.choices(stop.play)) for stop in self.stops]
+        merits = [point.merit for point in points if point]
+        if len(merits) < len(points) or max(merits) - min(merits) >= CLOSE_POINTS:
+            return None
+        later = list(enumerate(self.decisions))[self.row + 1 :]
+        return next((row for row, decision in later if _is_worth_opening(self.play, decision)), None)
 
     def shared_moves(self) -> list[Move]:
         """Return the moves that every play of the dial makes."""
@@ -193,8 +202,7 @@ class WhatIf:
             if self._picks(offer) != self._picks(play.offer) | {product: name}:
                 continue
             same = play if offer == play.offer else self._space.with_offer(_as_played(play), offer)
-            count = len(_as_played(same).moves)
-            yield Stop((name, tr("screens.moves", count=count) if count else tr("screens.no-moves")), same, True)
+            yield Stop((name, tr("whatif.your-moves" if _as_played(same).moves else "screens.no-moves")), same, True)
             known = self._best_play(offer, product)
             if known.offer == offer and (known.moves or known.knobs) and known != self.choices(same):
                 yield Stop((name, tr("whatif.known-play")), _candidate(known), True)
@@ -286,6 +294,13 @@ class WhatIf:
             if is_overspent or self._space.is_affordable(_as_played(longer)):
                 what = tr("whatif.and-more", count=len(moves) - 1) if moves[1:] else _format_time(first.at)
                 yield Stop((first.verb, " ".join(first.args), what), longer, moves in known)
+
+
+def _is_worth_opening(play: Candidate, decision: Decision) -> bool:
+    """A probe only informs the player, so its timing changes no score."""
+    if decision.kind is DecisionKind.TIME:
+        return not play.moves[decision.slot].row.in_fog
+    return decision.kind is DecisionKind.SETTING
 
 
 def _unmatched(moves: Sequence[Move], others: Sequence[Move]) -> list[Move]:

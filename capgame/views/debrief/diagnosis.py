@@ -1,0 +1,341 @@
+"""The largest avoidable harm of a finished run, read from its result without running anything again.
+
+1. A harm is one kind of wrong answer, the updates that were never replayed, a switch that was left on after the heal,
+   or the unserved requests of one fault or of the time between two.
+2. It is as large as the score that the run would gain without it. Requests that no replica could have served don't
+   count, and the price that the player chose to pay, such as a refund or a freeze during a cut, counts for less.
+3. A broken contract comes first, and then a budget that ran out.
+
+The sentence states what happened and never what to do, so it spoils nothing.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from enum import Enum
+from itertools import groupby
+from typing import NamedTuple
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.contracts import CONTRACTS
+from capgame.game.config import product_level
+from capgame.game.results.schema import MoveResult, RunResult, WrongAnswer, standing_anomalies
+from capgame.game.scoring.bounds import AvailabilityBound
+from capgame.game.scoring.refusals import RefusalCause, ResponseStatus
+from capgame.i18n import ReasonCode, capitalize, join_names, punctuate, region_name, tr, tr_reason
+from capgame.i18n.reasons import as_reason
+from capgame.levels.level import Level
+from capgame.levels.nights import draw_night
+from capgame.moves import MoveKind
+from capgame.moves.verbs import HOME
+from capgame.strategies.mechanisms import LOSSES, OVERSPENDING
+from capgame.trials.outcome import spent_share, uncapped_score
+from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.units import SECOND_US, format_clock
+from capgame.views.analysis.claims import (
+    ChargedTotal,
+    FailedOver,
+    LedgerCount,
+    LeftOn,
+    Statement,
+    UnservedDuring,
+    join_statements,
+)
+from capgame.views.analysis.impacts import STATUS_MESSAGE_IDS
+from capgame.views.analysis.intervals import describe_interval
+from capgame.views.claims import Failure
+from capgame.views.debrief.causes import total_price
+from capgame.views.debrief.ending import weakest_product
+from capgame.views.wording.anomalies import ANOMALY_MESSAGES
+from capgame.workloads import WORKLOADS
+
+CHOSEN_WEIGHT = 0.25  # of a price that the player chose to pay
+NOTABLE_POINTS = 10  # a win's smaller harms are not worth a line
+LEFT_ON_MIN_US = 3 * SECOND_US  # less is the time that it takes to notice a heal and undo a move
+NAMED_GROUP_ONE_IN = 5  # a group is named if it sent at least 1/5 as many unserved requests as the worst hit
+SWITCHES = {
+    ReasonCode.FROZEN: MoveKind.FREEZE,
+    ReasonCode.FENCED: MoveKind.FENCE,
+    ReasonCode.DRAINED: MoveKind.DRAIN,
+    ReasonCode.SHED: MoveKind.SHED,
+}
+
+
+class HarmKind(Enum):
+    NOT_REPLAYED = "not-replayed"
+    LEFT_ON = "left-on"
+    WRONG_ANSWERS = "wrong-answers"
+    UNSERVED = "unserved"
+
+
+@dataclass(frozen=True, slots=True)
+class Diagnosis:
+    kind: HarmKind
+    fact: Statement
+    failover: str = ""  # what the cluster did by itself on the way
+    uptime_share: float = 0  # of the budget, as far as it was avoidable
+    correctness_share: float = 0
+    breaks_contract: bool = False
+
+    @property
+    def text(self) -> Statement:
+        return join_statements(self.fact, self.failover)
+
+    @property
+    def is_oversight(self) -> bool:
+        """Whether it bought nothing in return."""
+        return self.kind in (HarmKind.NOT_REPLAYED, HarmKind.LEFT_ON)
+
+
+class _Unserved(NamedTuple):
+    """The requests of one cause in one second."""
+
+    second: int
+    requests: int
+    cause: RefusalCause
+
+
+def diagnose(level: Level, result: RunResult) -> Diagnosis | None:
+    """Return None if the run was stopped early, or had no notable harm. After three stars only an oversight is one."""
+    if result.stopped_us is not None:
+        return None
+    night = draw_night(level, result.seed)
+    night = next((product_level(night, part) for part in night.products if part.name == weakest_product(result)), night)
+    uptime, correctness = spent_share(result.uptime), spent_share(result.truth)
+
+    def gain(harm: Diagnosis) -> float:
+        without = uncapped_score(uptime - harm.uptime_share, correctness - harm.correctness_share)
+        return without - uncapped_score(uptime, correctness)
+
+    def rank(harm: Diagnosis) -> tuple[bool, bool, float, float]:
+        is_overspent = (result.uptime if harm.uptime_share else result.truth).overspent
+        return harm.breaks_contract, is_overspent, gain(harm), harm.uptime_share + harm.correctness_share
+
+    harms = [*_wrong_answers(night, result), *_unserved_requests(night, result)]
+    if result.won:
+        harms = [harm for harm in harms if gain(harm) >= NOTABLE_POINTS and (result.stars < 3 or harm.is_oversight)]
+    return max(harms, key=rank, default=None)
+
+
+def _wrong_answers(night: Level, result: RunResult) -> Iterator[Diagnosis]:
+    families = defaultdict[str, list[WrongAnswer]](list)
+    for wrong in standing_anomalies(result):
+        families["" if wrong.kind in LOSSES else wrong.kind].append(wrong)
+    broken = {kind for name, state in result.contracts.items() if state == "broken" for kind in CONTRACTS[name]}
+    for family, answers in families.items():
+        kind, fact = (
+            (HarmKind.WRONG_ANSWERS, _describe_wrong(night, result, answers))
+            if family
+            else _describe_losses(night, result, answers)
+        )
+        share = (
+            total_price(answers) / (result.truth.budget or 1) * (CHOSEN_WEIGHT if family == AnomalyKind.REFUND else 1)
+        )
+        since_us = 0 if family in ("", AnomalyKind.SPLIT_BRAIN) else answers[0].at_us - SECOND_US
+        failover = _describe_failovers(night, result, since_us, answers[-1].at_us)
+        breaks_contract = any(wrong.kind in broken for wrong in answers)
+        if share or breaks_contract:
+            yield Diagnosis(kind, fact, failover, correctness_share=share, breaks_contract=breaks_contract)
+
+
+def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAnswer]) -> tuple[HarmKind, Statement]:
+    """State the ledger's largest count, unless most of these answers are not in it, as doubled deposits aren't."""
+    ledger = result.ledger
+    if 2 * (ledger.lost + ledger.diverged) < len(answers):
+        (kind, _), *_ = Counter(wrong.kind for wrong in answers).most_common()
+        return HarmKind.WRONG_ANSWERS, _describe_wrong(
+            night, result, [wrong for wrong in answers if wrong.kind == kind]
+        )
+    can_replay = MoveKind.RECONCILE in night.moves.allow
+    if ledger.diverged > ledger.lost:
+        total = "diverged"
+    elif can_replay and 3 * ledger.replayable >= ledger.lost:
+        total = "replayable"
+    elif can_replay and 2 * ledger.refundable >= ledger.lost:
+        total = "refundable"
+    else:
+        total = "lost"
+    claim = LedgerCount(weakest_product(result), total, getattr(ledger, total))
+    text = tr(f"diagnosis.{total}", count=claim.count, what=_name_updates(night, claim.count))
+    fact = Statement(text if ledger.exact else tr("diagnosis.at-least", fact=text), claim)
+    return HarmKind.NOT_REPLAYED if total == "replayable" else HarmKind.WRONG_ANSWERS, fact
+
+
+def _describe_wrong(night: Level, result: RunResult, answers: Sequence[WrongAnswer]) -> Statement:
+    kind, count = answers[0].kind, len(answers)
+    what = _name_updates(night, count) if kind in (*LOSSES, *OVERSPENDING) else tr("diagnosis.requests", count=count)
+    own_words = WORKLOADS[night.workload.kind].words.harms.get(kind)
+    fact = tr(own_words, count=count) if own_words else tr(ANOMALY_MESSAGES[kind].outcome, count=count, what=what)
+    if kind is not AnomalyKind.NO_SEAT and answers[-1].at_us < night.duration_us:
+        fact = tr(
+            "diagnosis.when",
+            fact=fact,
+            when=describe_interval(answers[0].at_us // SECOND_US, answers[-1].at_us // SECOND_US),
+        )
+    return Statement(punctuate("{}.", fact), ChargedTotal(weakest_product(result), (kind,), count))
+
+
+def _name_updates(night: Level, count: int) -> str:
+    """Return "withdrawals" if the customers make only one kind of update, else "updates"."""
+    workload = WORKLOADS[night.workload.kind]
+    sent = [f for f, share in night.workload.shares if share] + [request.operation for request in night.requests]
+    kinds = [f for f in dict.fromkeys(sent) if f not in READ_OPERATIONS]
+    if len(kinds) != 1:
+        return tr("diagnosis.updates", count=count)
+    return workload.noun(kinds[0]) if count == 1 else workload.plural(kinds[0])
+
+
+def _unserved_requests(night: Level, result: RunResult) -> Iterator[Diagnosis]:
+    cells = [
+        _Unserved(second, count, cause)
+        for cause in result.refusals
+        for second, count in enumerate(cause.per_second, cause.first_us // SECOND_US)
+        if count
+    ]
+    cells.sort(key=lambda cell: cell.second)
+    # Causes don't record the operations' weights, so every request gets the same part of what was spent.
+    share_each = spent_share(result.uptime) / max(1, _total(cells))
+    left_on = defaultdict[tuple[str, str, int], list[_Unserved]](list)
+    weights: dict[_Unserved, float] = {}
+    for cell in (cell for cell in cells if cell.cause.ceiling is not AvailabilityBound.NOBODY):
+        switch = _switch_behind(cell.cause)
+        healed_us = switch and _heal_after_move(night, result, *switch, (cell.second + 1) * SECOND_US)
+        if switch and healed_us and healed_us <= cell.second * SECOND_US:
+            left_on[*switch, healed_us].append(cell)
+        weights[cell] = cell.requests * (CHOSEN_WEIGHT if switch else 1)
+    for (verb, target, healed_us), refused in left_on.items():
+        if (span_us := refused[-1].second * SECOND_US - healed_us) >= LEFT_ON_MIN_US:
+            name = region_name(target) if verb == MoveKind.SHED else target
+            text = tr(f"diagnosis.left-{verb}", name=name, seconds=span_us // SECOND_US)
+            fact = Statement(text, LeftOn(verb, (target,), healed_us, healed_us + span_us))
+            yield Diagnosis(HarmKind.LEFT_ON, fact, uptime_share=share_each * _total(refused))
+    for _, phase in groupby(cells, key=lambda cell: _phase(night, cell.second)):
+        missed = list(phase)
+        if share := share_each * sum(weights.get(cell, 0) for cell in missed):
+            yield _describe_unserved(night, result, missed, weights, share)
+
+
+def _describe_unserved(
+    night: Level, result: RunResult, cells: Sequence[_Unserved], weights: dict[_Unserved, float], share: float
+) -> Diagnosis:
+    by_group = defaultdict[str, float](float)
+    for cell in cells:
+        by_group[cell.cause.group] += weights.get(cell, 0)
+    groups = sorted(
+        group for group, weight in by_group.items() if NAMED_GROUP_ONE_IN * weight >= max(by_group.values())
+    )
+    cells = [cell for cell in cells if cell.cause.group in groups]
+    first, last = cells[0].second, cells[-1].second
+    status, *others = statuses = list(dict.fromkeys(cell.cause.fate for cell in cells))
+    failures = tuple(Failure(each.value) for each in statuses)
+    claim = UnservedDuring(weakest_product(result), tuple(groups), _total(cells), failures, range(first, last + 1))
+    names = join_names([region_name(group) for group in groups])
+    text = tr(
+        "causes.unserved" if others else STATUS_MESSAGE_IDS[status],
+        count=claim.count,
+        group=names,
+        what=tr("causes.requests"),
+    )
+    text = tr("diagnosis.when", fact=text, when=describe_interval(first, last))
+    reasons = Counter(_reason(cell.cause) for cell in cells for _ in range(cell.requests))
+    (reason, count), *_ = reasons.most_common()
+    if reason and 2 * count > claim.count:
+        text = tr(
+            "diagnosis.reason" if count == claim.count else "diagnosis.main-reason", fact=text, why=tr_reason(reason)
+        )
+    routes = (_describe_old_route(night, result, group, first, last) for group in groups)
+    # A distant leader makes answers late for as long as it leads.
+    is_late = 2 * _total([cell for cell in cells if cell.cause.fate is ResponseStatus.LATE]) > claim.count
+    earlier = [change.at_us for change in result.takeovers if is_late and change.at_us < first * SECOND_US]
+    failover = _describe_failovers(night, result, max(earlier, default=first * SECOND_US), (last + 1) * SECOND_US)
+    return Diagnosis(
+        HarmKind.UNSERVED, join_statements(Statement(punctuate("{}.", text), claim), *routes), failover, share
+    )
+
+
+def _describe_old_route(night: Level, result: RunResult, group: str, first: int, last: int) -> str:
+    """Mention a route that was set for a fault that had healed, and that held through all of these seconds."""
+    until_us = (last + 1) * SECOND_US
+    healed_us = _heal_after_move(night, result, MoveKind.ROUTE, group, until_us)
+    if not healed_us or healed_us > first * SECOND_US:
+        return ""
+    node = _moves_on(result, MoveKind.ROUTE, group, until_us)[-1].move.args[1]
+    claim = LeftOn(MoveKind.ROUTE, (group, node), healed_us, last * SECOND_US)
+    return (
+        ""
+        if node == HOME
+        else Statement(capitalize(tr("diagnosis.left-route", name=region_name(group), node=node)), claim)
+    )
+
+
+def _describe_failovers(night: Level, result: RunResult, since_us: int, until_us: int) -> str:
+    """Name the latest automatic change of leader in an interval, or one whose old leader never stepped down."""
+    changes = [change for change in result.takeovers if since_us <= change.at_us <= until_us]
+    automatic = [change for change in changes if change.automatic]
+    change = max(
+        [*automatic, *(each for each in changes if each.previous_stayed)],
+        key=lambda each: (each.previous_stayed, each.at_us),
+        default=None,
+    )
+    if change is None:
+        return ""
+    homes = {node: region.name for region in night.cluster.regions for node in region.nodes}
+    node = change.node
+    if node in homes and homes[node] != homes.get(change.previous):
+        node = tr("diagnosis.node-in", node=node, region=region_name(homes[node]))
+    at = format_clock(change.at_us, tenths=False)
+    return join_statements(
+        Statement(
+            tr(
+                "diagnosis.failover" if change.automatic else "diagnosis.takeover",
+                at=at,
+                node=node,
+                previous=change.previous,
+            ),
+            FailedOver(weakest_product(result), change),
+        ),
+        tr("diagnosis.stayed", node=change.previous) if change.previous_stayed else "",
+        tr("diagnosis.failovers", count=len(automatic)) if automatic[1:] else "",
+    )
+
+
+def _switch_behind(cause: RefusalCause) -> tuple[str, str] | None:
+    """Return the verb and the target of the player's switch that refused these requests."""
+    reason = as_reason(_reason(cause))
+    if reason is None or reason.code not in SWITCHES:
+        return None
+    return SWITCHES[reason.code], reason.params.get("node", cause.group)
+
+
+def _moves_on(result: RunResult, verb: str, target: str, until_us: int) -> list[MoveResult]:
+    """Return the moves with this verb and first argument that had taken effect by a time."""
+    moves = (played for played in result.moves_done if played.text.split()[:2] == [verb, target])
+    return [played for played in moves if played.at_us + played.move.row.takes_us < until_us and played.move.cost]
+
+
+def _heal_after_move(night: Level, result: RunResult, verb: str, target: str, until_us: int) -> int | None:
+    """Return the first time after the latest such move at which a fault ended and no other was left."""
+    moves, spans = _moves_on(result, verb, target, until_us), _fault_spans(night)
+    ends = (span.stop for span in spans if moves and span.stop > moves[-1].at_us)
+    return min((end for end in ends if not any(end in span for span in spans)), default=None)
+
+
+def _phase(night: Level, second: int) -> tuple[int, bool]:
+    """Return how many faults had begun by the end of a second, and whether any was active in it."""
+    begun = [span for span in _fault_spans(night) if span.start < (second + 1) * SECOND_US]
+    return len(begun), any(span.stop > second * SECOND_US for span in begun)
+
+
+def _fault_spans(night: Level) -> list[range]:
+    lasting = (fault for fault in night.faults if fault.spec.lasts)
+    return [range(fault.at, fault.at + (fault.for_us or night.duration_us)) for fault in lasting]
+
+
+def _reason(cause: RefusalCause) -> str:
+    return cause.cause.partition(": ")[2]
+
+
+def _total(cells: Sequence[_Unserved]) -> int:
+    return sum(cell.requests for cell in cells)
