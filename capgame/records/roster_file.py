@@ -33,7 +33,7 @@ _HEADINGS = {
 }
 _TITLE_ROWS_MAX = 10
 _CANVAS_SUBHEADING = "Points Possible"
-_REMARK = re.compile(r"#|sep=")  # a comment, or Excel's line that names the separator
+_REMARK = re.compile(r"#|```|sep=")  # a comment, a chat's fence, or Excel's line that names the separator
 _LIST_MARK = re.compile(r"\A(?:\d+[.)]\s|\d+、|[-*•]\s)\s*")
 
 
