@@ -30,6 +30,7 @@ class Act(NamedTuple):
 
 # These joined an act that players had already finished, so the act counts as finished without them.
 OPTIONAL_LEVELS = ("read-the-room",)
+FINALE_ACT = 4  # the main campaign's later levels are extras
 _NUMERALS = ("I", "II", "III", "IV", "V")
 
 

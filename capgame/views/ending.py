@@ -38,10 +38,15 @@ class EndingView:
     next_steps: str
     next_level: str  # the key of the level to continue with; empty if there is none
     next_title: str
+    on_call_level: str = ""  # the key of a level of On Call, if that is offered as well
 
 
 def ending_view(
-    levels: Sequence[Level], records: Mapping[str, LevelRecord], runs: Mapping[str, RunChoices], following: Level | None
+    levels: Sequence[Level],
+    records: Mapping[str, LevelRecord],
+    runs: Mapping[str, RunChoices],
+    following: Level | None,
+    on_call: Level | None = None,
 ) -> EndingView:
     """Build the ending of the act that consists of `levels`. `records` and the best `runs` are by level key."""
     choices = tuple(_choice(level, records.get(level_key(level)), runs.get(level_key(level))) for level in levels)
@@ -64,9 +69,10 @@ def ending_view(
         tr("ending.title", numeral=act.numeral, act=act.name),
         choices,
         summary,
-        join_sentences(next_steps, tr("ending.also")),
+        join_sentences(next_steps, tr("ending.or-on-call") if on_call else "", tr("ending.also")),
         level_key(following) if following else "",
         tr_prose(following.title) if following else "",
+        level_key(on_call) if on_call else "",
     )
 
 

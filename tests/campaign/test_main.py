@@ -73,7 +73,7 @@ def claims_a_win(play):
 def test_moves_come_early_and_often_and_each_balance_level_follows_its_lesson():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
     ids, needs_move = [level.id for level in levels], [bool(reference_play(level).moves) for level in levels]
-    assert [level.number for level in levels] == list(range(1, 24))
+    assert [level.number for level in levels] == list(range(1, 27))
     assert [level.act for level in levels] == sorted(level.act for level in levels)
     assert needs_move.index(True) < 3
     assert ids.index("overbooked") < 4
@@ -84,7 +84,7 @@ def test_moves_come_early_and_often_and_each_balance_level_follows_its_lesson():
 def test_only_the_first_level_of_each_act_starts_unlocked():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
     unlocked = [level.id for level in levels if required_level(level, levels, CampaignRecord()) is None]
-    assert unlocked == ["sold-out", "two-out-of-three", "one-cart-two-phones", "two-box-offices"]
+    assert unlocked == ["sold-out", "two-out-of-three", "one-cart-two-phones", "two-box-offices", "rain-or-shine"]
 
 
 @pytest.mark.slow

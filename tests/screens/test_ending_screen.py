@@ -24,9 +24,15 @@ async def open_briefing(player, name):
 
 
 @pytest.mark.parametrize(
-    ("last", "following"), [("nothing-is-broken", "two-out-of-three"), ("closing-night", "first-cut")]
+    ("last", "key", "following"),
+    [
+        ("nothing-is-broken", "enter", "two-out-of-three"),
+        ("closing-night", "enter", "rain-or-shine"),
+        ("closing-night", "c", "first-cut"),
+        ("any-port", "enter", "first-cut"),
+    ],
 )
-async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path, last, following):
+async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path, last, key, following):
     progress, level = Progress(tmp_path), find_level(last)
     played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
     for each in played[:-1]:
@@ -42,7 +48,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path,
             each for each in played if each.act == level.act
         ]
         assert tr("ending.also") in player.page_text
-        await player.press("enter")
+        await player.press(key)
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == following
 

@@ -23,6 +23,7 @@ class EndingScreen(WidgetScreen):
 
     BINDINGS = [
         bind(GO_ON, "continue", "ending.next"),
+        Binding("c", "on_call", tr_lazy("ending.on-call-key"), id="ending.on_call"),
         Binding("escape", "app.home", tr_lazy("keys.home"), id="ending.home"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="ending.help"),
     ]
@@ -48,6 +49,12 @@ class EndingScreen(WidgetScreen):
         yield Text(self._view.summary, classes="bold")
         yield Text(join_styled("\n\n", map(_describe_choice, self._view.choices)), classes="section")
         yield Text(Span(self._view.next_steps, "you"), classes="section")
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        return bool(self._view.on_call_level) if action == "on_call" else super().check_action(action, parameters)
+
+    def action_on_call(self) -> None:
+        self.post_message(OpenBriefing(self._view.on_call_level))
 
     def action_continue(self) -> None:
         self.post_message(OpenBriefing(self._view.next_level) if self._view.next_level else GoHome())

@@ -415,8 +415,8 @@ class Campaign:
         return is_main_level(self.level) and act[-1:] == [self.level.id]
 
     def ending(self) -> EndingView:
-        """Return the ending of the selected level's act. It leads to the next act, and after the last to On Call."""
-        from capgame.levels.campaign import level_to_resume
+        """Return the ending of the selected level's act. It leads to the next act; the last two offer On Call."""
+        from capgame.levels.campaign import FINALE_ACT, level_to_resume
         from capgame.views.ending import ending_view
 
         main = self._levels_in(MAIN_CAMPAIGN)
@@ -424,7 +424,9 @@ class Campaign:
         later = [level for level in main if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
         runs = {key: run.choices for key in map(level_key, played) if (run := _saved_best_run(self.progress, key))}
         following = level_to_resume(later, self._campaign_progress) if later else None
-        return ending_view(played, self._records, runs, following)
+        others = self._levels_in(ON_CALL_CAMPAIGN) if self.level.act == FINALE_ACT else ()
+        on_call = level_to_resume(others, self._campaign_progress) if others else None
+        return ending_view(played, self._records, runs, following, on_call)
 
     def next_level(self) -> Level | None:
         """Return the level after the selected one, if it is unlocked."""

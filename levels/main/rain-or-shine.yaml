@@ -1,0 +1,137 @@
+# yaml-language-server: $schema=../level.schema.json
+capgame: 1
+id: rain-or-shine
+title: Rain or Shine
+act: 5
+number: 24
+teaches: >
+  The best strategy depends on the partition: on who keeps a majority, and on whether there is time to divide the stock.
+story: >
+  The festival goes on tour: 600 seats, and a new forecast every night. Raft needs some 4 seconds to replace a leader
+  that is cut off. Escrow starts with 540 seats at the stage, and refuses when it runs out during a cut. The CRDT's
+  replicas compare sales only every 20 seconds, unless you repair one.
+
+cluster:
+  regions:
+    north: {nodes: n1, clients: 1/s}
+    stage: {nodes: n2}
+    south: {nodes: n3, clients: 1/s}
+  rtt: {north~stage: 10ms, north~south: 20ms, stage~south: 10ms}
+
+causes:
+  north-first:
+    was: Both gates were busy while they were cut off, and there was time to hand out the seats.
+    clients:
+      north: {0s: 4/s, 10s: 10/s, 30s: 4/s}
+      south: {0s: 4/s, 30s: 11/s}
+  south-first:
+    was: The south was busy in the first cut and the north in the second, and there was time to hand out the seats.
+    clients:
+      north: {0s: 3/s, 30s: 9/s}
+      south: {0s: 3/s, 10s: 13/s, 30s: 5/s}
+  north-rush:
+    was: Each cut left a majority with the crowd, which ended in the north. The show sold out early.
+    third-star: 895
+    clients:
+      north: {0s: 8/s, 20s: 1/s, 30s: 18/s}
+      south: {0s: 8/s, 20s: 15/s, 30s: 3/s}
+  south-rush:
+    was: Each cut left a majority with the crowd, which ended in the south. The show sold out early.
+    third-star: 895
+    clients:
+      north: {0s: 8/s, 20s: 15/s, 30s: 3/s}
+      south: {0s: 8/s, 20s: 1/s, 30s: 18/s}
+  early-north:
+    was: The first cut came before any seat could be moved, and the last one took the north gate.
+    third-star: 885
+    clients:
+      north: {0s: 11/s, 25s: 1/s}
+      south: {0s: 5/s, 25s: 14/s}
+  early-south:
+    was: The first cut came before any seat could be moved, and the last one took the south gate.
+    third-star: 885
+    clients:
+      north: {0s: 6/s, 25s: 15/s}
+      south: {0s: 12/s, 25s: 1/s}
+
+strategies:
+  raft: {leader: n2, election-timeout: 3s}
+  escrow: {shares: "north:5 stage:90 south:5"}
+  crdt: {gossip: 20s}
+
+workload: {kind: tickets, seats: 600, reserve: 100%}
+deadline: 400ms
+duration: 62s
+seed: SKY
+
+faults:
+  - {at: 10s, for: 15s, cut: north | stage south, page: never, if: north-first}
+  - {at: 10s, for: 15s, cut: south | north stage, page: never, if: south-first}
+  - {at: 35s, for: 20s, cut: north | stage | south, page: never, if: north-first or south-first}
+  - {at: 5s, for: 10s, cut: stage | north south, page: never, if: north-rush or south-rush}
+  - {at: 20s, for: 8s, cut: north | stage south, page: never, if: north-rush}
+  - {at: 20s, for: 8s, cut: south | north stage, page: never, if: south-rush}
+  - {at: 33s, for: 22s, cut: south | north stage, page: never, if: north-rush}
+  - {at: 33s, for: 22s, cut: north | stage south, page: never, if: south-rush}
+  - {at: 0s, for: 25s, cut: north | stage | south, page: never, if: early-north or early-south}
+  - {at: 30s, for: 25s, cut: north | stage south, page: never, if: early-north}
+  - {at: 30s, for: 25s, cut: south | north stage, page: never, if: early-south}
+pages:
+  - {at: 1s, say: "The gates are open. The clock will stop before each cut, and your attention must last all night."}
+  - {at: 55s, say: "The last cut is over, and the show starts at 1:02. Does every ticket have a seat, and does each gate know?"}
+forecast:
+  - {faults: exact, crowds: exact}
+
+moves: {budget: 3, refill: 15m, allow: [transfer, rebalance, repair, refund], from: page}
+
+score:
+  model: eventual
+  uptime: 70%
+  correctness: 70%
+  prices: {refund: 3, no-seat: 8}
+  stars: [700, 780]
+
+show: {details: [attention, clock]}
+
+plays:
+  - name: reference
+    strategy: escrow
+    strategy-by-cause: {north-rush: raft, south-rush: raft, early-north: crdt, early-south: crdt}
+    moves:
+      - 3s transfer n3 if north-rush
+      - 3s transfer n1 if south-rush
+      - 8s rebalance n2 n1 230 if north-first
+      - 8s rebalance n2 n3 260 if south-first
+      - 28s repair n1 if early-north or early-south
+      - 31s transfer n1 if north-rush
+      - 31s transfer n3 if south-rush
+      - 34s rebalance n2 n3 150 if north-first
+      - 34s rebalance n2 n1 150 if south-first
+      - 55s repair n1 if early-north or early-south
+      - 57s refund 30 if early-north or early-south
+    expect: [stars is 3]
+  - {name: idle escrow, strategy: escrow, expect: [outcome is lost]}
+  - {name: raft without a majority, strategy: raft, expect: [outcome is lost, correctness is 100%]}
+  - {name: idle crdt, strategy: crdt, expect: [outcome is lost, uptime is 100%]}
+  - {name: best raft, strategy: raft, cause: north-rush, moves: [3s transfer n3, 31s transfer n1], expect: [stars is 3]}
+  - {name: best crdt, strategy: crdt, cause: early-north, moves: [28s repair n1, 55s repair n1, 57s refund 30], expect: [stars is 3]}
+lesson: {choice: on}
+
+hints:
+  - Does every cut leave two replicas together with the crowd? If not, is there time to move seats before the first one?
+  - Raft wants its leader out of the next cut. Escrow wants no seat left at the stage. A CRDT wants both gates to know the count before they part.
+  - "If the crowd always has a majority, pick raft, and transfer ahead of the cuts. If a cut starts at 0:00, pick crdt, `repair n1` before and after the last cut, and refund the excess. Otherwise pick escrow, and rebalance before each cut."
+
+debrief:
+  frontier: on
+  aha: >
+    Consensus is cheap while the customers are with the majority. Escrow is cheap if the stock can be divided in time.
+    When neither holds, it is cheapest to say yes and apologize. Which one is right depends on the failure.
+  nouns:
+    places: {north: the north gate, stage: the stage, south: the south gate}
+    people: {reserve: a fan}
+    others: {reserve: another fan}
+    things: {reserve: the festival}
+  ask: Which partitions does your system actually get, and was it chosen for those?
+  sources:
+    - "Brewer 2012: CAP twelve years later, on managing partitions"
