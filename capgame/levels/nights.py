@@ -5,7 +5,7 @@ A freshly loaded level is resolved for its own seed. A level resolved for one ni
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from capgame.levels.level import AllCausesScript, Level
@@ -13,6 +13,7 @@ from capgame.levels.sections.causes import RootCause
 from capgame.levels.sections.plays import Play, moves_for_cause
 from capgame.levels.sections.rules import ScriptedPage
 from capgame.nemesis.faults import draw_faults, draw_start_time, reset_variation
+from capgame.nemesis.variation import StartTime
 from capgame.sim.rng import RandomStreams, random_below
 from capgame.values.seed import canonical_seed
 
@@ -29,21 +30,33 @@ def draw_night(level: Level, seed: str = "") -> Level:
         if page.when is not None:
             pages[index] = replace(page, at=draw_start_time(page.when, faults, streams, f"night/page {index + 1}"))
     drawn = replace(level, faults=faults, pages=tuple(pages))
+    drawn = _time_refunds(drawn, lambda when, key: draw_start_time(when, faults, streams, f"night/refunds {key}"))
     return _apply_cause(drawn, cause_for_seed(level, seed)) if level.causes else drawn
 
 
 def varies_by_night(level: Level) -> bool:
     """Return whether the seed affects more than the clients' requests."""
     random_parts = (*level.causes, *(fault.chance for fault in level.faults), *(page.when for page in level.pages))
-    return any(part is not None for part in random_parts)
+    window = level.moves.refund_window
+    return any(part is not None for part in random_parts) or bool(window and (window.opens or window.closes))
 
 
 def as_written(level: Level) -> Level:
     """Undo `draw_night`: restore all causes, and set each random value to the start of its range."""
-    level = with_all_causes(level)
+    level = _time_refunds(with_all_causes(level), lambda when, _: when.span.low)
     return replace(
         level, faults=tuple(map(reset_variation, level.faults)), pages=tuple(map(_undrawn_page, level.pages))
     )
+
+
+def _time_refunds(level: Level, resolve: Callable[[StartTime, str], int]) -> Level:
+    """Set the variable times of the refund window. `resolve` receives each one, and its key."""
+    window = level.moves.refund_window
+    if window is None:
+        return level
+    from_us = resolve(window.opens, "from") if window.opens else window.from_us
+    until_us = resolve(window.closes, "until") if window.closes else window.until_us
+    return replace(level, moves=replace(level.moves, refund_window=replace(window, from_us=from_us, until_us=until_us)))
 
 
 def _undrawn_page(page: ScriptedPage) -> ScriptedPage:
@@ -54,6 +67,8 @@ def freeze_night(level: Level) -> Level:
     """Make this night permanent, so that redrawing neither changes it nor restores faults that are removed later."""
     faults = tuple(replace(fault, chance=None, causes=()) for fault in level.faults)
     pages = tuple(replace(page, when=None, causes=()) for page in level.pages)
+    if window := level.moves.refund_window:
+        level = replace(level, moves=replace(level.moves, refund_window=replace(window, opens=None, closes=None)))
     return replace(level, faults=faults, pages=pages, causes=(), written=None)
 
 

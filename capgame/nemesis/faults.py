@@ -51,8 +51,7 @@ def start_ranges(faults: Iterable[Fault]) -> list[TimeRange]:
     ranges: list[TimeRange] = []
     for fault in faults:
         when = (fault.chance and fault.chance.at) or StartTime(TimeRange(fault.at, fault.at))
-        base = ranges[when.after - 1] if when.after else TimeRange(0, 0)
-        ranges.append(TimeRange(base.low + when.span.low, base.high + when.span.high))
+        ranges.append(when.resolve(ranges))
     return ranges
 
 

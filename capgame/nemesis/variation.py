@@ -10,7 +10,7 @@ reads a script therefore sees only ordinary faults; `faults.draw_faults` fills i
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from capgame.errors import BadInput, Problem
@@ -62,6 +62,11 @@ class StartTime:
     def is_open(self) -> bool:
         """Whether the time can differ between nights."""
         return self.after > 0 or self.span.low < self.span.high
+
+    def resolve(self, fault_starts: Sequence[TimeRange]) -> TimeRange:
+        """Return its range from the start of the shift, given that of each fault."""
+        base = fault_starts[self.after - 1] if self.after else TimeRange(0, 0)
+        return TimeRange(base.low + self.span.low, base.high + self.span.high)
 
 
 @wire("Chance", "at for_us targets")

@@ -31,8 +31,8 @@ class ComingFault:
     @property
     def sentence(self) -> str:
         if self.ends is None or self.ends == self.begins:
-            return tr("forecast.fault-at", fault=self.labels[0], start=_format_times(self.begins))
-        times = {"start": _format_times(self.begins), "end": _format_times(self.ends)}
+            return tr("forecast.fault-at", fault=self.labels[0], start=format_times(self.begins))
+        times = {"start": format_times(self.begins), "end": format_times(self.ends)}
         return tr("forecast.fault-between", fault=self.labels[0], **times)
 
 
@@ -93,5 +93,5 @@ def _format_counts(counts: tuple[int, int], share_ppm: int) -> str:
     return "–".join(f"{count:,}" for count in dict.fromkeys(rounded))
 
 
-def _format_times(times: TimeRange) -> str:
+def format_times(times: TimeRange) -> str:
     return "–".join(format_clock(at, tenths=bool(at % SECOND_US)) for at in dict.fromkeys((times.low, times.high)))

@@ -34,6 +34,7 @@ class DeclaredNames:
     duration_us: int | None  # None if the duration is invalid
     directory: bool  # whether another product can store leases, with any of its offers
     causes: tuple[str, ...] = ()
+    workload: str = ""  # its kind, as written
 
     @property
     def nodes(self) -> tuple[str, ...]:
@@ -60,6 +61,7 @@ def collect_names(tree: YamlMapping, others: Iterable[YamlMapping] = ()) -> Decl
         duration_us=_duration_or_none(_as_string(tree["duration"])) if "duration" in tree else DURATION_DEFAULT_US,
         directory=any(map(_can_store_leases, others)),
         causes=tuple(map(str, _as_mapping(tree.get("causes")))),
+        workload=_as_string(_as_mapping(tree.get("workload")).get("kind")),
     )
 
 

@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from types import GenericAlias
 from typing import TYPE_CHECKING, Annotated, Self
 
-from capgame.errors import BadInput, Problem
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.errors import BadInput, Problem, list_choices
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.schema.declared_names import DeclaredNames
 from capgame.levels.schema.diagnostics import DiagnosticCollector, validation_error
@@ -20,6 +21,7 @@ from capgame.levels.schema.json_schema import (
     or_list_schema,
 )
 from capgame.levels.schema.keys import ConvertedFrom, FileKey, SchemaExtras, ValueType
+from capgame.levels.schema.suggestions import suggest_word
 from capgame.levels.schema.value_types import (
     DURATION_MAX_US,
     DurationField,
@@ -58,10 +60,11 @@ from capgame.levels.sections.offers import (
     sorted_knob_texts,
 )
 from capgame.levels.yaml.tree import YamlMapping, YamlNode, YamlScalar, YamlSequence
-from capgame.moves import VERBS
+from capgame.moves import VERBS, MoveKind
 from capgame.nemesis.variation import StartTime, parse_start_time
 from capgame.values.units import SECOND_US, format_duration
 from capgame.values.wire import wire
+from capgame.workloads import WORKLOADS
 
 if TYPE_CHECKING:
     from pydantic import ValidationInfo
@@ -73,9 +76,27 @@ THIRD_STAR_MIN = SECOND_STAR_MIN + 1
 LESSON_WITHOUT_SCHEMA = any_of_schema({"type": "array", "items": enum_schema(VERBS)}, enum_schema([PLAN_KEYWORD]))
 
 
-def price_table(words: tuple[str, ...], expected: str, amount: object = PriceField) -> ConvertedFrom:
+def priced_kinds(workload_kind: str) -> list[str]:
+    """Return the names that `score.prices` can use with a workload, under one model or another."""
+    workload = WORKLOADS[workload_kind]
+    kinds = {AnomalyKind.SPLIT_BRAIN}.union(*map(workload.possible_anomalies, workload.models))
+    if workload_kind == VERBS[MoveKind.REFUND].workload:
+        kinds |= {AnomalyKind.REFUND, AnomalyKind.NO_SEAT}
+    return sorted(map(str, kinds))
+
+
+def read_priced_kind(text: str, names: DeclaredNames) -> str:
+    """Accept any workload's kind, as releases have. An error lists only those of this level's."""
+    if text in ANOMALY_NAMES or names.workload not in WORKLOADS:
+        return read_choice(text, ANOMALY_NAMES, tr("loader.a-kind"))
+    kinds = priced_kinds(names.workload)
+    advice = " ".join(dict.fromkeys((suggest_word(text, kinds), list_choices(kinds))))
+    raise BadInput(Problem("", text, tr("loader.a-kind"), advice))
+
+
+def price_table(words: tuple[str, ...], key: ValueType, amount: object = PriceField) -> ConvertedFrom:
     """Return the annotation for a mapping from `words` to prices, or to values of the type `amount`."""
-    prices = GenericAlias(dict, (Annotated[str, choice_type(words, expected)], amount))
+    prices = GenericAlias(dict, (Annotated[str, key], amount))
     extras = SchemaExtras({"propertyNames": enum_schema(words)})
     return ConvertedFrom(Annotated[prices, extras], lambda table: tuple(sorted(table.items())))
 
@@ -178,28 +199,38 @@ class ScriptedPage:
         return cls(when.span.low, say, when if when.is_open else None, causes)
 
 
-@wire("RefundWindow", "from_us until_us")
+def read_window_time(text: str) -> StartTime:
+    """Parse a time in any form that a fault's takes. Unlike that, it may lie beyond the shift."""
+    when = parse_start_time(text, "")
+    duration_reader(0, DURATION_MAX_US)(format_duration(when.span.high) if when.is_open else text)
+    return when
+
+
+WindowTimeField = Annotated[
+    StartTime | None, scalar_type(read_window_time, START_TIME_SCHEMA, tr_lazy("reference.like-a-fault-s"))
+]
+
+
+@wire("RefundWindow", "from_us until_us opens closes")
 @dataclass(frozen=True, slots=True)
 class RefundWindow:
-    """The first and the last time at which the console accepts a `refund` move."""
+    """The first and the last time at which the console accepts a `refund` move.
 
-    from_us: Annotated[
-        int, duration_type(0, DURATION_MAX_US), FileKey("from", tr_lazy("reference.refunds-from"), default=0)
-    ]
-    until_us: Annotated[
-        int,
-        duration_type(0, DURATION_MAX_US),
-        FileKey(
-            "until", tr_lazy("reference.refunds-until"), unset=tr_lazy("reference.shift-end"), default=DURATION_MAX_US
-        ),
-    ]
+    `opens` and `closes` are set only if those times depend on the night.
+    """
+
+    from_us: int
+    until_us: int
+    opens: Annotated[WindowTimeField, FileKey("from", tr_lazy("reference.refunds-from"), unset="0s")] = None
+    closes: Annotated[
+        WindowTimeField, FileKey("until", tr_lazy("reference.refunds-until"), unset=tr_lazy("reference.shift-end"))
+    ] = None
 
     @classmethod
-    def of_file(cls, from_us: int, until_us: int) -> Self:
-        if from_us > until_us:
-            expected = tr("loader.not-before-from", start=format_duration(from_us))
-            raise validation_error(Problem("", f"until: {format_duration(until_us)}", expected))
-        return cls(from_us, until_us)
+    def of_file(cls, opens: StartTime | None, closes: StartTime | None) -> Self:
+        """Build a window. A variable time starts at its earliest value, until a night is drawn."""
+        variable = (when if when and when.is_open else None for when in (opens, closes))
+        return cls(opens.span.low if opens else 0, closes.span.low if closes else DURATION_MAX_US, *variable)
 
 
 @wire("MoveRules", "budget refill_us allow knobs from_page refund refund_window")
@@ -272,7 +303,7 @@ class ScoreRules:
     ]
     prices: Annotated[  # (anomaly kind, price as decimal text), in units of one served operation
         tuple[tuple[str, str], ...],
-        price_table(ANOMALY_NAMES, tr_lazy("loader.a-kind")),
+        price_table(ANOMALY_NAMES, scalar_type_with_names(read_priced_kind, enum_schema(ANOMALY_NAMES))),
         FileKey(
             "prices",
             tr_lazy("reference.what-a-wrong-answer"),
@@ -282,7 +313,7 @@ class ScoreRules:
     ] = ()
     weights: Annotated[
         tuple[tuple[str, str], ...],
-        price_table(ALL_OPERATIONS, tr_lazy("formats.an-operation"), WeightField),
+        price_table(ALL_OPERATIONS, choice_type(ALL_OPERATIONS, tr_lazy("formats.an-operation")), WeightField),
         FileKey(
             "weights", tr_lazy("reference.what-an-answer-is"), takes="`{add: 2}`", unset=tr_lazy("reference.1-each")
         ),

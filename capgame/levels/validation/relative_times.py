@@ -7,6 +7,7 @@ skipped, because its reader reports it.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
@@ -19,7 +20,7 @@ _MarkedTimeProblem = tuple[FilePosition, Problem]
 
 
 def check_fault_relative_times(tree: YamlMapping, names: DeclaredNames) -> Iterator[_MarkedTimeProblem]:
-    """Yield the problems of fault-relative times in `faults` and `pages`."""
+    """Yield the problems of fault-relative times in `faults`, `pages` and `moves.refund-window`."""
     fault_starts: list[TimeRange | None] = []  # each fault's range of start times; None if it is invalid
     for index, fault in enumerate(_mapping_items(tree.get("faults"))):
         key_path = f"faults[{index}]"
@@ -40,6 +41,28 @@ def check_fault_relative_times(tree: YamlMapping, names: DeclaredNames) -> Itera
             yield node.mark, problem
     for index, page in enumerate(_mapping_items(tree.get("pages"))):
         yield from _check_page_time(f"pages[{index}].at", page.get("at"), fault_starts, names)
+    moves = tree.get("moves")
+    if isinstance(moves, YamlMapping) and isinstance(window := moves.get("refund-window"), YamlMapping):
+        yield from _check_refund_window(window, fault_starts, names)
+
+
+def _check_refund_window(
+    window: YamlMapping, fault_starts: list[TimeRange | None], names: DeclaredNames
+) -> Iterator[_MarkedTimeProblem]:
+    path = "moves.refund-window"
+    problems = [
+        *_check_page_time(f"{path}.from", window.get("from"), fault_starts, names),
+        *_check_page_time(f"{path}.until", window.get("until"), fault_starts, replace(names, duration_us=None)),
+    ]
+    yield from problems
+    opens, closes = _parse_time_or_none(window.get("from")), _parse_time_or_none(window.get("until"))
+    if problems or opens is None or closes is None:
+        return
+    move_together = opens.after == closes.after
+    first, last = (when.span if move_together else _resolve_start_range(when, fault_starts) for when in (opens, closes))
+    if first and last and first.high > last.low:
+        expected = tr("loader.not-before-from", start=str(window["from"]))
+        yield window.mark, Problem(path, f"until: {window['until']}", expected)
 
 
 def _check_page_time(

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
-from capgame.errors import Notice, Problem
+from capgame.errors import Notice, Problem, list_choices, with_advice
 from capgame.i18n import join_names, tr
 from capgame.levels.forecast import covers_a_fault
 from capgame.levels.level import Level, Product
@@ -128,7 +128,8 @@ def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedK
     possible = possible_anomalies(product)
     for kind, _ in score.prices:
         if kind not in possible:
-            yield UnusedKey(("score", "prices", kind), tr("unused.price", anomaly=kind, kind=workload.id, model=model))
+            reason = tr("unused.price", anomaly=kind, kind=workload.id, model=model)
+            yield UnusedKey(("score", "prices", kind), with_advice(reason, list_choices(sorted(possible))))
     for index, contract in enumerate(score.contracts):
         if contract == "no-lost-writes" and AnomalyKind.MONEY_LOST in possible:
             yield UnusedKey(("score", "contracts", index), tr("unused.lost-money"))

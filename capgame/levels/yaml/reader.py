@@ -32,6 +32,7 @@ from ruamel.yaml.events import (
 
 from capgame.errors import BadInput, Notice, Problem, close_matches, shorten
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.yaml.indentation import find_misaligned_line, indentation
 from capgame.levels.yaml.lookalikes import LOOKALIKE_BESIDE_KEY, describe_invisible, describe_lookalike, find_lookalikes
 from capgame.levels.yaml.quoting import quoting_advice
 from capgame.levels.yaml.tree import (
@@ -280,8 +281,16 @@ class YamlTreeBuilder:
         at = error.problem_mark or error.context_mark
         mark = FilePosition(at.line + 1, at.column + 1) if at else FilePosition(1, 1)
         reason = str(error.problem or error.context or tr("loader.unreadable"))
+        if lines := find_misaligned_line(self._lines, mark.line):
+            self._fail_on_indentation(*lines)
         advice = self._quoting_advice(mark) or tr("loader.syntax-advice")
         self._fail(mark, "YAML", self._line_at(mark).strip(), tr("loader.parsed", why=reason), advice)
+
+    def _fail_on_indentation(self, number: int, spaces: int) -> NoReturn:
+        line = self._lines[number - 1]
+        mark, advice = FilePosition(number, indentation(line) + 1), tr("authoring.indent-by", spaces=spaces)
+        expected = tr("loader.parsed", why=tr("authoring.misaligned"))
+        self._fail(mark, "YAML", line.strip(), expected, advice)
 
     def _quoting_advice(self, mark: FilePosition) -> str:
         return quoting_advice(self._line_at(mark), mark.column)

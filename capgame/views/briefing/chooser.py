@@ -19,7 +19,9 @@ from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
-from capgame.values.units import SECOND_US, WHOLE_PPM, format_clock, format_ms, format_share
+from capgame.nemesis.faults import start_ranges
+from capgame.nemesis.variation import TimeRange
+from capgame.values.units import SECOND_US, WHOLE_PPM, format_ms, format_share
 from capgame.views.briefing.cards import (
     StrategyCard,
     display_order,
@@ -29,7 +31,7 @@ from capgame.views.briefing.cards import (
 )
 from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
 from capgame.views.briefing.plan import knob_label
-from capgame.views.forecast import ForecastView, forecast_view
+from capgame.views.forecast import ForecastView, forecast_view, format_times
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     ANY_KIND,
@@ -183,8 +185,10 @@ def _move_help(verb: str, knobs: Sequence[str], config: RunConfig) -> str:
 
 def _move_note(level: Level, verb: str, knobs: Sequence[str]) -> str:
     if verb == MoveKind.REFUND and (window := level.moves.refund_window):
-        times = window.from_us, min(window.until_us, level.duration_us)
-        start, end = (format_clock(at, tenths=bool(at % SECOND_US)) for at in times)
+        starts, last = start_ranges(level.faults), level.duration_us
+        times = (window.opens, window.from_us), (window.closes, window.until_us)
+        spans = (when.resolve(starts) if when else TimeRange(at, at) for when, at in times)
+        start, end = (format_times(TimeRange(min(span.low, last), min(span.high, last))) for span in spans)
         return tr("chooser.window", start=start, end=end)
     if verb == MoveKind.TUNE:
         return tr("chooser.tunes", knobs=join_names([*map(knob_label, knobs)], "or")) if knobs else ""

@@ -20,6 +20,7 @@ from capgame.views.preview.consequences import Severity, describe_trial
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.leadership import (
+    describe_lasting_split,
     preview_fence,
     preview_force,
     preview_freeze,
@@ -92,6 +93,8 @@ def preview_move(
             looks_good=False, sentence=punctuate("{}.", why), harmful=False, is_noop=True, claims=()
         )
     preview = _with_target_state(known, move, preview)
+    if move.verb in (MoveKind.REPAIR, MoveKind.RESTART) and (split := describe_lasting_split(known)):
+        preview = preview._replace(looks_good=False, sentence=split)
     risk = describe_risk(known, move) if _is_complete(move) else ""
     if trial is not None:
         return _with_consequences(known, preview, trial, risk)

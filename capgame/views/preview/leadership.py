@@ -147,6 +147,22 @@ def preview_restart(known: KnownState, args: MoveArgs) -> MovePreview:
     return MovePreview(tr_term(node.role if node.state == "ok" else node.state), is_stuck, sentence)
 
 
+def describe_lasting_split(known: KnownState) -> str:
+    """Say what would end a split that outlasts a repair or a restart; empty if the player sees no such split."""
+    knobs = known.session.cluster.knobs
+    primaries = sorted((node for node in known.nodes.values() if node.leads), key=lambda node: node.epoch)
+    if len(primaries) < 2 or known.hides_something or not known.strategy.has_primary():
+        return ""
+    old, new = primaries[0].name, primaries[-1].name
+    if knobs.get("old-primary") != "stays":
+        waits_for_heal = not known.hear_each_other(old, new) and knobs.get("lease") == "off"
+        return tr("preview.split-until-heal", old=old, new=new) if waits_for_heal else ""
+    remedies = MoveKind.FENCE, MoveKind.REPLACE
+    allowed = [verb for verb in remedies if verb in known.session.legal_moves.allow]
+    moves = join_names([f"{verb} {old}" for verb in allowed or remedies], "or")
+    return tr("preview.split-stays" if allowed else "preview.split-stays-for-good", old=old, moves=moves)
+
+
 def preview_replace(known: KnownState, args: MoveArgs) -> MovePreview:
     node = known.nodes[args[0]]
     fork_note = tr("preview.is-forked", node=node.name, count=node.lag) if node.forked else ""
