@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from capgame.api.forecast import ObservedForecast, observe_forecast
 from capgame.errors import BadInput, Problem, suggest_name
+from capgame.game.ledger.entries import LiveTotals
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.paging import PageCall
@@ -44,11 +45,14 @@ class Observation:
     correctness_left: float = field(repr=False)
     products: tuple[str, ...] = field(repr=False)  # empty unless the level has several
     forecast: ObservedForecast = field(default_factory=ObservedForecast, repr=False)
+    ledger: LiveTotals | None = field(default=None, repr=False)  # None where it would reveal what the level hides
 
 
 def observe(session: Session, product: str | None = None) -> Observation:
     """Return what the screen shows of a product, by default the first. Raises BadInput for an unknown product."""
+    from capgame.views.shift.aftermath import visible_ledger
     from capgame.views.shift.builder import build_shift_view  # imported late: a scripted run needs no views
+    from capgame.views.shift.visibility import VisibilityFilter
 
     names = [service.name for service in session.services]
     session.shown = product_index(names, product)
@@ -70,6 +74,7 @@ def observe(session: Session, product: str | None = None) -> Observation:
         correctness_left=view.truth.left_ppm / WHOLE_PPM,
         products=tuple(filter(None, names)),
         forecast=observe_forecast(session.level, session.now),
+        ledger=visible_ledger(session, VisibilityFilter(session)),
     )
 
 

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import takewhile
 
-from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_client_config, build_geography, build_workload
@@ -282,7 +282,8 @@ class Service:
         """Return the charges for a group's wrong answers within the last `GROUP_WINDOW_US`, newest first."""
         since, operations = self.timeline.now - GROUP_WINDOW_US, self.judge.history.operations
         recent = takewhile(lambda charge: charge.anomaly.at > since, reversed(self.judge.charges))
-        return [charge for charge in recent if operations[charge.anomaly.operations[0] - 1].group == group]
+        answers = (charge for charge in recent if charge.anomaly.kind is not AnomalyKind.REFUND)
+        return [charge for charge in answers if operations[charge.anomaly.operations[0] - 1].group == group]
 
     def tolerates_anomalies(self, group: str) -> bool:
         """Return whether a group's current rate of wrong answers would be tolerable for the whole shift."""

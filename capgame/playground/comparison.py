@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
+from capgame.game.results.schema import standing_counts
 from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.level import Level, Offer
@@ -198,7 +199,7 @@ def _measurement(run: HeadlessRun) -> Measurement:
         offered=result.uptime.offered,
         failed=result.uptime.offered - result.uptime.in_time,
         wrong_by_kind=tuple(
-            sorted(((str(kind), n) for kind, n in result.counts.items() if n), key=lambda pair: -pair[1])
+            sorted(((str(kind), n) for kind, n in standing_counts(result).items()), key=lambda pair: -pair[1])
         ),
         broken_contracts=tuple(name for name, state in result.contracts.items() if state == "broken"),
         read_latency=_latency(run, reads=True),

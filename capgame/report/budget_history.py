@@ -12,8 +12,6 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
-from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.contracts import CONTRACTS
 from capgame.game.scoring.budgets import ZERO, Tally, lookup_amount, parse_amounts
 from capgame.game.scoring.judge import Charge
 from capgame.game.scoring.refusals import ResponseStatus, response_status
@@ -26,7 +24,7 @@ class BudgetLoss(NamedTuple):
     at: int
     uptime: Decimal = ZERO
     truth: Decimal = ZERO  # correctness
-    kind: AnomalyKind | None = None  # of a wrong answer
+    contracts: Sequence[str] = ()  # those that it breaks
 
 
 def budgets_over_time(service: Service, instants: Sequence[int]) -> list[list[int]]:
@@ -48,9 +46,8 @@ def budgets_over_time(service: Service, instants: Sequence[int]) -> list[list[in
 def _apply_loss(tally: Tally, loss: BudgetLoss) -> None:
     tally.uptime.spend(loss.uptime)
     tally.truth.spend(loss.truth)
-    for contract, kinds in CONTRACTS.items():
-        if loss.kind in kinds:
-            tally.break_contract(contract)
+    for contract in loss.contracts:
+        tally.break_contract(contract)
 
 
 def _collect_losses(service: Service) -> Iterator[BudgetLoss]:
@@ -60,7 +57,8 @@ def _collect_losses(service: Service) -> Iterator[BudgetLoss]:
             due = op.at + op.deadline_us
             yield BudgetLoss(due if op.ended is None else min(op.ended, due), uptime=lookup_amount(weights, op.f))
     for charge in service.judge.charges:
-        yield BudgetLoss(answered_at(service, charge), truth=charge.price, kind=charge.anomaly.kind)
+        contracts = service.judge.contracts_against(charge.anomaly)
+        yield BudgetLoss(answered_at(service, charge), truth=charge.price, contracts=contracts)
 
 
 def answered_at(service: Service, charge: Charge) -> int:

@@ -107,8 +107,9 @@ def _served_bars(rows: Sequence[TimelineRow]) -> Iterator[str]:
     peak = max((row.offered for row in rows), default=0) or 1
     step = (WIDTH - 2 * MARGIN) / max(1, len(rows))
     for index, row in enumerate(rows):
-        correct = max(0, row.in_time - row.wrong)
-        heights = [96 * count / peak for count in (correct, row.wrong, max(0, row.offered - correct - row.wrong))]
+        wrong = row.wrong - row.waived
+        correct = max(0, row.in_time - wrong)
+        heights = [96 * count / peak for count in (correct, wrong, max(0, row.offered - correct - wrong))]
         tops = [512 - top for top in accumulate(heights)]
         for top, height, colour in zip(
             tops, heights, (DARK_PALETTE.ok_fill, DARK_PALETTE.wrong, DARK_PALETTE.unanswered), strict=True

@@ -15,6 +15,7 @@ from capgame.report.trade_off import comparison_lines, comparison_text
 from capgame.values.units import format_clock
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.ending import correctness_usage
+from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import CorrectnessUsage, format_cost
@@ -118,6 +119,8 @@ def _impact_lines(captured: CapturedRun) -> Iterable[str]:
         tr("pages.from-on", clause=impact.description, began=format_clock(impact.onset_us, tenths=False))
         for impact in impacts
     ]
+    if lines and (bar := final_ledger_bar(captured.result, captured.level)):
+        lines.append(bar.text)
     return _bullets(lines) if lines else [tr("pages.unnoticed")]
 
 

@@ -5,15 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from capgame.i18n import tr
+from capgame.render.charts.ledger import STATE_STYLES
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
 from capgame.report.html import Markup, escape_html
 from capgame.report.trade_off import comparison_lines, comparison_svg
+from capgame.views.ledger import final_ledger_bar
 
 
 def opening(captured: CapturedRun) -> Markup:
     sections = (_section(part.heading, _list("ul", part.lines)) for part in overview.opening_sections(captured))
-    return Markup("".join(sections))
+    return Markup("".join(sections) + _ledger(captured))
 
 
 def chart_and_lesson(captured: CapturedRun) -> Markup:
@@ -45,3 +47,16 @@ def _list(tag: str, lines: Iterable[str]) -> str:
 def _element(tag: str, text: str) -> str:
     """Return the text in an element, or "" for no text."""
     return f"<{tag}>{escape_html(text)}</{tag}>" if text else ""
+
+
+def _ledger(captured: CapturedRun) -> str:
+    bar = final_ledger_bar(captured.result, captured.level)
+    if bar is None:
+        return ""
+    total, x, parts = captured.result.ledger.acknowledged, 0, []
+    for part in bar.segments:
+        fill, title = f"var(--{STATE_STYLES[part.state][1]})", _element("title", part.label)
+        parts.append(f'<rect x="{x}" width="{part.count}" height="1" fill="{fill}">{title}</rect>')
+        x += part.count
+    picture = f'<svg class="ledger" viewBox="0 0 {total} 1" preserveAspectRatio="none" aria-hidden="true">'
+    return _section(tr("ledger.heading"), f"{picture}{''.join(parts)}</svg>{_element('p', bar.text)}")

@@ -66,7 +66,7 @@ def _product_data(service: Service, views: Sequence[ShiftView], result: RunResul
         "uptime": _budget_data(product_result.uptime),
         "truth": _budget_data(product_result.truth),
         "seconds": [
-            [row.offered, row.in_time, row.late, row.refused + row.unanswered, row.wrong]
+            [row.offered, row.in_time, row.late, row.refused + row.unanswered, row.wrong - row.waived]
             for row in product_result.timeline
         ],
         "at": [view.now for view in views],
@@ -87,7 +87,7 @@ def _budget_data(budget: SloResult) -> dict[str, Any]:
 
 
 def _charges_by_time(service: Service) -> list[Charge]:
-    return sorted(service.judge.charges, key=lambda charge: answered_at(service, charge))
+    return sorted(service.judge.standing_charges, key=lambda charge: answered_at(service, charge))
 
 
 def _wrong_answer_data(service: Service, charge: Charge) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from itertools import groupby
 from statistics import median_low
 
 from capgame.errors import sanitize
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import RunResult, standing_counts
 from capgame.game.sweep import SweepResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import pinned_name
@@ -110,7 +110,13 @@ def sweep_row(run: SweepResult) -> tuple[str | float, ...]:
     inputs = (pinned_name(point.level), point.seed, point.offer, *(value for _, value in point.knobs))
     if result is None:
         return (*inputs, *[""] * (len(SWEEP_RESULT_COLUMNS) - 1), run.why)
-    figures = (result.outcome, result.stars, result.score, *_rounded_shares(result), sum(result.counts.values()))
+    figures = (
+        result.outcome,
+        result.stars,
+        result.score,
+        *_rounded_shares(result),
+        sum(standing_counts(result).values()),
+    )
     return (*inputs, *figures, result.digest, "")
 
 

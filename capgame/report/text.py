@@ -32,6 +32,7 @@ from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.lesson import lesson_view
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import DebriefSummary
+from capgame.views.ledger import final_ledger_bar
 from capgame.views.wording.correctness import format_cost
 
 PROMISE_COLUMN_WIDTH = 11  # fits "correctness"
@@ -79,7 +80,7 @@ def _build_page(
     parts = (
         _outcome_lines(result, level),
         _summary_lines(lines) if lines is not None else [],
-        [*_budget_table(result, level, with_sum=causes > 1), *_count_lines(result)],
+        [*_budget_table(result, level, with_sum=causes > 1), *_count_lines(result, level)],
         _refusal_lines(result, causes),
         _anomaly_lines(result, fewest, wrongs),
         [*_move_lines(result), *lesson],
@@ -141,11 +142,12 @@ def _budget_row(label: str, spent: str, budget: str, points: int) -> str:
     return f"{pad(label, PROMISE_COLUMN_WIDTH + 22)}{spent:>7}{budget:>11}{points:>8}"
 
 
-def _count_lines(result: RunResult) -> list[str]:
+def _count_lines(result: RunResult, level: Level) -> list[str]:
     fields = ("offered", "in_time", "late", "refused", "unanswered")
     counts = tr("pages.counts", **{field: getattr(result.uptime, field) for field in fields})
     kept = " · ".join(tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items())
-    return [counts, *([_single_line(tr("pages.contracts", kept=kept))] if kept else [])]
+    ledger = [_single_line(bar.text)] if (bar := final_ledger_bar(result, level)) else []
+    return [counts, *ledger, *([_single_line(tr("pages.contracts", kept=kept))] if kept else [])]
 
 
 def _refusal_lines(result: RunResult, max_count: int) -> list[str]:

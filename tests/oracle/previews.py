@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from functools import cache
 
-from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.session import Session
 from capgame.sim.stepped import run_stepped
 from capgame.values.sequential import Bank, Counter
@@ -113,7 +112,6 @@ def _gone(truth, product, plan):
 def _lost(truth, product, plan):
     """Return the ids of the lost updates that had completed when the move was due, and of the later ones."""
     judge = truth.service(product).judge
-    anomalies = (charge.anomaly for charge in judge.charges)
-    lost = {anomaly.operations[0] for anomaly in anomalies if anomaly.kind in (*DATA_LOSS_KINDS, "money-lost")}
+    lost = set(judge.ledger.missing)
     earlier = {op.id for op in judge.history.operations if op.ended is not None and op.ended <= plan.due}
     return lost & earlier, lost - earlier

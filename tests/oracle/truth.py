@@ -83,7 +83,7 @@ class Truth:
         """Return (request, outcome) for the requests decided in (`since`, `until`], with the outcome as of `until`."""
         decided = []
         for op in self.operations_since(product, since):
-            if op.part_of or (groups and op.group not in groups):
+            if not self._is_request(product, op) or (groups and op.group not in groups):
                 continue
             deadline = op.at + op.deadline_us
             ended = op.ended if op.ended is not None and op.ended <= until else None
@@ -93,9 +93,12 @@ class Truth:
                 decided.append((op, _outcome(op, ended, deadline)))
         return decided
 
+    def _is_request(self, product, op):
+        return not op.part_of and op.id not in self.service(product).judge.ticket_refunds
+
     def outcomes(self, product):
         """Return (request, outcome) for every request of a session that is over."""
-        requests = (op for op in self.service(product).judge.history.operations if not op.part_of)
+        requests = (op for op in self.service(product).judge.history.operations if self._is_request(product, op))
         return [(op, _outcome(op, op.ended, op.at + op.deadline_us)) for op in requests]
 
     def anomalies(self, product, since, until, groups=()):
@@ -106,6 +109,7 @@ class Truth:
             charge.anomaly
             for charge in charges
             if since < charge.anomaly.at <= until
+            and charge.anomaly.kind != "refund"
             and (not groups or judge.history.operations[charge.anomaly.operations[0] - 1].group in groups)
         ]
 

@@ -10,6 +10,7 @@ from every_verb import WORKLOADS, edition, level, run_until
 from previews import as_move, instant_preview, known_state, run_trial, tried_preview
 from quotes import QuotableText, quote
 
+from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
@@ -24,7 +25,7 @@ from capgame.rewind.keeper import ReplayKeeper
 from capgame.rewind.past import submitted_moves
 from capgame.rewind.snapshots import advance_with_moves
 from capgame.strategies import STRATEGIES
-from capgame.views.preview.claims import LOSS_KINDS, Predicted, UpdatesLost
+from capgame.views.preview.claims import Predicted, UpdatesLost
 from capgame.views.preview.dispatch import preview_move, wants_trial
 from capgame.views.preview.trial import play_out
 
@@ -127,7 +128,7 @@ def test_unfencing_a_stale_primary_warns_at_once_and_then_counts_the_loss():
     result = run_level(
         shift, strategy="pb-async", seed="DOMO5", moves=[fence, "27s unfence n2"], until_us=34 * S
     ).result
-    lost = sum(result.counts.get(kind, 0) for kind in LOSS_KINDS)
+    lost = sum(result.counts.get(kind, 0) for kind in DATA_LOSS_KINDS)
     assert lost > 100
     assert tried.harmful
     assert sentence(tried).startswith(quote("preview.loses-budget", count=lost))

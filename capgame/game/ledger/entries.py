@@ -76,6 +76,7 @@ class Ledger:
 
     fates: Mapping[int, UpdateState] = field(default_factory=dict)
     anomalies: tuple[Anomaly, ...] = ()
+    missing: tuple[int, ...] = ()  # the updates and refunds that some or all replicas lack
     replayable: Set[int] = frozenset()
     refundable: Set[int] = frozenset()
     exact: bool = True

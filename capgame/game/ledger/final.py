@@ -62,7 +62,7 @@ def close_ledger(
     declined = waiting.intersection(_declined_replays(spec, ending, report.discarded))
     unseatable = {op_id for op_id in declined if ending.operations[op_id - 1].f == RESERVE}
     exact = _is_exact(spec, ending.finals, forks, report)
-    return Ledger(fates, (*anomalies, *unseated), waiting - declined, no_seat | unseatable, exact)
+    return Ledger(fates, (*anomalies, *unseated), tuple(harmed), waiting - declined, no_seat | unseatable, exact)
 
 
 def _blamed(anomalies: Sequence[Anomaly]) -> set[int]:

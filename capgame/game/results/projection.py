@@ -5,18 +5,20 @@ found missing only after healing. A copy of the run (`capgame.rewind`) is theref
 are added to the live meters.
 
 A write that exists only as a hint is reported as at risk but costs nothing, because settling delivers it.
+Where the level offers a replay or a refund, the projection also has the best recovery that the player can still afford.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.contracts import CONTRACTS
+from capgame.game.ledger.entries import UpdateState
+from capgame.game.recovery import Recovery, RecoveryVerbs, affordable_recoveries, estimate_recovery, offered_recovery
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, ErrorBudget, Tally
-from capgame.game.scoring.judge import Judge
+from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.service import Service
 from capgame.game.session import Session
 
@@ -30,6 +32,7 @@ class ProjectedLoss:
     nodes: tuple[str, ...]  # the nodes that acknowledged it
     count: int
     price: Decimal  # the total for the group
+    is_certain: bool = False  # the updates are gone already, and no move of the level brings them back
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +44,13 @@ class ProductProjection:
     broken: tuple[str, ...]  # contracts
     losses: tuple[ProjectedLoss, ...]
     spent: tuple[Decimal, Decimal] | None = None  # uptime and truth spent when the projection was made
+    recovery: Recovery | None = None  # None unless it would help
+
+    def recovered(self) -> ProductProjection:
+        """Return the costs after the `recovery`."""
+        if self.recovery is None:
+            return self
+        return replace(self, charged=self.recovery.charged, broken=self.recovery.broken)
 
     def on(self, tally: Tally) -> Tally:
         """Return a copy of `tally` with the projected costs applied.
@@ -66,13 +76,15 @@ async def project_run(session: Session) -> RunProjection:
     """Settle the session now and return the additional costs. The session cannot advance afterwards."""
     at = session.now
     snapshots = [_snapshot_meters(service, at) for service in session.services]
+    recoveries = affordable_recoveries(session)
+    gone = [_gone_updates(session, service) for service in session.services]
     await _finish_pending_moves(session)
     session.nemesis.end_all()  # restart crashed nodes, so that their hints are visible
     hinted = [service.losses_without_hints() for service in session.services]
     await session.settle()
     products = (
-        _project_product(service.judge, before, charge_count, at_risk)
-        for service, (before, charge_count), at_risk in zip(session.services, snapshots, hinted, strict=True)
+        _project_product(service.judge, *snapshot, at_risk, ids, recoveries)
+        for service, snapshot, at_risk, ids in zip(session.services, snapshots, hinted, gone, strict=True)
     )
     return RunProjection(at, tuple(products))
 
@@ -96,28 +108,49 @@ def _snapshot_meters(service: Service, at: int) -> tuple[Tally, int]:
     return copy, len(judge.charges)
 
 
-def _project_product(judge: Judge, before: Tally, charge_count: int, hinted: Sequence[Anomaly]) -> ProductProjection:
+def _gone_updates(session: Session, service: Service) -> set[int]:
+    gone = (UpdateState.LOST,) if offered_recovery(session) else (UpdateState.LOST, UpdateState.WAITING)
+    return {op_id for op_id, state in service.live_ledger().states.items() if state in gone}
+
+
+def _project_product(
+    judge: Judge,
+    before: Tally,
+    charge_count: int,
+    hinted: Sequence[Anomaly],
+    gone: Container[int],
+    recoveries: Sequence[RecoveryVerbs],
+) -> ProductProjection:
     tally = judge.meters.tally
     new_charges = judge.charges[charge_count:]
-    kinds = {charge.anomaly.kind for charge in new_charges}
-    charged = {charge.anomaly.operations for charge in new_charges}
-    at_risk = [(anomaly, ZERO) for anomaly in hinted if anomaly.operations not in charged]
+    blamed = {charge.anomaly.operations for charge in new_charges}
+    at_risk = [Charge(anomaly, ZERO) for anomaly in hinted if anomaly.operations not in blamed]
+    charged = max(ZERO, DECIMAL_CONTEXT.subtract(tally.truth.spent, before.truth.spent))
+    broken = tuple(name for name, kept in before.contracts.items() if kept and not tally.contracts[name])
+    estimates = (estimate_recovery(judge, new_charges, verbs) for verbs in recoveries)
+    best = min(estimates, key=lambda recovery: (len(recovery.broken), recovery.charged))
+    helps = best.verbs and (len(best.broken), best.charged) < (len(broken), charged)
     return ProductProjection(
         unserved=DECIMAL_CONTEXT.subtract(tally.uptime.spent, before.uptime.spent),
-        charged=max(ZERO, DECIMAL_CONTEXT.subtract(tally.truth.spent, before.truth.spent)),
-        broken=tuple(name for name, kept in before.contracts.items() if kept and kinds & {*CONTRACTS[name]}),
-        losses=_group_losses(judge, [*((charge.anomaly, charge.price) for charge in new_charges), *at_risk]),
+        charged=charged,
+        broken=broken,
+        losses=_group_losses(judge, [*new_charges, *at_risk], gone),
         spent=(before.uptime.spent, before.truth.spent),
+        recovery=best if helps else None,
     )
 
 
-def _group_losses(judge: Judge, priced: Sequence[tuple[Anomaly, Decimal]]) -> tuple[ProjectedLoss, ...]:
-    """Group anomalies by kind, operation and nodes, most expensive first."""
-    groups: dict[tuple[AnomalyKind, str, tuple[str, ...]], list[Decimal]] = {}
-    for anomaly, price in priced:
-        first = judge.history.operations[anomaly.operations[0] - 1]
-        groups.setdefault((anomaly.kind, first.f, anomaly.nodes), []).append(price)
-    losses = [ProjectedLoss(*key, len(prices), sum(prices, ZERO)) for key, prices in groups.items()]
+def _group_losses(judge: Judge, charges: Sequence[Charge], gone: Container[int]) -> tuple[ProjectedLoss, ...]:
+    """Group anomalies by kind, operation, nodes and certainty, most expensive first. A refund is no loss."""
+    groups: dict[tuple[AnomalyKind, str, tuple[str, ...], bool], list[Decimal]] = {}
+    for charge in (charge for charge in charges if charge.anomaly.kind is not AnomalyKind.REFUND):
+        anomaly = charge.anomaly
+        op = judge.history.operations[anomaly.operations[0] - 1]
+        groups.setdefault((anomaly.kind, op.f, anomaly.nodes, op.id in gone), []).append(charge.price)
+    losses = [
+        ProjectedLoss(kind, f, nodes, len(prices), sum(prices, ZERO), is_certain)
+        for (kind, f, nodes, is_certain), prices in groups.items()
+    ]
     return tuple(sorted(losses, key=lambda loss: (-loss.price, -loss.count)))
 
 

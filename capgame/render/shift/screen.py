@@ -63,6 +63,7 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         crowd_count = len(view.forecast.crowds)
         timeline_rows += min(2, max(0, crowd_count - 2)) if tall else crowd_count > 1
     top_rows += bool(view.products)  # a row for the products
+    top_rows += view.ledger is not None and (tall or view.display is None)  # otherwise the budgets give up a row
     has_side = has_side_panel(width, view)
     full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1

@@ -1,4 +1,4 @@
-"""The top bar: a title row, and the two error budgets.
+"""The top bar: a title row, the two error budgets and, in a level with recovery, the ledger.
 
 The spent part of a bar is amber for uptime and magenta for correctness. Losses that may still be recovered are hatched.
 An overspent bar is full and says so: `SPENT 140%`. While the current projection is being computed, the previous figures
@@ -10,6 +10,7 @@ from __future__ import annotations
 from capgame.i18n import punctuate, tr, tr_around, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.charts.ledger import draw_ledger
 from capgame.render.indicators import draw_budget_bar, format_percent
 from capgame.render.shift.playground_top import draw_playground_budget, draw_playground_title
 from capgame.render.state import RenderState
@@ -47,6 +48,9 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if view.products:
         rows -= 1
         _draw_products_row(canvas, rows, view, state)
+    if view.ledger is not None:
+        rows -= 1
+        draw_ledger(canvas, view.ledger, 1, rows)
     half = canvas.width // 2
     bright = bool(state.wrong_mark_progress)  # a new wrong answer also flashes the bar's edge
     # With several products, the other run may have shown a different one, so only scores are compared.
@@ -130,7 +134,7 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
     label = tr("screens.score-now" if view.savable else "screens.so-far")
     label = punctuate("{} ({})", label, tr("verdict.worse-product", product=worst)) if worst else label
     score = [
-        Span(f"{label} ", palette.muted),
+        Span("" if small and view.assumed_recovery else f"{label} ", palette.muted),
         Span(
             str(view.score),
             palette.muted if state.projection_pending else palette.text,
@@ -139,6 +143,7 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
         Span(f"–{view.if_saved}  " if view.if_saved else "  ", palette.muted),
         Span("★" * stars, palette.text, bold=True),
         Span("?", palette.text, bold=True) if undecided else Span("☆" * (3 - stars), palette.dim),
+        Span(view.assumed_recovery and f" {view.assumed_recovery}", palette.unanswered, bold=True),
     ]  # fmt: skip
     if not view.shows(ScreenDetail.SCORE):
         score = score[3:]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from capgame.game.results.schema import RunResult
+from capgame.game.results.schema import RunResult, standing_counts
 from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.values.units import format_clock
 from capgame.views.shift.view import Headline, KeySuggestion
@@ -43,7 +43,7 @@ def is_plays_removed_banner(banner: Headline | None) -> bool:
 
 
 def night_over_banner(result: RunResult) -> Headline:
-    outcome = tr("sandbox.came-to", value=result.uptime.value, count=sum(result.counts.values()))
+    outcome = tr("sandbox.came-to", value=result.uptime.value, count=sum(standing_counts(result).values()))
     return _banner(
         tr("sandbox.over"),
         outcome,

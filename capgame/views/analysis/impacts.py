@@ -15,7 +15,7 @@ from decimal import Decimal
 from itertools import accumulate
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.contracts import CONTRACTS
+from capgame.checkers.contracts import suspect_kinds
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.headless import HeadlessRun
 from capgame.game.scoring.budgets import ErrorBudget, lookup_amount, parse_amounts
@@ -83,7 +83,7 @@ def ranked_impacts(run: HeadlessRun) -> tuple[Impact, ...]:
     service = run.service
     impacts = [*_wrong_answer_impacts(service), *_unserved_impacts(service, service.judge.offered)]
     broken = broken_contracts(run)
-    forbidden_kinds = {kind for contract in broken for kind in CONTRACTS[contract]}  # membership tests only
+    forbidden_kinds = {kind for contract in broken for kind in suspect_kinds(contract)}  # membership tests only
 
     def order(impact: Impact) -> tuple[bool, bool, Decimal, int, str]:
         keeps_contracts = not any(anomaly.kind in forbidden_kinds for anomaly in impact.anomalies)

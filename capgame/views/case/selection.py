@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.contracts import CONTRACTS
+from capgame.checkers.contracts import suspect_kinds
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.judge import Charge
@@ -85,7 +85,9 @@ class CaseFinder:
 
     @property
     def _broken_kinds(self) -> list[AnomalyKind]:
-        return [kind for name, state in self.result.contracts.items() if state == "broken" for kind in CONTRACTS[name]]
+        return [
+            kind for name, state in self.result.contracts.items() if state == "broken" for kind in suspect_kinds(name)
+        ]
 
     def _costliest_anomalies(self) -> list[Anomaly]:
         """Return those of the kind that broke a contract or cost most."""

@@ -78,5 +78,5 @@ def _diff_side(
         early_moves=tuple(early_moves),
         unique_moves=tuple(unique_moves),
         unserved=sum(row.offered - row.in_time for row in since),
-        wrong=sum(row.wrong for row in since),
+        wrong=sum(row.wrong - row.waived for row in since),
     )

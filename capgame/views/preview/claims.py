@@ -7,19 +7,15 @@ A prediction is about a *trial*: the run up to `TrialPlan.at`, continued as foll
 2. At `heals_at` all faults end (`Nemesis.end_all`), while the load continues.
 3. At `ends_at` the session is settled.
 
-An update is *lost* if it is the first operation of a charged anomaly of one of `LOSS_KINDS`.
+An update is *lost* if the ledger has it as missing from some or all replicas.
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 
-from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.nemesis.faults import Fault
 from capgame.views.claims import Claim
-
-LOSS_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.MONEY_LOST)
 
 
 @dataclass(frozen=True, slots=True)

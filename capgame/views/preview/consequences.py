@@ -9,6 +9,7 @@ from decimal import Decimal
 from enum import IntEnum
 
 from capgame.checkers.contracts import NO_LOST_WRITES
+from capgame.game.recovery import can_replay
 from capgame.game.scoring.budgets import ZERO
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -27,7 +28,6 @@ from capgame.views.preview.claims import (
 from capgame.views.preview.common import format_groups
 from capgame.views.preview.known import updates_noun
 from capgame.views.preview.trial import Observation, ProductOutcome, RequestCount, Trial
-from capgame.views.shift.aftermath import can_replay
 from capgame.views.wording.correctness import displayed_budget, format_cost
 
 # A move also perturbs message timing, so small differences from the baseline mean nothing.

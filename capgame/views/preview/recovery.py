@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.game.refunds import refundable_tickets, refunding_node
+from capgame.game.recovery import REPLAY_POLICY
+from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_node
 from capgame.game.scoring.budgets import lookup_amount
+from capgame.game.service import Service
 from capgame.i18n import join_sentences, tr
 from capgame.moves.verbs import ALL_KEYS
 from capgame.nemesis.kinds import FaultKind
+from capgame.values.sequential import Tickets
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
-from capgame.views.shift.aftermath import REPLAY_POLICY, awaiting_replay, is_catching_up, name_updates, seats_left
+from capgame.views.shift.aftermath import awaiting_replay, is_catching_up, name_updates, seats_left
 from capgame.views.wording.correctness import format_cost
 
 MERGE_MESSAGE_IDS = {"lww": "preview.merged-lww", "merge": "preview.merged-all", REPLAY_POLICY: "preview.replayed"}
@@ -25,6 +28,8 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
     if can_count and (updates := awaiting_replay(service)):
         waiting = AwaitingReplay(service.name, known.session.now, len(updates))
         sentence = tr("aftermath.replays", count=waiting.count, what=name_updates(service, updates))
+        if unseated := sum(item.is_waiting and item.lacks_seat for item in _refundable(service) or ()):
+            sentence = join_sentences(sentence, tr("aftermath.no-room", count=unseated))
         return MovePreview("", True, sentence, claims=(waiting,))
     uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.config.knobs, service.workload.sequential)
     restamps = args[1] == "lww" and uses_wall_clock
@@ -35,17 +40,28 @@ def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
     """State the price, and how tickets and seats would compare now. Later cancellations are not predicted."""
     service, count = known.session.service, int(args[0])
     is_unknown = known.through_monitor or is_catching_up(known.session)
-    seats, node = None if is_unknown else seats_left(service), refunding_node(service)
-    if seats is not None and node is not None:
-        count = min(count, len(refundable_tickets(service, node)))
+    seats, refundable = None if is_unknown else seats_left(service), _refundable(service)
+    if seats is not None and refundable is not None:
+        count = min(count, len(refundable))
     price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)
     cost = tr("aftermath.refund-cost", count=count, price=format_cost(price), total=format_cost(count * price))
     if seats is None:
         return MovePreview("", True, cost)
-    return MovePreview("", True, join_sentences(cost, _describe_remainder(known, seats, count)), claims=(seats,))
+    remainder = _describe_remainder(known, seats, refundable or [], count)
+    return MovePreview("", True, join_sentences(cost, remainder), claims=(seats,))
 
 
-def _describe_remainder(known: KnownState, seats: SeatsLeft, refunds: int) -> str:
+def _refundable(service: Service) -> list[RefundableSale] | None:
+    """Return None if the product sells no tickets, or no replica would take refunds now."""
+    node = refunding_node(service) if isinstance(service.workload.sequential, Tickets) else None
+    return None if node is None else refundable_tickets(service, node)
+
+
+def _describe_remainder(known: KnownState, seats: SeatsLeft, refundable: list[RefundableSale], refunds: int) -> str:
+    if waiting := [item for item in refundable[refunds:] if item.is_waiting]:
+        seated = sum(not item.lacks_seat for item in waiting)
+        return tr("aftermath.leaves-waiting", count=len(waiting), seated=seated)
+    refunds -= sum(item.is_waiting for item in refundable)
     if refunds >= seats.excess:
         return tr("aftermath.leaves-free", count=seats.free + refunds - seats.excess, node=seats.node)
     remainder = tr("aftermath.leaves-overbooked", count=seats.excess - refunds)

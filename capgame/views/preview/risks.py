@@ -10,12 +10,12 @@ from collections.abc import Callable
 from decimal import Decimal
 
 from capgame.checkers.contracts import DATA_LOSS_KINDS, NO_LOST_WRITES
+from capgame.game.recovery import can_replay
 from capgame.game.scoring.budgets import parse_amounts
 from capgame.i18n import join_names, tr
 from capgame.moves import Move, MoveKind
 from capgame.values.sequential import Bank, Tickets
 from capgame.views.preview.known import KnownState, MoveArgs
-from capgame.views.shift.aftermath import can_replay
 from capgame.views.shift.budgets import budget_status, no_projection
 
 # Primary-backup's knobs that can let a held-back failover proceed, or make a replaced primary give up its writes.

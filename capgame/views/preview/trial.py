@@ -12,6 +12,8 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import NamedTuple
 
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.ledger.losses import is_missing_update
 from capgame.game.scoring.refusals import REFUSED, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -20,7 +22,7 @@ from capgame.levels.forecast import AnnouncedFault, forecast_at
 from capgame.moves import Move, MoveStatus
 from capgame.nemesis.faults import Fault
 from capgame.values.units import SECOND_US
-from capgame.views.preview.claims import LOSS_KINDS, TrialPlan
+from capgame.views.preview.claims import TrialPlan
 
 REACTION_US = 3 * SECOND_US  # enough for an election or a failover with the shipped levels' timeouts
 WINDOW_US = 3 * SECOND_US
@@ -151,6 +153,7 @@ def _observe(service: Service, since: int) -> Observation | None:
     leading = [machine for machine, status in statuses.items() if status.leads]
     in_role = [machine for machine, status in statuses.items() if status.role == service.config.strategy.leader_word()]
     decided = [op for op in service.judge.offered if _is_decided(op, since, now)]
+    anomalies = (charge.anomaly for charge in service.judge.charges)
     totals = Counter((op.group, op.f) for op in decided)
     served = Counter((op.group, op.f) for op in decided if op.in_time)
     return Observation(
@@ -160,7 +163,7 @@ def _observe(service: Service, since: int) -> Observation | None:
         fenced_leaders=tuple(machine.name for machine in in_role if machine.fenced),
         requests=tuple(RequestCount(*key, served[key], total) for key, total in sorted(totals.items())),
         errors={group: _usual_error([op for op in decided if op.group == group]) for group in service.clients},
-        wrong_answers=sum(since < charge.anomaly.at <= now for charge in service.judge.charges),
+        wrong_answers=sum(since < item.at <= now and item.kind is not AnomalyKind.REFUND for item in anomalies),
     )
 
 
@@ -180,9 +183,11 @@ def _product_outcome(
     service: Service, with_faults: Observation | None, healed: Observation | None, due: int
 ) -> ProductOutcome:
     operations = service.judge.history.operations
-    losses = (charge for charge in service.judge.charges if charge.anomaly.kind in LOSS_KINDS)
-    prices = {charge.anomaly.operations[0]: charge.price for charge in losses}
+    judge = service.judge
+    blamed = ((operations[charge.anomaly.operations[0] - 1], charge) for charge in judge.charges)
+    paid = {op.id: charge.price for op, charge in blamed if is_missing_update(charge.anomaly, op)}
+    prices = {op_id: paid.get(op_id, Decimal(0)) for op_id in judge.ledger.missing}
     earlier = {op_id: price for op_id, price in prices.items() if (operations[op_id - 1].ended or due + 1) <= due}
     return ProductOutcome(
-        service.name, with_faults, healed, earlier, len(prices) - len(earlier), len(service.judge.charges)
+        service.name, with_faults, healed, earlier, len(prices) - len(earlier), len(judge.standing_charges)
     )

@@ -8,21 +8,21 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.checkers.anomaly import AnomalyKind
-from capgame.game.results.projection import ProjectedLoss
+from capgame.game.ledger.entries import LiveTotals, UpdateState
+from capgame.game.recovery import RecoveryVerbs, can_replay, offered_recovery
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.history.operation import OK
 from capgame.i18n import join_sentences, region_name, tr, tr_prose
 from capgame.moves import MoveKind
+from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies.inspector import DiscardedUpdate
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import RESERVE, Tickets
 from capgame.views.claims import AwaitingReplay, SeatsLeft
+from capgame.views.ledger import LedgerBar, ledger_bar
 from capgame.views.shift.state import Statement
 from capgame.views.shift.visibility import VisibilityFilter
 
-REPLAY_POLICY = "replay"
 CATCH_UP_US = 300_000  # after a fault, replicas need a moment to find out what they have missed
 
 
@@ -37,15 +37,25 @@ def describe_aftermath(session: Session, visibility: VisibilityFilter) -> Statem
     return Statement(join_sentences(*(part.text for part in parts)), claims)
 
 
-def describe_recovery(session: Session, losses: Sequence[ProjectedLoss]) -> str:
-    """Name the level's move that may still avert the costliest projected loss; empty if it has none."""
-    if not losses:
-        return ""
-    if losses[0].kind is AnomalyKind.NO_SEAT:
-        return tr("aftermath.can-refund") if MoveKind.REFUND in session.legal_moves.allow else ""
-    statuses = session.service.statuses().values()
-    has_two_primaries = sum(status.leads for status in statuses) > 1
-    return tr("aftermath.can-replay") if has_two_primaries and can_replay(session) else ""
+def visible_ledger(session: Session, visibility: VisibilityFilter) -> LiveTotals | None:
+    """Return the shown product's ledger, or None if it would reveal something that the player can't see."""
+    return None if _never_shows_ledger(session) or visibility.out_of_sight else session.service.live_ledger().totals
+
+
+def recovery_bar(session: Session, visibility: VisibilityFilter) -> LedgerBar | None:
+    """Return the ledger's bar in a level with recovery, or None if the level has no row for it."""
+    is_playground = session.level.moves.budget == UNLIMITED_ATTENTION
+    if is_playground or not offered_recovery(session) or _never_shows_ledger(session):
+        return None
+    totals = visible_ledger(session, visibility)
+    return LedgerBar(tr("ledger.out-of-sight")) if totals is None else ledger_bar(totals, session.service.level)
+
+
+def describe_assumed_recovery(verbs: RecoveryVerbs) -> str:
+    """Return the condition to show beside the stars; empty if there is none."""
+    if len(verbs) != 1:
+        return tr("ledger.if-both") if verbs else ""
+    return tr("ledger.if-refunded" if verbs[0] == MoveKind.REFUND else "ledger.if-replayed")
 
 
 def seats_left(service: Service) -> SeatsLeft | None:
@@ -76,15 +86,13 @@ def is_catching_up(session: Session) -> bool:
     return any(ended is not None and session.now - ended < CATCH_UP_US for ended in ends)
 
 
-def can_replay(session: Session) -> bool:
-    return MoveKind.RECONCILE in session.legal_moves.allow and REPLAY_POLICY in session.legal_moves.merges
-
-
 def awaiting_replay(service: Service) -> list[DiscardedUpdate]:
-    """Return the discarded updates that can be replayed, without those that a client is known not to be relying on."""
-    operations = service.judge.history.operations
-    updates = service.inspector.discarded_updates()
-    return [update for update in updates if update.identity < 0 or operations[update.identity - 1].completion is OK]
+    """Return the discarded updates that the ledger has as waiting."""
+    updates, operation_id = service.inspector.discarded_updates(), service.cluster.evidence.operation_id
+    by_id = {operation_id(update.identity): update for update in updates}
+    states = service.live_ledger().states if updates else {}
+    sales = service.judge.ticket_refunds  # a refund's state is entered under its sale
+    return [update for op_id, update in by_id.items() if states.get(sales.get(op_id, op_id)) is UpdateState.WAITING]
 
 
 def name_updates(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
@@ -93,6 +101,12 @@ def name_updates(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
     if len(names) > 1:
         return tr("trouble.updates")
     return (service.workload.noun if len(updates) == 1 else service.workload.plural)(updates[0].f)
+
+
+def _never_shows_ledger(session: Session) -> bool:
+    """Hiding it only while a fault is undiscovered, or only on the nights that have one, would give that away."""
+    level = session.level
+    return level.cluster.fog or any(fault.unseen_us for fault in (level.written or level).faults)
 
 
 def _describe_discarded(session: Session) -> Statement | None:

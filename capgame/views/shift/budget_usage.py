@@ -8,6 +8,7 @@ from functools import partial
 from heapq import merge
 from math import ceil
 
+from capgame.game.recovery import offered_recovery
 from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -52,7 +53,10 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     unit, name = usage.unit, usage.unit_name
     counts = _usage_wordings(usage.used, usage.allowed, name, _unit_names("wrong" if unit else "points")[1])
     working = _describe_working(service, budget, usage) if itemized else ""
-    if (at_stake := projected.truth.spent - budget.spent) > 0 and budget.kept and not projected.truth.kept:
+    at_stake = projected.truth.spent - budget.spent
+    if (
+        at_stake > 0 and budget.kept and not projected.truth.kept and not offered_recovery(session)
+    ):  # else the bar counts
         more = tr("display.more-at-risk", count=ceil(at_stake / unit.price) if unit else format_cost(at_stake))
         return described((*(tr("display.both", first=text, second=more) for text in counts), counts[-1]), working)
     if contracts and not budget.spent:  # "0 of 5 allowed" would suggest that the contract may be broken five times

@@ -1,6 +1,7 @@
 """The two budgets as the screen shows them: the live meters plus the losses that a projection found.
 
-A projection works out how the run would stand if it ended now. In fog both are shown with a delay.
+A projection works out how the run would stand if it ended now, after the recovery that the player can still afford.
+In fog both are shown with a delay.
 """
 
 from __future__ import annotations
@@ -8,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
+from capgame.game.recovery import RecoveryVerbs
 from capgame.game.results.projection import ProjectedLoss, RunProjection
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
 from capgame.game.session import Session
@@ -34,6 +36,7 @@ class BudgetStatus:
     tallies: tuple[Tally, ...]
     live: tuple[Tally, ...]  # without the projected losses
     losses: tuple[tuple[ProjectedLoss, ...], ...]  # the projected losses, by product
+    recovery: RecoveryVerbs = ()  # the moves that `tallies` assume
 
     @property
     def is_savable(self) -> bool:
@@ -44,7 +47,8 @@ class BudgetStatus:
     def score_if_recovered(self) -> int:
         """The score if everything at risk is recovered, or 0 if that would be no higher."""
         displayed, live = (min(tally.score for tally in tallies) for tallies in (self.tallies, self.live))
-        return live if live > displayed and any(loss.price for losses in self.losses for loss in losses) else 0
+        is_open = any(loss.price and not loss.is_certain for losses in self.losses for loss in losses)
+        return live if live > displayed and is_open and not self.recovery else 0
 
 
 def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus:
@@ -56,8 +60,9 @@ def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus
     # A projection ends all faults, which can itself cause a loss. In fog the current projection can rule that out.
     if projection is None or (is_delayed and _has_losses(projection) and not _has_losses(projected(session.now))):
         return BudgetStatus(at, live, live, tuple(() for _ in live))
-    tallies = tuple(product.on(tally) for product, tally in zip(projection.products, live, strict=True))
-    return BudgetStatus(at, tallies, live, tuple(product.losses for product in projection.products))
+    tallies = tuple(product.recovered().on(tally) for product, tally in zip(projection.products, live, strict=True))
+    verbs = {verb: None for product in projection.products if product.recovery for verb in product.recovery.verbs}
+    return BudgetStatus(at, tallies, live, tuple(product.losses for product in projection.products), tuple(verbs))
 
 
 def _stable_projection(session: Session, projected: ProjectionLookup, at: int) -> RunProjection | None:

@@ -13,6 +13,7 @@ from capgame.i18n import current_language, join_sentences, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import DisplaySpec
 from capgame.views.forecast import forecast_view
+from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
     BudgetStatus,
     ProjectionLookup,
@@ -47,6 +48,8 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
     tally = status.tallies[session.shown]
     uptime, truth = budget_views(session, status)
     stars, third_star = visibility.certain_stars(status.tallies)
+    ledger = recovery_bar(session, visibility)
+    losses = () if ledger else status.losses[session.shown]  # the bar counts them
     view = ShiftView(
         level=level.id,
         title=tr_prose(level.title),
@@ -58,7 +61,7 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         outcome=tally.outcome(session.over).value,
         uptime=uptime,
         truth=truth,
-        at_risk=describe_projected_losses(session.service, status.losses[session.shown], session)
+        at_risk=describe_projected_losses(session.service, losses, session)
         or _describe_visible_stranded_stock(session, visibility),
         if_saved=0
         if visibility.knows_of_a_wipe()
@@ -92,6 +95,8 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         model=session.service.workload.checked_as(session.service.level.score.model),
         changed_knobs=changed_knob_views(session),
         aftermath=state.aftermath.text if state.aftermath else "",
+        ledger=ledger,
+        assumed_recovery=describe_assumed_recovery(status.recovery) if stars else "",
         forecast=forecast_view(level, now),
     )
     return view if level.show is None else _apply_show_options(view, level.show, session, status)

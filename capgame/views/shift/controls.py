@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from capgame.game.config import RunConfig, build_geography, level_features
 from capgame.game.operator.rules import supports_verb
+from capgame.game.recovery import REPLAY_POLICY
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr
@@ -18,7 +19,6 @@ from capgame.moves.verbs import READ_MODES
 from capgame.strategies.knob import Count, FailureMode, Knob, NodeName, Switch
 from capgame.strategies.strategy import implements
 from capgame.values.sequential import READ
-from capgame.views.shift.aftermath import REPLAY_POLICY
 from capgame.views.shift.view import KnobView, NodeView, VerbView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import spare_share

@@ -74,7 +74,7 @@ def two_leaders(state: ObservedState) -> Headline | None:
         sentence = tr("headline.deposed", count=len(deposed), elected=elected, deposed=join_names(deposed))
         return Headline(tag, "trouble", sentence, urgent=True, claims=leaders)
     diverged = Diverged(state.product, fork.name, state.now, fork.lag)
-    fate = tr("headline.stay-apart" if state.design.by_majority else "headline.thrown-away", count=diverged.entries)
+    fate = tr("headline.stay-apart" if state.design.by_majority else "headline.thrown-away")
     names = join_names([leader.node for leader in leaders])
     sentence = tr("headline.both-take", nodes=names, updates=state.design.updates_noun, fate=fate)
     return Headline(tag, "trouble", sentence, urgent=True, claims=(*leaders, diverged))

@@ -7,7 +7,7 @@ from math import ceil
 from typing import TYPE_CHECKING
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS
+from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, suspect_kinds
 from capgame.game.results.projection import ProjectedLoss
 from capgame.game.service import Service
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
@@ -65,6 +65,10 @@ def describe_projected_losses(service: Service, losses: Sequence[ProjectedLoss],
         return tr(
             "harm.books.wiped" if first.kind in BALANCE_ANOMALIES else "harm.lost-write.wiped", count=count, what=what
         )
+    if session is not None and all(loss.is_certain for loss in similar) and not VisibilityFilter(session).unseen_faults:
+        return tr(
+            "ledger.gone", count=count, what=tr("trouble.updates") if len({loss.f for loss in similar}) > 1 else what
+        )
     if first.kind is AnomalyKind.LOST_ADD and stores_only_totals(service):
         return tr("harm.sum-short.will", count=count, what=what)
     tally = service.judge.meters.tally
@@ -97,8 +101,8 @@ def describe_broken_contract(session: Session, status: BudgetStatus) -> tuple[st
     for service, tally, projected in zip(session.services, tallies, losses, strict=True):
         for name in (name for name, kept in tally.contracts.items() if not kept):
             contract = tr_term(name.replace("-", " "))
-            kinds = CONTRACTS[name]
-            first = next((charge.anomaly for charge in service.judge.charges if charge.anomaly.kind in kinds), None)
+            kinds, anomalies = suspect_kinds(name), (charge.anomaly for charge in service.judge.charges)
+            first = next((item for item in anomalies if name in service.judge.contracts_against(item)), None)
             if first is None and (coming := [loss for loss in projected if loss.kind in kinds]):
                 description = join_sentences(
                     punctuate("{}.", describe_projected_losses(service, coming, session)),

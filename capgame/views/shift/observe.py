@@ -23,7 +23,7 @@ from capgame.strategies.strategy import NodeStatus, implements
 from capgame.values.sequential import WRITE
 from capgame.values.units import WHOLE_PPM
 from capgame.views.claims import NodeDown, ShiftLost
-from capgame.views.shift.aftermath import describe_aftermath, describe_recovery
+from capgame.views.shift.aftermath import describe_aftermath
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.cluster_map import (
     cut_sides,
@@ -63,8 +63,6 @@ def observe(session: Session, status: BudgetStatus) -> ObservedState:
     groups = {name: visibility.visible_group(_group_view(session, name)) for name in session.clients}
     statuses = visibility.visible_statuses()
     broken, outlook = describe_broken_contract(session, status)
-    if status.is_savable:
-        outlook = describe_recovery(session, status.losses[session.shown]) or outlook
     spans = fault_spans(session, visibility.shows_fault)
     recent_reigns = [reign for reign in session.cluster.reigns[1:] if reign.at > now - LEADER_CHANGE_WINDOW_US]
     return ObservedState(

@@ -53,7 +53,7 @@ def _decided_requests(service: Service) -> Mapping[str, Sequence[Operation]]:
     requests = defaultdict(list)
     for op in takewhile(lambda op: op.at > oldest, reversed(service.judge.history.operations)):
         deadline = op.at + op.deadline_us
-        if op.part_of or (op.ended is None and deadline >= now):
+        if op.part_of or op.id in service.judge.ticket_refunds or (op.ended is None and deadline >= now):
             continue
         if deadline > since and (op.ended is None or op.ended > since):
             requests[op.group].append(op)

@@ -20,6 +20,7 @@ from capgame.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
 from capgame.views.forecast import ForecastView
+from capgame.views.ledger import LedgerBar
 
 
 class NodeState(Keyword):
@@ -438,6 +439,8 @@ class ShiftView:
     changed_knobs: tuple[KnobView, ...] = ()  # in the playground: those that differ from their defaults
     aftermath: str = ""  # what a partition has left for `reconcile` or `refund` to put right
     forecast: ForecastView | None = None
+    ledger: LedgerBar | None = None  # in a level with recovery
+    assumed_recovery: str = ""  # "if you replay", if the score and the stars depend on that
 
     @property
     def claims(self) -> tuple[Claim, ...]:

@@ -1,0 +1,86 @@
+"""Which recovery a level offers, which of it the player can still afford, and what that would save."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from itertools import combinations
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.scoring.budgets import ZERO, lookup_amount
+from capgame.game.scoring.judge import Charge, Judge
+from capgame.game.session import Session
+from capgame.moves import MoveKind
+from capgame.moves.verbs import VERBS
+from capgame.values.sequential import RESERVE
+
+REPLAY_POLICY = "replay"
+
+RecoveryVerbs = tuple[MoveKind, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Recovery:
+    """What the final charges would come to after these moves, with the price of the refunds."""
+
+    verbs: RecoveryVerbs
+    charged: Decimal
+    broken: tuple[str, ...]  # the level's contracts that they would break
+
+
+def can_replay(session: Session) -> bool:
+    return MoveKind.RECONCILE in session.legal_moves.allow and REPLAY_POLICY in session.legal_moves.merges
+
+
+def offered_recovery(session: Session) -> RecoveryVerbs:
+    offers = {MoveKind.RECONCILE: can_replay(session), MoveKind.REFUND: MoveKind.REFUND in session.legal_moves.allow}
+    return tuple(verb for verb, is_offered in offers.items() if is_offered)
+
+
+def affordable_recoveries(session: Session) -> list[RecoveryVerbs]:
+    """Return each set of recovery moves for which attention and time are left, smallest first, with the empty one."""
+    offered = offered_recovery(session)
+    choices = (verbs for size in range(len(offered) + 1) for verbs in combinations(offered, size))
+    return [verbs for verbs in choices if _is_affordable(session, verbs)]
+
+
+def estimate_recovery(judge: Judge, charges: Sequence[Charge], verbs: RecoveryVerbs) -> Recovery:
+    """Apply the moves to the final `charges` of a settled judge."""
+    remaining = list(_remaining_charges(judge, charges, verbs))
+    broken = {name for _, contracts in remaining for name in contracts}
+    total = sum((price for price, _ in remaining), ZERO)
+    return Recovery(verbs, total, tuple(name for name in judge.meters.tally.contracts if name in broken))
+
+
+def _remaining_charges(
+    judge: Judge, charges: Sequence[Charge], verbs: RecoveryVerbs
+) -> Iterator[tuple[Decimal, list[str]]]:
+    ledger, refund_price = judge.ledger, lookup_amount(judge.prices, AnomalyKind.REFUND)
+    for charge in charges:
+        op = judge.history.operations[charge.anomaly.operations[0] - 1]
+        if MoveKind.RECONCILE in verbs and op.id in ledger.replayable:
+            continue
+        can_refund = op.id in ledger.refundable or (op.id in ledger.replayable and op.f == RESERVE)
+        if MoveKind.REFUND in verbs and can_refund:
+            yield refund_price, []
+        else:
+            yield charge.price, judge.contracts_against(charge.anomaly)
+
+
+def _is_affordable(session: Session, verbs: RecoveryVerbs) -> bool:
+    """Attention refills, so each move is made as soon as it can be, the one with the earliest deadline first."""
+    attention, now = session.operator.attention, session.now
+    for last, first, cost in sorted((*_window(session, verb)[::-1], VERBS[verb].cost) for verb in verbs):
+        at = attention.affords_at(cost, max(now, first))
+        if at is None or at > last:
+            return False
+        attention, now = attention.spend(cost, at), at
+    return True
+
+
+def _window(session: Session, verb: MoveKind) -> tuple[int, int]:
+    """Return the first and the last time at which the move can be made."""
+    last = session.duration - VERBS[verb].takes_us
+    window = session.level.moves.refund_window if verb == MoveKind.REFUND else None
+    return (0, last) if window is None else (window.from_us, min(last, window.until_us))

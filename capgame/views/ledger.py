@@ -1,0 +1,70 @@
+"""The ledger's totals as a bar and its caption: "412 sales: 280 kept, 88 replayed, 44 lost"."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.game.ledger.entries import LedgerTotals, LiveTotals, UpdateState
+from capgame.game.results.schema import RunResult
+from capgame.i18n import punctuate, tr
+from capgame.levels.level import Level
+from capgame.moves import MoveKind
+from capgame.values.sequential import DEPOSIT, READ_OPERATIONS, RESERVE, TRANSFER, WITHDRAW, WRITE
+
+STATE_MESSAGES = {  # in the bar's order
+    UpdateState.SAFE: "ledger.safe",
+    UpdateState.KEPT: "ledger.kept",
+    UpdateState.REPLAYED: "ledger.replayed",
+    UpdateState.COMPENSATED: "ledger.refunded",
+    UpdateState.AT_RISK: "ledger.at-risk",
+    UpdateState.WAITING: "ledger.waiting",
+    UpdateState.DIVERGED: "ledger.diverged",
+    UpdateState.LOST: "ledger.lost",
+}
+NOUN_MESSAGES = {RESERVE: "ledger.sales", WRITE: "ledger.writes"} | dict.fromkeys(
+    (DEPOSIT, WITHDRAW, TRANSFER), "ledger.payments"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerSegment:
+    state: UpdateState
+    count: int
+    label: str  # "88 replayed"
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerBar:
+    title: str  # "412 sales"
+    segments: tuple[LedgerSegment, ...] = ()  # none is empty
+
+    @property
+    def text(self) -> str:
+        labels = punctuate("{}, {}", "", "").join(segment.label for segment in self.segments)
+        return punctuate("{}: {}", self.title, labels) if labels else self.title
+
+
+def ledger_bar(totals: LedgerTotals | LiveTotals, level: Level) -> LedgerBar:
+    counts = {state: getattr(totals, state, 0) for state in STATE_MESSAGES}
+    segments = (LedgerSegment(state, n, _label(state, n, exact=totals.exact)) for state, n in counts.items() if n)
+    return LedgerBar(tr(_noun_message(level), count=totals.acknowledged), tuple(segments))
+
+
+def final_ledger_bar(result: RunResult, level: Level) -> LedgerBar | None:
+    """Return None if every update was simply kept in a level without recovery, which needs no picture."""
+    totals = result.ledger
+    has_recovery = MoveKind.RECONCILE in level.moves.allow or MoveKind.REFUND in level.moves.allow
+    is_notable = totals.kept < totals.acknowledged or (has_recovery and totals.acknowledged)
+    return ledger_bar(totals, level) if is_notable else None
+
+
+def _label(state: UpdateState, count: int, *, exact: bool) -> str:
+    label = tr(STATE_MESSAGES[state], count=count)
+    is_bound = not exact and state in (UpdateState.AT_RISK, UpdateState.DIVERGED, UpdateState.LOST)
+    return tr("ledger.at-least", label=label) if is_bound else label
+
+
+def _noun_message(level: Level) -> str:
+    names = [f for f, share in level.workload.shares if share] + [request.operation for request in level.requests]
+    messages = {NOUN_MESSAGES.get(f, "ledger.updates") for f in names if f not in READ_OPERATIONS}
+    return messages.pop() if len(messages) == 1 and not level.products else "ledger.updates"
