@@ -91,7 +91,7 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool
         keys.append(("-+", tr_lazy("keys.speed")))
     shows_both = timing and not decided and view.forecast is not None and bool(view.forecast.faults)
     if shows_both:
-        keys.append(SKIP_KEY)
+        keys.append(SKIP)
     if not decided:
         keys.append(STEP if timing else SKIP)
     keys.append(("←", tr_lazy("keys.rewind")))
