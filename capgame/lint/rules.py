@@ -17,6 +17,7 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.game.headless import RunChoices
 from capgame.game.operator.rules import check_move
 from capgame.i18n import join_with_and, tr, tr_lazy
+from capgame.levels.forecast import reveals_night
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, force_cause
 from capgame.levels.paging import page_calls, page_times
@@ -190,6 +191,10 @@ def _needs_no_foresight_waiver(level: Level, _: TrialOutcomes) -> str:
 
 def _needs_idle_loss(level: Level, outcomes: TrialOutcomes) -> str:
     return tr("lint.skip-idle-wins") if all(outcomes[trial].won for trial in idle_trials(level)) else ""
+
+
+def _needs_surprise(level: Level, _: TrialOutcomes) -> str:
+    return tr("forecast.skip-planned") if reveals_night(level) else ""
 
 
 def _needs_causes(level: Level, _: TrialOutcomes) -> str:
@@ -382,14 +387,15 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
     play = winning_reference(level, outcomes)
     if play is None or not level.causes:
         return
+    is_planned = reveals_night(level)  # then there is nothing to diagnose, and the stars tell the plans apart
     for name, trials in cause_blind_trials(level, play).items():
-        if all(outcomes[trial].won for trial in trials):
+        if all(outcomes[trial].won and (not is_planned or outcomes[trial].result.stars == 3) for trial in trials):
             tried = tr("lint.one-answer", cause=name) if name else tr("lint.all-answers")
             yield LintFinding("causes", play.where, tried, tr("lint.wins-with-every-cause"))
     first_pages = {
         tuple(call.says for call in page_calls(force_cause(level, cause.name))[:1]) for cause in level.causes
     }
-    if len(first_pages) == len(level.causes):
+    if len(first_pages) == len(level.causes) and not is_planned:
         yield LintFinding("causes", level.path, tr("lint.first-page"), tr("lint.tells-the-cause"), is_note=True)
 
 
@@ -521,7 +527,7 @@ LINT_RULES = (
         _late_trials,
         _judge_in_time,
         tr_lazy("linter.in-time-advice"),
-        requirements=(_needs_winning_reference,),
+        requirements=(_needs_surprise, _needs_winning_reference),
     ),
     LintRule(
         "left-alone",

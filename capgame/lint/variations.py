@@ -110,7 +110,10 @@ def cause_blind_trials(level: Level, play: Play) -> dict[str, list[RunChoices]]:
     scripts = {name: variant.moves for name, variant in plays.items()}
     scripts[""] = tuple(dict.fromkeys(move for moves in scripts.values() for move in moves))
     return {
-        name: [_trial_with_playable_moves(level, variant, moves) for variant in plays.values()]
+        name: [
+            _trial_with_playable_moves(level, replace(variant, strategy=plays.get(name, play).strategy), moves)
+            for variant in plays.values()
+        ]
         for name, moves in scripts.items()
     }
 

@@ -49,10 +49,10 @@ causes:
       south: {0s: 5/s, 25s: 14/s}
   early-south:
     was: The first cut came before any seat could be moved, and the last one took the south gate.
-    third-star: 885
+    third-star: 810
     clients:
       north: {0s: 6/s, 25s: 15/s}
-      south: {0s: 12/s, 25s: 1/s}
+      south: {0s: 12/s, 25s: 2/s}
 
 strategies:
   raft: {leader: n2, election-timeout: 3s}
@@ -100,21 +100,22 @@ plays:
     moves:
       - 3s transfer n3 if north-rush
       - 3s transfer n1 if south-rush
-      - 8s rebalance n2 n1 230 if north-first
-      - 8s rebalance n2 n3 260 if south-first
+      - 8s rebalance n2 n1 260 if north-first
+      - 8s rebalance n2 n3 280 if south-first
       - 28s repair n1 if early-north or early-south
       - 31s transfer n1 if north-rush
       - 31s transfer n3 if south-rush
-      - 34s rebalance n2 n3 150 if north-first
-      - 34s rebalance n2 n1 150 if south-first
+      - 34s rebalance n2 n3 200 if north-first
+      - 34s rebalance n2 n1 200 if south-first
       - 55s repair n1 if early-north or early-south
-      - 57s refund 30 if early-north or early-south
+      - 57s refund 28 if early-north
+      - 57s refund 54 if early-south
     expect: [stars is 3]
   - {name: idle escrow, strategy: escrow, expect: [outcome is lost]}
   - {name: raft without a majority, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: idle crdt, strategy: crdt, expect: [outcome is lost, uptime is 100%]}
   - {name: best raft, strategy: raft, cause: north-rush, moves: [3s transfer n3, 31s transfer n1], expect: [stars is 3]}
-  - {name: best crdt, strategy: crdt, cause: early-north, moves: [28s repair n1, 55s repair n1, 57s refund 30], expect: [stars is 3]}
+  - {name: best crdt, strategy: crdt, cause: early-north, moves: [28s repair n1, 55s repair n1, 57s refund 28], expect: [stars is 3]}
 lesson: {choice: on}
 
 hints:

@@ -49,9 +49,8 @@ def hand_out_seats(game, forecast):
     game.advance_to(last.start[0] - 1)
     held = {name: int(node.holds_figure) for name, node in game.observe().nodes.items()}
     wanted = {node: during(forecast, gate, last) for gate, node in GATES.items()}
-    spare = sum(held.values()) - sum(wanted.values()) / (last.end[0] - last.start[0])
     for node, demand in wanted.items():
-        if (count := int(spare * demand / sum(wanted.values())) - held[node]) > 0:
+        if (count := int(sum(held.values()) * demand / sum(wanted.values())) - held[node]) > 0:
             game.move(f"rebalance n2 {node} {count}")
 
 

@@ -49,13 +49,16 @@ def test_readme_picture_is_up_to_date() -> None:
     check_golden(PICTURE, drawn())
 
 
-async def test_chooser_picture_is_up_to_date(tmp_path) -> None:
-    size, screenshot = (100, 32), runpy.run_path(str(ANIMATE))["screenshot"]
-    async with playing(tmp_path, size=size, level=find_level("sold-out"), skip_home=True, chosen=False) as player:
+@pytest.mark.parametrize(
+    ("name", "level", "size"), [("choice", "sold-out", (100, 32)), ("forecast", "rain-or-shine", (100, 24))]
+)
+async def test_chooser_picture_is_up_to_date(tmp_path, name, level, size) -> None:
+    screenshot = runpy.run_path(str(ANIMATE))["screenshot"]
+    async with playing(tmp_path, size=size, level=find_level(level), skip_home=True, chosen=False) as player:
         await player.press("1")
         canvas = screenshot(player.app)
     check_golden(
-        PICTURE.with_name("choice.svg"), canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
+        PICTURE.with_name(f"{name}.svg"), canvas_to_svg(canvas, DARK_THEME["foreground"], DARK_THEME["background"])
     )
 
 

@@ -62,8 +62,11 @@ def draw_coming_faults(canvas: Canvas, y: int, axis: TimeAxis, faults: Sequence[
         pattern = "".join("╱" if any(x in extents[fault][1] for fault in present) else "?" for x in xs)
         canvas.put(xs[0], y, pattern, palette.fault, palette.panel)
         labels = [tr("words.semicolon").join(names) for names in zip(*(f.labels for f in present), strict=True)]
-        label = label_that_fits(len(xs) - 4, *labels) or label_that_fits(len(xs) - 1, labels[-1]).strip()
-        canvas.put(xs[0] + 1, y, label, palette.text, palette.panel)
+        if label := label_that_fits(pattern.count("╱") - 4, *labels):  # leave the uncertain ends in sight
+            x = xs[0] + pattern.index("╱")
+        else:
+            x, label = xs[0], label_that_fits(len(xs) - 4, *labels) or label_that_fits(len(xs) - 1, labels[-1]).strip()
+        canvas.put(x + 1, y, label, palette.text, palette.panel)
 
 
 def draw_coming_crowds(canvas: Canvas, rows: range, axis: TimeAxis, forecast: ForecastView, first_x: int) -> None:

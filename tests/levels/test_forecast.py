@@ -1,0 +1,198 @@
+"""What a forecast announces, where it is drawn, and how the clock and previews use it."""
+
+import pytest
+from players import playing
+from previews import tried_preview
+
+import capgame
+from capgame.game.config import configure_run
+from capgame.game.session import Session
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
+from capgame.levels.loader import load_text
+from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
+from capgame.nemesis.variation import TimeRange
+from capgame.render.charts.forecast import draw_forecast
+from capgame.render.shift.screen import draw_shift
+from capgame.render.state import RenderState
+from capgame.sim.stepped import run_stepped
+from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.engine.autopause import AutoPause
+from capgame.tui.messages import StartShift
+from capgame.tui.preferences.options import PlayerOptions
+from capgame.values.units import SECOND_US as S
+from capgame.views.briefing.chooser import LevelExperience, chooser_view
+from capgame.views.forecast import forecast_view
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.decisions import may_skip, next_decision_time
+
+LEVEL = """
+capgame: 1
+id: weather
+cluster:
+  regions:
+    us: {nodes: n1, clients: 2/s}
+    eu: {nodes: n2 n3, clients: 3/s}
+causes:
+  calm: {was: Calm.}
+  late: {was: Late., clients: {eu: {0s: 3/s, 20s: 9/s}}}
+  busy: {was: Busy., clients: {eu: {0s: 5/s, 20s: 12/s}}}
+strategies: [primary-backup]
+workload: {kind: tickets, seats: 90, reserve: 50%, list: 50%}
+duration: 60s
+faults:
+  - {at: 10s..14s, for: 12s..15s, cut: us | eu, page: never}
+  - {at: fault 1 + 22s, for: 3s, crash: n2 or n3, page: never, if: late}
+  - {at: 42s, for: 4s, pause: n1, page: never, if: calm or late}
+  - {at: 42s, for: 11s, pause: n1, page: never, if: busy}
+  - {at: 55s, for: 2s, crash: n1, unseen: 2s}
+pages:
+  - {at: 3s, say: News.}
+moves: {allow: [promote]}
+score: {uptime: 50%}
+"""
+
+
+def level_with(announcements):
+    return load_text(f"{LEVEL}forecast: [{announcements}]\n", "weather.yaml")
+
+
+def nights(level):
+    return [draw_night(level, seed) for seed in NIGHT_SEEDS[:30]]
+
+
+def seconds(low, high):
+    return TimeRange(low * S, high * S)
+
+
+def session_at(level, second, seed=""):
+    session = Session(configure_run(level, seed=seed), traced=False)
+    run_stepped(session.advance(second * S))
+    return session
+
+
+def test_a_range_is_the_same_on_every_night():
+    level = level_with("{faults: range, crowds: range}")
+    first, *others = (forecast_at(night, 9 * S) for night in nights(level))
+    assert all(other == first for other in others)
+    assert [(fault.begins, fault.ends, fault.certain, len(fault.variants)) for fault in first.faults] == [
+        (seconds(10, 14), seconds(22, 29), True, 1),
+        (seconds(32, 36), seconds(35, 39), False, 2),
+        (seconds(42, 42), seconds(46, 53), True, 1),
+    ]
+    assert first.crowds["eu"] == ((0, 20 * S, 3000, 5000), (20 * S, 60 * S, 3000, 12000))
+    assert first.requests == (300, 700)
+    assert not reveals_night(level)
+
+
+def test_a_fault_under_way_keeps_the_range_of_its_end():
+    for night in nights(level_with("{faults: range}")):
+        assert [fault.ends for fault in forecast_at(night, 45 * S).faults] == [seconds(46, 53)]
+        assert len(forecast_at(night, 46 * S).faults) == (night.cause == "busy")
+
+
+@pytest.mark.parametrize("cause", ["late", "busy"])
+def test_an_exact_forecast_is_what_then_happens_except_for_unseen_faults(cause):
+    level = level_with("{faults: exact}")
+    seed = next(seeds_with_cause(level, cause))
+    with capgame.start(level, seed=seed) as game:
+        announced = [(fault.targets, fault.start, fault.end) for fault in game.observe().forecast.faults]
+    *happened, _ = session_at(level, 59, seed).nemesis.begun
+    assert announced == [((one.target,), (one.began / S,) * 2, (one.ended / S,) * 2) for one in happened]
+
+
+def test_an_announcement_waits_for_its_page_and_keeps_to_its_period():
+    level = level_with("{from: page 1, faults: start, crowds: range, since: 10s, until: 42s}")
+    assert forecast_at(level, 3 * S - 1) == forecast_at(level_with(""), 3 * S)
+    forecast = forecast_at(level, 3 * S)
+    assert [(fault.variants[0].word, fault.ends) for fault in forecast.faults] == [("cut", None)]
+    assert forecast.crowds["us"] == ((10 * S, 42 * S, 2000, 2000),)
+    assert forecast.requests is None
+
+
+def test_a_range_leaves_out_only_the_causes_that_exact_announcements_rule_out():
+    level = level_with("{crowds: range}, {crowds: exact, until: 20s}")
+    rates = {night.cause: forecast_at(night, 0).crowds["eu"][-1][2:] for night in nights(level)}
+    assert rates == {"calm": (3000, 9000), "late": (3000, 9000), "busy": (12000, 12000)}
+
+
+def test_a_forecast_keeps_the_hash():
+    assert level_with("{faults: exact}").hash == level_with("").hash
+
+
+@pytest.mark.parametrize(
+    "text", ["{}", "{crowds: start}", "{from: page 0, faults: exact}", "{faults: exact, since: 9s, until: 9s}"]
+)
+def test_a_meaningless_announcement_is_an_error(text):
+    with pytest.raises(capgame.BadInput, match=r"forecast\[0\]"):
+        level_with(text)
+
+
+def test_an_announcement_without_effect_is_noted():
+    level = level_with("{from: page 2, crowds: exact}, {faults: exact, since: 43s}, {crowds: exact, since: 60s}")
+    assert [note.thing for note in level.warnings] == ["forecast[0].from", "forecast[1].faults", "forecast[2].since"]
+
+
+def test_the_chart_marks_what_is_uncertain():
+    level = level_with("{faults: range, until: 30s}, {crowds: range}")
+    canvas = RenderState().canvas(67, 5)  # a column for each second
+    draw_forecast(canvas, forecast_view(level, BEFORE_SHIFT))
+    heading, faults, _, eu, _ = canvas.text().splitlines()
+    assert tr("forecast.for-seats", customers="150–350", seats=90) in heading
+    assert faults[7:] == "·" * 10 + "????" + "╱ US ╱╱╱" + "?" * 7 + "·" * 31
+    assert eu[7:] == "3–5/s".ljust(20, "░") + "3–12/s".ljust(40, "░")
+
+
+def test_the_clock_stops_in_time_for_a_promotion_before_the_earliest_start():
+    level, pause = level_with("{faults: range}"), AutoPause(PlayerOptions())
+    session = session_at(level, 3)
+    assert pause.next_page_time(session, 20 * S) == next_decision_time(session) == 7 * S
+    assert "0:10–0:14" in pause.check_page(session_at(level, 7)).message
+    assert pause.next_page_time(session_at(level_with("{crowds: exact}"), 3), 20 * S) is None
+
+
+def test_skipping_goes_to_an_announced_heal():
+    session = session_at(find_level("two-box-offices"), 13)
+    assert may_skip(session, build_shift_view(session))
+    assert next_decision_time(session) == 38 * S
+
+
+@pytest.mark.parametrize(("announcement", "expected"), [("{faults: range}", True), ("{crowds: exact}", False)])
+def test_a_preview_includes_a_coming_cut_only_if_it_is_announced(announcement, expected):
+    sentence = tried_preview(session_at(level_with(announcement), 9), "promote n2").sentence
+    assert (tr("preview.two-primaries", nodes="n1 and n2") in sentence) == ("0:10" in sentence) == expected
+
+
+def test_a_preview_includes_a_heal_that_precedes_the_move():
+    level = level_with("{faults: exact}")
+    session = session_at(level, (level.faults[0].at + level.faults[0].for_us) // S - 1)
+    assert tr("preview.two-primaries", nodes="n1 and n2") not in tried_preview(session, "promote n2").sentence
+
+
+def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():
+    view = build_shift_view(session_at(find_level("closing-night"), 6))
+    text = draw_shift((80, 24), view, RenderState()).text()
+    assert all(part in text for part in ("─0:28─", "─0:50─", "⌂ 14/s", "12–14/s"))
+    assert "0:42" not in text
+    assert text.count("seats left") == 3
+
+
+@pytest.mark.parametrize(("name", "price"), [("closing-night", "without a seat"), ("43-seconds", "2 per diverged")])
+def test_the_choice_page_lists_every_price(name, price):
+    assert price in chooser_view(find_level(name), {}, LevelExperience()).products[0].correctness
+
+
+@pytest.mark.slow
+async def test_every_night_that_is_played_was_first_on_the_choice_page(tmp_path):
+    level, seeds = level_with("{faults: exact, crowds: exact}"), []
+    async with playing(tmp_path, size=(80, 24), level=level, skip_home=True, chosen=False) as player:
+        for keys in ((), (), ("s",)):
+            await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
+            await player.press(*keys)
+            shown = player.app.screen.plan.chooser.forecast
+            await player.press("enter")
+            assert shown == forecast_view(player.shift.config.level, BEFORE_SHIFT)
+            seeds.append(player.shift.config.seed)
+            player.app.post_message(StartShift())
+    assert seeds[0] != seeds[1] == seeds[2]
