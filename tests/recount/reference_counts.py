@@ -102,7 +102,8 @@ def _register_losses(bounds, writes, finals):
     if len(set(finals)) > 1:
         done = [write for write in writes if write.done]
         oldest = min((write.end for write in survivors), default=-1) if all(finals) else -1
-        missed = sum(write.value in finals or oldest < write.start for write in done)
+        newest = max((write.start for write in survivors), default=-1)  # it may have replaced another side's value
+        missed = sum((write.value in finals and write.start == newest) or oldest < write.start for write in done)
         bounds.add("diverged", missed - lost, max(1, len(done)))
 
 

@@ -118,10 +118,12 @@ def _disputed_writes(
         last = writes.get((write.key, replicas[node]))
         if last is write:
             return False
-        if last is None or covers_until(last) < write.called or stored_value(write) in replicas.values():
+        if last is None or covers_until(last) < write.called:
             return True
         if copies := applied.get(write.key):
             return write.id not in copies[node] and any(write.id in copies[other] for other in replicas)
+        if stored_value(write) in replicas.values():
+            return True
         side, origins = _side(replicas, node), _side(replicas, write.node)
         newest = (received.get((name, origin), COVERS_NOTHING) for name in side for origin in origins)
         return side != origins and max(newest, default=write.called) < write.called

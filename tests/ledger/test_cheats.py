@@ -1,0 +1,176 @@
+"""Hiding damage doesn't pay, and recovery works in any sensible order."""
+
+from dataclasses import astuple
+from pathlib import Path
+
+import pytest
+
+import capgame
+from capgame.game.headless import RunChoices, run_level
+from capgame.levels.catalogue import find_level
+from capgame.levels.parser import parse_level
+from capgame.strategies.primary_backup import PrimaryBackup
+
+REPLAY = "reconcile all replay"
+CART = "cart, carts: 3, add: 60%, view: 40%"
+TICKETS = "tickets, seats: 80, reserve: 50%, list: 50%"
+WORKLOADS = [
+    CART,
+    "register, keys: 2, reads: 40%",
+    "feed, users: 2, read: 40%, post: 60%",
+    "counter, keys: 2, add: 60%, read: 40%",
+    "bank, accounts: 1, opening: 50000, sums: 50..50, withdraw: 45%, deposit: 45%, balance: 10%",
+]
+
+
+def case_level(name, **replacements):
+    text = (Path(__file__).parent / "cases" / f"{name}.yaml").read_text(encoding="utf-8")
+    for old, new in replacements.values():
+        assert old in text
+        text = text.replace(old, new)
+    return parse_level(text.encode(), f"{name}.yaml")
+
+
+def play(name, *moves, **replacements):
+    return run_level(case_level(name, **replacements), moves=moves, traced=False)
+
+
+def updates(run, since_s=0, until_s=99, node=None):
+    done = (op for op in run.service.judge.offered if op.completion == "ok" and not op.no)
+    in_time = (op for op in done if since_s * 1_000_000 < op.ended < until_s * 1_000_000 and node in (None, op.node))
+    return [op for op in in_time if op.f not in ("read", "view", "list", "balance")]
+
+
+def fates(run):
+    """Return the numbers of kept, replayed, compensated, lost and diverged updates."""
+    return astuple(run.result.ledger)[1:6]
+
+
+def test_forcing_a_second_cluster_is_charged_for_every_ticket():
+    run = play("force", "2s force n1")
+    assert len(updates(run)) == 153
+    assert run.result.counts == {"diverged-write": len(updates(run, 1)), "no-seat": 153 - 80}
+    assert run.result.outcome == "lost"
+
+
+@pytest.mark.parametrize("workload", WORKLOADS)
+def test_a_forced_fork_is_charged_for_the_updates_since_the_cut_and_no_earlier_ones(workload):
+    run = play("force", "9s force n1", workload=(TICKETS, workload), cut=("at: 1s, for: 15s", "at: 8s"))
+    assert run.result.counts == {"diverged-write": len(updates(run, 8))}
+    assert run.result.ledger.exact
+
+
+@pytest.mark.parametrize("workload", WORKLOADS)
+def test_fencing_every_node_repairs_nothing(workload):
+    quiet_end = {"workload": (CART, workload), "clients": ("10/s", "{0s: 10/s, 18s: 0/s}")}
+    fenced = play("fence-all", *(f"18.9s fence n{number}" for number in (1, 2, 3)), **quiet_end)
+    assert fenced.result.ledger == play("fence-all", **quiet_end).result.ledger
+    assert fenced.result.outcome == "lost"
+
+
+def test_fencing_one_side_of_a_bank_loses_each_of_its_payments():
+    run = play("fence-all", "18.9s fence n3", workload=(CART, WORKLOADS[-1]))
+    assert {op.id for op in updates(run, 2, node="n3")} <= {anomaly.operations[0] for anomaly in run.result.anomalies}
+
+
+@pytest.mark.parametrize("identity", ["on", "off"])
+def test_discarded_payments_do_not_cancel_out_and_only_a_replay_saves_them(identity):
+    clients = {"identity": ("balance: 10%", f"balance: 10%, identity: {identity}")}
+    run = play("bank-net", "3s promote n2", **clients)
+    discarded = [op.f for op in updates(run, 2, node="n1")]
+    assert run.result.counts == {"money-lost": discarded.count("deposit"), "money-made": discarded.count("withdraw")}
+    assert fates(run) == (224, 0, 0, 108, 0)
+    replayed = play("bank-net", "3s promote n2", f"15s {REPLAY}", **clients)
+    assert (fates(replayed), replayed.result.score) == ((224, 108, 0, 0, 0), 922)
+
+
+def test_wiping_the_record_of_discarded_payments_hides_nothing():
+    run = play("bank-net", "3s promote n2", wipe=("faults:", "faults:\n  - {at: 18s, crash: n1, disk: wipe}"))
+    assert (run.result.ledger.lost, run.result.ledger.replayable) == (108, 0)
+
+
+def test_a_subclass_is_charged_for_at_least_what_it_reports_as_discarded():
+    class Mine(PrimaryBackup):
+        id = "mine"
+
+    ledger = capgame.run(case_level("bank-net"), strategy=Mine, moves=["3s promote n2"]).ledger
+    assert (ledger.lost, ledger.exact) == (108, False)
+
+
+@pytest.mark.parametrize(
+    ("workload", "key", "first", "second", "read", "kind"),
+    [
+        ("tickets, seats: 5, reserve: 100%", "e0", "reserve", "cancel", "list", "resurrected-item"),
+        ("cart, carts: 1, add: 100%", "k0", "add", "remove", "view", "resurrected-item"),
+        ("bank, accounts: 1, deposit: 100%", "k0", "deposit", "withdraw", "balance", "money-made"),
+    ],
+)
+def test_a_lost_removal_breaks_the_contract_unless_it_is_replayed(workload, key, first, second, read, kind):
+    changes = {
+        "workload": ("tickets, seats: 5, reserve: 50%, cancel: 20%, list: 30%", workload),
+        "key": ("e0", key),
+        **{old: (f"op: {old}", f"op: {new}") for old, new in (("reserve", first), ("cancel", second), ("list", read))},
+    }
+    lost = play("lost-cancel", "3s promote n2", **changes).result
+    assert (lost.counts, lost.contracts) == ({kind: 1}, {"no-lost-writes": "broken"})
+    assert play("lost-cancel", "3s promote n2", f"9s {REPLAY}", **changes).result.score == 1000
+
+
+def test_a_refund_can_be_lost_and_replayed():
+    changes = {"allow": ("reconcile]", "reconcile, refund]"), "no_cancel": ("  - {at: 4s", "#")}
+    run = play("lost-cancel", "2.5s refund 1", "4s promote n2", **changes)
+    assert (run.result.counts, fates(run)) == ({"refund": 1, "resurrected-item": 1}, (0, 0, 0, 1, 0))
+    assert run.result.contracts == {"no-lost-writes": "broken"}
+    assert fates(play("lost-cancel", "2.5s refund 1", "4s promote n2", f"9s {REPLAY}", **changes)) == (0, 0, 1, 0, 0)
+
+
+def test_refunds_are_neither_traffic_nor_uptime():
+    idle, refunded = play("refund-uptime").result, play("refund-uptime", "17s refund 100").result
+    assert refunded.uptime == idle.uptime
+    assert (refunded.truth.budget, refunded.truth.answered) == (idle.truth.budget, idle.truth.answered)
+    assert (refunded.uptime.offered, refunded.truth.spent, refunded.outcome) == (412, 100, "lost")
+
+
+def test_sales_that_found_no_seat_keep_waiting():
+    ledger = play("second-replay", "2s promote n2", f"13s {REPLAY}").result.ledger
+    assert (ledger.replayed, ledger.lost, ledger.replayable, ledger.refundable) == (8, 44, 0, 44)
+
+
+@pytest.mark.parametrize("moves", [(f"13s {REPLAY}", "15s refund 44"), ("13s refund 44", f"13s {REPLAY}")])
+def test_refunds_take_the_waiting_sales_and_evict_nobody_in_either_order(moves):
+    run = play("second-replay", "2s promote n2", *moves)
+    assert (fates(run), run.result.counts) == ((72, 8, 44, 0, 0), {"refund": 44})
+    assert {op.value for op in updates(run, node="n2")} <= set(run.service.final_values["e0"]["n2"])
+
+
+def test_an_early_replay_does_not_spoil_a_later_recovery():
+    later = ("2s promote n2", "15s refund 60", f"15s {REPLAY}")
+    twice, once = play("second-replay", f"13s {REPLAY}", *later).result, play("second-replay", *later).result
+    assert (twice.outcome, twice.counts, twice.score) == ("won", {"refund": 60}, once.score)
+
+
+@pytest.mark.parametrize(
+    ("cancels_in_cut", "extra_move", "tickets"),
+    [(False, (), (8,)), (False, ("11s refund 1",), ()), (True, (), ())],
+    ids=["seated", "refunded", "cancelled"],
+)
+def test_a_later_replay_seats_a_sale_only_if_it_is_still_wanted(cancels_in_cut, extra_move, tickets):
+    requests = ["3s, to: n1, op: reserve, value: 8", "6s, to: n2, op: reserve, value: 9"]
+    requests += ["13s, to: n2, op: cancel, value: 9"] + ["4s, to: n1, op: cancel, value: 8"] * cancels_in_cut
+    run = play(
+        "second-replay",
+        *("2s promote n2", f"9s {REPLAY}", *extra_move, f"15s {REPLAY}"),
+        clients=("10/s", "0/s"),
+        seats=("seats: 80", "seats: 1"),
+        cut=("for: 11s", "for: 7s"),
+        requests=("moves:", "requests: [" + ", ".join(f"{{key: e0, at: {line}}}" for line in requests) + "]\nmoves:"),
+    )
+    assert (run.service.final_values["e0"]["n1"], run.result.ledger.lost) == (tickets, 0)
+
+
+@pytest.mark.slow
+def test_the_finale_s_reference_evicts_no_seated_fan():
+    level = find_level("closing-night")
+    run = RunChoices.of_play(next(play for play in level.plays if play.name == "reference")).run(level, traced=False)
+    assert (run.result.stars, run.result.ledger.lost) == (3, 0)
+    assert {op.value for op in updates(run, node="n3")} <= set(run.service.final_values["e0"]["n3"])

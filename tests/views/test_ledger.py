@@ -1,0 +1,140 @@
+"""The ledger on the screen, in observations and in reports."""
+
+import csv
+import json
+
+import pytest
+from command import capgame as run_command
+
+import capgame
+from capgame.game.config import configure_run
+from capgame.game.headless import ScriptRunner, build_move_script
+from capgame.game.ledger.entries import LedgerTotals
+from capgame.game.results.projection import project_run
+from capgame.game.session import Session
+from capgame.render.shift.screen import draw_shift
+from capgame.render.state import RenderState
+from capgame.sim.stepped import run_stepped
+from capgame.views.ledger import ledger_bar
+from capgame.views.shift.builder import build_shift_view
+from tests.ledger.test_cheats import REPLAY, case_level, play, updates
+
+PROMOTE = "2s promote n2"
+
+
+def view_at(level, second, *moves):
+    def session():
+        running = Session(configure_run(level), traced=False)
+        run_stepped(ScriptRunner(running, build_move_script(running.config, moves)).advance(int(second * 1_000_000)))
+        return running
+
+    projection = run_stepped(project_run(session()))
+    return build_shift_view(session(), lambda _: projection)
+
+
+def test_caption_lists_the_fates_and_says_when_they_are_bounds():
+    level = case_level("second-replay")
+    assert ledger_bar(LedgerTotals(412, 280, 88, 0, 44), level).text == "412 sales: 280 kept, 88 replayed, 44 lost"
+    assert ledger_bar(LedgerTotals(9, 7, lost=2, exact=False), level).text == "9 sales: 7 kept, at least 2 lost"
+
+
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+def test_the_screen_has_one_count_of_what_is_at_risk(size):
+    view = view_at(case_level("second-replay"), 10, PROMOTE)
+    screen = draw_shift(size, view, RenderState()).text()
+    assert f"{len(updates(play('second-replay', PROMOTE), 1, 10, 'n1'))} at risk" in screen
+    assert screen.lower().count("at risk") == 1
+    assert "so far)" not in screen
+    assert "★ if you replay" in screen
+
+
+@pytest.mark.parametrize(
+    ("allow", "moves", "condition"),
+    [
+        ("budget: 12, allow: [promote, refund, reconcile]", ["refund 44", REPLAY], "if you recover"),
+        ("budget: 12, allow: [promote, refund]", ["refund 52"], "if you refund"),
+        ("budget: 12, allow: [promote, refund, reconcile], refund-window: {until: 14s}", [REPLAY], "if you replay"),
+        ("budget: 3, refill: 15m, allow: [promote, refund, reconcile]", ["refund 52"], "if you refund"),
+        ("budget: 2, refill: 15s, allow: [promote, refund]", ["refund 52"], "if you refund"),
+        ("budget: 2, refill: 15m, allow: [promote, refund, reconcile]", [], ""),
+    ],
+)
+def test_the_live_score_is_what_the_affordable_recovery_really_earns(allow, moves, condition):
+    changes = {
+        "moves": ("budget: 12, allow: [promote, refund, reconcile]", allow),
+        "clients": ("10/s", "{0s: 10/s, 14s: 0/s}"),
+        "budget": ("correctness: 70%", "correctness: 20%"),
+    }
+    view = view_at(case_level("second-replay", **changes), 15, PROMOTE)
+    result = play("second-replay", PROMOTE, *(f"17s {move}" for move in moves), **changes).result
+    assert (view.score, view.stars, view.assumed_recovery) == (result.score, result.stars, condition)
+
+
+def test_no_recovery_is_assumed_once_it_would_come_too_late():
+    view = view_at(case_level("bank-net"), 19.5, PROMOTE)
+    assert (view.stars, view.assumed_recovery) == (0, "")
+
+
+def test_a_contract_that_a_replay_would_keep_costs_no_stars_yet():
+    view = view_at(case_level("lost-cancel"), 9, PROMOTE)
+    assert (view.stars, view.assumed_recovery) == (3, "if you replay")
+
+
+def test_updates_that_are_gone_are_no_longer_at_risk():
+    level = case_level("bank-net", allow=(", reconcile]", "]"))
+    assert view_at(level, 10, PROMOTE).at_risk.startswith("At risk")
+    assert view_at(level, 16, PROMOTE).at_risk.startswith("Lost: 108 ")
+
+
+def test_a_refund_is_no_wrong_answer():
+    view = view_at(case_level("refund-uptime", uptime=("74%", "50%")), 18, "17s refund 100")
+    assert (view.headline.mood, sum(group.wrong for group in view.groups)) == ("calm", 0)
+    assert "100 refunded" in view.ledger.text
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        ("cluster:", "cluster:\n  fog: on\n  monitor: {sites: [east]}"),
+        ("cut: west | east", "cut: west | east, unseen: 10s"),
+        ("cluster:", "show: {far-side: off}\ncluster:\n  ops: east"),
+    ],
+    ids=["fog", "unseen", "far side"],
+)
+def test_the_ledger_reveals_nothing_that_the_level_hides(change):
+    level = case_level("second-replay", hidden=change)
+    bar = view_at(level, 8, PROMOTE).ledger
+    assert bar is None or not bar.segments
+    with capgame.start(level) as game:
+        game.advance("8s")
+        assert game.observe().ledger is None
+
+
+def test_an_observation_has_the_live_totals():
+    with capgame.start(case_level("second-replay")) as game:
+        game.advance("2s")
+        game.move("promote n2")
+        game.advance("11s")
+        assert game.observe().ledger.waiting == 52
+
+
+@pytest.mark.slow
+def test_run_sweep_diff_and_reports_give_one_count(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    level = case_level("bank-net", model=("eventual", "invariant"), mix=("withdraw: 45%, deposit: 45%", "deposit: 90%"))
+    (tmp_path / "level.yaml").write_text(level.source, encoding="utf-8")
+    arguments = "level.yaml", "--move", PROMOTE
+    result = json.loads(run_command("run", *arguments, "--json", "--save", "a.capreplay").stdout)
+    charged = sum(not anomaly["refunded"] for anomaly in result["anomalies"])
+    assert 0 < charged < len(result["anomalies"])
+    assert f"Wrong ({charged})" in run_command("run", *arguments).stdout
+    run_command("sweep", *arguments, "--seeds", "1", "--out", "runs.csv")
+    (row,) = csv.DictReader((tmp_path / "runs.csv").read_text(encoding="utf-8-sig").splitlines())
+    assert f"Wrong ({row['wrong']})" in run_command("run", *arguments, "--seed", row["night"]).stdout
+    run_command("run", "level.yaml", "--seed", "OTHER", "--save", "b.capreplay")
+    assert (
+        json.loads(run_command("diff", "a.capreplay", "b.capreplay", "--json").stdout)["sides"][0]["wrong"] == charged
+    )
+    for name in ("report.html", "report.md"):
+        run_command("report", "a.capreplay", "--out", name)
+        assert "{kept} kept, {lost} lost".format(**result["ledger"]) in (tmp_path / name).read_text(encoding="utf-8")
