@@ -293,13 +293,15 @@ def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
 
 def delayed_reference_trials(level: Level) -> list[RunChoices]:
     """Return the reference with a slow player's timing, for each cause where all moves still fit in the shift."""
+    if reveals_night(level):
+        return []
     return [
         delayed_trial(level, play) for play in _reference_per_cause(level) if not _move_delayed_past_end(level, play)
     ]
 
 
 def _judge_in_time(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
-    for play in _reference_per_cause(level):
+    for play in () if reveals_night(level) else _reference_per_cause(level):
         tried = tr(
             "linter.answering-late",
             play=_label_with_cause(level, play, tr("linter.the-reference")),

@@ -175,7 +175,7 @@ def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():
     text = draw_shift((80, 24), view, RenderState()).text()
     assert all(part in text for part in ("─0:28─", "─0:50─", "⌂ 14/s", "12–14/s"))
     assert "0:42" not in text
-    assert text.count("seats left") == 3
+    assert sum("seats left" in line for line in text.splitlines() if line.startswith("▐")) == 3
 
 
 @pytest.mark.parametrize(("name", "price"), [("closing-night", "without a seat"), ("43-seconds", "2 per diverged")])
@@ -188,11 +188,12 @@ async def test_every_night_that_is_played_was_first_on_the_choice_page(tmp_path)
     level, seeds = level_with("{faults: exact, crowds: exact}"), []
     async with playing(tmp_path, size=(80, 24), level=level, skip_home=True, chosen=False) as player:
         for keys in ((), (), ("s",)):
+            if seeds:
+                player.app.post_message(StartShift())
             await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
             await player.press(*keys)
             shown = player.app.screen.plan.chooser.forecast
             await player.press("enter")
             assert shown == forecast_view(player.shift.config.level, BEFORE_SHIFT)
             seeds.append(player.shift.config.seed)
-            player.app.post_message(StartShift())
     assert seeds[0] != seeds[1] == seeds[2]
