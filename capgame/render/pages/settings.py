@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Span, spans_width
-from capgame.render.flow import COLUMN, RULE, SPACER, StyledText, unbroken
+from capgame.render.flow import COLUMN, RULE, StyledText, unbroken
 from capgame.render.indicators import draw_budget_bar
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
@@ -24,7 +24,7 @@ from capgame.views.shift.view import (
     ShiftView,
 )
 
-_VALUE_WIDTH, _KEY_WIDTH = 15, 6  # columns
+_TITLE_WIDTH, _VALUE_WIDTH, _KEY_WIDTH = 18, 17, 6  # columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ def setting_text(row: SettingRow) -> StyledText:
         for arrow, delta in (("◂ ", "-1"), (" ▸", "1"))
     )
     value = Span(pad(row.value, _VALUE_WIDTH, str.center), bold=True)
-    return [Span(row.title, "data"), SPACER, unbroken([previous, value, following, " "])]
+    return [Span(pad(row.title, _TITLE_WIDTH), "data"), COLUMN, unbroken([previous, value, following])]
 
 
 _SAMPLE_NOW_US = 23_400_000

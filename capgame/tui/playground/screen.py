@@ -69,6 +69,10 @@ class PlaygroundScreen(ShiftScreen):
         "back": tr_lazy("keys.home-nothing-is-lost"),
     }
     BINDINGS = [
+        Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
+        Binding(STRATEGY_KEY, "build('strategy')", tr_lazy("playground.key-strategy"), id="build.strategy"),
+        Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.model"),
+        Binding("V", "build('compare')", tr_lazy("playground.key-compare"), id="build.compare"),
         *(
             Binding(
                 word.key,
@@ -110,10 +114,6 @@ class PlaygroundScreen(ShiftScreen):
             tooltip=tr_lazy("keyhelp.remove-fault"),
             id="build.drop",
         ),
-        Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
-        Binding(STRATEGY_KEY, "build('strategy')", tr_lazy("playground.key-strategy"), id="build.strategy"),
-        Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.model"),
-        Binding("V", "build('compare')", tr_lazy("playground.key-compare"), id="build.compare"),
         Binding("E", "drafts", tr_lazy("playground.key-drafts"), id="build.drafts"),
         Binding(ALL_ACTIONS_KEY, "all_actions", tr_lazy("playground.key-all"), id="build.all"),
         Binding(

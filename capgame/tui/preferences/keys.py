@@ -22,7 +22,7 @@ from capgame.tui.terminal.keyboard_layouts import KEYPAD_KEYS, MODIFIER_KEYS
 
 def key_label(key: str) -> str:
     """Return the on-screen label for a Textual key name."""
-    return _LABELS_BY_KEY_NAME.get(key) or format_key(key)
+    return _LABELS_BY_KEY_NAME.get(key) or (key if key in FIXED_KEYS else format_key(key))
 
 
 KeyHints = tuple[tuple[str, str], ...]

@@ -32,8 +32,9 @@ class HelpScreen(WidgetScreen):
 
     def __init__(self, subject: GameScreen, config: RunConfig | None = None, legend: str = "") -> None:
         super().__init__(HELP_SCREEN_NAME)
-        self._keys, self._mouse_help = subject.listed_bindings(), subject.MOUSE_HELP
-        self._reworded = {"scroll_lines": "", "scroll_pages": "", "app.help": "", **subject.REWORDED}
+        self._keys = [binding for binding in subject.listed_bindings() if binding.key != "question_mark"]
+        self._mouse_help = subject.MOUSE_HELP
+        self._reworded = {"scroll_lines": "", "scroll_pages": "", **subject.REWORDED}
         self._config, self._legend = config, legend
 
     def page_title(self) -> str:
