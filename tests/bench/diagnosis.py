@@ -74,9 +74,8 @@ def main() -> None:
         for row in omissions(level_id):
             print(*row, sep=" | ", flush=True)
             rows.append(row)
-    print(
-        f"{sum(row.points_at_it for row in rows)} of {len(rows)} point at it; {sum(bool(row.errors) for row in rows)} false"
-    )
+    right = sum(row.points_at_it for row in rows)
+    print(f"{right} of {len(rows)} point at it; {sum(bool(row.errors) for row in rows)} false")
 
 
 if __name__ == "__main__":

@@ -35,12 +35,13 @@ class _Placed(NamedTuple):
     text: str
     is_automatic: bool
 
+    @property
+    def end(self) -> int:
+        """The first column in which another mark may start. It may cover the end of a switch."""
+        return self.x + text_width(self.text) + (-1 if self.text.endswith("┫") else 1)
+
     def touches(self, other: _Placed) -> bool:
-        return (
-            self.row == other.row
-            and self.x <= other.x + text_width(other.text)
-            and other.x <= self.x + text_width(self.text)
-        )
+        return self.row == other.row and self.x < other.end and other.x < self.end
 
 
 def draw_lanes(canvas: Canvas, report: DebriefView, lanes: Sequence[Lane]) -> int:
@@ -57,7 +58,7 @@ def draw_lanes(canvas: Canvas, report: DebriefView, lanes: Sequence[Lane]) -> in
         if not lane.marks:
             canvas.put(plot.x + 2, y, f" {tr('screens.no-moves')} ", palette.muted)
         placed = _place(lane.marks, report, plot.width)
-        for mark in placed:
+        for mark in sorted(placed):
             canvas.put(plot.x + mark.x, y + mark.row, mark.text, palette.data if mark.is_automatic else colour)
         y += 1 + max((mark.row for mark in placed), default=0)
     steps = (seconds * SECOND_US for seconds in TICK_SECONDS)
@@ -74,6 +75,8 @@ def _place(marks: Sequence[LaneMark], report: DebriefView, width: int) -> list[_
     placed: list[_Placed] = []
     for mark in marks:
         shapes = _shapes(mark, report, width)
+        if not mark.label and any(other.is_automatic and abs(other.x - shapes[0][0]) < 2 for other in placed):
+            continue  # the cell already shows a failover
         options = (_Placed(row, x, text, mark.is_automatic) for row in count() for x, text in shapes)
         placed.append(next(option for option in options if not any(map(option.touches, placed))))
     return placed

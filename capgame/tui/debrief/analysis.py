@@ -16,8 +16,9 @@ from capgame.records.best_known import Distinction
 from capgame.trials.anchors import with_prompt_recovery
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compare_with_rerun, rerun_with_each_cause
+from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import weakest_product
-from capgame.views.debrief.mistake import Mistake, describe_mistake, find_mistake, list_changes, plays_to_try
+from capgame.views.debrief.mistake import Mistake, clean_ups, describe_mistake, find_mistake, list_changes, plays_to_try
 from capgame.views.debrief.plays import PlayPoint, known_plays, measure_play, play_point, plays_on_night
 from capgame.views.debrief.summary import summarize_result
 from capgame.views.debrief.theorem import explain_by_theorem
@@ -161,9 +162,14 @@ class DebriefAnalysis:
         offers = tuple(sorted(self._unlocked))
         changes = await self._worker.run_on_level(list_changes, self.level, own.choices, offers, self._product, known)
         measured = ChainMap(self._changed_plays, self.measured)
-        for choices in plays_to_try(changes or (), own, measured, self.result.events):
-            measured[choices] = await self._measure(choices)
-        self._mistake = find_mistake(changes or (), own, measured)
+        diagnosis = diagnose(self.level, self.result)
+        likely = clean_ups(changes or (), own) if diagnosis and diagnosis.is_oversight else []
+        for tried in (likely, changes or ()):
+            for choices in plays_to_try(tried, own, measured, self.result.events):
+                measured[choices] = await self._measure(choices)
+            self._mistake = find_mistake(tried, own, measured)
+            if self._mistake and self._mistake.better and self._mistake.better.stars > own.stars:
+                break
         if self._mistake and (better := self._mistake.better):
             self.measured[better.choices] = better
 

@@ -13,6 +13,7 @@ from textual.widgets import Digits
 from capgame.i18n import join_sentences, tr
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
+from capgame.render.charts.ledger import draw_ledger
 from capgame.render.debrief import details, trade_off
 from capgame.render.debrief.causes import cause_row, unserved_note, wrong_answers_note
 from capgame.render.debrief.lanes import draw_lanes
@@ -50,6 +51,7 @@ class TradeOffPage:
 
     def __init__(self) -> None:
         self._headline, self._lanes = Text(id="headline"), Drawing(lambda _: None, id="lanes")
+        self._ledger = Drawing(lambda _: None, id="ledger")
         self._outcome, self._mistake = Text(id="outcome"), Text(id="mistake")
         self._chart, self._head, self._table = Drawing(lambda _: None, id="runs"), Text(id="head"), TextList("plays")
         self._hidden, self._theorem, self._lesson = Text(id="hidden"), Text(id="theorem"), Text(id="lesson")
@@ -57,6 +59,7 @@ class TradeOffPage:
     def compose(self) -> ComposeResult:
         yield self._headline
         yield self._outcome
+        yield self._ledger
         yield self._mistake
         yield Horizontal(self._chart, Vertical(self._head, self._table, self._hidden, id="table"), id="trade-off")
         yield self._lanes
@@ -70,6 +73,9 @@ class TradeOffPage:
         self._headline.set_class(view.distinction is not None, "distinction")
         self._lanes.update(partial(draw_lanes, report=report, lanes=view.lanes(selected)))
         self._lanes.display = bool(view.lanes(selected))
+        if report.ledger:
+            self._ledger.update(partial(draw_ledger, bar=report.ledger))
+        self._ledger.display = report.ledger is not None
         self._outcome.update(trade_off.outcome_text(report, view))
         self._mistake.update(
             Span(tr("balance.working"), "muted") if view.pending else view.mistake or view.brief_advice

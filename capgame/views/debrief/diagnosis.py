@@ -21,6 +21,7 @@ from typing import NamedTuple
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
 from capgame.game.config import product_level
+from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.results.schema import MoveResult, RunResult, WrongAnswer, standing_anomalies
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus
@@ -48,6 +49,7 @@ from capgame.views.analysis.intervals import describe_interval
 from capgame.views.claims import Failure
 from capgame.views.debrief.causes import total_price
 from capgame.views.debrief.ending import weakest_product
+from capgame.views.ledger import ledger_bar
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 from capgame.workloads import WORKLOADS
 
@@ -121,8 +123,15 @@ def diagnose(level: Level, result: RunResult) -> Diagnosis | None:
 
 def _wrong_answers(night: Level, result: RunResult) -> Iterator[Diagnosis]:
     families = defaultdict[str, list[WrongAnswer]](list)
+    replay_due_us = _missed_replay_us(night, result)
     for wrong in standing_anomalies(result):
-        families["" if wrong.kind in LOSSES else wrong.kind].append(wrong)
+        # Until the replay, the primary spends again what the discarded updates have spent.
+        is_respent = (
+            wrong.kind in OVERSPENDING
+            and replay_due_us is not None
+            and wrong.at_us // SECOND_US > replay_due_us // SECOND_US
+        )
+        families["" if wrong.kind in LOSSES or is_respent else wrong.kind].append(wrong)
     broken = {kind for name, state in result.contracts.items() if state == "broken" for kind in CONTRACTS[name]}
     for family, answers in families.items():
         kind, fact = (
@@ -140,10 +149,28 @@ def _wrong_answers(night: Level, result: RunResult) -> Iterator[Diagnosis]:
             yield Diagnosis(kind, fact, failover, correctness_share=share, breaks_contract=breaks_contract)
 
 
+def _missed_replay_us(night: Level, result: RunResult) -> int | None:
+    """Return the heal after which discarded updates waited for a replay, if the player made none from then on.
+
+    The ledger's `replayable` is not enough to tell: by the end, their seats or money may have gone to others.
+    """
+    ledger = result.ledger
+    were_waiting = ledger.replayable or ledger.refundable or AnomalyKind.OVERDRAFT in result.counts
+    if MoveKind.RECONCILE not in night.moves.allow or not (
+        result.takeovers and were_waiting and ledger.lost > ledger.diverged
+    ):
+        return None
+    healed_us = _heal_after(night, result.takeovers[-1].at_us)
+    if healed_us is None or healed_us >= night.duration_us:
+        return None
+    replays = (played for played in result.moves_done if played.move.verb == MoveKind.RECONCILE)
+    return None if any(played.at_us + played.move.row.takes_us >= healed_us for played in replays) else healed_us
+
+
 def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAnswer]) -> tuple[HarmKind, Statement]:
     """State the ledger's largest count, unless most of these answers are not in it, as doubled deposits aren't."""
-    ledger = result.ledger
-    if 2 * (ledger.lost + ledger.diverged) < len(answers):
+    ledger, has_no_replay = result.ledger, _missed_replay_us(night, result) is not None
+    if not has_no_replay and 2 * (ledger.lost + ledger.diverged) < len(answers):
         (kind, _), *_ = Counter(wrong.kind for wrong in answers).most_common()
         return HarmKind.WRONG_ANSWERS, _describe_wrong(
             night, result, [wrong for wrong in answers if wrong.kind == kind]
@@ -151,14 +178,16 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
     can_replay = MoveKind.RECONCILE in night.moves.allow
     if ledger.diverged > ledger.lost:
         total = "diverged"
-    elif can_replay and 3 * ledger.replayable >= ledger.lost:
+    elif has_no_replay or (can_replay and 3 * ledger.replayable >= ledger.lost):
         total = "replayable"
     elif can_replay and 2 * ledger.refundable >= ledger.lost:
         total = "refundable"
     else:
         total = "lost"
-    claim = LedgerCount(weakest_product(result), total, getattr(ledger, total))
-    text = tr(f"diagnosis.{total}", count=claim.count, what=_name_updates(night, claim.count))
+    counted = "lost" if has_no_replay else total
+    claim = LedgerCount(weakest_product(result), counted, getattr(ledger, counted))
+    updates = ledger_bar(LedgerTotals(acknowledged=claim.count), night).title
+    text = tr(f"diagnosis.{total}", count=claim.count, updates=updates)
     fact = Statement(text if ledger.exact else tr("diagnosis.at-least", fact=text), claim)
     return HarmKind.NOT_REPLAYED if total == "replayable" else HarmKind.WRONG_ANSWERS, fact
 
@@ -168,13 +197,14 @@ def _describe_wrong(night: Level, result: RunResult, answers: Sequence[WrongAnsw
     what = _name_updates(night, count) if kind in (*LOSSES, *OVERSPENDING) else tr("diagnosis.requests", count=count)
     own_words = WORKLOADS[night.workload.kind].words.harms.get(kind)
     fact = tr(own_words, count=count) if own_words else tr(ANOMALY_MESSAGES[kind].outcome, count=count, what=what)
+    seconds = range(answers[0].at_us // SECOND_US, answers[-1].at_us // SECOND_US + 1)
     if kind is not AnomalyKind.NO_SEAT and answers[-1].at_us < night.duration_us:
         fact = tr(
             "diagnosis.when",
             fact=fact,
-            when=describe_interval(answers[0].at_us // SECOND_US, answers[-1].at_us // SECOND_US),
+            when=describe_interval(seconds[0], seconds[-1]),
         )
-    return Statement(punctuate("{}.", fact), ChargedTotal(weakest_product(result), (kind,), count))
+    return Statement(punctuate("{}.", fact), ChargedTotal(weakest_product(result), (kind,), count, seconds=seconds))
 
 
 def _name_updates(night: Level, count: int) -> str:
@@ -316,9 +346,14 @@ def _moves_on(result: RunResult, verb: str, target: str, until_us: int) -> list[
 
 
 def _heal_after_move(night: Level, result: RunResult, verb: str, target: str, until_us: int) -> int | None:
-    """Return the first time after the latest such move at which a fault ended and no other was left."""
-    moves, spans = _moves_on(result, verb, target, until_us), _fault_spans(night)
-    ends = (span.stop for span in spans if moves and span.stop > moves[-1].at_us)
+    moves = _moves_on(result, verb, target, until_us)
+    return _heal_after(night, moves[-1].at_us) if moves else None
+
+
+def _heal_after(night: Level, at_us: int) -> int | None:
+    """Return the first later time at which a fault ended and no other was left."""
+    spans = _fault_spans(night)
+    ends = (span.stop for span in spans if span.stop > at_us)
     return min((end for end in ends if not any(end in span for span in spans)), default=None)
 
 

@@ -1,4 +1,4 @@
-"""A level's closing text: the ending that fits the run, or else the general lesson, marked as such."""
+"""A level's closing text: the ending that fits the run, the lesson of an oversight, or else the general lesson."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from capgame.i18n import join_sentences, tr, tr_prose
 from capgame.levels.expectations import ClaimHeld, Expectation
 from capgame.levels.level import Level
 from capgame.levels.sections.rules import Ending
+from capgame.views.debrief.diagnosis import diagnose
 
 
 class LessonView(NamedTuple):
@@ -31,6 +32,9 @@ def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
     if ending := find_ending(level, result):
         aha = tr_prose(ending.say).strip()
         with_rule = join_sentences(aha, _as_general(rule))
+    elif (diagnosis := diagnose(level, result)) and diagnosis.is_oversight and result.stars < 3:
+        with_rule = tr(f"diagnosis.lesson-{diagnosis.kind.value}")  # the level's own is about a harder mistake
+        aha = join_sentences(with_rule, _as_general(general))
     else:
         aha, with_rule = _as_general(general), _as_general(join_sentences(rule, general))
     return LessonView(

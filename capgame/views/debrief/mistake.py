@@ -17,6 +17,7 @@ from capgame.game.headless import RunChoices, plan_knob_values
 from capgame.game.results.schema import RunResult
 from capgame.i18n import join_sentences, tr
 from capgame.levels.level import Level
+from capgame.moves import Move
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, timed_moves
@@ -60,6 +61,12 @@ def list_changes(
         others.append(_coarse_to_fine(rest) if decision.kind in _ORDERED_DIALS else rest)
     suggested.sort(key=lambda dial: any(change.decision.kind is DecisionKind.TIME for change in dial))
     return tuple(filter(None, chain(*zip_longest(*suggested), *zip_longest(*others))))
+
+
+def clean_ups(changes: Sequence[Change], own: PlayPoint) -> list[Change]:
+    """Return the suggested changes that only add a recovery or an undo. They are the cure for an oversight."""
+    added = (change for change in changes if change.is_suggested and change.decision.kind is DecisionKind.NEW_MOVE)
+    return [change for change in added if all(move.row.recovers or not move.cost for move in _added_moves(change, own))]
 
 
 def plays_to_try(
@@ -132,11 +139,15 @@ def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Chan
             value = plan_knob_values(result, level).get(decision.name) or tr("whatif.unset")
             return tr("whatif.name-setting", setting=describe_knob(level, decision.name, value))
         case DecisionKind.NEW_MOVE:
-            added = Counter(timed_moves(change.choices)) - Counter(timed_moves(own.choices))
+            added = _added_moves(change, own)
             at = format_clock(min(move.at or 0 for move in added), tenths=False)
             return tr("whatif.name-new-move", count=added.total(), at=at)
     move = timed_moves(own.choices)[decision.slot]
     return tr(f"whatif.name-{decision.kind.value}", move=move.text, at=format_clock(move.at or 0, tenths=False))
+
+
+def _added_moves(change: Change, own: PlayPoint) -> Counter[Move]:
+    return Counter(timed_moves(change.choices)) - Counter(timed_moves(own.choices))
 
 
 def _is_better(point: PlayPoint, other: PlayPoint) -> bool:

@@ -96,7 +96,9 @@ def _describe_partitioned_run(
     wrong = sum(any(_overlaps_any(partitions, operations[id_ - 1]) for id_ in found.operations) for found in anomalies)
     counts = {
         "unanswered": tr("tradeoff.unanswered", count=len(unanswered)),
-        "wrong": tr("tradeoff.wrong", count=wrong),
+        "wrong": tr(
+            "tradeoff.wrong" if wrong == len(anomalies) else "tradeoff.wrong-of", count=wrong, total=len(anomalies)
+        ),
         "run": _sentence_subject(service),
     }
     weak = service.judge.model not in STRICT_MODELS
