@@ -29,7 +29,7 @@ faults: [{at: 2s, for: 18s, cut: west | east, page: 1s}]
 moves: {budget: 3, refill: 15m, allow: [promote, reconcile], from: page}
 score: {model: eventual, uptime: 85%, correctness: 95%, stars: [600, 700]}
 """
-SEATS = CARTS.replace("cart, carts: 3, add: 70%, view: 30%", "tickets, seats: 90").replace(
+SEATS = CARTS.replace("cart, carts: 3, add: 70%, view: 30%", "tickets, seats: 90, reserve: 100%").replace(
     "3, refill: 15m, allow: [", "9, refill: 15m, allow: [freeze, refund, "
 )
 

@@ -77,9 +77,10 @@ def test_late_answers_are_put_down_to_a_failover_to_a_far_region():
         FUND.replace("n1}}", "n1, failover: auto, detect: 1s}}").replace("30ms", "300ms").replace(", clients: 6/s", "")
     )
     level, run, diagnosis = play(text=text.replace("8s, cut: west | east", "4s, pause: n1"))
-    assert diagnosis.failover == "At 0:03 the cluster failed over by itself, from n1 to n2 in EAST."
+    assert diagnosis.failover == "At 0:03 the cluster failed over by itself, from n1 to n3 in EAST."
     assert diagnosis.failover in summarize_run(level, run, "").happened
-    assert [(mark.label, mark.is_automatic) for mark in lane_marks(run.result, 0)] == [("failover n2", True)]
+    assert [(mark.label, mark.is_automatic) for mark in lane_marks(run.result, 0)] == [("failover n3", True)]
+    assert run.service.leader_name() == "n3"
 
 
 @pytest.mark.parametrize(("knob", "moves"), [("auto", []), ("manual", ["2s promote n2"])])

@@ -358,9 +358,12 @@ def _heal_after(night: Level, at_us: int) -> int | None:
 
 
 def _phase(night: Level, second: int) -> tuple[int, bool]:
-    """Return how many faults had begun by the end of a second, and whether any was active in it."""
-    begun = [span for span in _fault_spans(night) if span.start < (second + 1) * SECOND_US]
-    return len(begun), any(span.stop > second * SECOND_US for span in begun)
+    """Return how many faults had begun by a second, and whether any was active in it.
+
+    A fault gets a second more on both sides, for the requests that were on their way and for the recovery.
+    """
+    begun = [span for span in _fault_spans(night) if span.start < (second + 2) * SECOND_US]
+    return len(begun), any(span.stop > (second - 1) * SECOND_US for span in begun)
 
 
 def _fault_spans(night: Level) -> list[range]:

@@ -113,8 +113,9 @@ class TradeOffView:
         )
 
     def compared_play(self, selected: PlayPoint | None) -> PlayPoint | None:
-        """Return the play for the second lane: the selected one, or else the rival's or the best that is listed."""
-        return selected or self.opponent or next(iter(self.listed), None)
+        """Return the play for the second lane: the selected one, or else the rival's or the best, once revealed."""
+        best = max([*self.listed, *self.others], key=lambda point: point.score, default=None)
+        return selected or self.opponent or (best if self.reveals_plays else None)
 
     def lanes(self, selected: PlayPoint | None) -> list[Lane]:
         """Return the player's lane and the compared play's; none if there is nothing to draw in either."""
