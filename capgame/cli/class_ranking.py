@@ -11,7 +11,7 @@ from capgame.errors import sanitize
 from capgame.i18n import tr
 from capgame.records.recording import Recording
 from capgame.records.roster import ClassRuns, NotedRun
-from capgame.report.html import escape_html, html_document
+from capgame.report.html import escape_html, html_document, html_table
 from capgame.report.ranking_page import RANKING_GENERATOR
 from capgame.report.spreadsheet import csv_line, join_lines
 from capgame.runtime.named_files import write_text
@@ -68,15 +68,8 @@ def show_class_ranking(
 def table_page(
     title: str, head: Sequence[str], rows: Sequence[Sequence[object]], notes: Sequence[str] = (), charts_html: str = ""
 ) -> str:
-    def elements(tag: str, texts: Sequence[object]) -> str:
-        return "".join(f"<{tag}>{escape_html(str(text))}</{tag}>" for text in texts)
-
-    body = [
-        f'<header class="top">{elements("h1", [title])}</header>{charts_html}',
-        f'<div class="wide"><table><thead><tr>{elements("th", head)}</tr></thead><tbody>',
-        *(f"<tr>{elements('td', row)}</tr>" for row in rows),
-        f"</tbody></table></div>{elements('p', notes)}",
-    ]
+    header = f'<header class="top"><h1>{escape_html(title)}</h1></header>{charts_html}'
+    body = [header, html_table(head, *rows), *(f"<p>{escape_html(note)}</p>" for note in notes)]
     return html_document(f"{title} · capgame", "\n".join(body), generator=RANKING_GENERATOR)
 
 

@@ -6,7 +6,7 @@ import argparse
 import sys
 from collections.abc import Callable
 from functools import partial
-from typing import TextIO
+from typing import TYPE_CHECKING, TextIO
 
 from capgame.cli.arguments import level_folders
 from capgame.cli.catalogue import load_and_warn
@@ -18,13 +18,16 @@ from capgame.levels.level import Level
 from capgame.render.glyphs import RenderMode
 from capgame.runtime import gc
 
+if TYPE_CHECKING:
+    from capgame.rewind.race import Opponent
+
 OPENING_MESSAGE = tr_lazy("cli.opening")
 NO_TERMINAL_MESSAGE = tr_lazy("cli.no-terminal")
 
 
 def open_game(
     options: argparse.Namespace, *, level: str | Level | None = None, offer: str = "", seed: str = "",
-    on_over: Callable[[RunResult], None] | None = None, against: RunResult | None = None, link: str = "",
+    on_over: Callable[[RunResult], None] | None = None, against: Opponent | None = None, link: str = "",
     tutorial: bool | None = None, backend: str = "",
 ) -> int:  # fmt: skip
     """Open the game on the home screen, in the tutorial or on a level, and return its exit code.

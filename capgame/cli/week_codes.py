@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from capgame import week as weeks
 from capgame.cli.arguments import EXIT_INTERRUPTED
 from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranking, table_page
+from capgame.cli.invitation import print_invitation
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import allow_partial_results, make_pool
@@ -65,6 +66,9 @@ def replay_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -
             name = weeks.week_title(week.record.name)
             print(tr("cli.week-verified", name=name, record=weeks.describe_outcome(week.record)))
             print(*(line.lstrip("#") for line in week.lines[1:]), sep="\n")
+            if len(recordings) == 1:
+                score = tr("week.served", score=f"{week.record.score:,}")
+                print_invitation(recordings[0], score, options.file_or_code, is_week=True)
     if options.json:
         documents = [
             {

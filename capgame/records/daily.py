@@ -1,4 +1,4 @@
-"""Tonight's shift: one level and seed for all players, derived from the date.
+"""The daily shift: one level and seed for all players, derived from the date.
 
 1. The date is in UTC, so it is the same everywhere. Nothing depends on the network or on the player.
 2. A date draws from the rotation in force on that date, which pins each level's edition. A release that changes levels

@@ -50,6 +50,11 @@ class Recording:
         return self.sender or self.name
 
     @property
+    def player(self) -> str:
+        """The sender's name, or "" if there is none or it may be a mere word before the code, as in `look: CODE`."""
+        return "" if self.sender.islower() and not self.address else sanitize(self.sender)
+
+    @property
     def file(self) -> PurePath:
         return PurePath(_POSITION.sub("", self.name))
 

@@ -76,6 +76,16 @@ def html_document(title: str, body: str, script: str = "", generator: str = "cap
 """
 
 
+def html_table(head: Sequence[object], *rows: Sequence[object]) -> str:
+    """Return a table of plain text, which this escapes."""
+
+    def line(tag: str, cells: Sequence[object]) -> str:
+        return f"<tr>{''.join(f'<{tag}>{escape_html(str(cell))}</{tag}>' for cell in cells)}</tr>"
+
+    body = "\n".join(line("td", row) for row in rows)
+    return f'<div class="wide"><table><thead>{line("th", head)}</thead><tbody>\n{body}\n</tbody></table></div>'
+
+
 def pack_data(data: object) -> str:
     """Return `data` as deflated JSON in base64. Consecutive frames are similar and compress well."""
     text = json.dumps(data, separators=(",", ":"), ensure_ascii=False)

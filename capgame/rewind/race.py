@@ -125,10 +125,11 @@ def samples_from_result(result: RunResult) -> list[ScoreSample]:
 
 
 class Opponent(NamedTuple):
-    """Another player's verified run, which `capgame try` lets the player race on the same night."""
+    """Another player's verified run, which the player races on the same night."""
 
     level: Level
     result: RunResult
+    name: str = ""  # of its player, if known
 
     @property
     def knobs(self) -> dict[str, str]:

@@ -12,6 +12,7 @@ from textual.screen import Screen
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
+    from capgame.rewind.race import Opponent
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
 
@@ -106,7 +107,7 @@ class OpenLevel(Navigation):
     """Open a level outside the campaign, optionally racing `against` another player's run."""
 
     level: Level
-    against: RunResult | None = None
+    against: Opponent | None = None
 
 
 @dataclass

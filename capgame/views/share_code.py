@@ -17,6 +17,7 @@ from capgame.records.replay_file import Replay
 from capgame.records.share_code import encode_run, find_codes
 from capgame.records.share_text import format_outcome, format_share_text
 from capgame.values.units import format_duration
+from capgame.views.rival import describe_target
 
 MAX_MOVES_SHOWN = 6
 PASTED_CODE_NAME = "code"  # the name that error messages use for it
@@ -51,6 +52,8 @@ class CodeView:
     result: RunResult | None = None  # set if the code could be replayed
     is_attack: bool = False  # an attack with no defence yet, which the reader can play against
     notice: str = ""  # set if it was recorded under older rules
+    player: str = ""  # who sent it, if the text around it says so
+    target: str = ""  # names the score to beat
     files: tuple[str, ...] = ()  # a line about each file that the player has saved
 
     @property
@@ -101,30 +104,45 @@ def verify_pasted_code(text: str) -> CodeView:
     from capgame.records.verification import Unverified, verify
 
     first_code_end = next((begin for begin, _ in find_codes(text)[1:]), len(text))
+    recording = extract_recordings(text[:first_code_end], PASTED_CODE_NAME)[0]
     try:
-        replay = extract_recordings(text[:first_code_end], PASTED_CODE_NAME)[0].replay
+        replay = recording.replay
         run = verify(replay)
     except CapgameError as error:
         if isinstance(error, Unverified) and error.today is not None:
-            return replayed_code_view(error.replay, error.today, verified=False)
+            return replayed_code_view(error.replay, error.today, verified=False, player=recording.player)
         return code_verdict_view(error.exit_code, None, error.beside(PASTED_CODE_NAME))
     if _is_attack(run.level, run.result):
         from capgame.puzzles.defence import original_puzzle
 
         dare = (tr("puzzles.dare"), *(() if original_puzzle(run.level) else (tr("puzzles.own-puzzle"),)))
         facts = _attack_facts(run.level, run.result)[:-1]
-        return CodeView(tr("puzzles.pasted-title"), CodeState.VERIFIED, dare, facts, result=run.result, is_attack=True)
+        return CodeView(
+            tr("puzzles.pasted-title"),
+            CodeState.VERIFIED,
+            dare,
+            facts,
+            result=run.result,
+            is_attack=True,
+            player=recording.player,
+        )
     custom_level_note = tr("shared.own-level", id=run.level.id)
-    return replayed_code_view(replay, run.result, message="" if run.level.shipped else custom_level_note)
+    return replayed_code_view(
+        replay, run.result, message="" if run.level.shipped else custom_level_note, player=recording.player
+    )
 
 
-def replayed_code_view(replay: Replay, result: RunResult, *, verified: bool = True, message: str = "") -> CodeView:
+def replayed_code_view(
+    replay: Replay, result: RunResult, *, verified: bool = True, message: str = "", player: str = ""
+) -> CodeView:
     """Return the view of a replayed recording. Only one from older rules may differ from `result`."""
     from capgame.records.verification import load_replay_level, older_rules_notice
 
     notice = older_rules_notice(replay, result)
     view = code_verdict_view(0 if verified else Undecided.exit_code, result, f"{notice}\n{message}")
-    return replace(view, facts=result_facts(result, load_replay_level(replay), replay.went_back), notice=notice)
+    outcome = format_outcome(result.outcome, result.stars, result.score, went_back=bool(replay.went_back))
+    facts = result_facts(result, load_replay_level(replay), replay.went_back)
+    return replace(view, target=describe_target(outcome, player), facts=facts, notice=notice, player=player)
 
 
 def code_verdict_view(exit_code: int, result: RunResult | None, message: str) -> CodeView:

@@ -9,11 +9,12 @@ from __future__ import annotations
 import re
 import zlib
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from capgame.errors import BadInput, CapgameError, NotVerified, Problem, Undecided
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import languages, tr, using_language
+from capgame.records.extraction import extract_recordings
 from capgame.records.share_code import (
     WEEK_CODE_FORMAT,
     code_format,
@@ -22,7 +23,8 @@ from capgame.records.share_code import (
     encode_frame,
     find_codes,
 )
-from capgame.views.share_code import PASTED_CODE_NAME, CodeView, code_verdict_view
+from capgame.views.rival import describe_target
+from capgame.views.share_code import PASTED_CODE_NAME, CodeState, CodeView, code_verdict_view
 from capgame.week.editions import EDITIONS, strip_edition
 from capgame.week.lifecycle import NightResult, Week
 from capgame.week.names import day_name, is_dated, this_week, week_title
@@ -37,6 +39,7 @@ from capgame.week.record import (
     resume_week,
     serialize_record,
 )
+from capgame.week.rival import WeekStanding
 
 _MAX_RECORD_BYTES = 40_000
 # Text that most records contain, which makes codes shorter. It is part of the code format and must not change.
@@ -44,6 +47,12 @@ _ZLIB_DICTIONARY = (
     b'"tune orders.replication semi-sync"],"reconcile all lww"],"borrow"],"probe n"],"clock n"],"drain n"],"route eu n'
     b'"route us n"],"promote n"],[36000000,"repair n"]]],["pay",[["pending","lost","won",false,null,00000,"2027-0'
 )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VerifiedWeekView(CodeView):
+    week_name: str
+    rival: WeekStanding
 
 
 def encode_week(record: WeekRecord) -> str:
@@ -150,15 +159,19 @@ def share_text(week: Week, record: WeekRecord) -> str:
 
 
 def verify_pasted_week(text: str) -> CodeView:
-    """Verify the first week code in the text and return its view. The view's first fact is the week's name."""
+    """Verify the first week code in the text. The view is a `VerifiedWeekView` if that succeeds."""
     begin, code = find_codes(text)[0]
     try:
         week, record = verify_week_code(code, PASTED_CODE_NAME, text[:begin])
     except CapgameError as error:
         return code_verdict_view(error.exit_code, None, error.beside(PASTED_CODE_NAME))
-    facts = (
-        (tr("week.key.week"), record.name),
-        (tr("week.came-to"), describe_outcome(record)),
-        *night_rows(week, record),
+    player = extract_recordings(text[: begin + len(code)], PASTED_CODE_NAME)[0].player
+    return VerifiedWeekView(
+        tr("week.pasted"),
+        CodeState.VERIFIED,
+        (tr("shared.verified"),),
+        ((tr("week.key.week"), record.name), *night_rows(week, record)),
+        target=describe_target(describe_outcome(record), player),
+        week_name=record.name,
+        rival=WeekStanding.of(player, week),
     )
-    return replace(code_verdict_view(0, None, ""), facts=facts)

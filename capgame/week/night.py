@@ -68,6 +68,7 @@ class LiveNight:
         self.boot_us = night.boot_us // (SNAPSHOTS_BOOT_DIVISOR if "snapshots" in owned else 1)
         self.fog = night.fog and "monitor" not in owned
         self.alerts: dict[int, str] = {}  # the kind of each page, by its time since dusk
+        self.silenced: dict[int, PageCall] = {}  # pages that only a policy gets, by the same times
         self.helped: list[tuple[str, int]] = []  # (improvement, time) for each automatic action
         self.averted: list[str] = []  # troubles that a kit prevented
         self.second_aim: NodeRoles | None = None  # the roles for a second trouble, if the primary had changed
@@ -147,7 +148,7 @@ class LiveNight:
 
         Regions are spelt as in moves, not capitalized as on the screen, because policies search the page for them.
         """
-        (page,) = self._session.pages_between(self._dusk + at - 1, self._dusk + at)
+        (page,) = self._session.pages_between(self._dusk + at - 1, self._dusk + at) or (self.silenced[at],)
         regions = {region_name(name): name for name in (self.aim.here, self.aim.there)}
         text = " ".join(read_page(self._session, page))
         return re.sub(r"\w+", lambda word: regions.get(word[0], word[0]), text, flags=re.ASCII)
@@ -219,8 +220,10 @@ class LiveNight:
             self._schedule(at + self._page_delay_us - 1, self._report_missing_orders)
         if trouble.page in ("some", "writes"):
             self._schedule(at + self._page_delay_us - 1, self._report_stuck_backups)
+        if trouble.page == "old":
+            self._schedule(at + self._page_delay_us - 1, self._silence_page_if_clocks_are_right)
         if ender in self._owned:
-            self._schedule(at + ended_us, partial(self.record_help, ender))
+            self._schedule(at + ended_us, partial(self._credit_recovery, ender, trouble))
             self._add_page(at + ended_us + TICK_US, "over", tr("week.page.over"))
         elif trouble.lasts_s:
             self._add_page(at + trouble.lasts_s * SECOND_US + TICK_US, "over", tr("week.page.power"))
@@ -228,6 +231,22 @@ class LiveNight:
             turn = partial(self._session.orders.cluster.turn, "replication", trouble.replication)
             self._schedule(1 if trouble.replication == "async" else at, turn)
         self._add_page(at + self._page_delay_us, trouble.page, self._page_text_for(trouble))
+
+    def _credit_recovery(self, improvement: str, trouble: Trouble) -> None:
+        """Credit the improvement that ends a trouble now, unless a move or a kit had already dealt with it."""
+        session, faults = self._session, self._faults.get(trouble.id, ())
+        lasted = any(active.fault in faults for active in session.nemesis.holding(session.now - 1))
+        was_bypassed = self.booting[0] == self.aim.primary or session.primary != self.aim.primary
+        if lasted and not (improvement == "watchdog" and was_bypassed):
+            self.record_help(improvement)
+
+    def _silence_page_if_clocks_are_right(self) -> None:
+        """The first page always rings, because moves open with it. Policies get every page, as part of the rules."""
+        session, at = self._session, self.now + 1
+        are_right = all(machine.clock.wall == session.now for machine in session.orders.cluster.machines.values())
+        if are_right and self.alerts.get(at) == "old" and at != self.first_page_us:
+            (self.silenced[at],) = session.pages_between(session.now, session.now + 1)
+            session.pages = tuple(page for page in session.pages if page is not self.silenced[at])
 
     def _page_text_for(self, trouble: Trouble) -> str:
         if trouble.page != "slow":

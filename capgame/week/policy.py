@@ -20,6 +20,7 @@ from capgame.runtime.policy_code import call_policy_code
 from capgame.values.units import SECOND_US
 from capgame.week.desk import Desk
 from capgame.week.lifecycle import Week
+from capgame.week.rival import WeekStanding
 from capgame.week.troubles import NIGHT_US
 
 POLICY_FOLDER = Path(__file__).parent / "policies"
@@ -58,6 +59,10 @@ def play_week(week: Week, policy: WeekPolicy, *, improves: bool = True) -> Week:
             ask(partial(policy.page, desk))
         week.end_night()
     return week
+
+
+def policy_standing(seed: str, name: str) -> WeekStanding:
+    return WeekStanding.of(name, play_week(Week(seed), load_policy(name)))
 
 
 def _advance_to_next_page(week: Week, last_page_us: int) -> int | None:

@@ -131,9 +131,13 @@ def test_advice_names_the_best_measured_play_and_is_hidden_from_a_loser():
 @pytest.mark.slow
 def test_a_race_says_who_won():
     view = trade_off(22)
-    assert replace(view, opponent=frozen_at(4)).race_result == tr("whatif.race-won", own=869, theirs=720)
-    assert trade_off(4, opponent=view.yours).race_result == tr("whatif.race-lost", own=720, theirs=869)
-    assert replace(view, opponent=view.yours).race_result == tr("whatif.race-tied", score=869)
+    assert replace(view, opponent=frozen_at(4)).race_result == tr(
+        "rival.won", name=tr("rival.unnamed"), own=869, theirs=720
+    )
+    assert trade_off(4, opponent=view.yours).race_result == tr(
+        "rival.lost", name=tr("rival.unnamed"), own=720, theirs=869
+    )
+    assert replace(view, opponent=view.yours).race_result == tr("rival.tied", name=tr("rival.unnamed"), score=869)
 
 
 @given(st.lists(st.tuples(st.integers(0, 5), st.integers(0, 5))))

@@ -178,7 +178,7 @@ def test_coffee_replays_one_night_once(tmp_path):
     async def play():
         async with playing(tmp_path, first_screen=partial(opening_screen, "KIWI")) as player:
             assert quote("week.dawn.lost") in player.text
-            await player.until(lambda: quote("week.would", cost=quote("week.cost"), moves="r…") in player.text)
+            await player.until(lambda: f"1 {tr('week.label.safe')}" in player.text)
             await player.press("c", "y")
             await to_dawn(player)
             assert quote("week.dawn.won") in player.text
@@ -220,7 +220,7 @@ async def test_link_and_pasted_code_open_their_week(tmp_path):
             lambda: quote("week.title.dated", name="2026-11-30") + " · " + quote("week.note.late") in player.text
         )
         player.app.post_message(CodePasted(f"look: {code}"))
-        await player.until(lambda: quote("week.key.same") in player.text)
+        await player.until(lambda: quote("rival.take-on") in player.text)
         await player.press("v")
         await player.until(lambda: quote("week.title.seed", name="MANGO") in player.text)
 

@@ -37,7 +37,7 @@ def after_failover():
 
 
 def dawn_text(week):
-    return QuotableText(Flow(describe_dawn(week, WeekRecord(NAME), [], "\n")).plain)
+    return QuotableText(Flow(describe_dawn(week, WeekRecord(NAME), [])).plain)
 
 
 def preview_text(week, move):

@@ -10,6 +10,7 @@ from typing import Any
 
 from capgame.cli import arguments, week_codes
 from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.invitation import print_invitation
 from capgame.cli.output import print_error, print_json
 from capgame.cli.recordings import (
     load_distinct_recordings,
@@ -89,6 +90,8 @@ def _replay_one(recording: Recording, options: argparse.Namespace) -> int:
         print(_verified_line(run.result, recording.replay))
         if run.level.is_attack:
             print(*map(sanitize, describe_attack(run.level, run.result)), tr("puzzles.attack-try"), sep="\n")
+        else:
+            print_invitation(recording, str(run.result.score), options.file_or_code)
         print(tr("cli.digest", digest=run.result.digest))
         if recording.replay.whole:
             _print_code(run.result, run.level, recording.replay.went_back)

@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
+from capgame import week as weeks
 from capgame.cli.arguments import LOAD, CliArgument, CliCommand, parse_arguments
 from capgame.cli.checking.summary import worst_exit_code
 from capgame.cli.commands import check
@@ -17,6 +18,7 @@ from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import join_names, tr, tr_lazy
 from capgame.records.extraction import find_recordings
+from capgame.records.recording import Recording
 from capgame.records.replay_file import BYTES_MAX
 from capgame.records.verification import Unverified, load_replay_level
 from capgame.report.asciicast import asciicast, parse_size
@@ -65,6 +67,8 @@ def run_report(options: argparse.Namespace) -> int:
     if _is_history(options):
         return _report_history(options)
     recording = load_one_recording(options.run, "report")
+    if weeks.is_week_code(recording.code):
+        return _report_week(recording, options)
     replay = recording.replay
     outputs = _output_formats(options, f"{replay.level}-{replay.seed.strip()}", REPORT_FORMATS)
     size, site = parse_size(options.size), configured_site_url()
@@ -86,6 +90,16 @@ def run_report(options: argparse.Namespace) -> int:
             }
         )
     return code
+
+
+def _report_week(recording: Recording, options: argparse.Namespace) -> int:
+    from capgame.report.week_report import WEEK_REPORT_FORMATS
+
+    week, record = weeks.verify_week_code(recording.code, recording.name, recording.before)
+    outputs = _output_formats(options, f"week-{weeks.strip_edition(record.name)}", WEEK_REPORT_FORMATS)
+    site = configured_site_url()
+    _write_files({path: WEEK_REPORT_FORMATS[format_](week, record, site) for path, format_ in outputs.items()})
+    return 0
 
 
 def _write_files(texts: Mapping[Path, str]) -> None:

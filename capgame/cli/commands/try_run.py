@@ -1,18 +1,25 @@
-"""`capgame try`: play the level and night of someone else's run, then compare the two runs."""
+"""`capgame try`: play the night or the week that someone shared, with their score as the one to beat."""
 
 from __future__ import annotations
 
 import argparse
 
+from capgame import week as weeks
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.commands.week import open_week
 from capgame.cli.diff_text import format_diff
 from capgame.cli.output import print_error
+from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import load_one_recording, verify_with_progress
 from capgame.cli.terminal import has_terminal, open_game
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
+from capgame.records.recording import Recording
+from capgame.records.verification import Unverified, load_replay_level
+from capgame.rewind.race import Opponent
 from capgame.views.debrief.diff import diff_results
+from capgame.week.rival import WeekStanding
 
 TRY_ARGUMENTS = (
     CliArgument("FILE|CODE", tr_lazy("usage.a-recording"), repeatable=True),
@@ -26,20 +33,47 @@ TRY_EXAMPLES = ("capgame try cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...", "ca
 def run_try(options: argparse.Namespace) -> int:
     """Verify the other run, open its night, and compare it with the player's best attempt."""
     recording = load_one_recording(options.file_or_code, "try")
+    if weeks.is_week_code(recording.code):
+        return _try_week(recording, options)
     if not has_terminal():
         replay = recording.replay
         alternative = f"run {replay.level} --seed {replay.seed}" if replay.source is None else "replay FILE|CODE"
         print_error(tr("cli.no-terminal-to-try", again=alternative))
         return 2
-    rival = verify_with_progress(recording)
+    rival = _replay_rival(recording)
     results: list[RunResult] = []
     options.levels = None
-    code = open_game(options, level=rival.level, seed=rival.result.seed, on_over=results.append, against=rival.result)
+    code = open_game(options, level=rival.level, seed=rival.result.seed, on_over=results.append, against=rival)
     attempts = [result for result in results if (result.level, result.seed) == (rival.result.level, rival.result.seed)]
     if attempts:
         best = max(attempts, key=lambda result: result.score)
-        print(format_diff(diff_results(rival.result, best), (tr("pages.diff-theirs"), tr("pages.diff-yours"))))
+        print(
+            format_diff(
+                diff_results(rival.result, best), (rival.name or tr("pages.diff-theirs"), tr("pages.diff-yours"))
+            )
+        )
     return code
+
+
+def _replay_rival(recording: Recording) -> Opponent:
+    """If a run from older rules has another result today, that is the one to beat."""
+    try:
+        run = verify_with_progress(recording)
+    except Unverified as unverified:
+        if unverified.today is None:
+            raise
+        print_error(str(unverified))
+        return Opponent(load_replay_level(recording.replay), unverified.today, recording.player)
+    return Opponent(run.level, run.result, recording.player)
+
+
+def _try_week(recording: Recording, options: argparse.Namespace) -> int:
+    if not has_terminal():
+        print_error(tr("cli.no-terminal-to-try", again="replay FILE|CODE"))
+        return 2
+    with DelayedProgressBar(tr("week.name"), lambda: None):
+        week, record = weeks.verify_week_code(recording.code, recording.name, recording.before)
+    return open_week(options, weeks.name_with_edition(record.name), WeekStanding.of(recording.player, week))
 
 
 TRY_COMMAND = CliCommand(TRY_ARGUMENTS, TRY_EXAMPLES, run_try)

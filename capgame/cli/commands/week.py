@@ -24,6 +24,7 @@ from capgame.render.text import hanging_indent
 from capgame.runtime.named_files import read_text, write_text
 from capgame.values.units import parse_whole_number
 from capgame.week import Week, WeekRecord, day_name
+from capgame.week.rival import WeekStanding
 
 DEFAULT_WEEKS, MAX_WEEKS = 143, 10_000  # for `--measure`; 143 weeks are about a thousand nights
 WEEK_ARGUMENTS = (
@@ -65,7 +66,7 @@ def run_week(options: argparse.Namespace) -> int:
     return open_week(options, name)
 
 
-def open_week(options: argparse.Namespace, name: str) -> int:
+def open_week(options: argparse.Namespace, name: str, rival: WeekStanding | None = None) -> int:
     """Open the named week on screen, or the list of weeks if `name` is empty."""
     ink = parse_ink(options.ink)
 
@@ -73,7 +74,9 @@ def open_week(options: argparse.Namespace, name: str) -> int:
         from capgame.tui.app.launch import launch_game
         from capgame.tui.week.screens import opening_screen
 
-        return partial(launch_game, saves=options.saves, ink=ink, first_screen=partial(opening_screen, name))
+        return partial(
+            launch_game, saves=options.saves, ink=ink, first_screen=partial(opening_screen, name, rival=rival)
+        )
 
     return run_on_terminal(load, tr("week.no-terminal"))
 

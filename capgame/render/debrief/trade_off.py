@@ -17,6 +17,7 @@ from capgame.values.units import format_amount
 from capgame.views.debrief.plays import PlayPoint, unbeaten_plays
 from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss, harm_scale
 from capgame.views.debrief.view import DebriefView
+from capgame.views.rival import rival_label
 
 UPTIME_WIDTH, SCORE_WIDTH = 8, 9
 OPPONENT_MARKER, EARLIER_MARKER, OTHER_NIGHT_MARKER, OTHER_MARKER = "◆", "○", "△", "●"
@@ -128,4 +129,4 @@ def _marker_span(marker: str) -> Span:
 def _owner(view: TradeOffView, point: PlayPoint) -> str:
     if point is view.yours:
         return tr("tradeoff.you")
-    return tr("whatif.rival") if point is view.opponent else ""
+    return rival_label(view.opponent_name) if point is view.opponent else ""

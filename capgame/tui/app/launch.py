@@ -30,6 +30,7 @@ from capgame.tui.widgets.game_screen import GameContext
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.editing.open_file import OpenFile
+    from capgame.rewind.race import Opponent
 
 WARM_UP_DELAY_S = 5.0  # after the first screen is shown, but before any shift can be over
 
@@ -37,7 +38,7 @@ WARM_UP_DELAY_S = 5.0  # after the first screen is shown, but before any shift c
 def launch_game(
     level: str | Level | None = None, *, offer: str = "", seed: str = "", saves: str | None = None,
     folders: Sequence[Path] = (), ink: str = "", on_over: Callable[[RunResult], None] | None = None,
-    tonight: date | None = None, against: RunResult | None = None, link: str = "",
+    tonight: date | None = None, against: Opponent | None = None, link: str = "",
     first_screen: Callable[[GameContext], Screen[None]] | None = None, tutorial: bool | None = None,
     backend: str = "",
 ) -> int:  # fmt: skip
@@ -72,10 +73,7 @@ def launch_game(
         platform=Platform(site=configured_site_url(), offers_servers=True),
         first_screen=partial(_puzzle_screen, chosen) if chosen.is_puzzle else first_screen,
     )
-    if against is not None:
-        from capgame.rewind.race import Opponent
-
-        app.campaign.opponent = Opponent(chosen, against)
+    app.campaign.opponent = against
     if backend:
         from capgame.tui.real.campaign import RealCampaign
 

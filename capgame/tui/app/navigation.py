@@ -140,10 +140,9 @@ class Navigator:
         if code:
             app.post_message(CodePasted(code, autoplay=True))
         self._show_save_warning()
-        if (opponent := self._player_campaign.opponent) is not None and not opponent.level.is_attack:
-            app.notify(tr("game.beside-yours", description=opponent.description), markup=False)
-            if not opponent.level.shipped:
-                app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
+        opponent = self._player_campaign.opponent
+        if opponent is not None and not (opponent.level.is_attack or opponent.level.shipped):
+            app.notify(tr("saving.own-level"), severity="warning", timeout=15, markup=False)
 
     async def _load_and_go_home(self, code: str) -> None:
         """Load the levels, then open the home screen where the player left off and verify `code`, if any."""
@@ -383,8 +382,6 @@ class Navigator:
         await self._switch_to(self._make_briefing(DailyCampaign(message.day, self._progress)))
 
     async def open_level(self, message: OpenLevel) -> None:
-        from capgame.rewind.race import Opponent
-
         if (message.level.is_puzzle or message.against is not None) and self.has_unsaved_shift:
             self._app.notify(SHIFT_RUNNING_TEXT, markup=False)
         elif message.level.is_puzzle:
@@ -399,7 +396,13 @@ class Navigator:
             await self._switch_to(PuzzleScreen(message.level))
         else:
             campaign = self._single_level_campaign(message.level)
-            campaign.opponent = None if message.against is None else Opponent(message.level, message.against)
+            if message.against is not None:
+                own = self._player_campaign.resolve_level(message.level)
+                if own is not None and own.hash == message.level.hash:
+                    campaign, self._placeholder = self._player_campaign, None
+                    campaign.level = own
+                campaign.request_level(campaign.level, "", message.against.result.seed)
+                campaign.opponent = message.against
             await self._switch_to(self._make_briefing(campaign))
 
     def _single_level_campaign(self, level: Level) -> Campaign:
@@ -470,7 +473,7 @@ class Navigator:
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
             went_back=message.went_back, earlier=earlier,
-            opponent=opponent.result if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
+            opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once
             self._app.run_worker(analysis.save_distinction(campaign.progress, campaign.key), exit_on_error=False)

@@ -25,6 +25,7 @@ from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.chooser import ProductChoice
+from capgame.views.rival import describe_target
 
 PREPARE_DETAILS_S = 0.2  # their widgets are mounted while the player reads the story
 
@@ -105,6 +106,9 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         yield from self._details or ()
 
     def compose_pinned(self) -> ComposeResult:
+        rival, night = self._campaign.opponent, self.plan.briefing.night
+        if rival and night and rival.played_same_night(self._campaign.level, night):
+            yield Text(Span(f" ◆ {describe_target(rival.description, rival.name)}", "you"), classes="pinned")
         yield from (self._moves, self._hint)
 
     def on_mount(self) -> None:

@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from capgame.records.progress import Progress
     from capgame.records.save_entries import RecentRun
     from capgame.rewind.past import RewindableRun
+    from capgame.rewind.race import Opponent
     from capgame.views.case.view import CaseOption, CaseSource, CaseStep
 
 
@@ -63,7 +64,7 @@ class DebriefAnalysis:
         deeds: Sequence[Achievement] = (),
         went_back: bool = False,
         earlier: Sequence[RecentRun] = (),
-        opponent: RunResult | None = None,
+        opponent: Opponent | None = None,
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
@@ -83,7 +84,8 @@ class DebriefAnalysis:
             pending=True,
             reveals_plays=result.won or best is not None,
             has_frontier=level.debrief.frontier,
-            opponent=None if opponent is None else play_point(level, opponent, self._product),
+            opponent=None if opponent is None else play_point(level, opponent.result, self._product),
+            opponent_name=opponent.name if opponent else "",
             earlier=tuple(run for run in earlier if run.position and level.debrief.frontier),
         )
         # Every whole run of this night so far. The what-if adds its points.

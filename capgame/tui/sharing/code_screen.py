@@ -52,6 +52,7 @@ class CodeScreen(TextPageScreen):
         )
         sections: tuple[StyledText, ...] = (
             [tag, COLUMN, join_styled(NEXT_LINE, view.sentences)],
+            Span(view.target, "you", bold=True) if view.target else "",
             join_styled("\n", (Span(message, "you") for message in view.files)),
             facts(view.facts),
             heading(tr("screens.the-line")) if view.line else "",

@@ -22,6 +22,7 @@ from capgame.records.share_text import format_outcome
 from capgame.records.verification import load_replay_level
 from capgame.render.actions import GO_ON, WATCH
 from capgame.rewind.past import RewindableRun
+from capgame.rewind.race import Opponent
 from capgame.rewind.storage import SavedRun
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import OpenLevel, ResumeRun
@@ -166,8 +167,14 @@ def open_replay(screen: CodeScreen, replay: Replay, view: CodeView, *, autoplay:
         past.action_play()
 
 
-def _post(screen: CodeScreen, message: OpenLevel) -> None:
-    screen.app.post_message(message)
+def offer_run(screen: CodeScreen, replay: Replay, view: CodeView) -> None:
+    """Offer to take on a replayed run, and to watch it unless that would give an attack away."""
+    assert view.result is not None, "the run must have been replayed"
+    opponent = Opponent(load_replay_level(replay), view.result, view.player)
+    label = tr("puzzles.defend-it" if view.is_attack else "rival.take-on")
+    screen.offer(GO_ON, lambda: screen.app.post_message(OpenLevel(opponent.level, opponent)), label)
+    if not view.is_attack:
+        screen.offer(WATCH, partial(open_replay, screen, replay, view))
 
 
 def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
@@ -176,11 +183,8 @@ def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
 
     async def verify(screen: CodeScreen) -> None:
         view = await verify_code(text, screen.game.platform)
-        if view.is_attack:
-            defend = OpenLevel(load_replay_level(read_first_recording(text, CODE_SOURCE_NAME)), view.result)
-            screen.offer(GO_ON, partial(_post, screen, defend), tr("puzzles.defend-it"))
-        elif view.result is not None:
-            screen.offer(WATCH, partial(open_replay, screen, read_first_recording(text, CODE_SOURCE_NAME), view))
+        if view.result is not None:
+            offer_run(screen, read_first_recording(text, CODE_SOURCE_NAME), view)
         screen.show_view(view)
         if autoplay and view.result is not None and not view.is_attack and screen.is_active:
             open_replay(screen, read_first_recording(text, CODE_SOURCE_NAME), view, autoplay=True)

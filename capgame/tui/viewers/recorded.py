@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 
 from textual.screen import Screen
 
@@ -15,14 +14,13 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.replay_file import Replay
-from capgame.render.actions import WATCH
 from capgame.runtime.files import saves_folder
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.launch import run_app
 from capgame.tui.preferences.options import default_options
 from capgame.tui.progress.campaign import FIRST_LEVEL_ID
 from capgame.tui.sharing.code_screen import CodeScreen
-from capgame.tui.sharing.screens import open_replay
+from capgame.tui.sharing.screens import offer_run, open_replay
 from capgame.tui.viewers.history_screen import HistoryScreen
 from capgame.views import share_code
 
@@ -32,7 +30,7 @@ def replay_screen(replay: Replay, result: RunResult, *, verified: bool = True) -
     view = share_code.replayed_code_view(replay, result, verified=verified)
 
     async def open_at_once(screen: CodeScreen) -> None:
-        screen.offer(WATCH, partial(open_replay, screen, replay, view))
+        offer_run(screen, replay, view)
         open_replay(screen, replay, view)
 
     return CodeScreen("run", replace(view, title=tr("game.recorded")), open_at_once)

@@ -9,16 +9,11 @@ from textual.app import ComposeResult
 from capgame import week as weeks
 from capgame.i18n import join_names, join_sentences, punctuate, tr
 from capgame.render.canvas import Span
-from capgame.render.charts.timeline import draw_timeline
 from capgame.render.flow import COLUMN, NEXT_LINE, StyledText, join_styled
-from capgame.render.state import RenderState
 from capgame.render.week.top_bar import debt_text
-from capgame.tui.week.reference import play_labels
 from capgame.tui.week.status import calendar_text, mark_span
-from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.values.units import SECOND_US
-from capgame.views.shift.view import ShiftView
 from capgame.week import Debt, ImprovementEffect, NightCost, NightResult, Week, WeekRecord, day_name
 from capgame.week.lifecycle import REQUESTS_PER_WRONG_ANSWER
 
@@ -44,21 +39,20 @@ class OfferCard(Text):
         self.update(join_styled(NEXT_LINE, lines))
 
 
-def compose_dawn(week: Week, shift_view: ShiftView, report: StyledText, state: RenderState) -> ComposeResult:
-    """Yield the verdict on the night just played, its timeline, and the `report` from `describe_dawn`."""
+def compose_verdict(week: Week, diagnosis: str) -> ComposeResult:
+    """Yield the verdict on the night just played, its largest harm and its cause."""
     night = week.results[-1]
     verdict = "won" if night.won else "lost"
     text = tr(f"week.dawn.{'broken' if night.cost.split else verdict}", day=day_name(night.day).upper())
     tag = Span(f" {text} ", "background", True, mark_span(weeks.night_mark(night)).fg)
     yield Text(tag, "  ", tr("week.rightly", served=night.served, offered=night.offered), classes="section")
-    yield Drawing(lambda canvas: draw_timeline(canvas, shift_view, state), id="timeline")
-    yield Text(report, classes="section")
+    yield Text(join_styled("\n", (Span(diagnosis, bold=True) if diagnosis else "", weeks.describe_causes(night))))
 
 
-def describe_dawn(week: Week, record: WeekRecord, plays: Sequence[tuple[str, NightCost]], separator: str) -> StyledText:
-    """Describe the last night, and what the runbook's `plays` would have cost."""
+def describe_dawn(week: Week, record: WeekRecord, plays: Sequence[tuple[str, NightCost]]) -> StyledText:
+    """Describe the last night's par and what it leaves behind. `plays` are the runbook's."""
     rows = _dawn_rows(week, record, plays)
-    return facts(((label, Span(text, colour)) for label, text, colour in rows if text), separator)
+    return facts(((label, Span(text, colour)) for label, text, colour in rows if text))
 
 
 def _dawn_rows(
@@ -66,24 +60,17 @@ def _dawn_rows(
 ) -> Sequence[tuple[str, str, str]]:
     """Return the label, text and colour of each paragraph about the last night. One without text is not shown."""
     night = week.results[-1]
-    labelled_plays = zip(play_labels(len(plays)), plays, strict=True)
     in_debt = bool(plays) and not night.won and not any(night.is_par(cost) for _, cost in plays)
     offer_coffee = record.coffee is None and not night.won and bool(plays) and (not in_debt or night.cost.split)
     return (
-        (tr("week.label.cause"), weeks.describe_causes(night), "text"),
         (
             tr("week.label.helped"),
             join_sentences(*(tr(f"week.acts.{name}") for name in night.helped if name not in weeks.KIT_FIELDS)),
             "ok",
         ),
         (tr("week.label.called"), weeks.describe_called_debt(night), "fault"),
-        (tr("week.label.you"), weeks.describe_night_moves(night.moves), "you"),
-        (tr("week.label.cost"), _cost_against_par(night), "text"),
-        (tr("week.label.par"), _describe_missed_par(night), "text"),
-        *(
-            (label, tr("week.would", cost=weeks.describe_cost(cost), moves=moves), colour)
-            for (label, colour), (moves, cost) in labelled_plays
-        ),
+        (tr("week.label.par"), _describe_missed_par(night) or _describe_par(night), "text"),
+        (tr("week.label.cost"), _explain_cost(night), "text"),
         (" ", tr("week.out-of-reach") if in_debt else "", "muted"),
         (
             tr("week.label.never"),
@@ -96,11 +83,16 @@ def _dawn_rows(
     )
 
 
-def _cost_against_par(night: NightResult) -> str:
+def _describe_par(night: NightResult) -> str:
+    first, *others = (weeks.describe_cost(NightCost(*cost)) for cost in night.par)
+    return tr("week.par", limit=tr("week.either", first=first, second=others[0]) if others else first)
+
+
+def _explain_cost(night: NightResult) -> str:
+    """Account for the requests that were neither served nor unserved, where their price differs from their number."""
     lost = tr("week.orders-lost", count=night.lost_orders) if night.lost_orders and not night.cost.split else ""
-    pars = [weeks.describe_cost(NightCost(*cost)) for cost in night.par]
-    par = pars[0] if len(pars) == 1 else tr("week.either", safe=pars[0], fast=pars[1])
-    return join_sentences(tr("week.par", cost=weeks.describe_cost(night.cost), par=par), lost)
+    answers, cost = night.offered - night.served - night.cost.uptime, night.cost.truth
+    return join_sentences(lost, tr("week.priced", answers=answers, cost=cost) if answers != cost else "")
 
 
 def _describe_missed_par(night: NightResult) -> str:
@@ -152,7 +144,6 @@ def compose_waiting(week: Week, record: WeekRecord) -> ComposeResult:
 
 def compose_summary(week: Week, record: WeekRecord, savings: Sequence[ImprovementEffect | None]) -> ComposeResult:
     """`savings` has the effects computed so far, with None for any that failed."""
-    yield Text(_describe_end(week), classes="section")
     mornings = [Span(saving.description, "ok" if saving.is_noticeable else "muted") for saving in filter(None, savings)]
     if len(savings) < sum(bool(night.pick) for night in week.results):
         mornings.append(Span(tr("week.end.working"), "muted"))
@@ -163,7 +154,7 @@ def compose_summary(week: Week, record: WeekRecord, savings: Sequence[Improvemen
     yield Text(join_styled("\n", (heading(tr("week.end.the-nights")), *nights)), classes="section")
 
 
-def _describe_end(week: Week) -> StyledText:
+def describe_end(week: Week) -> StyledText:
     last = week.results[-1]
     if last.cost.split:
         reason = tr("week.end.broken", day=day_name(last.day))

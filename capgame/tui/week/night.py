@@ -10,7 +10,7 @@ from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_lazy
 from capgame.moves import VERBS, Move, MoveKind
-from capgame.render.actions import INSPECT
+from capgame.render.actions import INSPECT, SKIP
 from capgame.render.week.top_bar import NightStatus
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.engine.autopause import AutoPause
@@ -136,6 +136,14 @@ class NightPlayback(PlaybackControls):
             await self.toggle_pause()
         return ""
 
+    async def skip(self) -> str:
+        """Run to the next page or to dawn. Never pass over a page: a loan may pay for a move, and there is no undo."""
+        await self._attempt.live.wait_idle()
+        session = self._attempt.live.session
+        pages = session.pages_between(session.now, session.duration)
+        self._skip_to(min((page.at for page in pages), default=session.duration))
+        return ""
+
 
 class NightPicture(ShiftPicture):
     usable_kit: Callable[[], str]  # returns the kit that can be used now, or ""
@@ -145,6 +153,7 @@ class NightPicture(ShiftPicture):
             return super()._keys(view, input_state, state, running=running)
         return (
             ("space", tr("keys.pause") if running else tr("keys.resume")),
+            SKIP,
             ("h", tr("week.key.runbook")),
             ("l", tr("week.key.loan")),
             *((("k", tr(f"week.key.{kit}")),) if (kit := self.usable_kit()) else ()),

@@ -25,9 +25,11 @@ from capgame.records.progress import Progress
 from capgame.records.share_code import find_codes
 from capgame.render.actions import DETAILS, GO_ON, SHARE
 from capgame.render.canvas import Span
+from capgame.render.charts.timeline import draw_timeline
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
 from capgame.render.week.top_bar import draw_night_top_bar
+from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
 from capgame.tui.preferences.keys import bind
@@ -37,17 +39,20 @@ from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.between_nights import (
     OfferCard,
-    compose_dawn,
     compose_morning,
     compose_summary,
+    compose_verdict,
     compose_waiting,
     describe_dawn,
+    describe_end,
 )
+from capgame.tui.week.comparison import compose_night_plays, compose_standings, describe_rival
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.tui.week.reference import compose_briefing, describe_rules, describe_runbook
 from capgame.tui.week.status import compose_status, mark_span
 from capgame.tui.widgets.clipboard import copy
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
+from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameContext, GameScreen
 from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.tui.widgets.text import Text
@@ -58,6 +63,10 @@ from capgame.values.seed import pronounceable_seed
 from capgame.views.share_code import CodeState, CodeView
 from capgame.views.shift.view import Headline, KeySuggestion
 from capgame.week import ImprovementEffect, NightCost, Week, WeekRecord, day_name
+from capgame.week.codes import VerifiedWeekView
+from capgame.week.night_diagnosis import diagnose_night
+from capgame.week.policy import SHIPPED_POLICIES, policy_standing
+from capgame.week.rival import WeekStanding, load_rival, save_rival
 
 WEEK_NAME_WIDTH = 20
 
@@ -124,8 +133,10 @@ class WeekAttempt:
         return NightScreen(self) if self.week.is_night else DayScreen(self)
 
 
-def opening_screen(name: str, game: GameContext) -> Screen[None]:
+def opening_screen(name: str, game: GameContext, rival: WeekStanding | None = None) -> Screen[None]:
     """Return the screen for resuming the named week, or the list of weeks if `name` is empty."""
+    if rival:
+        save_rival(game.progress, name, rival)
     return screen_for_week(name, game.progress) if name else WeekListScreen(game.progress)
 
 
@@ -142,13 +153,14 @@ def week_verdict_screen(text: str) -> CodeScreen | None:
     if not weeks.is_week_code(find_codes(text)[0][1] if find_codes(text) else ""):
         return None
 
-    def play(screen: CodeScreen, name: str) -> None:
-        screen.app.post_message(FollowLink(f"week={weeks.name_with_edition(name)}"))
+    def take_on(screen: CodeScreen, view: VerifiedWeekView) -> None:
+        save_rival(screen.game.progress, view.week_name, view.rival)
+        screen.app.post_message(FollowLink(f"week={weeks.name_with_edition(view.week_name)}"))
 
     async def verify(screen: CodeScreen) -> None:
         view = await verify_code(text, screen.game.platform, verifier=weeks.verify_pasted_week)
-        if view.state is CodeState.VERIFIED:
-            screen.offer(GO_ON, partial(play, screen, view.facts[0][1]), tr("week.key.same"))
+        if isinstance(view, VerifiedWeekView):
+            screen.offer(GO_ON, partial(take_on, screen, view), tr("rival.take-on"))
         screen.show_view(replace(view, title=title))
 
     title = tr("week.pasted")
@@ -182,7 +194,7 @@ class WeekListScreen(WidgetScreen):
         Binding("enter,p", "choose", tr_lazy("keys.play"), id="weeks.play"),
         Binding("a", "practise", tr_lazy("keys.again-as-practice"), id="weeks.practise"),
         bind(SHARE, "share", "weeks.share"),
-        Binding("o", "daily_shifts", tr_lazy("keys.single-shifts-of-earlier-days"), id="weeks.old"),
+        Binding("o", "daily_shifts", tr_lazy("week.key.old"), id="weeks.old"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="weeks.help"),
         Binding("escape,t", "app.home", tr_lazy("keys.home"), id="weeks.back"),
     ]
@@ -319,6 +331,12 @@ class DayScreen(WidgetScreen):
         self._shows_dawn = bool(attempt.week.results) and (fresh or not attempt.week.over)
         self._selected = 0  # the index of the selected offer
         self._last_night = weeks.last_night_view(attempt.week) if attempt.week.results else None
+        self._rival = load_rival(attempt.progress, attempt.record.name)
+        self._diagnosis = ""
+        with contain_errors(Extra.ANALYSIS):
+            if attempt.week.results and (diagnosis := diagnose_night(attempt.week)):
+                self._diagnosis = diagnosis.text
+        self._policies: list[WeekStanding | None] = []
         self._improvement_effects: list[ImprovementEffect | None] = []
         self._runbook_costs: list[tuple[str, NightCost]] = []  # costs of the runbook's plays last night, once computed
 
@@ -343,6 +361,11 @@ class DayScreen(WidgetScreen):
         past = week.seed, tuple(week.results)
         self._runbook_costs = await self.game.analysis.run_cached(past, weeks.runbook_costs, *past) or []
         if self._shows_dawn:
+            self.repaint()
+        for name in SHIPPED_POLICIES if week.over else ():
+            self._policies.append(
+                await self.game.analysis.run_cached((week.seed, name), policy_standing, week.seed, name)
+            )
             self.repaint()
         for night in (night for night in week.results if night.pick and week.over):  # one by one: each takes a second
             key = week.seed, tuple(week.results), night
@@ -391,10 +414,16 @@ class DayScreen(WidgetScreen):
         week, record = self.week_attempt.week, self.week_attempt.record
         separator = "\n\n" if self.is_tall else "\n"
         yield from compose_status(week, record)
-        if self._shows_dawn and self._last_night is not None:
-            report = describe_dawn(week, record, self._runbook_costs, separator)
-            yield from compose_dawn(week, self._last_night, report, self.render_state())
+        if self._rival and not self._shows_offers:
+            yield Text(describe_rival(week, self._rival))
+        if self._shows_dawn and (last_night := self._last_night):
+            yield from compose_verdict(week, self._diagnosis)
+            yield from compose_night_plays(week, self._runbook_costs, self._rival)
+            yield Text(describe_dawn(week, record, self._runbook_costs), id="dawn-notes")
+            yield Drawing(lambda canvas: draw_timeline(canvas, last_night, self.render_state()), id="timeline")
         elif week.over:
+            yield Text(describe_end(week), classes="section")
+            yield from compose_standings(week, self._policies, self._rival)
             yield from compose_summary(week, record, self._improvement_effects)
         elif not self._night_is_open:
             yield from compose_waiting(week, record)
@@ -551,6 +580,9 @@ class NightScreen(ShiftScreen):
         if self.week_attempt.week.is_night and self.week_attempt.week.tonight is self._tonight:
             self.week_attempt.save()
 
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        return parameters == ("skip",) or super().check_action(action, parameters)
+
     def try_to_save(self) -> bool:
         return True
 
@@ -580,7 +612,9 @@ class NightScreen(ShiftScreen):
 
     def action_hint(self) -> None:
         tonight = self._tonight
-        fired = [alert for at, alert in sorted(tonight.alerts.items()) if at <= tonight.now]
+        fired = [
+            alert for at, alert in sorted(tonight.alerts.items()) if at <= tonight.now and at not in tonight.silenced
+        ]
         self.app.push_screen(_runbook_screen(self.week_attempt.week, fired[-1] if fired else ""))
 
     def action_loan(self) -> None:

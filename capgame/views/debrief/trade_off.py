@@ -17,6 +17,7 @@ from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.lanes import Lane, lane_marks
 from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
+from capgame.views.rival import describe_race
 from capgame.views.wording.correctness import CorrectnessUsage
 
 MAX_LISTED = 8
@@ -55,6 +56,7 @@ class TradeOffView:
     reveals_plays: bool = True  # they and the lesson stay hidden until the player wins, or asks for the what-if
     has_frontier: bool = False
     opponent: PlayPoint | None = None  # the shared run that the player tried to beat
+    opponent_name: str = ""
     earlier: tuple[RecentRun, ...] = ()  # earlier attempts, on any night
     theorem: str = ""
     mistake: str = ""  # names the decision with most to gain
@@ -129,10 +131,7 @@ class TradeOffView:
     def race_result(self) -> str:
         if self.opponent is None or RunOutcome.PENDING in (self.yours.outcome, self.opponent.outcome):
             return ""
-        own, theirs = self.yours.score, self.opponent.score
-        if own == theirs:
-            return tr("whatif.race-tied", score=own)
-        return tr("whatif.race-won" if own > theirs else "whatif.race-lost", own=own, theirs=theirs)
+        return describe_race(self.yours.score, self.opponent.score, self.opponent_name)
 
     @property
     def third_star(self) -> str:

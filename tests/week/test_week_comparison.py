@@ -1,0 +1,134 @@
+"""A night's diagnosis and pages, and a week beside a rival and the built-in policies."""
+
+from functools import cache, partial
+
+import pytest
+from command import capgame
+from players import playing
+
+from capgame import week as weeks
+from capgame.game.scoring.refusals import IN_TIME, response_status
+from capgame.i18n import tr
+from capgame.records.progress import Progress
+from capgame.tui.messages import CodePasted
+from capgame.tui.week.comparison import describe_rival
+from capgame.tui.week.screens import DayScreen, opening_screen
+from capgame.values.units import SECOND_US
+from capgame.views.analysis.claims import UnservedDuring
+from capgame.week import NightCost, Week, WeekRecord
+from capgame.week.editions import EDITIONS
+from capgame.week.night_diagnosis import diagnose_night
+from capgame.week.rival import RIVALS_SAVE_KEY, NightScore, WeekStanding, load_rival, save_rival
+from capgame.week.troubles import NightPlan, dusk_us
+
+pytestmark = pytest.mark.slow
+
+
+@cache
+def two_nights():
+    """Monday by the runbook, and Tuesday without a move."""
+    week = Week("KIWI", fair=False)
+    for by_runbook in (True, False):
+        week.begin_night()
+        week.play(week.tonight.runbook_scripts[0] if by_runbook else ())
+        week.end_night()
+    return week
+
+
+def shared_text():
+    return weeks.share_text(two_nights(), WeekRecord("KIWI").updated_from(two_nights()))
+
+
+def night_with(monkeypatch, owned, *troubles):
+    plan = NightPlan(tuple((at * SECOND_US, EDITIONS[1].troubles[name]) for at, name in troubles), (0, 0, 0), 1)
+    monkeypatch.setattr("capgame.week.lifecycle.nights_of", lambda _: [plan] * 7)
+    week = Week("KIWI/1", owned=owned)
+    week.begin_night()
+    return week
+
+
+def standing(who, *scores):
+    return WeekStanding(who, tuple(NightScore("✓", score, NightCost(7, 3)) for score in scores))
+
+
+def test_diagnosis_counts_only_the_last_night_and_both_products():
+    week = two_nights()
+    (claim,) = (claim for claim in diagnose_night(week).text.claims if isinstance(claim, UnservedDuring))
+    unserved = [
+        op
+        for service in week.session.services
+        for op in service.judge.history.operations
+        if (op.at - dusk_us(1)) // SECOND_US in claim.seconds and response_status(op) is not IN_TIME
+    ]
+    assert claim.count == sum(op.group in claim.groups for op in unserved) > 50
+
+
+@pytest.mark.parametrize(("restarts", "helped"), [(False, ("watchdog",)), (True, ())])
+def test_watchdog_gets_no_credit_for_a_query_that_a_restart_ended(monkeypatch, restarts, helped):
+    week = night_with(monkeypatch, ["watchdog"], (2, "query"))
+    week.play(((5 * SECOND_US, f"restart {week.tonight.aim.primary}"),) * restarts)
+    assert week.end_night().helped == helped
+
+
+@pytest.mark.parametrize(("owned", "rung_s"), [([], [5, 13]), (["time"], [5])])
+def test_no_page_rings_for_clocks_that_are_right_again_but_policies_still_get_it(monkeypatch, owned, rung_s):
+    week = night_with(monkeypatch, owned, (2, "door"), (10, "clocks"))
+    week.advance(14 * SECOND_US)
+    assert [(page.at - dusk_us(0)) // SECOND_US for page in week.session.pages] == rung_s
+    assert tr("week.page.old") in week.tonight.page_text(13 * SECOND_US)
+
+
+def test_rival_is_compared_on_the_nights_that_both_played():
+    week = two_nights()
+    for rival, count, own, theirs in (((11,), 1, week.results[0].score, 11), ((11, 20, 400), 2, week.score, 31)):
+        expected = tr("rival.so-far", count=count, own=own, name="Ada", theirs=theirs)
+        assert describe_rival(week, standing("Ada", *rival)).text.endswith(expected)
+
+
+def test_saved_rival_belongs_to_one_week_and_edition_and_may_be_damaged(tmp_path):
+    save_rival(Progress(tmp_path), "KIWI", standing("Ada", 5, 9))
+    progress = Progress(tmp_path)
+    assert [load_rival(progress, name) for name in ("K1W1", "KIWI/1", "PEAR")] == [standing("Ada", 5, 9), None, None]
+    progress.choose(**{RIVALS_SAVE_KEY: dict.fromkeys(progress.table(RIVALS_SAVE_KEY), '["Ada", [[1]]]')})
+    assert load_rival(progress, "KIWI") is None
+
+
+async def test_pasted_week_is_taken_on_and_skipping_stops_at_the_page_and_then_at_dawn(tmp_path):
+    async with playing(tmp_path, size=(80, 24), won=True) as player:
+        player.app.post_message(CodePasted(f"Ada: {shared_text()}"))
+        await player.until(lambda: tr("rival.take-on") in player.text)
+        await player.press("enter")
+        await player.until(
+            lambda: tr("rival.week-to-beat", count=2, score=two_nights().score, name="Ada") in player.text
+        )
+        await player.press("enter")
+        week, stops = player.app.screen.week_attempt.week, []
+        while week.is_night:
+            stops.append(week.tonight.now)
+            await player.press("j")
+            while week.is_night and player.app.screen.live.running:
+                await player.app.clock.tick(200_000)
+        assert stops == [0, *sorted(week.tonight.alerts)]
+        await player.until(lambda: isinstance(player.app.screen, DayScreen) and "◆ Ada" in player.text)
+        assert diagnose_night(week).text[:40] in player.text
+
+
+@pytest.mark.soak
+async def test_end_of_a_week_has_the_score_of_each_policy(tmp_path):
+    played = {name: weeks.play_week(Week("KIWI"), weeks.load_policy(name)) for name in ("serve", "spare", "search")}
+    weeks.save_record(Progress(tmp_path), WeekRecord("KIWI").updated_from(played["spare"]))
+    async with playing(tmp_path, first_screen=partial(opening_screen, "KIWI")) as player:
+        for name, week in played.items():
+            row = f"{tr(f'week.policy.{name}')} {week.score:,}"
+            await player.until(lambda row=row: row in " ".join(player.text.split()))
+
+
+def test_report_of_a_week_folds_its_incidents_and_verifies(tmp_path):
+    paths = [tmp_path / "week.html", tmp_path / "week.md"]
+    assert capgame("report", shared_text(), *(f"--out={path}" for path in paths)).returncode == 0
+    for path in paths:
+        shown, _, folded = path.read_text("utf-8").partition("<details>")
+        move = two_nights().results[0].moves[0][1]
+        assert (move in shown, move in folded) == (False, True)
+        done = capgame("replay", str(path))
+        assert (done.returncode, "capgame try" in done.stdout) == (0, True)
