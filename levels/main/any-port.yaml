@@ -7,7 +7,7 @@ number: 26
 teaches: >
   Under uncertainty, commit enough to last until you can correct, and keep the rest where it can still go either way.
 story: >
-  A storm will cut two ports off from your bank, which holds $16,000. Each customer takes $10. At 0:45 a ferry will
+  A storm will cut two ports off from your bank, which holds $16,000. Each customer takes $10. At 0:50 a ferry will
   land its crowd at one port, and nobody knows which. You can mend one cable, in 12 seconds; that port can then draw on
   the bank. The ports are too far apart to share much cash.
 
@@ -23,33 +23,33 @@ causes:
   west-east:
     was: The west was busier at first, and the ferry landed in the east.
     clients:
-      west: {0s: 1/s, 10s: 16/s, 45s: 2/s, 80s: 1/s}
-      east: {0s: 1/s, 10s: 4/s, 45s: 22/s, 80s: 1/s}
+      west: {0s: 1/s, 10s: 16/s, 50s: 2/s}
+      east: {0s: 1/s, 10s: 4/s, 50s: 22/s}
   west-west:
     was: The west was busier at first, and the ferry landed in the west.
     clients:
-      west: {0s: 1/s, 10s: 16/s, 45s: 22/s, 80s: 1/s}
-      east: {0s: 1/s, 10s: 4/s, 45s: 2/s, 80s: 1/s}
+      west: {0s: 1/s, 10s: 16/s, 50s: 22/s}
+      east: {0s: 1/s, 10s: 4/s, 50s: 2/s}
   even-east:
     was: The ports were equally busy at first, and the ferry landed in the east.
     clients:
-      west: {0s: 1/s, 10s: 10/s, 45s: 2/s, 80s: 1/s}
-      east: {0s: 1/s, 10s: 10/s, 45s: 22/s, 80s: 1/s}
+      west: {0s: 1/s, 10s: 10/s, 50s: 2/s}
+      east: {0s: 1/s, 10s: 10/s, 50s: 22/s}
   even-west:
     was: The ports were equally busy at first, and the ferry landed in the west.
     clients:
-      west: {0s: 1/s, 10s: 10/s, 45s: 22/s, 80s: 1/s}
-      east: {0s: 1/s, 10s: 10/s, 45s: 2/s, 80s: 1/s}
+      west: {0s: 1/s, 10s: 10/s, 50s: 22/s}
+      east: {0s: 1/s, 10s: 10/s, 50s: 2/s}
   east-east:
     was: The east was busier at first, and the ferry landed in the east.
     clients:
-      west: {0s: 1/s, 10s: 4/s, 45s: 2/s, 80s: 1/s}
-      east: {0s: 1/s, 10s: 16/s, 45s: 22/s, 80s: 1/s}
+      west: {0s: 1/s, 10s: 4/s, 50s: 2/s}
+      east: {0s: 1/s, 10s: 16/s, 50s: 22/s}
   east-west:
     was: The east was busier at first, and the ferry landed in the west.
     clients:
-      west: {0s: 1/s, 10s: 4/s, 45s: 22/s, 80s: 1/s}
-      east: {0s: 1/s, 10s: 16/s, 45s: 2/s, 80s: 1/s}
+      west: {0s: 1/s, 10s: 4/s, 50s: 22/s}
+      east: {0s: 1/s, 10s: 16/s, 50s: 2/s}
 
 strategies:
   escrow: {shares: "west:1 bank:98 east:1"}
@@ -57,18 +57,18 @@ strategies:
 
 workload: {kind: bank, accounts: 1, opening: 16000, sums: 10..10, withdraw: 100%}
 deadline: 400ms
-duration: 82s
+duration: 80s
 seed: PORT
 
 faults:
-  - {at: 10s, for: 70s, cut: west | bank | east, page: never}
+  - {at: 10s, cut: west | bank | east, page: never}
 pages:
   - {at: 1s, say: "The storm arrives at 0:10. Cash that is in a port by then stays there, whether or not the ferry comes."}
-  - {at: 45s, say: The ferry has landed in the east., if: west-east or even-east or east-east}
-  - {at: 45s, say: The ferry has landed in the west., if: west-west or even-west or east-west}
+  - {at: 50s, say: The ferry has landed in the east., if: west-east or even-east or east-east}
+  - {at: 50s, say: The ferry has landed in the west., if: west-west or even-west or east-west}
 forecast:
   - {faults: exact, crowds: range}
-  - {crowds: exact, until: 45s}
+  - {crowds: exact, until: 50s}
   - {from: page 2, crowds: exact}
 
 moves: {budget: 6, refill: 15m, allow: [rebalance, mend], from: page}
@@ -84,26 +84,26 @@ plays:
   - name: reference
     strategy: escrow
     moves:
-      - 8s rebalance n2 n1 7500 if west-east or west-west
-      - 8s rebalance n2 n3 3300 if west-east or west-west
-      - 8s rebalance n2 n1 5400 if even-east or even-west
-      - 8s rebalance n2 n3 5400 if even-east or even-west
-      - 8s rebalance n2 n1 3300 if east-east or east-west
-      - 8s rebalance n2 n3 7500 if east-east or east-west
+      - 8s rebalance n2 n1 8300 if west-east or west-west
+      - 8s rebalance n2 n3 3500 if west-east or west-west
+      - 8s rebalance n2 n1 5900 if even-east or even-west
+      - 8s rebalance n2 n3 5900 if even-east or even-west
+      - 8s rebalance n2 n1 3500 if east-east or east-west
+      - 8s rebalance n2 n3 8300 if east-east or east-west
       - page 2 + 0s mend bank east if west-east or even-east or east-east
       - page 2 + 0s mend bank west if west-west or even-west or east-west
     expect: [stars is 3]
   - {name: idle escrow, strategy: escrow, expect: [outcome is lost]}
-  - {name: no margin, strategy: escrow, moves: [8s rebalance n2 n1 5600, 8s rebalance n2 n3 1400, 45s mend bank east], expect: [outcome is won, stars < 3]}
+  - {name: no margin, strategy: escrow, moves: [8s rebalance n2 n1 6400, 8s rebalance n2 n3 1600, 50s mend bank east], expect: [outcome is won, stars < 3]}
   - {name: nothing kept back, strategy: escrow, moves: [8s rebalance n2 n1 9900, 8s rebalance n2 n3 5700], expect: [stars is 1]}
   - {name: a wrong guess, strategy: escrow, moves: [1s mend bank west, 8s rebalance n2 n3 2100], expect: [outcome is lost]}
   - {name: best raft, strategy: raft, moves: [1s mend bank east], expect: [outcome is lost, correctness is 100%]}
 lesson: {choice: on, without: [rebalance]}
 
 hints:
-  - Each port needs cash for its known customers until 0:45. What does the ferry's port need on top of that, until its cable is mended?
+  - Each port needs cash for its known customers until 0:50. What does the ferry's port need on top of that, until its cable is mended?
   - Too small a margin runs out before the cable is mended. Too large a one is stranded in the quiet port, and then the bank runs out.
-  - "Pick escrow. Before 0:10, rebalance to each port what it pays out until 0:45, plus about $1,900. When the ferry lands, `mend bank east` or `mend bank west`."
+  - "Pick escrow. Before 0:10, rebalance to each port what it pays out until 0:50, plus about $1,900. When the ferry lands, `mend bank east` or `mend bank west`."
 
 debrief:
   frontier: on

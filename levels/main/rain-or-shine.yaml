@@ -20,15 +20,15 @@ cluster:
 
 causes:
   north-first:
-    was: Both gates were busy while they were cut off, and there was time to hand out the seats.
+    was: The north gate was busy while it was cut off, and there was time to hand out the seats.
     clients:
-      north: {0s: 4/s, 10s: 10/s, 30s: 4/s}
-      south: {0s: 4/s, 30s: 11/s}
+      north: {0s: 4/s, 10s: 13/s, 30s: 11/s}
+      south: {0s: 2/s, 30s: 4/s}
   south-first:
-    was: The south was busy in the first cut and the north in the second, and there was time to hand out the seats.
+    was: The south gate was busy while it was cut off, and there was time to hand out the seats.
     clients:
-      north: {0s: 3/s, 30s: 9/s}
-      south: {0s: 3/s, 10s: 13/s, 30s: 5/s}
+      north: {0s: 3/s, 30s: 4/s}
+      south: {0s: 3/s, 10s: 11/s, 30s: 13/s}
   north-rush:
     was: Each cut left a majority with the crowd, which ended in the north. The show sold out early.
     third-star: 895
@@ -89,7 +89,7 @@ score:
   uptime: 70%
   correctness: 70%
   prices: {refund: 3, no-seat: 8}
-  stars: [700, 780]
+  stars: [700, 768]
 
 show: {details: [attention, clock]}
 
@@ -100,13 +100,13 @@ plays:
     moves:
       - 3s transfer n3 if north-rush
       - 3s transfer n1 if south-rush
-      - 8s rebalance n2 n1 260 if north-first
-      - 8s rebalance n2 n3 280 if south-first
+      - 8s rebalance n2 n1 440 if north-first
+      - 8s rebalance n2 n3 420 if south-first
       - 28s repair n1 if early-north or early-south
       - 31s transfer n1 if north-rush
       - 31s transfer n3 if south-rush
-      - 34s rebalance n2 n3 200 if north-first
-      - 34s rebalance n2 n1 200 if south-first
+      - 34s rebalance n2 n3 60 if north-first
+      - 34s rebalance n2 n1 60 if south-first
       - 55s repair n1 if early-north or early-south
       - 57s refund 28 if early-north
       - 57s refund 54 if early-south
