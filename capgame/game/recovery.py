@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import combinations
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.game.scoring.budgets import ZERO, lookup_amount
+from capgame.game.scoring.budgets import lookup_amount
 from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.session import Session
 from capgame.moves import MoveKind
@@ -27,6 +27,7 @@ class Recovery:
     verbs: RecoveryVerbs
     charged: Decimal
     broken: tuple[str, ...]  # the level's contracts that they would break
+    unsaved: int  # the number of updates that would still be lost or diverged
 
 
 def can_replay(session: Session) -> bool:
@@ -47,25 +48,17 @@ def affordable_recoveries(session: Session) -> list[RecoveryVerbs]:
 
 def estimate_recovery(judge: Judge, charges: Sequence[Charge], verbs: RecoveryVerbs) -> Recovery:
     """Apply the moves to the final `charges` of a settled judge."""
-    remaining = list(_remaining_charges(judge, charges, verbs))
-    broken = {name for _, contracts in remaining for name in contracts}
-    total = sum((price for price, _ in remaining), ZERO)
-    return Recovery(verbs, total, tuple(name for name in judge.meters.tally.contracts if name in broken))
-
-
-def _remaining_charges(
-    judge: Judge, charges: Sequence[Charge], verbs: RecoveryVerbs
-) -> Iterator[tuple[Decimal, list[str]]]:
-    ledger, refund_price = judge.ledger, lookup_amount(judge.prices, AnomalyKind.REFUND)
-    for charge in charges:
-        op = judge.history.operations[charge.anomaly.operations[0] - 1]
-        if MoveKind.RECONCILE in verbs and op.id in ledger.replayable:
-            continue
-        can_refund = op.id in ledger.refundable or (op.id in ledger.replayable and op.f == RESERVE)
-        if MoveKind.REFUND in verbs and can_refund:
-            yield refund_price, []
-        else:
-            yield charge.price, judge.contracts_against(charge.anomaly)
+    ledger, operations = judge.ledger, judge.history.operations
+    replayed = ledger.replayable if MoveKind.RECONCILE in verbs else set()
+    sales = ledger.refundable | {op_id for op_id in ledger.replayable if operations[op_id - 1].f == RESERVE}
+    refunded = sales - replayed if MoveKind.REFUND in verbs else set()
+    saved = replayed | refunded
+    remaining = [charge for charge in charges if charge.anomaly.operations[0] not in saved]
+    refunds = len(refunded) * lookup_amount(judge.prices, AnomalyKind.REFUND)
+    against = {name for charge in remaining for name in judge.contracts_against(charge.anomaly)}
+    broken = tuple(name for name in judge.meters.tally.contracts if name in against)
+    unsaved = len({*ledger.missing, *ledger.refundable} - saved)
+    return Recovery(verbs, sum((charge.price for charge in remaining), refunds), broken, unsaved)
 
 
 def _is_affordable(session: Session, verbs: RecoveryVerbs) -> bool:

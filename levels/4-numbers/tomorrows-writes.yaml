@@ -72,7 +72,7 @@ pages:
   - {at: 44300ms, say: "IT: Two down, one to go. The last machine reboots in a second."}
   - {at: 53s, say: "IT: All done! The time servers are all back to the right time. Any complaints?"}
 
-moves: {budget: 4, refill: 4s, allow: [probe, clock, reconcile, repair, fence, route, tune], knobs: [r, w], from: page, refund: off}
+moves: {budget: 4, refill: 4s, allow: [probe, clock, reconcile, repair, fence, route, tune], knobs: [r, w], from: page, free-failures: off}
 
 score:
   uptime: 91.5%

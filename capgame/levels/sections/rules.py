@@ -266,7 +266,7 @@ class MoveRules:
         ),
         FileKey("from", tr_lazy("reference.with-page-nobody-is"), unset=f"`{FROM_START}`"),
     ] = False
-    refund: Annotated[SwitchField, FileKey("refund", tr_lazy("reference.refund"))] = True
+    refund: Annotated[SwitchField, FileKey("free-failures", tr_lazy("reference.refund"), former="refund")] = True
     refund_window: Annotated[
         RefundWindow | None,
         ConvertedFrom(RefundWindow, lambda window: window),

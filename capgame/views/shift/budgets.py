@@ -37,6 +37,7 @@ class BudgetStatus:
     live: tuple[Tally, ...]  # without the projected losses
     losses: tuple[tuple[ProjectedLoss, ...], ...]  # the projected losses, by product
     recovery: RecoveryVerbs = ()  # the moves that `tallies` assume
+    unsaved: int = 0  # the updates that those moves would not save
 
     @property
     def is_savable(self) -> bool:
@@ -61,8 +62,10 @@ def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus
     if projection is None or (is_delayed and _has_losses(projection) and not _has_losses(projected(session.now))):
         return BudgetStatus(at, live, live, tuple(() for _ in live))
     tallies = tuple(product.recovered().on(tally) for product, tally in zip(projection.products, live, strict=True))
-    verbs = {verb: None for product in projection.products if product.recovery for verb in product.recovery.verbs}
-    return BudgetStatus(at, tallies, live, tuple(product.losses for product in projection.products), tuple(verbs))
+    recoveries = [product.recovery for product in projection.products if product.recovery]
+    verbs = tuple({verb: None for recovery in recoveries for verb in recovery.verbs})
+    losses = tuple(product.losses for product in projection.products)
+    return BudgetStatus(at, tallies, live, losses, verbs, sum(recovery.unsaved for recovery in recoveries))
 
 
 def _stable_projection(session: Session, projected: ProjectionLookup, at: int) -> RunProjection | None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.session import Session
-from capgame.i18n import current_language, join_sentences, tr_prose
+from capgame.i18n import current_language, join_sentences, tr, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import DisplaySpec
 from capgame.views.forecast import forecast_view
@@ -49,7 +49,6 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
     uptime, truth = budget_views(session, status)
     stars, third_star = visibility.certain_stars(status.tallies)
     ledger = recovery_bar(session, visibility)
-    losses = () if ledger else status.losses[session.shown]  # the bar counts them
     view = ShiftView(
         level=level.id,
         title=tr_prose(level.title),
@@ -61,7 +60,7 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         outcome=tally.outcome(session.over).value,
         uptime=uptime,
         truth=truth,
-        at_risk=describe_projected_losses(session.service, losses, session)
+        at_risk=_describe_risk(session, status, has_bar=ledger is not None)
         or _describe_visible_stranded_stock(session, visibility),
         if_saved=0
         if visibility.knows_of_a_wipe()
@@ -117,6 +116,16 @@ def _apply_show_options(full: ShiftView, show: DisplaySpec, session: Session, st
         headline=headline,
         display=DisplayOptions(frozenset(show.details), shown_knob_views(session), legends),
     )
+
+
+def _describe_risk(session: Session, status: BudgetStatus, *, has_bar: bool) -> str:
+    """The ledger's bar counts what is at risk, so beside it only say what recovery can't save."""
+    losses = status.losses[session.shown]
+    if not has_bar:
+        return describe_projected_losses(session.service, losses, session)
+    if status.recovery:
+        return tr("ledger.beyond-recovery", count=status.unsaved) if status.unsaved else ""
+    return tr("ledger.no-recovery") if any(loss.price for loss in losses) else ""
 
 
 def _describe_visible_stranded_stock(session: Session, visibility: VisibilityFilter) -> str:
