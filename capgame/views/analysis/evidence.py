@@ -190,7 +190,7 @@ def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     if anomaly.kind in OLD_ANSWERS and not is_fresh_register:  # lag explains an old answer as well
         return None
     resent = find_resent_update(service, anomaly)
-    return resent and _observed(mechanism, resent)
+    return None if resent is None else _observed(mechanism, resent)
 
 
 def _acknowledged_after_takeover(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly) -> Sighting | None:
