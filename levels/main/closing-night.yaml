@@ -9,7 +9,7 @@ teaches: >
 story: >
   Your festival's last night: 740 seats, two gates, and a crew that packs up early. First they will unplug the north
   gate, then only the links between the replicas, and last the south gate. The crowd wanders. Your attention must last
-  all night, and a refund can free a seat for a replay.
+  all night, and a sale that finds no seat must be refunded.
 
 cluster:
   regions:
@@ -86,13 +86,13 @@ plays:
     strategy: primary-backup
     moves:
       - page 1 + 0s promote n2 if south-rush or south-calm
-      - page 2 + 8s route north n2 if south-rush or south-calm
-      - page 2 + 8s route south n1 if north-rush or north-calm
-      - page 3 + 8s route south home if north-rush or north-calm
-      - page 3 + 8s promote n3
-      - page 3 + 25.5s refund 170 if south-rush or north-rush
-      - page 3 + 25.5s refund 15 if south-calm or north-calm
-      - page 3 + 25.5s reconcile all replay
+      - page 2 + 6s route north n2 if south-rush or south-calm
+      - page 2 + 6s route south n1 if north-rush or north-calm
+      - page 3 + 5s route south home if north-rush or north-calm
+      - page 3 + 6s promote n3
+      - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
+      - page 3 + 27s refund 180 if south-rush or north-rush
+      - page 3 + 27s refund 35 if south-calm or north-calm
     expect: [stars is 3]
   - {name: idle primary-backup, strategy: primary-backup, expect: [outcome is lost]}
   - {name: best raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
@@ -107,7 +107,7 @@ lesson: {choice: on, without: [promote, route]}
 hints:
   - A promotion and its replay cost three points of attention, and a route costs one. Is the gate that you would help even busy?
   - One replay at the end can recover the sales of all three cuts. A route that you leave in place may lead into the next cut.
-  - "Pick primary-backup. In the first cut, `promote n2` if the south is busy. In the second, route the crowd to the primary. In the third, bring the south home and `promote n3`. Then refund until the replay fits, and `reconcile all replay`."
+  - "Pick primary-backup. In the first cut, `promote n2` if the south is busy. In the second, route the crowd to the primary. In the third, bring the south home and `promote n3`. Then `reconcile all replay` if seats are free, and refund the sales that still wait."
 
 debrief:
   frontier: on
