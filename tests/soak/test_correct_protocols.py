@@ -15,7 +15,7 @@ from capgame.soak.runner import SoakPlan, run_soak_plan
 from capgame.soak.trial import run_case
 from tests.soak.classic_bugs import CASES, COUNTER, LEASE, PAXOS, TWO_PHASE, Bug, loaded
 
-each_protocol = pytest.mark.parametrize("protocol", [PAXOS, TWO_PHASE, LEASE, COUNTER], ids=lambda path: path.stem)
+each_protocol = pytest.mark.parametrize("protocol", [TWO_PHASE, LEASE, COUNTER, PAXOS], ids=lambda path: path.stem)
 LEVEL = """
 capgame: 1
 id: blocking
@@ -84,7 +84,7 @@ def test_paxos_that_declares_nothing_has_no_safety_violation() -> None:
 @each_protocol
 def test_correct_protocol_is_safe_in_1000_runs(protocol: Path) -> None:
     with loaded(protocol.read_text()) as name:
-        totals = run_soak_plan(SoakPlan((name,), "PAPERS", runs=soak_size(1_000, 13)), lambda _: None)
+        totals = run_soak_plan(SoakPlan((name,), "PAPER", runs=soak_size(1_000, 13)), lambda _: None)
     claimed = sum(runs for (_, _, claim), runs in totals.runs_by_setup.items() if claim)
     print(f"{name}: {claimed} of {totals.runs} runs under a claim, {totals.violations.total()} failed")
     assert [failure.violation for failure in totals.failures if failure.violation.kind != "stuck"] == []
