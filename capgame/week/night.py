@@ -293,14 +293,16 @@ class LiveNight:
     def _report_missing_orders(self) -> None:
         """Note how many confirmed orders each backup lacks, which the map cannot show while the primary is down."""
         orders = self._session.orders
-        lacks = []
+        lacks = {}
         confirmed = [op for op in orders.judge.history.operations if op.at >= self._dusk and op.completion is OK]
         for name, machine in orders.cluster.machines.items():
             if name != self.aim.primary and machine.up and not machine.paused and isinstance(machine.node, Strategy):
-                count = sum(op.f == WRITE and machine.node.copy_of(op.key) != op.value for op in confirmed)
-                lacks.append(tr("week.page.lacks", node=name, count=count))
+                lacks[name] = sum(op.f == WRITE and machine.node.copy_of(op.key) != op.value for op in confirmed)
         if lacks and self._session.primary == self.aim.primary:
-            self._page_facts[self._session.now] = tr("week.page.missing", backups=join_names(lacks, ""))
+            backups = join_names([tr("week.page.lacks", node=name, count=count) for name, count in lacks.items()], "")
+            may_be_down = self.fog or not orders.cluster.machines[self.aim.primary].up  # fog hides whether it is
+            note = tr("week.page.map-lag") if may_be_down and all(lacks.values()) else ""
+            self._page_facts[self._session.now] = join_sentences(tr("week.page.missing", backups=backups), note)
 
     def _schedule(self, at: int, action: Callable[[], object]) -> None:
         timeline = self._session.timeline

@@ -10,7 +10,9 @@ from capgame import week as weeks
 from capgame.game.scoring.refusals import IN_TIME, response_status
 from capgame.i18n import tr
 from capgame.records.progress import Progress
+from capgame.render.flow import Flow
 from capgame.tui.messages import CodePasted
+from capgame.tui.week.between_nights import describe_dawn
 from capgame.tui.week.comparison import describe_rival
 from capgame.tui.week.screens import DayScreen, opening_screen
 from capgame.values.units import SECOND_US
@@ -27,7 +29,7 @@ pytestmark = pytest.mark.slow
 @cache
 def two_nights():
     """Monday by the runbook, and Tuesday without a move."""
-    week = Week("KIWI", fair=False)
+    week = Week("KIWI")
     for by_runbook in (True, False):
         week.begin_night()
         week.play(week.tonight.runbook_scripts[0] if by_runbook else ())
@@ -76,6 +78,15 @@ def test_no_page_rings_for_clocks_that_are_right_again_but_policies_still_get_it
     week.advance(14 * SECOND_US)
     assert [(page.at - dusk_us(0)) // SECOND_US for page in week.session.pages] == rung_s
     assert tr("week.page.old") in week.tonight.page_text(13 * SECOND_US)
+
+
+def test_dawn_accounts_for_every_request_when_errors_cost_less_than_their_number():
+    week = Week(weeks.week_seed("2026-12-21/1"))
+    week.begin_night()
+    week.play(week.tonight.runbook_scripts[1])
+    week.end_night()
+    text = Flow(describe_dawn(week, WeekRecord("2026-12-21/1"), [])).plain
+    assert tr("week.priced", offered=503, served=440, uptime=45, answers=18, cost=15) in text
 
 
 def test_rival_is_compared_on_the_nights_that_both_played():

@@ -92,7 +92,8 @@ def _explain_cost(night: NightResult) -> str:
     """Account for the requests that were neither served nor unserved, where their price differs from their number."""
     lost = tr("week.orders-lost", count=night.lost_orders) if night.lost_orders and not night.cost.split else ""
     answers, cost = night.offered - night.served - night.cost.uptime, night.cost.truth
-    return join_sentences(lost, tr("week.priced", answers=answers, cost=cost) if answers != cost else "")
+    counts = {"offered": night.offered, "served": night.served, "uptime": night.cost.uptime, "answers": answers}
+    return join_sentences(lost, tr("week.priced", cost=cost, **counts) if answers != cost else "")
 
 
 def _describe_missed_par(night: NightResult) -> str:
