@@ -103,6 +103,14 @@ REVISIONS = {  # later rotations: the same levels, some in a new edition
 }
 for since, editions in REVISIONS.items():
     ROTATIONS += (ROTATIONS[-1].revised(since, editions),)
+FORECAST_LEVELS = (
+    ("rain-or-shine", "31348771b99163fb"),
+    ("skeleton-crew", "6e0876def6061748"),
+    ("any-port", "d31b0e916b8834d3"),
+)
+ROTATIONS += (
+    DailyRotation(date(2027, 6, 26), (*ROTATIONS[-1].levels, *FORECAST_LEVELS)),
+)  # after one cycle of the last
 FIRST_DATE = ROTATIONS[0].since
 
 

@@ -1,7 +1,7 @@
 """Whether the player still has something to decide, and how far the clock may skip while they do.
 
 Only the player's own means count: the level's verbs, the attention and what can be undone. The faults still to come
-don't, so the answer gives none of them away.
+don't, so the answer gives none of them away. The clock stops ahead of a fault only if it was announced.
 """
 
 from __future__ import annotations
