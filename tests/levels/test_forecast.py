@@ -24,6 +24,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US as S
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.forecast import forecast_view
+from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip, next_decision_time
 
@@ -155,7 +156,11 @@ def test_the_clock_stops_in_time_for_a_promotion_before_the_earliest_start():
 def test_skipping_goes_to_an_announced_heal():
     session = session_at(find_level("two-box-offices"), 13)
     assert may_skip(session, build_shift_view(session))
-    assert next_decision_time(session) == 38 * S
+    assert next_decision_time(session) == 38 * S + CATCH_UP_US
+
+
+def test_skipping_stops_at_a_silent_cut_that_a_later_page_has_nothing_to_do_with():
+    assert next_decision_time(session_at(find_level("any-port"), 8)) == 10 * S
 
 
 @pytest.mark.parametrize(("announcement", "expected"), [("{faults: range}", True), ("{crowds: exact}", False)])

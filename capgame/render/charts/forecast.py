@@ -97,6 +97,8 @@ def draw_forecast_times(canvas: Canvas, y: int, axis: TimeAxis, forecast: Foreca
     for at in (*times, forecast.duration, 0):
         label = format_clock(at, tenths=False)
         x = min(axis.column(at), right - len(label))
+        if x + len(label) in taken:  # a column early is better than not at all
+            x -= 1
         if x >= first_x and all(abs(x - other) > len(label) for other in taken):
             canvas.put(x, y, label, canvas.palette.muted)
             taken.append(x)
@@ -127,5 +129,5 @@ def _draw_crowd(
         if step.least != step.most:
             label, glyph = f"{format_rate(step.least).removesuffix('/s')}–{label}", "░"
         canvas.put(x, y, glyph * width, palette.dim)
-        if text_width(label) <= width:
+        if text_width(label) < width:
             canvas.put(x, y, label, palette.text)

@@ -77,9 +77,11 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
     makes_room = state.headline is not None and state.headline.makes_room
     spare_rows = timeline_rows - 1 if not tall and (state.selected or makes_room) else 0  # the map matters more
+    needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
     if makes_room:
-        needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
+    if view.forecast:  # the player is planning from it, so it gives up only what the map can't do without
+        spare_rows = min(spare_rows, max(0, needed - (map_bottom - map_top)))
     if spare_rows:
         borrowed = min(spare_rows, map_top - top_rows - min_headline_rows)
         timeline_rows, map_bottom = timeline_rows - borrowed, map_bottom + borrowed

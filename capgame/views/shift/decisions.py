@@ -14,6 +14,7 @@ from capgame.levels.paging import PAGE_DELAY_US
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind, Verb
 from capgame.values.units import SECOND_US
+from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.view import ShiftView
 
 
@@ -58,10 +59,11 @@ def next_decision_time(session: Session) -> int:
     for fault in () if session.level.cluster.fog else session.level.faults:
         if fault.unseen_us:
             continue
-        if not any(0 <= at - fault.at <= (fault.page_us or PAGE_DELAY_US) for at in pages):
+        delay_us = fault.page_us if fault.page_us and fault.at + fault.page_us in pages else PAGE_DELAY_US
+        if not any(0 <= at - fault.at <= delay_us for at in pages):
             times.append(fault.at)
-        if fault.for_us:
-            times.append(fault.at + fault.for_us)
+        if fault.for_us and (heal := fault.at + fault.for_us) not in pages:
+            times.append(heal + CATCH_UP_US)  # at the heal itself, nothing waits for recovery yet
     if window := session.level.moves.refund_window:
         times.append(window.from_us)
     ahead = (at for at in times if at > session.now and not session.operator.too_soon(at))
