@@ -1,4 +1,4 @@
-"""Small elements that many screens share: percentages, budget bars, proportional bars and stars."""
+"""Small elements that many screens share: percentages, proportional bars and stars."""
 
 from __future__ import annotations
 
@@ -17,35 +17,6 @@ def format_percent(ppm: int) -> str:
     if tenths >= 0:
         return f"{tenths // 10}.{tenths % 10}%"
     return "0.0%"
-
-
-def draw_budget_bar(
-    canvas: Canvas,
-    x: int,
-    y: int,
-    width: int,
-    left_ppm: int,
-    colour: str,
-    at_risk_ppm: int = 0,
-    *,
-    bright: bool = False,
-) -> None:
-    """Draw an error budget: the remainder (solid), the part at risk (hatched), then the spent part (a thin line).
-
-    `colour` is for the last two. `bright` highlights the edge of the remainder.
-    """
-    if width <= 0:
-        return
-    palette = canvas.palette
-    remaining = max(0, min(width, (left_ppm * width + 500_000) // 1_000_000))
-    if 0 < left_ppm < 1_000_000:
-        remaining = max(1, min(width - 1, remaining))  # never show a partly used budget as empty or as full
-    canvas.put(x, y, "█" * remaining, palette.ok_fill)
-    at_risk = min(width - remaining, -(-at_risk_ppm * width // 1_000_000))
-    canvas.put(x + remaining, y, "╱" * at_risk, colour)
-    canvas.put(x + remaining + at_risk, y, "─" * (width - remaining - at_risk), colour)
-    if 0 < remaining < width:
-        canvas.put(x + remaining - 1, y, "█", palette.text if bright else palette.ok)
 
 
 def allocate_cells(counts: tuple[int, ...], width: int) -> list[int]:

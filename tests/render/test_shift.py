@@ -65,7 +65,7 @@ def test_node_flags_are_shown_on_narrow_chips(nodes: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("size", "words"), [((200, 40), "34 of 80 allowed failed requests used"), ((80, 24), "34 of 80 failed")]
+    ("size", "words"), [((200, 40), "34 of 80 allowed failed requests used"), ((80, 24), "34 of 80 used")]
 )
 def test_budget_is_counted_in_the_longest_wording_that_fits(size: tuple[int, int], words: str) -> None:
     assert words in QuotableText(draw_shift(size, first_cut(), look()).text())
@@ -167,9 +167,7 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
         quote("screens.who-holds"),
     ):
         assert words in page
-    assert quote("screens.budget-spent", percent=140) in QuotableText(
-        draw_shift((80, 24), three_regions(), look()).text()
-    )
+    assert three_regions().uptime.usage.texts[1] in draw_shift((80, 24), three_regions(), look()).text()
 
 
 def test_cut_of_a_single_node_region_is_drawn_in_the_gutter() -> None:

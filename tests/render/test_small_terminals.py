@@ -9,7 +9,7 @@ from capgame.i18n import tr
 from capgame.render.canvas import Canvas
 from capgame.render.footer import draw_key_hints
 from capgame.render.palette import DARK_PALETTE
-from capgame.render.shift.top_bar import draw_top_bar, remaining_budget_text
+from capgame.render.shift.top_bar import draw_top_bar, risk_text
 from capgame.render.state import RenderState
 from capgame.render.text import clip_middle
 from tests.render.shift_views import first_cut
@@ -35,7 +35,7 @@ def test_used_budget_is_shown_beside_the_promise(width):
     canvas = Canvas(width, 4, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=budget), RenderState())
     promised = re.escape(tr("screens.promised", share="99.5%"))
-    assert re.search(rf"CORRECTNESS  99\.9%  {promised} +0 of 13 ", canvas.text())
+    assert re.search(rf"CORRECTNESS 99\.9% [█─]+\n.* 0 of 13 .* {promised}", canvas.text())
 
 
 def test_correctness_label_and_figures_fit_the_compact_top_bar():
@@ -43,4 +43,4 @@ def test_correctness_label_and_figures_fit_the_compact_top_bar():
     budget = replace(view.truth, left_ppm=-400_000, at_risk_ppm=900_000, as_of=19_000_000)
     canvas = Canvas(80, 2, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=budget), RenderState())
-    assert re.search(rf"CORRECTNESS 0:19 .*{re.escape(remaining_budget_text(budget))}", canvas.text())
+    assert re.search(rf"CORRECTNESS 0:19 .*{re.escape(risk_text(budget))}", canvas.text())

@@ -1,6 +1,8 @@
 """A level with prices counts its harm instead of showing a priced percentage. Overbooked charges 3 for a seat."""
 
 import re
+from decimal import Decimal
+from unittest import mock
 
 import pytest
 from players import idle_result
@@ -9,13 +11,14 @@ from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.playground.comparison import list_candidates, measure
 from capgame.playground.state import PlaygroundState
-from capgame.render.canvas import Rect
 from capgame.render.flow import Flow
 from capgame.render.pages.comparison import ComparisonRow, table_cells
-from capgame.render.shift.playground_top import draw_playground_budget
+from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
 from capgame.report.text import debrief_text
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import ShiftView
+from capgame.views.wording.correctness import usage_wordings
 
 pytestmark = pytest.mark.slow
 
@@ -28,8 +31,9 @@ def test_the_text_summary_counts_seats():
 
 
 def test_the_playgrounds_meter_counts_seats():
-    run, canvas = run_level(OVERBOOKED, strategy="crdt"), RenderState().canvas(38, 2)
-    draw_playground_budget(canvas, Rect(0, 0, 38, 2), build_shift_view(run.session).truth, canvas.palette.wrong, "")
+    run, canvas = run_level(OVERBOOKED, strategy="crdt"), RenderState().canvas(80, 3)
+    with mock.patch.object(ShiftView, "is_playground", True):
+        draw_top_bar(canvas, build_shift_view(run.session), RenderState())
     assert f"CORRECTNESS {run.result.counts['oversold']} oversold seats" in canvas.text()
 
 
@@ -39,3 +43,8 @@ def test_the_playgrounds_comparison_counts_seats():
     headings, cells = ([Flow(cell).plain for cell in line] for line in table_cells([row], 0, brief=False))
     assert "of 59" in headings[3]
     assert cells[2:4] == ["100%", str(row.result.wrong)]
+
+
+def test_a_total_is_rounded_up_so_that_an_overspent_budget_never_looks_kept():
+    shown = [usage_wordings(Decimal(used), Decimal(118))[-1] for used in ("471.985", "118.001", "118", "0.004")]
+    assert shown == ["472/118", "118.1/118", "118/118", "0.01/118"]

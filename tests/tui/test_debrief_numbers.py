@@ -8,13 +8,11 @@ from __future__ import annotations
 import json
 import re
 from dataclasses import dataclass, field
-from fractions import Fraction
-from math import floor
 from typing import Any
 
 import pytest
 from debriefs import debrief_text, words
-from quotes import QuotableText, Quote, quote, verbatim
+from quotes import QuotableText, Quote, quote
 from run_cache import replayed_once  # noqa: F401 - a fixture
 from sampling import few_levels
 from textual.renderables.digits import DIGITS, DIGITS3X3_BOLD
@@ -104,32 +102,17 @@ def test_the_large_digits_are_the_score(case: Case) -> None:
         assert line.lstrip().startswith("".join(digit[row].ljust(3) for digit in digits).strip())
 
 
-@pytest.mark.parametrize("half", ["uptime", "truth"])
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)])
-def test_each_budget_shows_its_percentage_promise_remainder_and_points(
-    case: Case, half: str, size: tuple[int, int]
-) -> None:
-    """Percentages are rounded down."""
-    of = case.document[half]
-    promised = quote("screens.promised", share=Quote(r"([\d.]+)%", "N%")).pattern
-    budget = f"(?:{figures('screens.budget-spent', 'percent')}|{figures('screens.budget-left', 'percent')})"
-    measure = rf"([\d.]+)% +{promised}" if half == "uptime" else r"([\d,.]+) of ([\d,.]+)"
-    shown = found(
-        rf"{tr(f'common.{half}')} +{measure} .*? {budget} +(\d+) {tr('screens.points')}$",
-        case.screen(*size),
-    )
-    if half == "uptime":
-        assert 0 <= round(of["value"] * 100, 4) - float(shown[1]) < 0.1
-        assert float(shown[2]) == round(of["slo"] * 100, 4)
-    else:
-        assert_harm(case, shown[1], shown[2])
-    left = (Fraction(str(of["budget"])) - Fraction(str(of["spent"]))) / Fraction(str(of["budget"])) * 100
-    if shown[3]:
-        assert of["spent"] > of["budget"]
-        assert number(shown[3]) == floor(100 - left)
-    else:
-        assert number(shown[4]) == (max(1, floor(left)) if left else 0)
-    assert int(shown[5]) == of["points"]
+def test_each_budget_shows_its_points_and_what_is_used(case: Case, size: tuple[int, int]) -> None:
+    text, uptime = case.screen(*size), case.document["uptime"]
+    for half in ("uptime", "truth"):
+        assert (
+            int(found(rf"{tr(f'common.{half}')} (\d+) {tr('screens.points')}", text)[1])
+            == case.document[half]["points"]
+        )
+    shown = found(r"([\d,.]+) of ([\d,.]+) [a-z -]*used +([\d,.]+) of ([\d,.]+) [a-z -]*used", text)
+    assert shown.groups()[:2] == (amount(uptime["spent"]), amount(int(uptime["budget"])))
+    assert_harm(case, shown[3], shown[4])
 
 
 def assert_harm(case: Case, *shown: str) -> None:
@@ -268,6 +251,8 @@ def test_request_counts_match_the_json(case: Case) -> None:
     assert counts == [uptime[key] for key in ("in_time", "late", "refused", "unanswered")]
     asked = found(f"{tr('report.counted')} ─+ {figures('report.asked', 'offered')}", text)
     assert sum(counts) == uptime["offered"] == number(asked[1])
-    spare = tr("report.spare", what=tr("report.unserved"), budget=amount(int(uptime["budget"])))
-    assert verbatim(f"{tr('common.uptime').lower()} {amount(uptime['spent'])} {spare}") in words(text)
+    promised = quote("screens.promised", share=Quote(r"([\d.]+)%", "N%")).pattern
+    shown = found(rf"{tr('common.uptime').lower()} +([\d.]+)% +{promised}", text)
+    assert 0 <= round(uptime["value"] * 100, 4) - float(shown[1]) < 0.1
+    assert float(shown[2]) == round(uptime["slo"] * 100, 4)
     assert_harm(case, *found(rf"{tr('common.truth').lower()} .*?([\d,.]+) of ([\d,.]+)", text).groups())

@@ -18,7 +18,7 @@ from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
 from capgame.levels.paging import page_calls
-from capgame.render.shift.top_bar import remaining_budget_text
+from capgame.render.shift.top_bar import risk_text
 from capgame.views.analysis.mechanism import OBSERVATION_IDS
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import debrief_view
@@ -172,7 +172,7 @@ def test_debrief_ends_a_clock_fault_where_the_shift_did(fault, moves, is_over):
 @pytest.mark.parametrize(("share_ppm", "times"), [(1_010_000, "1.1"), (2_000_000, "2"), (31_280_000, "31")])
 def test_risk_above_the_budget_is_shown_as_a_multiple(share_ppm, times):
     budget = BudgetView("TRUTH", 0, 0, 1_000_000 - share_ppm, 0, BudgetUsage((), ""), at_risk_ppm=share_ppm)
-    assert remaining_budget_text(budget) == tr("screens.budget-at-risk", times=times)
+    assert risk_text(budget) == tr("screens.budget-at-risk", times=times)
 
 
 @pytest.mark.slow

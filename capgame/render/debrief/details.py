@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from decimal import Decimal
 
 from capgame.game.scoring.refusals import ResponseStatus
 from capgame.i18n import tr, tr_term
-from capgame.render.canvas import Canvas, Span
+from capgame.render.budget import Gauge, draw_budgets
+from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.debrief.figures import stars_text
 from capgame.render.flow import COLUMN, StyledText, join_styled
-from capgame.render.indicators import draw_budget_bar, format_percent
-from capgame.values.units import WHOLE_PPM, format_amount, format_share
+from capgame.render.indicators import format_percent
+from capgame.values.units import format_share
 from capgame.views.debrief.view import DebriefView, FinalBudgetView
-
-_BUDGET_COLOURS = "unanswered", "wrong"
+from capgame.views.wording.correctness import displayed_budget, usage_wordings
 
 
 def standing_text(report: DebriefView) -> StyledText:
@@ -24,30 +24,17 @@ def standing_text(report: DebriefView) -> StyledText:
     return [stars, "\n", _best_text(report), "\n", Span(_next_star(report), "muted")]
 
 
-def budget_names(report: DebriefView) -> StyledText:
-    promised = tr("screens.promised", share=format_share(report.uptime.slo_ppm))
-    uptime = f"{format_percent(report.uptime.value_ppm)}  {promised}"
-    rows = (report.uptime.name, uptime), (report.truth.name, report.harm.brief)
-    return join_styled("\n", ([Span(name, bold=True), COLUMN, Span(text, bold=True)] for name, text in rows))
+def draw_final_budgets(canvas: Canvas, report: DebriefView) -> int:
+    def gauge(budget: FinalBudgetView, texts: tuple[str, ...]) -> Gauge:
+        points = Span(f"{budget.points} {tr('screens.points')}", canvas.palette.text)
+        return Gauge(budget.name, budget.left_ppm, texts, figure=points)
 
-
-def draw_budgets(canvas: Canvas, report: DebriefView) -> int:
-    for y, (budget, colour) in enumerate(zip((report.uptime, report.truth), _BUDGET_COLOURS, strict=True)):
-        draw_budget_bar(canvas, 0, y, canvas.width, budget.left_ppm, getattr(canvas.palette, colour))
-    return len(_BUDGET_COLOURS)
-
-
-def budget_points(report: DebriefView) -> StyledText:
-    rows: Iterable[StyledText] = (
-        [
-            Span(_remaining(budget), "muted" if budget.kept else colour, not budget.kept),
-            COLUMN,
-            Span(f"{budget.points:>4} ", bold=True),
-            Span(tr("screens.points"), "muted"),
-        ]
-        for budget, colour in zip((report.uptime, report.truth), _BUDGET_COLOURS, strict=True)
-    )
-    return join_styled("\n", rows)
+    spent, size, harm = Decimal(str(report.uptime.spent)), Decimal(str(report.uptime.budget)), report.harm
+    missed = sum(count for status, count in report.counts if status is not ResponseStatus.IN_TIME)
+    unit = tr("display.unit-missed" if missed == spent else "display.unit-weighted")
+    uptime = gauge(report.uptime, usage_wordings(spent, displayed_budget(spent, size), unit))
+    correctness = gauge(report.truth, usage_wordings(harm.used, harm.allowed, harm.unit_name))
+    return draw_budgets(canvas, Rect(0, 0, canvas.width, 2), uptime, correctness)
 
 
 def ending_text(report: DebriefView) -> StyledText:
@@ -68,12 +55,10 @@ def totals_text(report: DebriefView) -> StyledText:
         state = Span(tr("report.kept"), "ok", True) if kept else Span(tr("report.broken"), "wrong", True)
         return [Span(f"{name} ", "muted"), state]
 
-    missed = sum(count for status, count in report.counts if status is not ResponseStatus.IN_TIME)
-    unserved = tr("report.unserved") if missed == report.uptime.spent else tr("report.unserved-weighted")
-    allowance = tr("report.spare", what=unserved, budget=format_amount(report.uptime.budget))
+    promised = tr("screens.promised", share=format_share(report.uptime.slo_ppm))
     lines = (
         join_styled("   ", (count_text(status, count) for status, count in report.counts)),
-        _spending(report.uptime, f"{format_amount(report.uptime.spent)} {allowance}", "unanswered"),
+        _spending(report.uptime, f"{format_percent(report.uptime.value_ppm)}  {promised}", "unanswered"),
         _spending(report.truth, report.harm.text, "wrong"),
         join_styled("   ", (contract_text(name, kept) for name, kept in report.contracts)),
     )
@@ -99,10 +84,3 @@ def _next_star(report: DebriefView) -> str:
     if report.stars == 0:
         return tr("screens.to-one-star")
     return tr("screens.stars-at", stars="★" * (report.stars + 1), score=report.stars_at[report.stars - 1])
-
-
-def _remaining(budget: FinalBudgetView) -> str:
-    """Return the percentage of the budget that is left, or the percentage spent if it was exceeded."""
-    if budget.kept:
-        return tr("screens.budget-left", percent=max(budget.left_ppm // 10_000, 1 if budget.left_ppm else 0))
-    return tr("screens.budget-spent", percent=(WHOLE_PPM - budget.left_ppm) // 10_000)

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from decimal import Decimal
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.budget import BUDGET_COLOURS, Gauge, draw_budget
+from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.flow import COLUMN, RULE, StyledText, unbroken
-from capgame.render.indicators import draw_budget_bar
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
-from capgame.render.text import pad, text_width
+from capgame.render.text import pad
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -23,6 +24,7 @@ from capgame.views.shift.view import (
     RegionView,
     ShiftView,
 )
+from capgame.views.wording.correctness import usage_wordings
 
 _TITLE_WIDTH, _VALUE_WIDTH, _KEY_WIDTH = 18, 17, 6  # columns
 
@@ -94,11 +96,9 @@ def draw_theme_preview(canvas: Canvas, state: RenderState) -> None:
     canvas.paste(0, 0, part)
     palette = canvas.palette
     y = height - _SAMPLE_BAR_ROWS + 1
-    budgets = (tr("screens.uptime"), palette.unanswered, 570_000), (tr("screens.truth"), palette.wrong, 800_000)
-    name_width = 2 + max(text_width(name) for name, _, _ in budgets)
-    for row, (name, colour, left_ppm) in enumerate(budgets):
-        canvas.put(1, y + row, name, palette.text, bold=True)
-        draw_budget_bar(canvas, name_width, y + row, width - name_width - 1, left_ppm, colour, 120_000)
+    for row, (name, used) in enumerate(((tr("common.uptime"), 26), (tr("common.truth"), 12))):
+        gauge = Gauge(name, 880_000 - 10_000 * used, usage_wordings(Decimal(used), Decimal(100)), 120_000)
+        draw_budget(canvas, Rect(1, y + row, width - 1, 1), gauge, BUDGET_COLOURS[row])
     samples = [
         Span(" " + tr("settings.sample-trouble") + " ", palette.background, True, palette.fault),
         Span(" "),

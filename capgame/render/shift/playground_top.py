@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Rect, Span, spans_width
-from capgame.render.indicators import draw_budget_bar, format_percent, star_spans
+from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.indicators import star_spans
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_clock
-from capgame.views.shift.view import BudgetView, ShiftView
+from capgame.views.shift.view import ShiftView
 from capgame.views.wording.models import model_in_brief
 
 STRATEGY_KEY, MODEL_KEY = "N", "M"
@@ -37,28 +37,12 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
     canvas.put(x, 0, f"{clip(setting, max_width)} ▾", palette.you, palette.panel, bold=True, meta=target)
 
 
-def draw_playground_budget(canvas: Canvas, area: Rect, budget: BudgetView, colour: str, model: str) -> None:
-    """Draw a budget's share and bar, and below them its `model`, if it has one, and how much of it is used."""
-    palette = canvas.palette
-    broken = budget.usage.broken
-    figure = budget.usage.harm or format_percent(budget.value_ppm)
-    share = Span(f" {figure:<5} ", colour if budget.left_ppm < 0 else palette.text, bold=True)
-    x = canvas.put_spans(area.x, area.y, Span(budget.name, palette.text, bold=True), share)
-    left, at_risk = (0, 0) if broken else (budget.left_ppm, budget.at_risk_ppm)
-    draw_budget_bar(canvas, x, area.y, area.right - x, left, colour, at_risk)
-    x, y = area.x, area.y + 1
-    if model:
-        key = canvas.key_labels.get(MODEL_KEY, MODEL_KEY)
-        max_width = area.width - text_width(key) - 5
-        brief = model_in_brief(model)
-        label = first_that_fits(
-            max_width if area.height > 2 else 0, tr("playground.model-named", brief=brief, model=model)
-        )
-        chip = Span(f" {key} ", palette.background, True, palette.you, ("key", key))
-        end = canvas.put_spans(
-            x, y, chip, Span(f" {label or clip(brief, max_width)} ▾", palette.you, meta=("key", key))
-        )
-        x, y = (x, y + 1) if area.height > 2 else (end + 1, y)
-    # Beside the model, the shortest wordings ("3 of 34 wrong") would be read as a share of all answers.
-    text = first_that_fits(area.right - x, *budget.usage.texts[: 2 if model else None])
-    canvas.put(x, y, text, colour if budget.spent or broken else palette.muted)
+def draw_model(canvas: Canvas, x: int, y: int, view: ShiftView, *, with_counts: bool) -> None:
+    """Draw the consistency model from `x` to the right edge, and `with_counts` what is used of its budget."""
+    palette, key = canvas.palette, canvas.key_labels.get(MODEL_KEY, MODEL_KEY)
+    room, brief = canvas.width - x - text_width(key) - 6, model_in_brief(view.model)
+    label = first_that_fits(0 if with_counts else room, tr("playground.model-named", brief=brief, model=view.model))
+    chip = Span(f" {key} ", palette.background, True, palette.you, ("key", key))
+    end = canvas.put_spans(x, y, chip, Span(f" {label or clip(brief, room)} ▾ ", palette.you, meta=("key", key)))
+    if with_counts:  # the shortest wording ("3/34") would be read as a share of all answers
+        canvas.put(end, y, first_that_fits(canvas.width - end - 1, *view.truth.usage.texts[:-1]), palette.text)

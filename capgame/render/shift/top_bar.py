@@ -1,41 +1,23 @@
 """The top bar: a title row, the two error budgets and, in a level with recovery, the ledger.
 
-The spent part of a bar is amber for uptime and magenta for correctness. Losses that may still be recovered are hatched.
-An overspent bar is full and says so: `SPENT 140%`. While the current projection is being computed, the previous figures
-stay, with their time, and the score is dimmed.
+While the current projection is being computed, the previous figures stay, with their time, and the score is dimmed.
 """
 
 from __future__ import annotations
 
 from capgame.i18n import punctuate, tr, tr_around, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
+from capgame.render.budget import BUDGET_COLOURS, Gauge, draw_budgets
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.ledger import draw_ledger
-from capgame.render.indicators import draw_budget_bar, format_percent
-from capgame.render.shift.playground_top import draw_playground_budget, draw_playground_title
+from capgame.render.indicators import format_percent
+from capgame.render.shift.playground_top import draw_model, draw_playground_title
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
-from capgame.values.units import format_clock, format_share
+from capgame.values.units import WHOLE_PPM, format_clock, format_share
 from capgame.views.shift.view import BudgetView, ProductView, ShiftView
 
-
-def draw_budget_counts(
-    canvas: Canvas, x: int, width: int, budget: BudgetView, colour: str, *, show_calculation: bool
-) -> int:
-    """Draw a budget's name and usage counts from row 1 on. Return the column beside the name where the bar starts."""
-    palette = canvas.palette
-    usage = budget.usage
-    bar_x = canvas.put(x, 1, budget.name, palette.text, bold=True) + 1
-    lost = budget.spent or usage.broken
-    text = first_that_fits(width, *usage.texts) or clip(usage.texts[-1], width)
-    canvas.put_spans(x, 2, Span(text, colour if lost else palette.text, bold=lost))
-    if show_calculation:
-        canvas.put(x, 3, first_that_fits(width, usage.working), palette.muted)
-    return bar_x
-
-
 PROJECTING_TEXT = tr_lazy("screens.projecting")
-_COMPACT_USAGE_WIDTH = 18  # always reserved, so that the bar's length is constant
 _MIN_STRATEGY_WIDTH = 8  # a shorter fragment of the name would be meaningless
 _INITIAL_SCORE = 1_000
 _COUNTDOWN_FROM_US = 15_000_000  # show "gone in 9s" when the budget will run out this soon
@@ -51,35 +33,16 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if view.ledger is not None:
         rows -= 1
         draw_ledger(canvas, view.ledger, 1, rows)
-    half = canvas.width // 2
-    bright = bool(state.wrong_mark_progress)  # a new wrong answer also flashes the bar's edge
-    # With several products, the other run may have shown a different one, so only scores are compared.
-    sample = None if state.rival is None or view.products else state.rival.sample
-    rivals = (sample and sample.uptime_left_ppm, sample and sample.truth_left_ppm)
-    for index, (budget, rival) in enumerate(zip((view.uptime, view.truth), rivals, strict=True)):
-        colour = canvas.palette.wrong if index else canvas.palette.unanswered
-        x, width = 1 + index * half, half - 2
-        if view.is_playground:
-            draw_playground_budget(canvas, Rect(x, 1, width, rows - 1), budget, colour, view.model if index else "")
-        elif view.display is not None and rows >= 3:
-            bar_x = draw_budget_counts(canvas, x, width, budget, colour, show_calculation=rows >= 4)
-            bar_width = x + width - bar_x - 1
-            left, at_risk = (0, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
-            draw_budget_bar(canvas, bar_x, 1, bar_width, left, colour, at_risk, bright=bool(index) and bright)
-            _draw_rival_marker(
-                canvas, bar_x, 1, bar_width, budget.left_ppm, rival if view.shows(ScreenDetail.SCORE) else None
-            )
-        elif rows >= 3:
-            _draw_budget_labels(canvas, x, 1, width, budget, colour)
-            draw_budget_bar(
-                canvas, x, 2, width, budget.left_ppm, colour, budget.at_risk_ppm, bright=bool(index) and bright
-            )
-            _draw_rival_marker(canvas, x, 2, width, budget.left_ppm, rival)
-        else:
-            # Split the longer name's extra width between the halves, so that both bars have the same length.
-            extra = (text_width(view.truth.name) - text_width(view.uptime.name)) // 2
-            x, width = (x - extra, width + extra) if index else (x, width - extra)
-            _draw_compact_budget(canvas, x, width, budget, colour, rival)
+    uptime, correctness = (_gauge(view, state, index, is_compact=rows < 3) for index in range(2))
+    right_x = 1 + canvas.width // 2
+    if view.is_playground and view.model and rows < 4:  # the model takes the place of the counts
+        correctness = correctness._replace(texts=("",))
+    draw_budgets(canvas, Rect(1, 1, canvas.width - 2, rows - 1), uptime, correctness)
+    if view.is_playground and view.model:
+        draw_model(canvas, right_x, 3 if rows >= 4 else 2, view, with_counts=rows < 4)
+    elif view.display is not None and rows >= 4:
+        for x, budget in ((1, view.uptime), (right_x, view.truth)):
+            canvas.put(x, 3, first_that_fits(right_x - 3, budget.usage.working), canvas.palette.muted)
     if rows >= 4 and state.projection_pending:
         last = last_known_risk(view.at_risk, state.projected_at, canvas.width - 2)
         canvas.put_right(
@@ -101,22 +64,39 @@ def last_known_risk(at_risk: str, at: int | None, max_width: int) -> str:
     )
 
 
-def remaining_budget_text(budget: BudgetView) -> str:
-    """Return "62%"; if overspent, "SPENT 140%", or "AT RISK 1.4× budget" while the loss can still be undone."""
-    if budget.left_ppm < 0:
-        message_id = "screens.budget-spent" if budget.spent else "screens.budget-at-risk"
-        return tr(message_id, percent=(1_000_000 - budget.left_ppm) // 10_000, times=budget.times)
-    # Never round a non-zero remainder down to 0%.
-    return f"{max(budget.left_ppm // 10_000, 1 if budget.left_ppm else 0)}%"
+def risk_text(budget: BudgetView) -> str:
+    """Return "AT RISK 1.4× budget" if it is overspent only by losses that can still be undone."""
+    return tr("screens.budget-at-risk", times=budget.times) if budget.left_ppm < 0 and not budget.spent else ""
 
 
-def _draw_rival_marker(canvas: Canvas, x: int, y: int, width: int, left_ppm: int, rival_ppm: int | None) -> None:
-    """Mark the rival run's remaining budget on the bar, unless it is within a cell of this run's."""
-    if rival_ppm is None or width <= 0 or abs(rival_ppm - left_ppm) < 1_000_000 // width:
-        return
-    offset = max(0, min(width - 1, rival_ppm * width // 1_000_000))
-    marker_bg = canvas.palette.ok_fill if rival_ppm < left_ppm else canvas.palette.panel
-    canvas.put(x + offset, y, "│", canvas.palette.text, marker_bg, bold=True)
+def _gauge(view: ShiftView, state: RenderState, index: int, *, is_compact: bool) -> Gauge:
+    """Return the gauge of uptime (0) or correctness (1). A level that limits its details has only the counts."""
+    budget, palette = (view.uptime, view.truth)[index], state.palette
+    left_ppm, at_risk_ppm = (-1, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
+    flashes = bool(index and state.wrong_mark_progress)
+    gauge = Gauge(budget.name, left_ppm, budget.usage.texts, at_risk_ppm, flashes=flashes)
+    # With several products, the other run may have shown a different one, so only scores are compared.
+    if state.rival is not None and not view.products and view.shows(ScreenDetail.SCORE):
+        sample = state.rival.sample
+        gauge = gauge._replace(rival_ppm=sample.truth_left_ppm if index else sample.uptime_left_ppm)
+    share = Span(f"{format_percent(budget.value_ppm):<5}", palette.text, bold=True)
+    if view.is_playground:
+        return gauge._replace(figure=share._replace(text=budget.usage.harm or share.text))
+    as_of = "" if budget.as_of is None else format_clock(budget.as_of, tenths=False)
+    risk = risk_text(budget) if view.display is None else ""
+    warning = risk or _countdown_text(budget)
+    if is_compact:
+        texts = (risk,) if risk else gauge.texts
+        return gauge._replace(figure=Span(as_of, palette.unanswered), texts=texts, is_urgent=bool(warning))
+    if view.display is not None:
+        return gauge
+    if as_of:
+        share = Span(f"{share.text} {tr('screens.as-of', as_of=as_of)}", palette.unanswered)
+    if warning:
+        return gauge._replace(figure=share, note=Span(warning, getattr(palette, BUDGET_COLOURS[index]), bold=True))
+    return gauge._replace(
+        figure=share, note=Span(tr("screens.promised", share=format_share(budget.slo_ppm)), palette.muted)
+    )
 
 
 def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -224,63 +204,14 @@ def _rival_lead_spans(view: ShiftView, state: RenderState) -> list[Span]:
     return [Span(before, state.palette.muted), Span(lead, colour, bold=True), Span(f"{after}  ", state.palette.muted)]
 
 
-def _draw_budget_labels(canvas: Canvas, x: int, y: int, width: int, budget: BudgetView, colour: str) -> None:
-    palette = canvas.palette
-    overspent = budget.left_ppm < 0
-    countdown = _countdown_text(budget)
-    name = [
-        Span(budget.name, palette.text, bold=True),
-        Span(f"  {format_percent(budget.value_ppm)}", palette.text, bold=True),
-    ]
-    promise = Span("  " + tr("screens.promised", share=format_share(budget.slo_ppm)), palette.muted)
-    if budget.as_of is not None:
-        promise = Span("  " + tr("screens.as-of", as_of=format_clock(budget.as_of, tenths=False)), palette.unanswered)
-    warning = Span(f"{countdown}   " if countdown else "", colour, bold=True)
-    max_width = width - spans_width([*name, warning]) - 2
-    wordings = _usage_wordings(budget)
-    # The promise gives way before the counts lose their unit, and the counts give way to a countdown.
-    usage = first_that_fits(max_width - text_width(promise.text), *wordings[:-1])
-    if budget.as_of is not None:  # delayed counts would mislead without their time
-        max_width -= text_width(promise.text)
-    usage = usage or first_that_fits(max_width, *wordings) or (wordings[0] if overspent else "")
-    right = [warning, Span(usage, colour if overspent else palette.text, bold=overspent)]
-    if spans_width([*name, promise, *right]) + 2 <= width:
-        name.append(promise)
-    canvas.put_spans(x, y, *name)
-    canvas.put_right(x + width - 1, y, *right)
-
-
-def _usage_wordings(budget: BudgetView) -> tuple[str, ...]:
-    """Return the wordings of the budget's counts, longest first, or by how much it is overspent."""
-    return (remaining_budget_text(budget),) if budget.left_ppm < 0 else budget.usage.texts
-
-
 def _countdown_text(budget: BudgetView) -> str:
     if budget.gone_in_us is None or budget.gone_in_us >= _COUNTDOWN_FROM_US or budget.left_ppm <= 0:
         return ""
     return tr("screens.gone-in", seconds=max(1, budget.gone_in_us // 1000000))
 
 
-def _draw_compact_budget(
-    canvas: Canvas, x: int, width: int, budget: BudgetView, colour: str, rival_ppm: int | None
-) -> None:  # fmt: skip
-    palette = canvas.palette
-    overspent = budget.left_ppm < 0
-    is_urgent = overspent or bool(_countdown_text(budget))
-    wordings = _usage_wordings(budget)
-    usage = first_that_fits(_COMPACT_USAGE_WIDTH, *wordings) or wordings[-1]
-    left = [Span(usage, colour if is_urgent else palette.text, bold=is_urgent)]
-    as_of = "" if budget.as_of is None else f" {format_clock(budget.as_of, tenths=False)}"
-    head = [Span(budget.name, palette.text, bold=True), Span(f"{as_of} ", palette.unanswered)]
-    bar_x = canvas.put_spans(x, 1, *head)
-    bar_width = x + width - bar_x - max(_COMPACT_USAGE_WIDTH, spans_width(left)) - 2
-    draw_budget_bar(canvas, bar_x, 1, bar_width, budget.left_ppm, colour, budget.at_risk_ppm)
-    _draw_rival_marker(canvas, bar_x, 1, bar_width, budget.left_ppm, rival_ppm)
-    canvas.put_right(x + width - 2, 1, *left)
-
-
 def _draw_products_row(canvas: Canvas, y: int, view: ShiftView, state: RenderState) -> None:
-    """Draw each product's key, offer, score and remaining budgets, in as much detail as fits."""
+    """Draw each product's key, offer, score and the used shares of its budgets, in as much detail as fits."""
     candidates = [
         [
             span
@@ -321,12 +252,12 @@ def _product_spans(
         for span in (
             Span(f" {word if verbosity > 2 else letter} ", palette.muted),
             Span(
-                tr("screens.none-left") if left < 0 else f"{max(left // 10_000, int(left > 0))}%",
+                f"{(WHOLE_PPM - left) // 10_000}%",
                 colour if left < 0 else palette.text,
             ),
         )
     ]
     gap = " " if verbosity == 3 else "  "  # tighten the spacing before abbreviating the words
-    left_label = Span(gap + tr("screens.left-colon") if verbosity > 2 else "", palette.muted)
-    shown = (left_label, *budgets) if verbosity or product.shown else ()
+    label = Span(gap + tr("screens.used-colon") if verbosity > 2 else "", palette.muted)
+    shown = (label, *budgets) if verbosity or product.shown else ()
     return [key, name, offer, hurt, score, *shown, Span(2 * gap if verbosity > 1 else gap)]

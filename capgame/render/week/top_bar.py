@@ -5,17 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
-from capgame.i18n import punctuate, tr, tr_around
+from capgame.i18n import punctuate, tr
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width
 from capgame.views.shift.view import ShiftView
-from capgame.week import Debt, NightCost
+from capgame.week import Debt
 
 MAX_PAGE_WIDTH = 110  # that of the week's other pages
 
-_NARROW_BUDGETS_WIDTH = 26  # cells for both remaining budgets on a narrow screen
 _SCORE_WIDTH = 18  # cells that the normal top bar uses for the score
 _NARROW_PAUSE_REASON_WIDTH = 5  # cells for the pause reason on a narrow screen
 
@@ -23,13 +22,12 @@ _NARROW_PAUSE_REASON_WIDTH = 5  # cells for the pause reason on a narrow screen
 class NightStatus(NamedTuple):
     """The state of the week that the top bar needs in addition to the `ShiftView`."""
 
-    remaining: NightCost  # of the two budgets
     debts: tuple[tuple[Debt, bool], ...]  # with whether each is due tonight
     weather: str  # tonight's conditions, as one line of text
 
 
 def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, night: NightStatus) -> None:
-    """Draw the week's budgets, with the remaining amounts in place of the score, then the products and debts."""
+    """Draw the week's budgets without a shift's score, then the products and debts."""
     palette = canvas.palette
     y = canvas.height - 1
     budgets = state.canvas(canvas.width, y)
@@ -38,24 +36,6 @@ def draw_night_top_bar(canvas: Canvas, view: ShiftView, state: RenderState, nigh
     draw_top_bar(budgets, replace(view, products=()), state if fits else replace(state, pause_reason=""))
     canvas.paste(0, 0, budgets)
     canvas.fill(canvas.width - _SCORE_WIDTH, 0, _SCORE_WIDTH, 1, palette.panel)
-
-    def counted(message_id: str, count: int) -> list[Span]:
-        figure = str(max(0, count))
-        before, after = tr_around(message_id, "left", left=figure)
-        colour = palette.text if count > 0 else palette.wrong
-        return [Span(f" {before}", palette.muted), Span(figure, colour, True), Span(after, palette.muted)]
-
-    label_span = Span(tr("week.top.week" if wide else "week.top.left"), palette.muted)
-    uptime = counted("week.top.uptime", night.remaining.uptime)
-    full, short = (
-        counted(message_id, night.remaining.truth)
-        for message_id in ("week.top.truth", "display.correctness-left-short")
-    )
-    wordings = [label_span, *uptime, *full], [*uptime, *full], [*uptime, *short]
-    remaining = next(
-        (candidate for candidate in wordings if wide or spans_width(candidate) <= _NARROW_BUDGETS_WIDTH), wordings[-1]
-    )
-    canvas.put_right(canvas.width - 2, 0, Span("  "), *remaining, bg=palette.panel)
     x = 1
     for index, product in enumerate(view.products, 1):
         meta = ("product", product.name)

@@ -97,7 +97,7 @@ function came() {
 
 function showBudget(name, half, left) {
   const lost = (1e6 - left) / 1e6 * half.budget;
-  const label = left < 0 ? say("browser.overspent", { share: percent(1 - left / 1e6) }) : say("browser.left", { share: percent(left / 1e6) });
+  const label = say("browser.used", { share: percent(1 - left / 1e6) });
   $(`${name}-left`).textContent = label;
   $(`${name}-came`).hidden = now < film.until; // what the whole shift came to
   $(`${name}-bar`).style.width = `${Math.max(0, left) / 1e4}%`;

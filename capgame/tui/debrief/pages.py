@@ -126,10 +126,7 @@ class DetailsPage:
             yield Digits(str(report.score), classes="" if report.stars and report.is_finished else "muted")
             yield Text(details.standing_text(report), id="standing")
             with Vertical():
-                with Horizontal():
-                    yield Text(details.budget_names(report), classes="figures")
-                    yield Drawing(partial(details.draw_budgets, report=report), id="budgets")
-                    yield Text(details.budget_points(report), classes="figures")
+                yield Drawing(partial(details.draw_final_budgets, report=report))
                 yield Text(details.ending_text(report))
         bounds = format_availability_bounds(report.ceilings)
         yield Text(heading(tr("report.served"), bounds), id="served", classes="section")

@@ -24,11 +24,10 @@ from capgame.tui.shift.picture import ShiftPicture
 from capgame.tui.shift.playback import PlaybackControls
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US
-from capgame.views.shift.budgets import budget_status, no_projection
 from capgame.views.shift.builder import advance_frame
 from capgame.views.shift.quiet import QUIET_AFTER_MOVE_US
 from capgame.views.shift.view import Headline, ShiftView
-from capgame.week import NightCost, Week, day_name
+from capgame.week import Week, day_name
 
 
 class NightAutoPause(AutoPause):
@@ -91,10 +90,8 @@ class NightView(LiveView):
     def _build_view(self, session: Session) -> ShiftView:
         week = self._week
         view = weeks.as_night_view(weeks.label_boots_as_restarts(super()._build_view(session), week), week.day)
-        tally = budget_status(session, no_projection).live[weeks.ORDERS]
-        left = NightCost(int(tally.uptime.left), int(tally.truth.left))
         self.top = NightStatus(
-            left, tuple((debt, week.is_due(debt)) for debt in week.debts), " · ".join(_night_conditions(week))
+            tuple((debt, week.is_due(debt)) for debt in week.debts), " · ".join(_night_conditions(week))
         )
         return replace(view, headline=self._headline(view))
 

@@ -1,18 +1,18 @@
-"""What the week's pages begin with: the seven nights, the score, and what is left of both budgets."""
+"""What the week's pages begin with: the seven nights, the score, and both budgets."""
 
 from __future__ import annotations
-
-from functools import partial
 
 from textual.app import ComposeResult
 
 from capgame import week as weeks
+from capgame.game.scoring.budgets import ErrorBudget
 from capgame.i18n import tr
-from capgame.render.canvas import Span
+from capgame.render.budget import Gauge, draw_budgets
+from capgame.render.canvas import Rect, Span
 from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
-from capgame.render.week.budgets import draw_week_budgets
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
+from capgame.views.wording.correctness import displayed_budget, usage_wordings
 from capgame.week import Week, WeekRecord, day_name
 
 
@@ -20,8 +20,10 @@ def compose_status(week: Week, record: WeekRecord) -> ComposeResult:
     days = join_styled("  ", (_day(week, record, day) for day in range(weeks.NIGHTS)))
     score = Span(tr("week.served", score=f"{week.score:,}"), bold=True)
     coffee = Span(f"  {tr('week.coffee-left' if record.coffee is None else 'week.coffee-gone')}", "muted")
+    tally = week.session.tally
+    gauges = _gauge(tr("common.uptime"), tally.uptime), _gauge(tr("common.truth"), tally.truth)
     yield Text(days, SPACER, unbroken([score, coffee]))
-    yield Drawing(partial(draw_week_budgets, tally=week.session.tally))
+    yield Drawing(lambda canvas: draw_budgets(canvas, Rect(0, 0, canvas.width, 1), *gauges))
 
 
 def mark_span(mark: str) -> Span:
@@ -37,6 +39,10 @@ def calendar_text(week: Week) -> str:
         for day, fields in enumerate(week.calendar)
         if day >= week.day and fields
     )
+
+
+def _gauge(name: str, budget: ErrorBudget) -> Gauge:
+    return Gauge(name, budget.left_ppm, usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size)))
 
 
 def _day(week: Week, record: WeekRecord, day: int) -> StyledText:

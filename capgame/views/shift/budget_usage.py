@@ -21,15 +21,17 @@ from capgame.views.wording.correctness import (
     describe_prices,
     displayed_budget,
     format_cost,
+    format_total,
     measure_correctness,
+    usage_wordings,
 )
 
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
     budget = tally.uptime
     unit = "missed" if service.judge.meters.totals().late else "unanswered"
-    names = _unit_names("points" if _has_weights(service) else unit)
-    wordings = _usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), *names)
+    name = tr("display.unit-weighted" if _has_weights(service) else f"display.unit-{unit}")
+    wordings = usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), name)
     return BudgetUsage(wordings, _describe_allowance(service, budget))
 
 
@@ -42,7 +44,7 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     service, budget = session.service, tally.truth
     usage = measure_correctness(service.level, _charges_up_to(session, budget.spent), budget.size)
     name = anomaly_name(usage.unit.kind, int(usage.used)) if usage.unit else usage.unit_name
-    harm = tr("harm.count", used=format_cost(usage.used), unit=name) if usage.is_priced else ""
+    harm = tr("harm.count", used=format_total(usage.used), unit=name) if usage.is_priced else ""
     described = partial(BudgetUsage, harm=harm)
     contracts = {tr_term(name.replace("-", " ")): kept for name, kept in tally.contracts.items()}
     if broken := [name for name, kept in contracts.items() if not kept]:
@@ -51,7 +53,7 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
         return described((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
     unit, name = usage.unit, usage.unit_name
-    counts = _usage_wordings(usage.used, usage.allowed, name, _unit_names("wrong" if unit else "points")[1])
+    counts = usage_wordings(usage.used, usage.allowed, name)
     working = _describe_working(service, budget, usage) if itemized else ""
     at_stake = projected.truth.spent - budget.spent
     if (
@@ -91,23 +93,6 @@ def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str,
     named = tr("display.contract-kept-short", contracts=join_names(contracts))
     pairs = [(named, text) for text in counts[:-1]] + [(tr("display.kept-short"), text) for text in counts[-2:]]
     return (*(tr("display.both", first=promise, second=text) for promise, text in pairs), counts[-1])
-
-
-def _unit_names(unit: str) -> tuple[str, str]:
-    return tr(f"display.unit-{unit}"), tr(f"display.unit-{unit}-brief")
-
-
-def _usage_wordings(amount: Decimal, limit: Decimal, name: str, brief_name: str) -> tuple[str, ...]:
-    """Return the wordings, longest first."""
-    used, allowed = format_cost(amount), format_cost(limit)
-    state = "used" if amount <= limit else "over"
-    return (
-        tr(f"display.{state}", used=used, allowed=allowed, unit=name),
-        tr(f"display.{state}-short", used=used, allowed=allowed, unit=name),
-        tr("screens.used-of-allowed", used=used, allowed=allowed),
-        tr("display.used-brief", used=used, allowed=allowed, unit=brief_name),
-        f"{used}/{allowed}",
-    )
 
 
 def _describe_allowance(service: Service, budget: ErrorBudget) -> str:

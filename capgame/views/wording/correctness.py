@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
-from decimal import Decimal
+from decimal import ROUND_CEILING, Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
@@ -62,7 +62,9 @@ class CorrectnessUsage:
     @property
     def brief(self) -> str:
         """`42 of 59 oversold seats`, or `41 of 60 penalty points`."""
-        return tr("harm.count-of", used=format_cost(self.used), allowed=format_cost(self.allowed), unit=self.unit_name)
+        return tr(
+            "harm.count-of", used=format_total(self.used), allowed=format_total(self.allowed), unit=self.unit_name
+        )
 
     @property
     def text(self) -> str:
@@ -147,6 +149,18 @@ def describe_free_harm(result: RunResult) -> str:
 def displayed_budget(spent: Decimal, budget: Decimal) -> Decimal:
     """Round a budget down, unless that would make it look overspent, as in "5.2 of 5"."""
     return budget if budget // ONE < spent <= budget else budget // ONE
+
+
+def usage_wordings(amount: Decimal, limit: Decimal, unit: str = "") -> tuple[str, ...]:
+    """Return what is used of either budget, longest first: from `12 of 60 allowed stale reads used` to `12/60`."""
+    used, allowed = format_total(amount), format_total(limit)
+    named = (tr(name, used=used, allowed=allowed, unit=unit) for name in ("display.used", "display.used-short") if unit)
+    return *named, tr("screens.used-of-allowed", used=used, allowed=allowed), f"{used}/{allowed}"
+
+
+def format_total(amount: Decimal) -> str:
+    """Round up, so that an overspent budget never looks kept."""
+    return format_cost(amount.quantize(Decimal("0.01" if amount < 10 else "0.1"), ROUND_CEILING))
 
 
 def format_cost(amount: Decimal) -> str:
