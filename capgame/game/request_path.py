@@ -127,7 +127,7 @@ class RequestPath:
         if requests := [part for part in parts if type(part) in (Read, Write)]:
             identities = {attempt.body.identity for attempt in self._attempts}
             return any(request.identity in identities for request in requests)
-        if op.f in READ_OPERATIONS or not names_key(message.body, op.key):
+        if op.f in READ_OPERATIONS or message.target not in self._cluster.copies or not names_key(message.body, op.key):
             return False
         # Only a register's value travels as it was written. A counter's add, for example, is part of a sum.
         if isinstance(self._cluster.sequential, Register):
