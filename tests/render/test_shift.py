@@ -157,7 +157,7 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
     page = QuotableText(draw_shift((120, 40), fork(), look()).text())
     for words in (
         "UPTIME 98.1% " + quote("screens.promised", share="95%"),
-        "30 of 80 failed",
+        "30 of 80 allowed failed requests used",
         quote("screens.gone-in", seconds=9) + " 10 of 16 wrong",
         quote("screens.wall-cut") + " 4.6s",
         tr("screens.so-far") + " 705",

@@ -258,6 +258,6 @@ def _product_spans(
         )
     ]
     gap = " " if verbosity == 3 else "  "  # tighten the spacing before abbreviating the words
-    label = Span(gap + tr("screens.used-colon") if verbosity > 2 else "", palette.muted)
-    shown = (label, *budgets) if verbosity or product.shown else ()
+    label = Span(" " + tr("screens.used") if verbosity else "", palette.muted)
+    shown = (Span(gap[1:] if verbosity > 2 else ""), *budgets, label) if verbosity or product.shown else ()
     return [key, name, offer, hurt, score, *shown, Span(2 * gap if verbosity > 1 else gap)]
