@@ -5,6 +5,7 @@ from players import playing
 from quotes import quote
 
 from capgame.game.headless import run_level
+from capgame.levels.index import level_key
 from capgame.levels.loader import load_text
 from capgame.records.best_known import Distinction, read_distinctions
 from capgame.records.progress import Progress
@@ -67,9 +68,7 @@ async def test_a_better_run_is_celebrated_saved_and_shared(tmp_path, monkeypatch
         await player.until(lambda: sent)
         await player.press("escape", "escape")
         await player.until(lambda: f"♛{result.score}" in player.page_text)
-        assert Progress(tmp_path).distinctions(player.app.campaign.key) == [
-            Distinction(LEVEL.seed, result.score, known)
-        ]
+        assert Progress(tmp_path).distinctions(level_key(LEVEL)) == [Distinction(LEVEL.seed, result.score, known)]
     assert f"#♛ beat the best known play on this night: {known}" in sent[0].splitlines()
     assert verify_pasted_code(sent[0]).state is CodeState.VERIFIED
 

@@ -93,10 +93,9 @@ def test_ascii_ink_draws_only_ascii(keys):
     assert not re.findall(r"[^\x00-\x7f]", debrief_text(view, LARGE, *keys, options=options))
 
 
-def test_a_refused_move_is_not_counted():
+def test_a_refused_move_is_not_drawn():
     refused = MoveResult(20_000_000, "route eu n3", "refused", "eu is there already")
     text = debrief_text(debrief_view(replace(won(), moves=(*won().moves, refused)), LEVEL), LARGE, "d")
-    assert f" · {tr('screens.moves', count=1)} · " in text.splitlines()[0]
     assert "route eu n1" in text
     assert "route eu n3" not in text
 

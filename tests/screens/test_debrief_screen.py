@@ -175,7 +175,7 @@ async def test_a_loser_sees_the_mistake_but_no_solution_until_the_what_if(tmp_pa
         assert quote("whatif.ask-new-move") in player.text
         assert "+8%" in player.text  # 244 stale reads of 226
         await player.press("escape")
-        assert all(secret in words(player.text) for secret in ("strong", "fence", lesson))
+        assert all(secret in words(player.text) for secret in ("reads n3 strong", lesson))
 
 
 @pytest.mark.slow

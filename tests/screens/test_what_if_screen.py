@@ -27,7 +27,7 @@ async def test_each_point_equals_its_headless_run_and_joins_the_first_page(tmp_p
     async with playing(tmp_path, size=(80, 24), level=OVERBOOKED) as player:
         await player.end_with(frozen_late())
         await player.until(lambda: tr("balance.working") not in player.text)
-        assert "freeze n3 at 0:" not in player.text.replace("freeze n3 at 0:28", "")
+        assert player.text.count("▲") == 1
         await player.press("i")
         screen = player.app.screen
         await player.until(lambda: all(choices in screen.measured for choices in screen.what_if.wanted()))

@@ -66,7 +66,7 @@ def opened(analysis):
 @pytest.mark.parametrize(
     ("level", "play", "knobs", "kind", "named", "secret"),
     [
-        ("opening-bell", ("raft", "3s reads n3 stale"), {}, DecisionKind.NEW_MOVE, "didn't make", "strong"),
+        ("opening-bell", ("raft", "3s reads n3 stale"), {}, DecisionKind.NEW_MOVE, "one more move", "strong"),
         ("read-the-room", ("crdt", "7s freeze n3"), {}, DecisionKind.MOVE, "“freeze n3” at 0:07", "n1"),
         ("overbooked", ("crdt", "28s freeze n3"), {}, DecisionKind.TIME, "“freeze n3” at 0:28", "0:19"),
         (

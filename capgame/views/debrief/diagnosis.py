@@ -28,7 +28,7 @@ from capgame.game.scoring.refusals import RefusalCause, ResponseStatus
 from capgame.i18n import ReasonCode, capitalize, join_names, punctuate, region_name, tr, tr_reason
 from capgame.i18n.reasons import as_reason
 from capgame.levels.level import Level
-from capgame.levels.nights import draw_night
+from capgame.levels.nights import draw_night, varies_by_night
 from capgame.moves import MoveKind
 from capgame.moves.verbs import HOME
 from capgame.strategies.mechanisms import LOSSES, OVERSPENDING
@@ -103,7 +103,7 @@ def diagnose(level: Level, result: RunResult) -> Diagnosis | None:
     """Return None if the run was stopped early, or had no notable harm. After three stars only an oversight is one."""
     if result.stopped_us is not None:
         return None
-    night = draw_night(level, result.seed)
+    night = draw_night(level, result.seed) if varies_by_night(level) else level
     night = next((product_level(night, part) for part in night.products if part.name == weakest_product(result)), night)
     uptime, correctness = spent_share(result.uptime), spent_share(result.truth)
 
