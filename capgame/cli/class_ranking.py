@@ -42,7 +42,7 @@ def show_class_ranking(
     """Print the ranking and write its files. The other runs have no `who`, so that a look-up by name finds one row."""
     rows = [*ranked, *(_unranked_row(layout, run, run.recording.who) for run in runs.unranked)]
     columns = (*layout.columns, "address", "runs")
-    students = [(*row.cells, row.recording.address, row.recording.run_count) for row in rows]
+    students = [(*row.cells, row.recording.address, row.recording.run_count or 0) for row in rows]
     others = [(*_unranked_row(layout, run, "").cells, "", "") for run in runs.others]
     head = ("", *column_headings(*layout.table_columns), tr("roster.head-runs"), *column_headings("who"))
     table = [(*row.table_cells[:-1], str(row.recording.run_count), row.table_cells[-1]) for row in rows]
