@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from capgame.levels.forecast import AnnouncedFault, CrowdStep, forecast_at
+from capgame.levels.forecast import AnnouncedFault, forecast_at
 from capgame.levels.level import Level
+from capgame.levels.sections.forecast import CrowdStep
 from capgame.nemesis.variation import TimeRange
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
 

@@ -10,27 +10,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from typing import NamedTuple
 
 from capgame.levels.level import Level
 from capgame.levels.nights import with_all_causes
 from capgame.levels.paging import page_times
 from capgame.levels.sections.cluster import RateStep
-from capgame.levels.sections.forecast import Announcement, Precision
+from capgame.levels.sections.forecast import Announcement, CrowdStep, Precision
 from capgame.nemesis.faults import Fault, start_ranges
 from capgame.nemesis.variation import FaultVariation, TimeRange
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
 
 BEFORE_SHIFT = -1  # the time of the choice page
-
-
-class CrowdStep(NamedTuple):
-    """A region's rate in [`begins`, `ends`), in requests per 1,000 s."""
-
-    begins: int
-    ends: int
-    least: int
-    most: int
 
 
 @dataclass(frozen=True, slots=True)

@@ -71,6 +71,9 @@ def reduce_to_one_cause(text: str) -> str:
         "pages": [_with_fixed_time(*pair) for pair in pages if _belongs_to_cause(level.cause, pair[1])] or None,
         "plays": [_play_without_cause(*pair) for pair in plays if not pair[1].seed] or None,
     }
+    if (window := level.moves.refund_window) and (window.opens or window.closes):  # the faults get new numbers
+        times = {"from": format_duration(window.from_us), "until": format_duration(window.until_us)}
+        keys["moves"] = {**cast("RawKeys", tree["moves"]), "refund-window": times}
     if level.stars_at != level.score.stars and "score" in tree:
         keys["score"] = {**cast("RawKeys", tree["score"]), "stars": [str(score) for score in level.stars_at]}
     return drop_invalid_plays_and_requests(replace_keys(text, keys))

@@ -23,7 +23,7 @@ from capgame.tui.messages import StartShift
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US as S
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
-from capgame.views.forecast import forecast_view
+from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip, next_decision_time

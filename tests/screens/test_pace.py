@@ -96,7 +96,7 @@ def test_a_quiet_stretch_is_fast_forwarded_unless_the_level_is_about_timing():
 
 
 def test_a_skip_stops_at_pages_and_at_faults_that_have_none():
-    stops = [next_decision_time(session_at("home-crowd", "escrow", seconds)) // S for seconds in (0, 3, 13, 31)]
+    stops = [next_decision_time(session_at("home-crowd", "escrow", seconds)) // S for seconds in (0, 3, 13, 31.5)]
     assert stops == [3, 13, 31, 32]
 
 

@@ -95,7 +95,7 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
 def test_promises_are_exact_shares_with_estimated_counts():
     (rooms,) = chooser_view(find_level("two-rooms"), {}, LevelExperience()).products
     assert quote("chooser.uptime-of-every", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
-    assert "54 penalty points: 8 per lost write, 0.1 per stale read" in rooms.correctness
+    assert "54 penalty points: 8 per diverged write or lost write, 0.1 per stale read" in rooms.correctness
     for level in LEVELS:
         for product in chooser_view(level, {}, LevelExperience()).products:
             assert "%" in product.uptime
@@ -152,7 +152,7 @@ def test_every_system_on_a_card_is_in_the_docs():
     ("name", "offer", "expected"),
     [
         ("mind-the-gap", "primary-backup", "promote (takes 2s)"),
-        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (sets R); you may make 2 moves, fence counts as 2"),
+        ("opening-bell", "quorum", "reads, fence (takes 1s), tune (sets R); 2 attention in all: fence costs"),
         ("overbooked", "crdt", "you may make 1 move, thaw is free"),
     ],
 )

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Annotated, Self
+from typing import Annotated, NamedTuple, Self
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr, tr_lazy
@@ -27,6 +27,15 @@ class Precision(StrEnum):
     EXACT = "exact"  # tonight's values
     RANGE = "range"  # the lowest and highest of any night
     START = "start"  # of a fault: tonight's start and target, but not its end
+
+
+class CrowdStep(NamedTuple):
+    """A region's rate in [`begins`, `ends`), in requests per 1,000 s."""
+
+    begins: int
+    ends: int
+    least: int
+    most: int
 
 
 def read_first_page(text: str) -> int:

@@ -206,8 +206,11 @@ def read_window_time(text: str) -> StartTime:
     return when
 
 
+_WINDOW_TIME_SCHEMA = any_of_schema(
+    duration_schema(0, DURATION_MAX_US), {"allOf": [START_TIME_SCHEMA, {"pattern": r"fault|\.\."}]}
+)
 WindowTimeField = Annotated[
-    StartTime | None, scalar_type(read_window_time, START_TIME_SCHEMA, tr_lazy("reference.like-a-fault-s"))
+    StartTime | None, scalar_type(read_window_time, _WINDOW_TIME_SCHEMA, tr_lazy("reference.like-a-fault-s"))
 ]
 
 

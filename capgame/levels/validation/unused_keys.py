@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
-from capgame.errors import Notice, Problem, list_choices, with_advice
+from capgame.errors import Notice, Problem, list_choices
 from capgame.i18n import join_names, tr
 from capgame.levels.forecast import covers_a_fault
 from capgame.levels.level import Level, Product
@@ -37,6 +37,7 @@ class UnusedKey:
     path: KeyPath
     reason: str
     kind: type[Problem] = Problem  # `Notice` for every new rule
+    advice: str = ""
 
 
 def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Problem, ...]:
@@ -60,7 +61,14 @@ def find_unused_keys(level: Level, tree: YamlMapping, name: str) -> tuple[Proble
     located = [(mark, unused) for unused in candidates if (mark := _position_of(tree, unused.path)) is not None]
     located.sort(key=lambda pair: (pair[0].line, pair[0].column))
     return tuple(
-        unused.kind(format_key_path(unused.path), "", unused.reason, where=format_position(name, mark), missing=True)
+        unused.kind(
+            format_key_path(unused.path),
+            "",
+            unused.reason,
+            unused.advice,
+            where=format_position(name, mark),
+            missing=True,
+        )
         for mark, unused in located
     )
 
@@ -129,7 +137,7 @@ def _unused_in_score(product: Product, *, has_refunds: bool) -> Iterator[UnusedK
     for kind, _ in score.prices:
         if kind not in possible:
             reason = tr("unused.price", anomaly=kind, kind=workload.id, model=model)
-            yield UnusedKey(("score", "prices", kind), with_advice(reason, list_choices(sorted(possible))))
+            yield UnusedKey(("score", "prices", kind), reason, advice=list_choices(sorted(possible)))
     for index, contract in enumerate(score.contracts):
         if contract == "no-lost-writes" and AnomalyKind.MONEY_LOST in possible:
             yield UnusedKey(("score", "contracts", index), tr("unused.lost-money"))

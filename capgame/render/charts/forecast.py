@@ -13,12 +13,12 @@ from collections.abc import Sequence
 from itertools import groupby
 
 from capgame.i18n import region_name, tr
-from capgame.levels.forecast import CrowdStep
+from capgame.levels.sections.forecast import CrowdStep
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.time_axis import BAR_BLOCKS, TimeAxis, label_that_fits
 from capgame.render.text import clip, text_width
 from capgame.values.units import format_clock, format_rate
-from capgame.views.forecast import ComingFault, ForecastView
+from capgame.views.forecast.view import ComingFault, ForecastView
 
 _NAME_WIDTH_MAX = 12
 _OPEN_END_COLUMNS = 11  # room for the label of a fault whose end is not announced

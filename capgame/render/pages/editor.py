@@ -29,7 +29,7 @@ from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap
 from capgame.values.units import format_clock
 from capgame.views.debrief.view import AvailabilitySegment, availability_segments
-from capgame.views.forecast import forecast_view
+from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.view import ShiftView
 
 MIN_MAP_HEIGHT, MAX_MAP_HEIGHT = 8, 20  # rows

@@ -32,7 +32,7 @@ from capgame.moves.verbs import NodeDuty
 from capgame.nemesis.variation import TimeRange
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
-from capgame.views.forecast import forecast_view
+from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import CATCH_UP_US, describe_aftermath
 from capgame.views.shift.decisions import forecast_lead_us, forecast_stops, no_decision_left
 from capgame.views.shift.findings import current_findings, describe_moves_failed_since
@@ -256,7 +256,7 @@ def _refuses_by_choice(session: Session) -> bool:
 
 def _was_announced(session: Session) -> bool:
     """Return whether faults are active, and the forecast gave the exact start of each beforehand."""
-    starts = [active.began for active in session.nemesis.active]
+    starts = [active.began for active in session.nemesis.active] if session.level.forecast else []
     return bool(starts) and all(
         sum(fault.certain and fault.begins == TimeRange(at, at) for fault in forecast_at(session.level, at - 1).faults)
         >= starts.count(at)

@@ -31,7 +31,8 @@ from capgame.views.briefing.cards import (
 )
 from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
 from capgame.views.briefing.plan import knob_label
-from capgame.views.forecast import ForecastView, forecast_view, format_times
+from capgame.views.forecast.builder import forecast_view
+from capgame.views.forecast.view import ForecastView, format_times
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     ANY_KIND,

@@ -12,7 +12,7 @@ from capgame.game.session import Session
 from capgame.i18n import current_language, join_sentences, tr, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.sections.display import DisplaySpec
-from capgame.views.forecast import forecast_view
+from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
     BudgetStatus,

@@ -19,7 +19,7 @@ from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
-from capgame.views.forecast import ForecastView
+from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 
 

@@ -1,12 +1,10 @@
-"""A level's forecast with labels, for the choice page, the timeline and the editor."""
+"""Labels a forecast's faults, and compares its crowds with the stock."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from capgame.game.config import build_topology
 from capgame.i18n import join_names, punctuate, tr
-from capgame.levels.forecast import AnnouncedFault, CrowdStep, Forecast, forecast_at
+from capgame.levels.forecast import AnnouncedFault, Forecast, forecast_at
 from capgame.levels.level import Level
 from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.faults import Fault
@@ -15,33 +13,10 @@ from capgame.nemesis.partitions.resolution import expand_sides, has_placeholders
 from capgame.nemesis.partitions.shapes import classify_cut
 from capgame.nemesis.partitions.syntax import SymmetricCut
 from capgame.nemesis.partitions.topology import Topology
-from capgame.nemesis.variation import TimeRange
 from capgame.sim.requests import CLIENT_PREFIX
-from capgame.values.units import SECOND_US, WHOLE_PPM, format_clock
+from capgame.values.units import WHOLE_PPM
+from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.wording.cuts import FaultStart, name_sides, timeline_labels
-
-
-@dataclass(frozen=True, slots=True)
-class ComingFault:
-    labels: tuple[str, str, str]  # longest first
-    begins: TimeRange
-    ends: TimeRange | None  # None if the end is not announced
-    certain: bool
-
-    @property
-    def sentence(self) -> str:
-        if self.ends is None or self.ends == self.begins:
-            return tr("forecast.fault-at", fault=self.labels[0], start=format_times(self.begins))
-        times = {"start": format_times(self.begins), "end": format_times(self.ends)}
-        return tr("forecast.fault-between", fault=self.labels[0], **times)
-
-
-@dataclass(frozen=True, slots=True)
-class ForecastView:
-    duration: int
-    faults: tuple[ComingFault, ...]
-    crowds: tuple[tuple[str, tuple[CrowdStep, ...]], ...]  # by region
-    demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
 
 
 def forecast_view(level: Level, now: int) -> ForecastView | None:
@@ -91,7 +66,3 @@ def _describe_demand(level: Level, forecast: Forecast) -> str:
 def _format_counts(counts: tuple[int, int], share_ppm: int) -> str:
     rounded = (int(float(f"{count * share_ppm / WHOLE_PPM:.2g}")) for count in counts)
     return "–".join(f"{count:,}" for count in dict.fromkeys(rounded))
-
-
-def format_times(times: TimeRange) -> str:
-    return "–".join(format_clock(at, tenths=bool(at % SECOND_US)) for at in dict.fromkeys((times.low, times.high)))

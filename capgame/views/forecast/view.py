@@ -1,0 +1,37 @@
+"""A forecast, as the screens receive it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from capgame.i18n import tr
+from capgame.levels.sections.forecast import CrowdStep
+from capgame.nemesis.variation import TimeRange
+from capgame.values.units import SECOND_US, format_clock
+
+
+@dataclass(frozen=True, slots=True)
+class ComingFault:
+    labels: tuple[str, str, str]  # longest first
+    begins: TimeRange
+    ends: TimeRange | None  # None if the end is not announced
+    certain: bool
+
+    @property
+    def sentence(self) -> str:
+        if self.ends is None or self.ends == self.begins:
+            return tr("forecast.fault-at", fault=self.labels[0], start=format_times(self.begins))
+        times = {"start": format_times(self.begins), "end": format_times(self.ends)}
+        return tr("forecast.fault-between", fault=self.labels[0], **times)
+
+
+@dataclass(frozen=True, slots=True)
+class ForecastView:
+    duration: int
+    faults: tuple[ComingFault, ...]
+    crowds: tuple[tuple[str, tuple[CrowdStep, ...]], ...]  # by region
+    demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
+
+
+def format_times(times: TimeRange) -> str:
+    return "–".join(format_clock(at, tenths=bool(at % SECOND_US)) for at in dict.fromkeys((times.low, times.high)))
