@@ -28,8 +28,6 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
     if can_count and (updates := awaiting_replay(service)):
         waiting = AwaitingReplay(service.name, known.session.now, len(updates))
         sentence = tr("aftermath.replays", count=waiting.count, what=name_updates(service, updates))
-        if unseated := sum(item.is_waiting and item.lacks_seat for item in _refundable(service) or ()):
-            sentence = join_sentences(sentence, tr("aftermath.no-room", count=unseated))
         return MovePreview("", True, sentence, claims=(waiting,))
     uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.config.knobs, service.workload.sequential)
     restamps = args[1] == "lww" and uses_wall_clock
