@@ -23,6 +23,7 @@ from capgame.records.senders import split_address, tidy_name
 from capgame.records.share_code import contains_code
 
 PARTS_MAX, DEPTH_MAX = 1_000, 20  # in one message
+MAILS_MAX = 30_000  # in one mailbox; enough for the largest file, at 2 kB each
 HEADERS_MAX = 20_000  # in one message, with its parts
 LINES_MAX = 1_000_000  # in one message; enough for the largest file, in base64
 HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in characters; a subject may hold a code
@@ -42,7 +43,7 @@ class Mail:
 
 
 def split_mailbox(text: str) -> list[str]:
-    """Return the source of each message, or [] if the text is not mail.
+    """Return the source of each message, or [] if the text is not mail. Raises CannotRead.
 
     As in `mailbox.mbox`, which reads only from a disk, any line that starts with `From ` begins a message. If no
     headers follow, it is a sentence that the mail program didn't escape, and stays with its sender's message.
@@ -50,6 +51,8 @@ def split_mailbox(text: str) -> list[str]:
     text = text.lstrip()
     if not _MBOX_SEPARATOR.match(text):
         return [text] if _is_mail(text) else []
+    if text.count("\nFrom ") >= MAILS_MAX:
+        raise CannotRead(tr("records.too-many-mails", most=MAILS_MAX))
     bounds = pairwise(chain((line.span() for line in _MBOX_SEPARATOR.finditer(text)), [(len(text), 0)]))
     starts = [start for (start, end), (limit, _) in bounds if not start or _header_names(text[end:limit])]
     sources = [text[start:end].partition("\n")[2] for start, end in pairwise([*starts, len(text)])]

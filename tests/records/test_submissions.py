@@ -268,6 +268,7 @@ BAD_SUBMISSIONS = {
     "parameters.eml": (lambda: f'{HEADERS}Content-Type: text/plain; a="{";" * 2_000}\n\nx', "records.long-header"),
     "deep.eml": (lambda: HEADERS + "".join(map(multipart, range(1_200))), "records.too-deep"),
     "wide.eml": (lambda: HEADERS + multipart(0) + "\nx\n--b0\n" * 1_000, "records.too-many-parts"),
+    "full.mbox": (lambda: f"From \n{HEADERS}" * 30_001, "records.too-many-mails"),
     "deep.zip": (lambda: nested_zip(5), "records.too-deep"),
     "cut.zip": (lambda: zipped({"a.txt": code()})[:-30], "records.damaged-zip"),
     "bzip.zip": (lambda: zipped({"a.txt": code()}, zipfile.ZIP_BZIP2), "records.locked-zip"),
