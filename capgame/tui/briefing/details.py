@@ -18,6 +18,7 @@ from capgame.render.briefing.cluster import draw_cluster
 from capgame.render.briefing.latency import draw_baseline_latency
 from capgame.render.briefing.load import draw_load
 from capgame.render.canvas import Span
+from capgame.render.charts.forecast import draw_forecast
 from capgame.render.flow import StyledText, join_styled
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import describe_contract
@@ -27,6 +28,7 @@ from capgame.tui.widgets.text import Text, facts, heading
 from capgame.views.briefing.details import BriefingView
 from capgame.views.briefing.forecast import FaultForecast
 from capgame.views.briefing.plan import PlanKnob
+from capgame.views.forecast.view import ForecastView
 
 _FAILURE_MARKS = {
     FailureMode.NONE: Span("✓ ", "ok", bold=True),
@@ -46,11 +48,14 @@ class ScenarioPage(Group):
     def compose(self) -> ComposeResult:
         yield from (self._features, self._cluster, self._load, self._contract)
 
-    def show(self, brief: BriefingView) -> None:
+    def show(self, brief: BriefingView, forecast: ForecastView | None = None) -> None:
         self._features.update(_features(brief))
         self._features.display = bool(brief.novelties or brief.lesson)
         self._cluster.update(partial(draw_cluster, brief=brief))
-        self._load.update(partial(draw_load, brief=brief))
+        is_announced = forecast is not None and bool(forecast.faults)  # the load's chart calls the faults unknown
+        self._load.update(
+            partial(draw_forecast, forecast=forecast) if is_announced else partial(draw_load, brief=brief)
+        )
         self._contract.update(describe_contract(brief))
 
 

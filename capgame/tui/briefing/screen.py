@@ -237,7 +237,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def _show_details(self, scenario: ScenarioPage, plan: PlanPage) -> None:
         scenario.display, plan.display = self._open_tab is Page.SCENARIO, self._shows_plan
         if scenario.display:
-            scenario.show(self.plan.briefing)
+            scenario.show(self.plan.briefing, self.plan.chooser.forecast)
         if plan.display:
             plan.show(self.plan.briefing, self.plan.knob_index)
 
