@@ -31,8 +31,12 @@ for level, offer in offers:
 PROGRAM = """
 import gc, os, resource, subprocess, sys
 import capgame
-from capgame.trials.branching import run_trials
-from capgame.trials.plays import make_trial
+if os.path.isdir("capgame/trials"):
+    from capgame.trials.branching import run_trials
+    from capgame.trials.plays import make_trial
+else:  # before version 0.6.0
+    from capgame.lint.runner import run_trials
+    from capgame.lint.trials import make_trial
 offers = [(level, offer.name) for level in map(capgame.load_level, {ids}) for offer in level.offers]
 capgame.load_level({tickets!r})
 for level, offer in offers:

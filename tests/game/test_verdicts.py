@@ -56,10 +56,9 @@ def test_overwrites_do_not_hide_a_split_brain_and_the_summary_names_both_primari
     assert "n3 took over" in happened
 
 
-def test_a_fork_breaks_the_contract_when_nobody_answers_at_the_end():
+def test_a_fork_breaks_the_contract_when_fences_stop_the_cluster():
     shift = level(PRIMARY_BACKUP, WRITES, NO_SPLIT_BRAIN, "{at: 2s, cut: us | eu}", allow="promote, fence")
     run = run_level(shift, moves=["3s promote n3", "7s fence n1", "7s fence n2", "7s fence n3"])
-    assert not any(run.service.final_values.values())
     assert run.result.contracts == {"no-split-brain": "broken"}
 
 

@@ -130,6 +130,12 @@ def test_a_follower_that_lags_is_no_fork_but_a_second_leader_is(followers, expec
     assert fates(ledger) == expected
 
 
+@pytest.mark.parametrize("followers", [{"n1"}, {"n2"}, {"n1", "n2"}, set()])
+def test_only_leaders_must_agree_on_an_update_of_unknown_outcome(followers):
+    ledger = close(REGISTER, "n1 write 1, n1 write 2 ?", 2, 1, applied=[{1}, {1}], followers=followers)
+    assert (fates(ledger), charges(ledger)) == ("kept", [] if followers else [("diverged-write", 2)])
+
+
 def test_a_copy_that_lags_by_a_net_zero_is_no_fork():
     assert fates(close(BANK, "n1 deposit 7, n1 withdraw 7", 100, 100, applied=[{1, 2}, set()])) == "kept kept"
 

@@ -27,7 +27,7 @@ MORE_TESTS = {
     "views": ["screens"],
     "render": ["screens"],
     "strategies": ["broken_variants", "random_faults"],
-    "game": ["recount"],
+    "game": ["recount", "ledger"],
     "soak": ["cli"],
     "trials": ["lint", "search", "views"],
     "pytest_plugin": ["api", "lint"],
@@ -52,6 +52,12 @@ SCOPES = {
         + [f"checkers/{pattern}.py" for pattern in CHECKERS.split()],
         tests=["sim", "strategies", "broken_variants", "random_faults", "checkers", "game", "levels", "workloads"],
         quick_tests=["nemesis", "moves", "views", "cli/test_loaded_strategies.py"],
+        counts_goldens=False,
+    ),
+    "ledger": Scope(
+        sources=["game/ledger/*.py", "game/scoring/judge.py"],
+        tests=["ledger/test_rules.py", "ledger/test_cheats.py"],
+        quick_tests=["recount", "game", "views/test_ledger.py"],
         counts_goldens=False,
     ),
     "interface": Scope(

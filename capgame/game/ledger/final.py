@@ -107,9 +107,15 @@ def _forks(copies: FinalValues, report: StrategyReport) -> FinalValues:
 
 
 def _lags(node: str, values: Mapping[str, object], applied: Mapping[str, Set[int]], report: StrategyReport) -> bool:
-    """Return whether another copy has all of this one's updates and more, and no client is left with less."""
-    ahead = [other for other in values if applied[node] < applied[other]]
-    return any(node in report.followers or values[node] == values[other] for other in ahead)
+    """Return whether another copy has all of this one's updates, and leaving it out hides nothing from a client."""
+
+    def rank(name: str) -> tuple[int, bool, str]:  # of copies with the same updates one remains, if possible a leader's
+        return len(applied[name]), name not in report.followers, name
+
+    ahead = [other for other in values if applied[node] <= applied[other] and rank(node) < rank(other)]
+    if node in report.followers:
+        return bool(ahead)
+    return any(values[node] == values[other] and applied[node] != applied[other] for other in ahead)
 
 
 def _declined_replays(spec: SequentialSpec, ending: FinalState, discarded: Sequence[int]) -> Iterator[int]:
