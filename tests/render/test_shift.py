@@ -158,7 +158,8 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
     for words in (
         "UPTIME 98.1% " + quote("screens.promised", share="95%"),
         "30 of 80 allowed failed requests used",
-        quote("screens.gone-in", seconds=9) + " 10 of 16 wrong",
+        quote("screens.gone-in", seconds=9),
+        "10 of 16 allowed wrong answers used",
         quote("screens.wall-cut") + " 4.6s",
         tr("screens.so-far") + " 705",
         "▸ 0:24.6 / 1:30  1×",

@@ -71,7 +71,8 @@ def _collect_key_actions(_language: str) -> dict[str, tuple[str, ...]]:
             key = binding.key.partition(",")[0]  # the remaining keys are only aliases
             if is_rebindable(key):
                 screen_id = str(binding.id).partition(".")[0]
-                actions.setdefault(key, {}).setdefault(str(binding.description), []).append(screen_id)
+                text = (binding.key_display and binding.tooltip) or binding.description  # a pair's hint is terse
+                actions.setdefault(key, {}).setdefault(str(text), []).append(screen_id)
     return {key: tuple(starmap(_describe_binding, screen_ids.items())) for key, screen_ids in actions.items()}
 
 

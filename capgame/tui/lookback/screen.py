@@ -25,7 +25,7 @@ from capgame.tui.engine.frame_clock import use_idle_time
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.space_time_screen import SpaceTimeScreen
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints, bind, key_for_label
+from capgame.tui.preferences.keys import BACK_KEY, bind_pair, key_for_label
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US, format_clock
@@ -38,34 +38,7 @@ PREPARE_DELAY_S = 0.25  # after this long on one moment, prepare to resume from 
 EXACT_VIEW_DELAY_S = 0.7  # after this long, fetch exact figures; doing so delays the next view
 MAX_PLAYBACK_STEP_S = 0.5  # longest step between two views during playback
 PREPARE_SLICE_S = 0.03  # preparation time per frame
-KEYS: KeyHints = (
-    ("←→", STEP.name),
-    ("[]", tr_lazy("keys.event")),
-    ("()", tr_lazy("keys.page")),
-    ("{}", tr_lazy("keys.wrong-answer")),
-    ("<>", tr_lazy("keys.a-move")),
-    ("tab", tr_lazy("keys.messages")),
-    ("↵", tr_lazy("keys.play-on-from-here")),
-    BACK_KEY,
-    HELP_KEY,
-)
-KEYS_BRIEF: KeyHints = (
-    ("←→", STEP.name),
-    ("[]", tr_lazy("keys.event")),
-    ("()", tr_lazy("keys.page")),
-    ("{}", tr_lazy("keys.wrong")),
-    ("tab", tr_lazy("keys.messages")),
-    ("↵", tr_lazy("keys.resume")),
-    BACK_KEY,
-    HELP_KEY,
-)
-PLAYING_KEYS: KeyHints = (("space", tr_lazy("site.key-pause")), KEYS[0], *KEYS[-3:])
-_MARK_KEYS = {
-    MomentKind.EVENT: ("left_square_bracket,up", "right_square_bracket,down"),
-    MomentKind.PAGE: ("left_parenthesis", "right_parenthesis"),
-    MomentKind.WRONG: ("left_curly_bracket", "right_curly_bracket"),
-    MomentKind.MOVE: ("less_than_sign", "greater_than_sign"),
-}
+_HINTS_WHILE_PLAYING = frozenset({"past.on", "past.take_over", "past.close", "past.help"})
 
 
 class Takeover(NamedTuple):
@@ -82,37 +55,26 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
     of the run's last moment, if already known.
     """
 
+    WIDE_HINTS = frozenset({"past.move"})
     BINDINGS = [
-        Binding("left", "second(-1)", tr_lazy("keys.a-second-back"), tooltip=tr_lazy("keyhelp.second"), id="past.back"),
-        bind(STEP, "second(1)", "past.on", tooltip=tr_lazy("keyhelp.second")),
-        Binding("pageup", "second(-10)", tr_lazy("keys.ten-seconds-back"), id="past.ten_back"),
-        Binding("pagedown", "second(10)", tr_lazy("keys.ten-seconds-forward"), id="past.ten_on"),
-        Binding("home", "second(-100000)", tr_lazy("keys.to-the-beginning"), id="past.first"),
-        Binding("end", "second(100000)", tr_lazy("keys.to-the-end"), id="past.last"),
-        *(
-            Binding(
-                key,
-                f"jump_to_mark('{sort.name}', {delta})",
-                tr_lazy(f"game.{word}-{sort.name.lower()}-mark"),
-                id=f"past.{word}_{sort.name.lower()}",
-            )
-            for sort, keys in _MARK_KEYS.items()
-            for key, delta, word in zip(keys, (-1, 1), ("last", "next"), strict=True)
+        Binding("space", "play", tr_lazy("site.key-play-or-pause"), id="past.play"),
+        *bind_pair(f"← {STEP.key}", "second", "past.on", tr_lazy("keyhelp.second"), STEP.name),
+        *bind_pair("pageup pagedown", "second", "past.ten", tr_lazy("keyhelp.ten-seconds"), by=10),
+        *bind_pair("home end", "second", "past.end", tr_lazy("keyhelp.ends"), by=100_000),
+        *bind_pair(
+            "[,↑ ],↓", "jump_to_mark('EVENT', {})", "past.event", tr_lazy("keyhelp.event"), tr_lazy("keys.event")
         ),
+        *bind_pair("( )", "jump_to_mark('PAGE', {})", "past.page", tr_lazy("keyhelp.page"), tr_lazy("keys.page")),
+        *bind_pair("{ }", "jump_to_mark('WRONG', {})", "past.wrong", tr_lazy("keyhelp.wrong"), tr_lazy("keys.wrong")),
+        *bind_pair(
+            "< >", "jump_to_mark('MOVE', {})", "past.move", tr_lazy("keyhelp.your-move"), tr_lazy("keys.a-move")
+        ),
+        *bind_pair(", .", "visible_event", "past.seen", tr_lazy("keyhelp.change")),
         *(
-            Binding(
-                str(n),
-                f"product({n})",
-                tr_lazy("game.product-n", n=n),
-                tooltip=tr_lazy("keyhelp.product"),
-                id=f"past.product{n}",
-            )
+            Binding(str(n), f"product({n})", tr_lazy("keyhelp.product"), show=False, id=f"past.product{n}")
             for n in range(1, 10)
         ),
-        Binding("comma", "visible_event(-1)", tr_lazy("keys.previous-visible-change"), id="past.last_seen"),
-        Binding("full_stop", "visible_event(1)", tr_lazy("keys.next-visible-change"), id="past.next_seen"),
-        Binding("tab", "messages", tr_lazy("keys.the-messages-before-it"), id="past.messages"),
-        Binding("space", "play", tr_lazy("site.key-play-or-pause"), id="past.play"),
+        Binding("tab", "messages", tr_lazy("keys.messages"), id="past.messages"),
         Binding("enter", "take_over", tr_lazy("keys.play-on-from-here"), id="past.take_over"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="past.help"),
         Binding("escape", "dismiss", tr_lazy("keys.back"), id="past.close"),
@@ -180,6 +142,15 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
             self._moment_changed.set()
             self._played_at = None if self.moment == self._past_views.past.last else now
 
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        is_playing = self._played_at is not None and not self._keeper_lost
+        if binding.action == "play":
+            return (binding.key, tr("site.key-pause")) if is_playing else None
+        if binding.action == "take_over":
+            label = binding.description if self.is_wide or is_playing else tr("keys.resume")
+            return ("↵", label) if self._can_resume else None
+        return None if is_playing and binding.id not in _HINTS_WHILE_PLAYING else super().key_hint(binding)
+
     def paint(self, size: ScreenSize) -> Canvas:
         if self.view is None:
             canvas, footer = self.render_state().canvas(*size), self.render_state().canvas(size[0], 1)
@@ -189,11 +160,11 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
             return canvas
         loading_label = tr("game.going-to", at=format_clock(self.moment.at)) if self.view.now != self.moment.at else ""
         status = UNAVAILABLE_TEXT if self._keeper_lost else loading_label or tr("game.looking-back")
-        keys, playing = KEYS if size[0] >= 110 else KEYS_BRIEF, self._played_at is not None and not self._keeper_lost
+        playing = self._played_at is not None and not self._keeper_lost
         if playing:
-            keys, status = PLAYING_KEYS, tr("site.verified-replay") if self.verified else tr("site.replay")
+            status = tr("site.verified-replay") if self.verified else tr("site.replay")
         render_state = replace(
-            self.render_state(tuple(key for key in keys if key[0] != "↵" or self._can_resume)),
+            self.render_state(self.footer_keys()),
             paused=not playing, pause_reason=status, latest_view=self._final_view, playhead=self.moment.at,
             headline=LOST_HEADLINE if self.view.headline.hopeless else None,
         )  # fmt: skip

@@ -11,38 +11,16 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.space_time import SpaceTimeDiagram, draw_legend
-from capgame.render.footer import draw_key_hints
-from capgame.render.screen import WIDE_COLUMNS, draw_too_small_notice, is_too_small
+from capgame.render.footer import draw_footer
+from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.rewind.past import Moment
 from capgame.rewind.space_time import WINDOW_US, SpaceTimeView
 from capgame.tui.engine.past_views import PastViews
 from capgame.tui.engine.workers import KeeperUnavailable
-from capgame.tui.preferences.keys import BACK_KEY, HELP_KEY, KeyHints
+from capgame.tui.preferences.keys import bind_pair
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 from capgame.values.units import SECOND_US
 
-DIAGRAM_KEYS: KeyHints = (
-    ("↑↓", tr_lazy("keys.earlier-later")),
-    ("{}", tr_lazy("keys.wrong-answer")),
-    ("- +", tr_lazy("messages.key-zoom")),
-    ("tab", tr_lazy("keys.one-column")),
-    ("k", tr_lazy("keys.one-key")),
-    BACK_KEY,
-    HELP_KEY,
-)
-DIAGRAM_KEYS_BRIEF: KeyHints = (
-    ("↑↓", tr_lazy("keys.time")),
-    ("{}", tr_lazy("keys.wrong")),
-    ("- +", tr_lazy("messages.key-zoom")),
-    ("tab", tr_lazy("keys.column")),
-    ("k", tr_lazy("keys.one-key")),
-    BACK_KEY,
-    HELP_KEY,
-)
-KEY_FILTER_KEYS: KeyHints = (
-    ("k", tr_lazy("keys.all-keys")),
-    (",.", tr_lazy("keys.another-key")),
-)  # replaces the `k` hint while only one key is shown
 DIAGRAM_LOADING_TEXT, DIAGRAM_UNAVAILABLE_TEXT = tr_lazy("game.fetching"), tr_lazy("game.not-fetched")
 
 
@@ -50,20 +28,15 @@ class SpaceTimeScreen(DrawingScreen, inherit_bindings=False):
     """The messages that prove the latest wrong answer up to `moment`, or, zoomed out, all that precede it."""
 
     BINDINGS = [
-        Binding("up,left", "scroll_time(-1)", tr_lazy("keys.earlier"), id="space_time.earlier"),
-        Binding("down,right", "scroll_time(1)", tr_lazy("keys.later"), id="space_time.later"),
-        Binding("minus", "zoom(1)", tr_lazy("keys.more-time"), id="space_time.out"),
-        Binding("plus,equals_sign", "zoom(-1)", tr_lazy("keys.less-time"), id="space_time.in"),
-        Binding("tab", "filter_column(1)", tr_lazy("keys.only-the-next-column"), id="space_time.next"),
-        Binding("shift+tab", "filter_column(-1)", tr_lazy("keys.only-the-previous-column"), id="space_time.previous"),
-        Binding("k", "toggle_key_filter", tr_lazy("keys.one-key-of-the-data-or-all"), id="space_time.key"),
-        Binding("full_stop", "other_key(1)", tr_lazy("keys.only-the-next-key"), id="space_time.next_key"),
-        Binding("comma", "other_key(-1)", tr_lazy("keys.only-the-previous-key"), id="space_time.previous_key"),
-        Binding(
-            "left_curly_bracket", "wrong_answer(-1)", tr_lazy("keys.previous-wrong-answer"), id="space_time.last_wrong"
+        *bind_pair("↑,← ↓,→", "scroll_time", "space_time.later", tr_lazy("keys.earlier-later"), tr_lazy("keys.time")),
+        *bind_pair("{ }", "wrong_answer", "space_time.wrong", tr_lazy("keyhelp.wrong"), tr_lazy("keys.wrong")),
+        *bind_pair("- +,=", "zoom", "space_time.zoom", tr_lazy("keyhelp.zoom"), tr_lazy("messages.key-zoom"), by=-1),
+        *bind_pair(
+            "shift+tab tab", "filter_column", "space_time.node", tr_lazy("keyhelp.column"), tr_lazy("keys.column")
         ),
-        Binding(
-            "right_curly_bracket", "wrong_answer(1)", tr_lazy("keys.next-wrong-answer"), id="space_time.next_wrong"
+        Binding("k", "toggle_key_filter", tr_lazy("keys.one-key"), id="space_time.key"),
+        *bind_pair(
+            ", .", "other_key", "space_time.other_key", tr_lazy("keyhelp.data-key"), tr_lazy("keys.another-key")
         ),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="space_time.help"),
         Binding("escape,enter", "dismiss", tr_lazy("keys.back"), id="space_time.close"),
@@ -107,7 +80,7 @@ class SpaceTimeScreen(DrawingScreen, inherit_bindings=False):
             draw_too_small_notice(canvas)
             return canvas
         self._draw_title(canvas)
-        self._draw_footer(canvas)
+        draw_footer(canvas, self.render_state(self.footer_keys()))
         if self.view is None:
             canvas.put(1, 2, DIAGRAM_UNAVAILABLE_TEXT if self._fetched else DIAGRAM_LOADING_TEXT, canvas.palette.muted)
             return canvas
@@ -134,13 +107,11 @@ class SpaceTimeScreen(DrawingScreen, inherit_bindings=False):
             bg=palette.panel,
         )
 
-    def _draw_footer(self, canvas: Canvas) -> None:
-        footer = self.render_state().canvas(canvas.width, 1)
-        hints = DIAGRAM_KEYS if canvas.width >= WIDE_COLUMNS else DIAGRAM_KEYS_BRIEF
-        if self._key_filter:
-            hints = tuple(key for hint in hints for key in (KEY_FILTER_KEYS if hint[0] == "k" else (hint,)))
-        draw_key_hints(footer, hints)
-        canvas.paste(0, canvas.height - 1, footer)
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if self._key_filter and binding.id == "space_time.key":
+            return binding.key, tr("keys.all-keys")
+        unlisted = "space_time.zoom" if self._key_filter else "space_time.other_key"
+        return None if binding.id == unlisted else super().key_hint(binding)
 
     def action_scroll_time(self, delta: int) -> None:
         """Scroll by a quarter of the screen. Past either end of the recent messages, go on to the adjacent ones."""

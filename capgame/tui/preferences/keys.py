@@ -55,6 +55,18 @@ def bind(
     return Binding(keys, run, action.name, show=show, tooltip=tooltip, id=binding_id)
 
 
+def bind_pair(keys: str, run: str, binding_id: str, help_text: str, hint: str = "", by: int = 1) -> list[Binding]:
+    """Bind two opposite keys, such as `"↑,k ↓,j"`, to `run(-by)` and `run(by)`. They share their help and any hint."""
+    labels = [[side] if side == "," else side.split(",") for side in keys.split()]
+    back, forward = (",".join(map(key_for_label, side)) for side in labels)
+    call = run if "{}" in run else run + "({})"  # `{}` places the amount among other arguments
+    both = "tab" if forward == "tab" else labels[0][0] + labels[1][0]
+    return [
+        Binding(back, call.format(-by), help_text, False, id=f"{binding_id}_back"),
+        Binding(forward, call.format(by), hint or help_text, bool(hint), both, tooltip=help_text, id=binding_id),
+    ]
+
+
 def is_rebindable(key: str) -> bool:
     """Return whether a key can be rebound or be a binding's new key. A save file may hold arbitrary text."""
     return (

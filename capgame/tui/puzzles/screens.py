@@ -47,7 +47,7 @@ from capgame.render.text import pad, text_width
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.survivors import survivors_screen
-from capgame.tui.preferences.keys import bind
+from capgame.tui.preferences.keys import bind, bind_pair
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, heading, stars
@@ -90,78 +90,18 @@ class PuzzleScreen(WidgetScreen):
             )
             for n in range(1, 10)
         ),
-        Binding(
-            "up,k",
-            "select_fault(-1)",
-            tr_lazy("keys.previous-fault"),
-            show=False,
-            tooltip=tr_lazy("keys.choose-a-fault"),
-            id="chair.up",
-        ),
-        Binding(
-            "down,j",
-            "select_fault(1)",
-            tr_lazy("keys.next-fault"),
-            show=False,
-            tooltip=tr_lazy("keys.choose-a-fault"),
-            id="chair.down",
-        ),
-        Binding(
-            "left",
-            f"move({-FINE_STEP_US})",
-            tr_lazy("keys.earlier"),
-            show=False,
-            tooltip=tr_lazy("keys.earlier-later"),
-            id="chair.earlier",
-        ),
-        Binding(
-            "right",
-            f"move({FINE_STEP_US})",
-            tr_lazy("keys.move"),
-            key_display="←→",
-            tooltip=tr_lazy("keys.earlier-later"),
-            id="chair.later",
-        ),
-        Binding(
-            "less_than_sign",
-            f"move({-COARSE_STEP_US})",
-            tr_lazy("keys.a-second-earlier"),
-            show=False,
-            tooltip=tr_lazy("keyhelp.shift-fault"),
-            id="chair.second_earlier",
-        ),
-        Binding(
-            "greater_than_sign",
-            f"move({COARSE_STEP_US})",
-            tr_lazy("keys.a-second-later"),
-            show=False,
-            tooltip=tr_lazy("keyhelp.shift-fault"),
-            id="chair.second_later",
-        ),
-        Binding(
-            "minus",
-            f"stretch({-COARSE_STEP_US // 2})",
-            tr_lazy("keys.shorter"),
-            show=False,
-            tooltip=tr_lazy("keys.shorter-longer"),
-            id="chair.shorter",
-        ),
-        Binding(
-            "plus,equals_sign",
-            f"stretch({COARSE_STEP_US // 2})",
+        *bind_pair("↑,k ↓,j", "select_fault", "chair.down", tr_lazy("keys.choose-a-fault")),
+        *bind_pair("← →", "move", "chair.later", tr_lazy("keys.earlier-later"), tr_lazy("keys.move"), by=FINE_STEP_US),
+        *bind_pair("< >", "move", "chair.second", tr_lazy("keyhelp.shift-fault"), by=COARSE_STEP_US),
+        *bind_pair(
+            "- +,=",
+            "stretch",
+            "chair.longer",
+            tr_lazy("keys.shorter-longer"),
             tr_lazy("keys.length"),
-            key_display="-+",
-            tooltip=tr_lazy("keys.shorter-longer"),
-            id="chair.longer",
+            by=COARSE_STEP_US // 2,
         ),
-        Binding(
-            "tab",
-            "cycle_target(1)",
-            tr_lazy("keys.machine"),
-            tooltip=tr_lazy("keys.next-machine"),
-            id="chair.next_machine",
-        ),
-        Binding("shift+tab", "cycle_target(-1)", tr_lazy("keys.previous-machine"), show=False, id="chair.last_machine"),
+        *bind_pair("shift+tab tab", "cycle_target", "chair.node", tr_lazy("keyhelp.target"), tr_lazy("keys.machine")),
         Binding(
             "delete,backspace",
             "remove_fault",

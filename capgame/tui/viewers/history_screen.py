@@ -12,62 +12,38 @@ from capgame.history.recorded import RecordedHistory
 from capgame.i18n import tr, tr_lazy, tr_term
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.sessions import draw_sessions
-from capgame.render.footer import draw_key_hints
+from capgame.render.footer import draw_footer
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.text import clip, first_that_fits, text_width, wrap
-from capgame.tui.preferences.keys import HELP_KEY, KeyHints
+from capgame.tui.preferences.keys import bind_pair
 from capgame.tui.widgets.drawing_screen import DrawingScreen, ScreenSize
 
-WIDE_FOOTER_WIDTH = 110
 EVENTS_PER_ROW = (1, 2, 5, 10, 50)  # the zoom levels
 MIN_VISIBLE_ROWS = 18  # available on the smallest supported terminal
 MIN_MESSAGE_ROWS = 2  # reserved for the anomaly's description
-KEYS: KeyHints = (
-    ("↑↓", tr_lazy("keys.scroll")),
-    ("{}", tr_lazy("keys.wrong-answer")),
-    ("o", tr_lazy("keys.only-this")),
-    ("k", tr_lazy("keys.one-key")),
-    ("tab", tr_lazy("keys.one-node")),
-    ("←→", tr_lazy("keys.sessions")),
-    ("- +", tr_lazy("keys.zoom")),
-    ("esc", tr_lazy("keys.leave")),
-    HELP_KEY,
-)
-KEYS_BRIEF: KeyHints = (
-    ("↑↓", tr_lazy("keys.scroll")),
-    ("{}", tr_lazy("keys.wrong")),
-    ("o", tr_lazy("keys.only-this")),
-    ("k", tr_lazy("keys.one-key")),
-    ("- +", tr_lazy("keys.zoom")),
-    ("esc", tr_lazy("keys.leave")),
-    HELP_KEY,
-)
 
 
 class HistoryScreen(DrawingScreen, inherit_bindings=False):
     """Shows the history's sessions as columns. Leaving it exits the app."""
 
+    WIDE_HINTS = frozenset({"history.node", "history.side"})
     BINDINGS = [
-        Binding("up", "scroll_by(-1)", tr_lazy("keys.up"), id="history.up"),
-        Binding("down", "scroll_by(1)", tr_lazy("keys.down"), id="history.down"),
-        Binding("pageup", "scroll_by(-20)", tr_lazy("keys.page-up"), id="history.page_up"),
-        Binding("pagedown", "scroll_by(20)", tr_lazy("keys.page-down"), id="history.page_down"),
-        Binding("home", "scroll_by(-1000000000)", tr_lazy("keys.to-the-beginning"), id="history.first"),
-        Binding("end", "scroll_by(1000000000)", tr_lazy("keys.to-the-end"), id="history.last"),
-        Binding("left_curly_bracket,p", "anomaly(-1)", tr_lazy("keys.previous-wrong-answer"), id="history.last_wrong"),
-        Binding("right_curly_bracket,n", "anomaly(1)", tr_lazy("keys.next-wrong-answer"), id="history.next_wrong"),
+        *bind_pair("↑ ↓", "scroll_by", "history.down", tr_lazy("keys.earlier-later"), tr_lazy("keys.scroll")),
+        *bind_pair("pageup pagedown", "scroll_by", "history.page", tr_lazy("keyhelp.pages"), by=20),
+        *bind_pair("home end", "scroll_by", "history.end", tr_lazy("keyhelp.ends"), by=10**9),
+        *bind_pair("{,p },n", "anomaly", "history.wrong", tr_lazy("keyhelp.wrong"), tr_lazy("keys.wrong")),
         Binding(
-            "o", "toggle_anomaly_filter", tr_lazy("keys.only-the-wrong-answer-s-operations-or-all"), id="history.alone"
+            "o",
+            "toggle_anomaly_filter",
+            tr_lazy("keys.only-this"),
+            tooltip=tr_lazy("keys.only-the-wrong-answer-s-operations-or-all"),
+            id="history.alone",
         ),
-        Binding("k", "toggle_key_filter", tr_lazy("keys.one-key-of-the-data-or-all"), id="history.key"),
-        Binding("full_stop", "other_key(1)", tr_lazy("keys.only-the-next-key"), id="history.next_key"),
-        Binding("comma", "other_key(-1)", tr_lazy("keys.only-the-previous-key"), id="history.previous_key"),
-        Binding("tab", "filter_node(1)", tr_lazy("keys.only-the-next-node"), id="history.next_node"),
-        Binding("shift+tab", "filter_node(-1)", tr_lazy("keys.only-the-previous-node"), id="history.previous_node"),
-        Binding("left", "sessions(-1)", tr_lazy("keys.sessions-to-the-left"), id="history.left"),
-        Binding("right", "sessions(1)", tr_lazy("keys.sessions-to-the-right"), id="history.right"),
-        Binding("minus", "zoom(1)", tr_lazy("keys.more-events-per-row"), id="history.out"),
-        Binding("plus,equals_sign", "zoom(-1)", tr_lazy("keys.fewer-events-per-row"), id="history.in"),
+        Binding("k", "toggle_key_filter", tr_lazy("keys.one-key"), id="history.key"),
+        *bind_pair(", .", "other_key", "history.other_key", tr_lazy("keyhelp.data-key")),
+        *bind_pair("shift+tab tab", "filter_node", "history.node", tr_lazy("keyhelp.column"), tr_lazy("keys.one-node")),
+        *bind_pair("← →", "sessions", "history.side", tr_lazy("keyhelp.sessions"), tr_lazy("keys.sessions")),
+        *bind_pair("- +,=", "zoom", "history.zoom", tr_lazy("keyhelp.zoom"), tr_lazy("keys.zoom"), by=-1),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="history.help"),
         Binding("escape", "app.quit", tr_lazy("keys.leave"), id="history.leave"),
     ]
@@ -131,9 +107,7 @@ class HistoryScreen(DrawingScreen, inherit_bindings=False):
         rows = self._pager.rows(area.height - 1, EVENTS_PER_ROW[self._zoom], highlighted)
         self._first_session = max(0, min(self._first_session, len(rows.slice.lanes) - 1))
         draw_sessions(canvas, area, rows, highlighted, self._wrong_operations, self._first_session)
-        footer = self.render_state().canvas(canvas.width, 1)
-        draw_key_hints(footer, KEYS if canvas.width >= WIDE_FOOTER_WIDTH else KEYS_BRIEF)
-        canvas.paste(0, canvas.height - 1, footer)
+        draw_footer(canvas, self.render_state(self.footer_keys()))
         return canvas
 
     def action_scroll_by(self, rows: int) -> None:

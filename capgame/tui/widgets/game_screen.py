@@ -20,12 +20,13 @@ from capgame.game.config import RunConfig
 from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.render.canvas import ClickTarget
+from capgame.render.screen import WIDE_COLUMNS
 from capgame.render.state import RenderState
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.frame_clock import FrameClock
 from capgame.tui.engine.run_host import RunHost
 from capgame.tui.engine.workers import AnalysisWorker, KeeperProcess
-from capgame.tui.preferences.keys import KeyHints, key_for_label
+from capgame.tui.preferences.keys import KeyHints, key_for_label, key_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.terminal.capabilities import Platform
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from capgame.tui.engine.projector import Projector
 
 KEY_NOTICE_S = 4.0
+_LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
 BLOCKS_INPUT = "blocks input"  # a group of workers
 
 
@@ -72,6 +74,7 @@ class GameScreen(Screen[None], inherit_bindings=False):
     AUTO_FOCUS = ""
     ALLOW_SELECT = False
     REWORDED: ClassVar[Mapping[str, str]] = {}  # help for inherited actions that do something else here; empty to omit
+    WIDE_HINTS: frozenset[str] = frozenset()  # the ids of bindings whose hints a narrow screen leaves to the help
     MOUSE_HELP = ""  # what the help says about the mouse
     _explained_until_s = 0.0  # an input method sends a whole phrase at once
     _was_clicked = False
@@ -79,6 +82,10 @@ class GameScreen(Screen[None], inherit_bindings=False):
     @property
     def game(self) -> GameContext:
         return cast("GameContext", self.app)
+
+    @property
+    def is_wide(self) -> bool:
+        return self.app.size.width >= WIDE_COLUMNS
 
     @property
     def is_typing(self) -> bool:
@@ -138,6 +145,17 @@ class GameScreen(Screen[None], inherit_bindings=False):
         names = dict.fromkeys((binding.id, binding.key.partition(",")[0]) for binding in declared)
         return [active[name] for name in names if name in active]
 
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        """Return the key and the label of a binding's hint, or None to show none."""
+        if binding.id in self.WIDE_HINTS and not self.is_wide:
+            return None
+        return binding.key_display or key_label(binding.key), binding.description
+
+    def footer_keys(self) -> KeyHints:
+        bindings = [binding for binding in self.listed_bindings() if binding.show]
+        hints = filter(None, map(self.key_hint, sorted(bindings, key=_hint_order)))
+        return *hints, *([("ctrl+c", tr("keys.copy-selection"))] if self.selections else [])
+
     def render_state(self, keys: KeyHints = ()) -> RenderState:
         """Return what the functions in `capgame.render` need to draw for this player."""
         appearance = self.game.appearance
@@ -186,6 +204,10 @@ class GameScreen(Screen[None], inherit_bindings=False):
 
     def repaint(self) -> None:
         """Paint again, after the contents or the theme have changed."""
+
+
+def _hint_order(binding: Binding) -> int:
+    return next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
 
 
 def _is_letter(key: str) -> bool:

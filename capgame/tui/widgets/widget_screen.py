@@ -19,7 +19,6 @@ from capgame.render.flow import SPACER, StyledText, join_styled, unbroken
 from capgame.render.footer import hint_spans, split_keys
 from capgame.render.screen import MIN_HEIGHT, MIN_WIDTH, TALL_ROWS, WIDE_COLUMNS, is_too_small, too_small_notice
 from capgame.tui.engine.extras import Extra, contain_errors
-from capgame.tui.preferences.keys import KeyHints, key_label
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.game_screen import GameScreen
@@ -33,7 +32,6 @@ if TYPE_CHECKING:
 
 WIDTH_CLASSES = [(0, "-too-narrow"), (MIN_WIDTH, "-narrow"), (WIDE_COLUMNS, "-wide")]
 HEIGHT_CLASSES = [(0, "-too-short"), (MIN_HEIGHT, "-short"), (TALL_ROWS, "-tall")]
-_LAST_HINTS = ("page.down", "escape", "question_mark", "q")  # binding ids and keys, in the order of their hints
 
 
 class WidgetScreen(GameScreen, inherit_bindings=False):
@@ -45,7 +43,6 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
 
     ALLOW_SELECT = True
     HORIZONTAL_BREAKPOINTS, VERTICAL_BREAKPOINTS = WIDTH_CLASSES, HEIGHT_CLASSES
-    WIDE_HINTS: frozenset[str] = frozenset()  # the ids of bindings whose hints a narrow screen leaves to the help
     BINDINGS = [
         Binding("up,k", "scroll_lines(-1)", tr_lazy("keys.up"), show=False, id="page.up"),
         Binding("down,j", "scroll_lines(1)", tr_lazy("keys.down"), id="page.down"),
@@ -80,7 +77,6 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         """Called when a resize has changed `is_wide` or `is_tall`, for pages that then have other things to say."""
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
-        """Return the key and the label of a binding's hint, or None to show none."""
         if binding.id in ("page.down", "page.page_down"):
             if not isinstance(self.scroll_area, ScrollArea):
                 return ("↑↓", tr("keys.choose")) if binding.id == "page.down" else None
@@ -88,23 +84,12 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
             if not self.scroll_area.show_vertical_scrollbar or arrows_scroll != (binding.id == "page.down"):
                 return None
             return "↑↓" if arrows_scroll else "pagedown", tr("keys.scroll")
-        if binding.id in self.WIDE_HINTS and not self.is_wide:
-            return None
-        return binding.key_display or key_label(binding.key), binding.description
-
-    def footer_keys(self) -> KeyHints:
-        bindings = [binding for binding in self.listed_bindings() if binding.show]
-        hints = filter(None, map(self.key_hint, sorted(bindings, key=_hint_order)))
-        return *hints, *([("ctrl+c", tr("keys.copy-selection"))] if self.selections else [])
+        return super().key_hint(binding)
 
     @property
     def scroll_area(self) -> ScrollArea | TextList | Table:
         """What the scrolling keys move. In a list or a table, they choose a row."""
         return self.body
-
-    @property
-    def is_wide(self) -> bool:
-        return self.app.size.width >= WIDE_COLUMNS
 
     @property
     def is_tall(self) -> bool:
@@ -210,10 +195,6 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         """Skip a widget that was removed since the last layout. Textual would crash on selecting its text."""
         widget = next((widget for widget, _ in self.get_widgets_at(x, y)), None)
         return super().get_widget_and_offset_at(x, y) if widget is not None and widget.is_attached else (None, None)
-
-
-def _hint_order(binding: Binding) -> int:
-    return next((index for index, name in enumerate(_LAST_HINTS) if name in (binding.id, binding.key)), -1)
 
 
 class _HintRow(Text):
