@@ -129,6 +129,7 @@ async def test_end_of_a_week_has_the_score_of_each_policy(tmp_path):
     played = {name: weeks.play_week(Week("KIWI"), weeks.load_policy(name)) for name in ("serve", "spare", "search")}
     weeks.save_record(Progress(tmp_path), WeekRecord("KIWI").updated_from(played["spare"]))
     async with playing(tmp_path, first_screen=partial(opening_screen, "KIWI")) as player:
+        await player.app.workers.wait_for_complete([job for job in player.app.workers if job.node is player.app.screen])
         for name, week in played.items():
             row = f"{tr(f'week.policy.{name}')} {week.score:,}"
             await player.until(lambda row=row: row in " ".join(player.text.split()))
