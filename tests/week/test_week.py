@@ -17,8 +17,8 @@ from sampling import SHORT_SOAKS
 
 from capgame import week as weeks
 from capgame.cli.app import run
+from capgame.cli.class_ranking import table_page
 from capgame.cli.commands.serve import _parse_assignment
-from capgame.cli.week_codes import _ranking_page
 from capgame.errors import NotVerified
 from capgame.i18n import catalogue, tr, using_language
 from capgame.records import daily
@@ -565,7 +565,7 @@ def test_weeks_are_ranked_and_compared(tmp_path, capsys):
     rows = json.loads(capsys.readouterr().out)["weeks"]
     assert [(row["rank"], row["who"]) for row in rows] == [(1, "Ben"), (1, "Cy"), (2, "Ann"), ("", "Di")]
     with using_language("zh_CN"):
-        assert '<html lang="zh-CN">' in _ranking_page([])
+        assert '<html lang="zh-CN">' in table_page(tr("week.name"), (), [])
     assert quote("week.note.same", who="Ben") in QuotableText((tmp_path / "out.csv").read_text(encoding="utf-8"))
     assert run(["diff", *codes]) == 0
     assert quote("week.diff.night", day=weeks.day_name(0)) in QuotableText(capsys.readouterr().out)
