@@ -7,12 +7,11 @@ replica has it. Without a report, a copy may simply be late, so nothing counts a
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass
 from types import MappingProxyType
 
-from capgame.checkers.events import took_effect
-from capgame.checkers.final_state import FinalState, FinalValues
+from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
 from capgame.checkers.registers.durability import uncovered_writes
 from capgame.checkers.registers.feeds import feed_history_as_registers, final_feeds_as_registers
 from capgame.checkers.sets.final_state import lost_adds, undone_removes
@@ -92,21 +91,25 @@ def _overbooked(state: FinalState, seats: int) -> dict[int, UpdateState]:
 
 
 def _missing_updates(spec: SequentialSpec, state: FinalState, report: StrategyReport) -> list[int]:
-    """Return the acknowledged updates that none of these copies has."""
-
-    def is_reported(op_id: int, key: str) -> bool:
-        return key in report.applied and any(op_id in report.applied[key][node] for node in state.finals[key])
-
-    by_id = {op.id: op for op in state.operations}
+    """Return the updates that none of these copies has, in no order. Some may be unacknowledged."""
     if not isinstance(spec, Bank | Counter):  # a new leader has entries in its log before they show in its values
-        return [op.id for op in _missing_values(spec, state) if not is_reported(op.id, by_id[op.id].key)]
-    entries = postings_by_key(spec, state.operations)
-    unreported = state._replace(finals={key: sums for key, sums in state.finals.items() if key not in report.applied})
-    guesses = [anomaly for anomaly in net_imbalances(spec, entries, unreported) if anomaly.amount]
-    missing = [guess.operations[0] for guess in guesses if is_missing_update(guess, by_id[guess.operations[0]])]
-    for key in report.applied:
-        missing += [op.id for op, _ in entries.get(key, ()) if took_effect(op) and not is_reported(op.id, key)]
-    return [*missing, *report.discarded]
+        keys = {op.id: op.key for op in state.operations}
+        missing = [op.id for op in _missing_values(spec, state)]
+        return [op_id for op_id in missing if not any(op_id in ids for ids in _reports(keys[op_id], state, report))]
+    missing = list(report.discarded)
+    for key, postings in postings_by_key(spec, state.operations).items():
+        updates = {op.id: op for op, _ in postings}
+        if key in report.applied:
+            missing += set(updates).difference(*_reports(key, state, report))
+        elif key in state.finals:
+            guesses = net_imbalances(spec, {key: postings}, state._replace(finals={key: state.finals[key]}))
+            blamed = ((guess, updates[guess.operations[0]]) for guess in guesses if not is_disagreement(guess))
+            missing += [op.id for guess, op in blamed if is_missing_update(guess, op)]
+    return missing
+
+
+def _reports(key: str, state: FinalState, report: StrategyReport) -> list[Set[int]]:
+    return [ids for node, ids in report.applied.get(key, {}).items() if node in state.finals[key]]
 
 
 def _missing_values(spec: SequentialSpec, state: FinalState) -> list[Operation]:
