@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from enum import Enum, auto
+from functools import cached_property
 from itertools import groupby, pairwise, zip_longest
 from typing import NamedTuple, TypeAlias
 
@@ -55,7 +56,7 @@ class _Paragraph:
         self.fill_at: int | None = None  # where a `SPACER` or a `RULE` is
         self.column_starts = [0]
 
-    @property
+    @cached_property
     def labels(self) -> list[str]:
         return [self.text[start : end - COLUMN_GAP] for start, end in pairwise(self.column_starts)]
 
@@ -67,11 +68,12 @@ class _Paragraph:
         self.text += text
         self.spans += [span] * len(text)
 
-    def pieces(self, offsets: Iterable[int]) -> Iterator[Piece]:
-        """Yield the characters at `offsets`, joining neighbours that have the same style."""
-        for (span, _), group in groupby(enumerate(offsets), lambda pair: (self.spans[pair[1]], pair[1] - pair[0])):
-            run = [offset for _, offset in group]
-            yield Piece(span._replace(text=self.text[run[0] : run[-1] + 1].replace(NO_BREAK_SPACE, " ")), run[0])
+    def pieces(self, start: int, end: int) -> Iterator[Piece]:
+        """Yield these characters, joining neighbours that have the same style."""
+        for span, group in groupby(self.spans[start:end]):
+            stop = start + len(list(group))
+            yield Piece(Span(self.text[start:stop].replace(NO_BREAK_SPACE, " "), *span[1:]), start)
+            start = stop
 
 
 class Flow:
@@ -114,7 +116,7 @@ class Flow:
         head: list[Piece] = []
         start = 0
         for label, column_width in zip(labels, self._column_widths, strict=False):
-            head += paragraph.pieces(range(start, start + len(label)))
+            head += paragraph.pieces(start, start + len(label))
             head.append(Piece(Span(" " * (column_width - text_width(label)))))
             start += len(label) + COLUMN_GAP
         for pieces in _wrap(paragraph, start, width - indent):
@@ -129,7 +131,7 @@ class ShellFlow(Flow):
         start = 0
         for row in hard_wrap(paragraph.text, width - 1) or [""]:
             end = start + len(row)
-            yield [*paragraph.pieces(range(start, end)), Piece(Span("\\" * (end < len(paragraph.text))))]
+            yield [*paragraph.pieces(start, end), Piece(Span("\\" * (end < len(paragraph.text))))]
             start = end
 
 
@@ -184,15 +186,16 @@ def _wrap(paragraph: _Paragraph, start: int, width: int) -> Iterator[list[Piece]
     if spare < 0:
         position = 0
         for line in wrap_document(text, width):
-            offsets = []
-            for character in line:  # wrapping only removes spaces
-                position = text.find(character, position) + 1
-                offsets.append(start + position - 1)
-            yield [*paragraph.pieces(offsets)]
+            pieces: list[Piece] = []
+            position = text.find(line[:1], position)
+            for part in [line] if text.startswith(line, position) else line:  # wrapping may have removed spaces
+                position = text.find(part, position) + len(part)
+                pieces += paragraph.pieces(start + position - len(part), start + position)
+            yield pieces
     elif paragraph.fill_at is None or paragraph.fill_at < start:
-        yield [*paragraph.pieces(range(start, end))]
+        yield [*paragraph.pieces(start, end)]
     else:
         fill, after = paragraph.spans[paragraph.fill_at], paragraph.fill_at + COLUMN_GAP
         character = fill.text
         padding = Span(" " + character * spare + (" " if after < end else character), fill.fg)
-        yield [*paragraph.pieces(range(start, paragraph.fill_at)), Piece(padding), *paragraph.pieces(range(after, end))]
+        yield [*paragraph.pieces(start, paragraph.fill_at), Piece(padding), *paragraph.pieces(after, end)]
