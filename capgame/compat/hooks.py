@@ -1,4 +1,4 @@
-"""The two import hooks that resolve old names through `table.py`.
+"""The two import hooks that resolve old names through `table.py` and `early_paths.py`.
 
 - A module that no longer exists is made by `_RemovedModuleFinder`, the last finder on `sys.meta_path`.
 - A module that still exists may have lost names. It becomes a `_CompatModule`, which looks up what it lacks.
@@ -46,9 +46,10 @@ class _RemovedModuleFinder:
             return None
         from importlib.machinery import ModuleSpec
 
+        from capgame.compat.early_paths import EARLY_PATHS
         from capgame.compat.table import MERGED_INTO, MOVED
 
-        if name in MOVED or name in MERGED_INTO:
+        if name in MOVED or name in MERGED_INTO or any(f"{row[0]}.".startswith(f"{name}.") for row in EARLY_PATHS):
             loader: Any = cls
             return ModuleSpec(name, loader, is_package=True)
         return None
@@ -85,11 +86,12 @@ def _convert_if_submodule(package: ModuleType, name: str, value: object) -> None
 
 def _old_names(module: str) -> dict[str, tuple[str, str]]:
     """Map each name that a module has lost to the module and the name that it has now."""
+    from capgame.compat.early_paths import EARLY_PATHS
     from capgame.compat.table import MERGED_INTO, MOVED
 
-    names: dict[str, tuple[str, str]] = {}
+    names = {name: (later, name) for early, later, moved in EARLY_PATHS if early == module for name in moved}
     if merged := MERGED_INTO.get(module):
-        names = {name: (merged, name) for name in vars(_import_module(merged)) if not name.startswith("_")}
+        names |= {name: (merged, name) for name in vars(_import_module(merged)) if not name.startswith("_")}
         names |= _old_names(merged)
     for new_module, entries in MOVED.get(module, {}).items():
         for entry in entries.split():

@@ -68,7 +68,7 @@ def test_a_released_module_has_its_names_members_and_keywords(name):
     assert missing == []
 
 
-def test_a_promised_name_is_at_every_path_that_a_later_release_gave_it():
+def test_a_promised_name_is_at_every_path_that_a_release_gave_it():
     lines = (line.split(" ", 1) for line in Path(__file__).with_name("paths.txt").read_text("utf-8").splitlines())
     assert [problem for module, names in lines for problem in problems(import_module(module), names)] == []
 

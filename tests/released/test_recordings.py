@@ -50,13 +50,15 @@ REBOOTED = "your-monitor-is-lying-rebooted"
 HIDDEN_SPLIT = "split-brain-won"
 REPEATED = "repeated-withdrawals"
 REREAD = "43-seconds-other-night"
+REFUNDED = {"volunteers-wanted-reference": (684, 670), "closing-night-rules-15": (783, 759)}  # recorded, and today
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, REREAD, *MENDED})
+    "name",
+    sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, REREAD, *MENDED, *REFUNDED}),
 )
 def test_released_recording_verifies(name: str) -> None:
     """On its own edition of the level, as a file and as a code."""
@@ -301,3 +303,14 @@ def test_reads_that_rules_12_charged_for_a_repeated_withdrawal_show_both_results
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["rules"], document["score"], document["today"]["score"]) == (12, 0, 272)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", REFUNDED)
+@pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+def test_refunds_that_rules_15_counted_as_traffic_show_both_results(name, samples, tmp_path, capsys):
+    path = tmp_path / "old"
+    path.write_text(samples[name], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["score"], document["today"]["score"], document["today"]["stars"]) == (*REFUNDED[name], 3)
