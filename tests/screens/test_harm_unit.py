@@ -9,7 +9,8 @@ from players import idle_result
 
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
-from capgame.playground.comparison import list_candidates, measure
+from capgame.playground.comparison import Candidate, CandidateSource, list_candidates, measure
+from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
 from capgame.render.flow import Flow
 from capgame.render.pages.comparison import ComparisonRow, table_cells
@@ -48,3 +49,13 @@ def test_the_playgrounds_comparison_counts_seats():
 def test_a_total_is_rounded_up_so_that_an_overspent_budget_never_looks_kept():
     shown = [usage_wordings(Decimal(used), Decimal(118))[-1] for used in ("471.985", "118.001", "118", "0.004")]
     assert shown == ["472/118", "118.1/118", "118/118", "0.01/118"]
+
+
+def test_the_playgrounds_comparison_names_a_sloppy_quorum():
+    def name(*knobs):
+        setting = StrategySetting("quorum", knobs)
+        row = ComparisonRow("1", Candidate(setting.name, CandidateSource.PINNED, setting), None)
+        return Flow(table_cells([row], 1, brief=True)[1][0]).plain.split()[1:]
+
+    assert name(("r", "3")) == ["quorum", "r=3", "sloppy=on"]
+    assert name(("sloppy", "off")) == ["quorum", "sloppy=off"]

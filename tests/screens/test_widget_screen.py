@@ -146,3 +146,12 @@ async def test_a_small_terminal_gets_a_notice_until_it_is_enlarged(tmp_path):
         await player.look()
         assert player.text.startswith(" A page\n")
         assert "word" in player.text
+
+
+async def test_a_question_leaves_the_shift_visible_behind_it(tmp_path):
+    async with playing(tmp_path) as player:
+        await player.press("space")
+        await player.frames(2)
+        await player.press("ctrl+c")
+        assert quote("game.quit-text") in player.text
+        assert quote("common.uptime") in player.text

@@ -11,7 +11,7 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.flow import COLUMN, RULE, StyledText, unbroken
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.state import RenderState
-from capgame.render.text import pad
+from capgame.render.text import pad, text_width
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -97,7 +97,12 @@ def draw_theme_preview(canvas: Canvas, state: RenderState) -> None:
     palette = canvas.palette
     y = height - _SAMPLE_BAR_ROWS + 1
     for row, (name, used) in enumerate(((tr("common.uptime"), 26), (tr("common.truth"), 12))):
-        gauge = Gauge(name, 880_000 - 10_000 * used, usage_wordings(Decimal(used), Decimal(100)), 120_000)
+        gauge = Gauge(
+            pad(name, text_width(tr("common.truth"))),
+            880_000 - 10_000 * used,
+            usage_wordings(Decimal(used), Decimal(100)),
+            120_000,
+        )
         draw_budget(canvas, Rect(1, y + row, width - 1, 1), gauge, BUDGET_COLOURS[row])
     samples = [
         Span(" " + tr("settings.sample-trouble") + " ", palette.background, True, palette.fault),

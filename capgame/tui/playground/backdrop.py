@@ -27,6 +27,10 @@ class Backdrop:
     timeline: bool = False  # keep the timeline visible on a narrow screen too
     panel_widths: tuple[int, int] = (SIDE_WIDTH, SIDE_WIDTH)  # the least and the most, beside the map
 
+    @property
+    def is_running(self) -> bool:
+        return self.refresh is not None
+
     def panel_area(self, size: ScreenSize) -> Rect:
         width = clamp(size[0] * 3 // 8, *self.panel_widths)
         return panel_area(size, self.shift.view, self._render_state, width, timeline=self.timeline)
@@ -40,7 +44,7 @@ class Backdrop:
     def _render_state(self) -> RenderState:
         appearance, state = self.shift.game.appearance, self.state
         return RenderState(
-            appearance.palette, appearance.ink, appearance.key_labels, paused=self.refresh is None,
+            appearance.palette, appearance.ink, appearance.key_labels, paused=not self.is_running,
             speed=state.speed_name, script=state.script, actions=state.actions, scored=state.scored,
             focus=self.focus or state.focused_node,
         )  # fmt: skip

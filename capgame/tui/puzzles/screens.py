@@ -62,7 +62,7 @@ T = TypeVar("T")
 FINE_STEP_US, COARSE_STEP_US = 2 * TIME_GRID_US, SECOND_US
 # Keys that get a hint only before, and only after, the claim is broken.
 _HINTS_BEFORE = frozenset({"chair.drop", "chair.holds", "chair.hint"})
-_HINTS_AFTER = frozenset({"chair.show", "chair.survivors", "chair.share", "chair.next"})
+_HINTS_AFTER = frozenset({"chair.show", "chair.survivors", "chair.share"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +123,8 @@ class PuzzleScreen(WidgetScreen):
         bind(SHARE, "share", "chair.share", tooltip=tr_lazy("keys.dare-a-friend-to-defend-it")),
         Binding("ctrl+r", "load_best", tr_lazy("keys.your-best-script"), show=False, id="chair.best"),
         Binding("b", "open_playground", tr_lazy("keys.live-in-the-playground"), show=False, id="chair.live"),
-        bind(GO_ON, "next", "chair.next", aliases="n", tooltip=tr_lazy("keys.next-puzzle")),
+        bind(GO_ON, "go_on", "chair.next", tooltip=tr_lazy("keys.next-puzzle")),
+        Binding("n", "next", tr_lazy("puzzles.next-anyway"), show=False, id="chair.pass"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="chair.help"),
         Binding("escape", "back", tr_lazy("keys.back"), id="chair.back"),
     ]
@@ -314,6 +315,13 @@ class PuzzleScreen(WidgetScreen):
 
         state = PlaygroundState(script_to_level_text(self.attempt.puzzle, self.attempt.script))
         self.app.switch_screen(open_playground(self.game, state))
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
+        """Enter is easily pressed to confirm a fault, so it leaves only a solved puzzle."""
+        return action != "go_on" or self.view.stars > 0
+
+    def action_go_on(self) -> None:
+        self.action_next()
 
     def action_next(self) -> None:
         self.app.switch_screen(PuzzleListScreen(self._level.id, open_next=True))

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from textual.app import ComposeResult
 from textual.content import Content
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, Span
+from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.flow import StyledText
 from capgame.render.glyphs import ENTER
 from capgame.render.screen import is_too_small
@@ -16,10 +16,18 @@ from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.widget_screen import WidgetScreen
 
-if TYPE_CHECKING:
-    from capgame.tui.playground.backdrop import Backdrop
-
 REFRESH_S = 1.0  # a shift that keeps running behind the box is painted again this often
+
+
+class Background(Protocol):
+    """A drawing that leaves room for the box."""
+
+    @property
+    def is_running(self) -> bool: ...
+
+    def panel_area(self, size: tuple[int, int]) -> Rect: ...
+
+    def paint(self, size: tuple[int, int]) -> Canvas: ...
 
 
 class OverlayScreen(WidgetScreen, inherit_bindings=False):
@@ -30,7 +38,7 @@ class OverlayScreen(WidgetScreen, inherit_bindings=False):
 
     ALLOW_SELECT = False
 
-    def __init__(self, name: str, title: str, backdrop: Backdrop | None = None) -> None:
+    def __init__(self, name: str, title: str, backdrop: Background | None = None) -> None:
         super().__init__(name)
         self._backdrop = backdrop
         self.body = ScrollArea(id="box")
@@ -56,7 +64,7 @@ class OverlayScreen(WidgetScreen, inherit_bindings=False):
         return [confirm, "  ", back]
 
     def on_mount(self) -> None:
-        if self._backdrop is not None and self._backdrop.refresh is not None:
+        if self._backdrop is not None and self._backdrop.is_running:
             self.set_interval(REFRESH_S, self.query_one(Drawing).update)
 
     def on_resize(self, _: object) -> None:

@@ -189,7 +189,7 @@ class WidgetScreen(GameScreen, inherit_bindings=False):
         self.scroll_area.scroll_pages(count)
 
     def render_lines(self, crop: Region) -> list[Strip]:
-        return background_lines(self, crop)
+        return background_lines(self, crop) if self.styles.background.a else super().render_lines(crop)
 
     def get_widget_and_offset_at(self, x: int, y: int) -> tuple[Widget | None, Offset | None]:
         """Skip a widget that was removed since the last layout. Textual would crash on selecting its text."""

@@ -202,7 +202,7 @@ def _status_message(attempt: PuzzleAttempt, status: AttemptStatus) -> StatusMess
     if not attempt.placed:
         return StatusMessage(tr("puzzles.tag-quiet"), StatusMood.NEUTRAL, (tr("puzzles.quiet"), *hints))
     return StatusMessage(
-        tr("puzzles.tag-true"), StatusMood.HOLDS, (" ".join(_describe_survival(attempt, status)), *hints)
+        tr("puzzles.tag-true"), StatusMood.HOLDS, (join_sentences(*_describe_survival(attempt, status)), *hints)
     )
 
 
