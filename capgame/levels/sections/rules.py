@@ -94,9 +94,14 @@ def read_priced_kind(text: str, names: DeclaredNames) -> str:
     raise BadInput(Problem("", text, tr("loader.a-kind"), advice))
 
 
-def price_table(words: tuple[str, ...], key: ValueType, amount: object = PriceField) -> ConvertedFrom:
-    """Return the annotation for a mapping from `words` to prices, or to values of the type `amount`."""
-    prices = GenericAlias(dict, (Annotated[str, key], amount))
+def price_table(
+    words: tuple[str, ...], expected: str, amount: object = PriceField, *, key: ValueType | None = None
+) -> ConvertedFrom:
+    """Return the annotation for a mapping from `words` to prices, or to values of the type `amount`.
+
+    `key` reads the words, if a plain choice would not do.
+    """
+    prices = GenericAlias(dict, (Annotated[str, key or choice_type(words, expected)], amount))
     extras = SchemaExtras({"propertyNames": enum_schema(words)})
     return ConvertedFrom(Annotated[prices, extras], lambda table: tuple(sorted(table.items())))
 
@@ -306,7 +311,7 @@ class ScoreRules:
     ]
     prices: Annotated[  # (anomaly kind, price as decimal text), in units of one served operation
         tuple[tuple[str, str], ...],
-        price_table(ANOMALY_NAMES, scalar_type_with_names(read_priced_kind, enum_schema(ANOMALY_NAMES))),
+        price_table(ANOMALY_NAMES, "", key=scalar_type_with_names(read_priced_kind, enum_schema(ANOMALY_NAMES))),
         FileKey(
             "prices",
             tr_lazy("reference.what-a-wrong-answer"),
@@ -316,7 +321,7 @@ class ScoreRules:
     ] = ()
     weights: Annotated[
         tuple[tuple[str, str], ...],
-        price_table(ALL_OPERATIONS, choice_type(ALL_OPERATIONS, tr_lazy("formats.an-operation")), WeightField),
+        price_table(ALL_OPERATIONS, tr_lazy("formats.an-operation"), WeightField),
         FileKey(
             "weights", tr_lazy("reference.what-an-answer-is"), takes="`{add: 2}`", unset=tr_lazy("reference.1-each")
         ),
