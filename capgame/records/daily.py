@@ -104,9 +104,9 @@ REVISIONS = {  # later rotations: the same levels, some in a new edition
 for since, editions in REVISIONS.items():
     ROTATIONS += (ROTATIONS[-1].revised(since, editions),)
 FORECAST_LEVELS = (
-    ("rain-or-shine", "31348771b99163fb"),
-    ("skeleton-crew", "6e0876def6061748"),
-    ("any-port", "d31b0e916b8834d3"),
+    ("rain-or-shine", "c2bd0d82e16c6ab5"),
+    ("skeleton-crew", "79ec3a8898a5127d"),
+    ("any-port", "fc31982f2c5c25cc"),
 )
 ROTATIONS += (
     DailyRotation(date(2027, 6, 26), (*ROTATIONS[-1].levels, *FORECAST_LEVELS)),

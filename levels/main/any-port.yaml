@@ -71,7 +71,7 @@ forecast:
   - {crowds: exact, until: 50s}
   - {from: page 2, crowds: exact}
 
-moves: {budget: 6, refill: 15m, allow: [rebalance, mend], from: page}
+moves: {budget: 6, refill: 15m, allow: [rebalance, mend]}
 
 score:
   model: eventual
@@ -98,7 +98,7 @@ plays:
   - {name: nothing kept back, strategy: escrow, moves: [8s rebalance n2 n1 9900, 8s rebalance n2 n3 5700], expect: [stars is 1]}
   - {name: a wrong guess, strategy: escrow, moves: [1s mend bank west, 8s rebalance n2 n3 2100], expect: [outcome is lost]}
   - {name: best raft, strategy: raft, moves: [1s mend bank east], expect: [outcome is lost, correctness is 100%]}
-lesson: {choice: on, without: [rebalance]}
+lesson: {choice: on, without: [rebalance], foresight: The cuts are in the forecast.}
 
 hints:
   - Each port needs cash for its known customers until 0:50. What does the ferry's port need on top of that, until its cable is mended?

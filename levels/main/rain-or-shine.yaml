@@ -82,7 +82,7 @@ pages:
 forecast:
   - {faults: exact, crowds: exact}
 
-moves: {budget: 3, refill: 15m, allow: [transfer, rebalance, repair, refund], from: page}
+moves: {budget: 3, refill: 15m, allow: [transfer, rebalance, repair, refund]}
 
 score:
   model: eventual

@@ -75,7 +75,7 @@ pages:
 forecast:
   - {faults: exact, crowds: exact}
 
-moves: {budget: 5, refill: 15m, allow: [route, promote, reconcile], from: page}
+moves: {budget: 5, refill: 15m, allow: [route, promote, reconcile]}
 
 score:
   model: eventual
@@ -104,7 +104,7 @@ plays:
   - {name: the first two cuts, strategy: primary-backup, moves: [3s promote n2, 18s promote n1, 71s reconcile all replay], expect: [outcome is won, stars < 3]}
   - {name: no replay, strategy: primary-backup, moves: [18s promote n2, 53s promote n1], expect: [outcome is lost]}
   - {name: best raft, strategy: raft, moves: [18s route island n2], expect: [stars < 3, correctness is 100%]}
-lesson: {choice: on, without: [promote, route]}
+lesson: {choice: on, without: [promote, route], foresight: The cuts are in the forecast.}
 
 hints:
   - A cut that you sit out costs its length times the crowd on the side without the primary. Which side will that be by then?

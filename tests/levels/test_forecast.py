@@ -2,7 +2,7 @@
 
 import pytest
 from players import playing
-from previews import tried_preview
+from previews import instant_preview, tried_preview
 
 import capgame
 from capgame.game.config import configure_run
@@ -173,6 +173,13 @@ def test_a_preview_includes_a_heal_that_precedes_the_move():
     level = level_with("{faults: exact}")
     session = session_at(level, (level.faults[0].at + level.faults[0].for_us) // S - 1)
     assert tr("preview.two-primaries", nodes="n1 and n2") not in tried_preview(session, "promote n2").sentence
+
+
+def test_the_preview_of_a_second_rebalance_allows_for_the_first():
+    session = session_at(find_level("any-port"), 0)
+    assert session.submit("rebalance n2 n1 9000").accepted
+    expected = tr("preview.gives-and-keeps", giver="n2", taker="n3", amount=2000, kept=15680 - 9000 - 2000)
+    assert instant_preview(session, "rebalance n2 n3 2000").sentence == expected
 
 
 def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():

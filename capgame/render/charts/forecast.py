@@ -16,7 +16,7 @@ from capgame.i18n import region_name, tr
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.time_axis import BAR_BLOCKS, TimeAxis, label_that_fits
-from capgame.render.text import clip, text_width
+from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_clock, format_rate
 from capgame.views.forecast.view import ComingFault, ForecastView
 
@@ -35,7 +35,10 @@ def draw_forecast(canvas: Canvas, forecast: ForecastView | None) -> int:
     if forecast is None or not (height := forecast_height(forecast)):
         return 0
     palette = canvas.palette
-    canvas.heading(0, 0, canvas.width, tr("forecast.title"), forecast.demand)
+    title, note = tr("forecast.title"), " · ".join(filter(None, (forecast.legend, forecast.demand)))
+    canvas.heading(
+        0, 0, canvas.width, title, first_that_fits(canvas.width - text_width(title) - 3, note, forecast.demand)
+    )
     names = [tr("screens.faults")] if forecast.faults else []
     names += [clip(region_name(name), _NAME_WIDTH_MAX) for name, _ in forecast.crowds]
     left = max(map(text_width, names)) + 1

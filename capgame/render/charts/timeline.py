@@ -70,6 +70,9 @@ def _draw_forecast(canvas: Canvas, view: ShiftView, axis_y: int) -> None:
     first_x = axis.column(view.now) + 1
     draw_coming_faults(canvas, 0, axis, view.forecast.faults, first_x)
     draw_coming_crowds(canvas, range(1, axis_y), axis, view.forecast, first_x)
+    if view.forecast.crowds:  # or the outcomes would seem to belong to the region that their row names
+        label = label_that_fits(first_x // 2 - 2, tr("forecast.all-requests"), tr("forecast.all"))
+        canvas.put(1, axis_y - 1, label, canvas.palette.muted, canvas.palette.background)
     draw_forecast_times(canvas, axis_y, axis, view.forecast, first_x)
 
 

@@ -36,7 +36,7 @@ def _is_detail_visible(view: ShiftView, detail: ScreenDetail, *, side_panel: boo
         case ScreenDetail.LOAD:
             return side_panel or view.display is not None
         case ScreenDetail.ATTENTION:
-            return bool(view.verbs)
+            return bool(view.verbs) and not (view.forecast and view.forecast.crowds)  # those need the row more
         case ScreenDetail.PAGER:
             return side_panel
     return True

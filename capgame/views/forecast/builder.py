@@ -25,7 +25,14 @@ def forecast_view(level: Level, now: int) -> ForecastView | None:
         return None
     forecast, topology = forecast_at(level, now), build_topology(level)
     faults = tuple(_coming_fault(fault, topology) for fault in forecast.faults)
-    return ForecastView(level.duration_us, faults, tuple(forecast.crowds.items()), _describe_demand(level, forecast))
+    legend = (
+        tr("forecast.replicas-legend")
+        if any(_is_between_replicas(variant, topology) for fault in forecast.faults for variant in fault.variants)
+        else ""
+    )
+    return ForecastView(
+        level.duration_us, faults, tuple(forecast.crowds.items()), _describe_demand(level, forecast), legend
+    )
 
 
 def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
@@ -35,6 +42,23 @@ def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
     return ComingFault((full, brief, tag), fault.begins, fault.ends, fault.certain)
 
 
+def _is_between_replicas(fault: Fault, topology: Topology) -> bool:
+    """Return whether it parts the replicas of every region from the others, and no customers."""
+    cut = parse_cut(fault.target) if fault.cuts_links else None
+    if not isinstance(cut, SymmetricCut) or has_placeholders(cut):
+        return False
+    return _splits_all(cut, topology) and _spares_customers(cut, topology)
+
+
+def _splits_all(cut: SymmetricCut, topology: Topology) -> bool:
+    shape = classify_cut(cut, topology)
+    return shape.kind == "regions" and len(shape.sides) == len(topology.regions)
+
+
+def _spares_customers(cut: SymmetricCut, topology: Topology) -> bool:
+    return not any(end.startswith(CLIENT_PREFIX) for side in expand_sides(cut, topology) for end in side)
+
+
 def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
     """Even the shortest label of a cut says whether customers can cross it, because the response depends on that."""
     start = FaultStart(fault, fault.target, "")
@@ -42,9 +66,8 @@ def _labels(fault: Fault, topology: Topology) -> tuple[str, str, str]:
     cut = parse_cut(fault.target) if fault.cuts_links else None
     if not isinstance(cut, SymmetricCut) or has_placeholders(cut):
         return full, full, fault_tag(fault)
-    shape, sides = classify_cut(cut, topology), name_sides(start, topology)
-    splits_all = shape.kind == "regions" and len(shape.sides) == len(topology.regions)
-    if not any(end.startswith(CLIENT_PREFIX) for side in expand_sides(cut, topology) for end in side):
+    sides, splits_all = name_sides(start, topology), _splits_all(cut, topology)
+    if _spares_customers(cut, topology):
         full = tr("forecast.customers-cross", cut=full)
         if splits_all:
             return full, tr("forecast.replicas-only"), tr("forecast.replicas")

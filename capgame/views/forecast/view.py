@@ -31,6 +31,7 @@ class ForecastView:
     faults: tuple[ComingFault, ...]
     crowds: tuple[tuple[str, tuple[CrowdStep, ...]], ...]  # by region
     demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
+    legend: str = ""  # explains a short label
 
 
 def format_times(times: TimeRange) -> str:

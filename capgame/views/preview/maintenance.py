@@ -156,10 +156,16 @@ def _preview_amount(known: KnownState, giver: str, taker: str, amount: int) -> M
 
 
 def _known_share(known: KnownState, name: str) -> int | None:
-    """Return the most that the node can give away, or None if the player cannot see it."""
+    """Return the most that the node can give away after the pending moves, or None if the player cannot see it."""
     if known.through_monitor or known.nodes[name].seen_us_ago:
         return None
-    return spare_share(known.session.service, name)
+    shares = {node: spare_share(known.session.service, node) for node in known.nodes}
+    for giver, taker, amount in (move.args for move in known.pending_moves if move.verb == MoveKind.REBALANCE):
+        has, other_has = shares[giver], shares[taker]
+        if has is not None and other_has is not None and known.hear_each_other(giver, taker):
+            moved = min(int(amount), has)
+            shares[giver], shares[taker] = has - moved, other_has + moved
+    return shares[name]
 
 
 def _suggested_amounts(share: int) -> tuple[str, ...]:
