@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 from every_verb import run_until
 from previews import input_state, instant_preview
@@ -16,8 +14,7 @@ from capgame.render.shift.headline import draw_headline, headline_height
 from capgame.render.state import RenderState
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
-from capgame.views.shift.view import Headline, KeySuggestion, NodeState
-from tests.render.shift_views import first_cut
+from capgame.views.shift.view import Headline, KeySuggestion
 
 S = 1_000_000
 
@@ -98,9 +95,12 @@ def test_a_narrow_headline_wraps_its_keys():
     assert [row.count("now semi") for row in canvas.text().splitlines()] == [0, 2, 2, 1]
 
 
-@pytest.mark.parametrize(("primaries", "suggested"), [(1, True), (2, False)])
-def test_promotion_is_not_suggested_while_each_side_has_a_primary(primaries, suggested):
-    _, view = begin("keep-the-receipt", "semi-sync", 20, "promote")
-    nodes = tuple(replace(node, leads=index < primaries, state=NodeState.OK) for index, node in enumerate(view.nodes))
-    view = replace(view, nodes=nodes, cuts=first_cut().cuts)
-    assert ("promote" in [verb.verb for verb in moves_for_alert(view)]) is suggested
+def test_no_backup_is_suggested_for_promotion_while_each_side_has_a_primary():
+    def suggested(*moves):
+        _, view = begin("cash-in-hand", "", 22, "promote", moves)
+        return [verb.brief for verb in moves_for_alert(view)]
+
+    assert tr("display.move-promote") in suggested()
+    with_two = suggested("14s promote n2")
+    assert tr("display.move-promote") not in with_two
+    assert with_two[-1] == tr("display.move-promote-one")

@@ -53,8 +53,6 @@ WRONG_ANSWER_REMEDIES = (
 def moves_for_alert(view: ShiftView) -> list[VerbView]:
     """Return the affordable verbs that fit the symptoms, or all of them where the map may not show the cause."""
     verbs = [verb for verb in view.verbs if verb.affordable and not (verb.undoes or verb.futile or verb.closed)]
-    if view.cuts and has_several_primaries(view.nodes):
-        verbs = [verb for verb in verbs if verb.verb != MoveKind.PROMOTE]
     if not view.cuts:  # with the partition over, offer to undo the moves made for it
         undoing = {verb.key: verb for verb in view.verbs if verb.undoes}
         verbs = [*undoing.values(), *(verb for verb in verbs if verb.key not in undoing)]
@@ -68,4 +66,6 @@ def moves_for_alert(view: ShiftView) -> list[VerbView]:
     )
     remedies: list[str] = [name for names, present in symptoms if present for name in names]
     fitting = sorted((verb for verb in verbs if verb.verb in remedies), key=lambda verb: remedies.index(verb.verb))
+    if has_several_primaries(view.nodes):  # promoting one ends a duel, but usually the other side cannot hear of it
+        fitting.sort(key=lambda verb: verb.verb == MoveKind.PROMOTE)
     return fitting or verbs
