@@ -131,6 +131,17 @@ def test_refunds_are_neither_traffic_nor_uptime():
     assert (refunded.uptime.offered, refunded.truth.spent, refunded.outcome) == (412, 100, "lost")
 
 
+@pytest.mark.parametrize(("prices", "each"), [("no-seat: 6", 6), ("no-seat: 0", 1), ("lost-seat: 3, no-seat: 6", 3)])
+def test_a_discarded_sale_costs_as_much_as_a_missing_seat_unless_it_has_its_own_price(prices, each):
+    run = play("second-replay", "2s promote n2", prices=("lost-seat: 4, no-seat: 4", prices))
+    assert run.result.truth.spent == 52 * each
+
+
+def test_fencing_a_forced_cluster_still_pays_for_its_tickets():
+    result = play("force", "2s force n1", "18.9s fence n1").result
+    assert (result.counts, result.truth.spent, result.outcome) == ({"lost-seat": 73}, 73 * 4, "lost")
+
+
 def test_sales_that_found_no_seat_keep_waiting():
     ledger = play("second-replay", "2s promote n2", f"13s {REPLAY}").result.ledger
     assert (ledger.replayed, ledger.lost, ledger.replayable, ledger.refundable) == (8, 44, 0, 44)

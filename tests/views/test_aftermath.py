@@ -79,6 +79,8 @@ def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
         f"30 refunds × 2 = 60. {excess - 30} tickets would still have no seat. Each that has none at the end costs 6."
     )
     assert instant_preview(session, f"refund {excess + 1}").sentence.endswith("would have 1 free seat.")
+    session.submit("refund 20")
+    assert instant_preview(session, f"refund {excess - 17}").sentence.endswith("would have 3 free seats.")
     assert instant_preview(at("volunteers-wanted", 49, offer="crdt"), "refund 30").is_noop
 
 

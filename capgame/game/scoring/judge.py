@@ -334,4 +334,7 @@ class Judge:
         price = lookup_amount(self.prices, anomaly.kind)
         if anomaly.kind is AnomalyKind.OVERDRAFT:
             price *= -(-anomaly.amount // OVERDRAFT_UNIT)
+        if anomaly.kind is AnomalyKind.LOST_SEAT and anomaly.kind not in self.prices:
+            # Its buyer has no seat either, so discarding a sale must not be the cheap way out of an overbooking.
+            price = max(price, lookup_amount(self.prices, AnomalyKind.NO_SEAT))
         return price

@@ -8,6 +8,7 @@ from capgame.game.refunds import RefundableSale, refundable_tickets, refunding_n
 from capgame.game.scoring.budgets import lookup_amount
 from capgame.game.service import Service
 from capgame.i18n import join_sentences, tr
+from capgame.moves import MoveKind
 from capgame.moves.verbs import ALL_KEYS
 from capgame.nemesis.kinds import FaultKind
 from capgame.values.sequential import Tickets
@@ -39,13 +40,15 @@ def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
     service, count = known.session.service, int(args[0])
     is_unknown = known.through_monitor or is_catching_up(known.session)
     seats, refundable = None if is_unknown else seats_left(service), _refundable(service)
+    ordered = sum(int(move.args[0]) for move in known.pending_moves if move.verb == MoveKind.REFUND)
     if seats is not None and refundable is not None:
-        count = min(count, len(refundable))
+        ordered = min(ordered, len(refundable))
+        count = min(count, len(refundable) - ordered)
     price = lookup_amount(service.judge.prices, AnomalyKind.REFUND)
     cost = tr("aftermath.refund-cost", count=count, price=format_cost(price), total=format_cost(count * price))
     if seats is None:
         return MovePreview("", True, cost)
-    remainder = _describe_remainder(known, seats, refundable or [], count)
+    remainder = _describe_remainder(known, seats, refundable or [], ordered + count)
     return MovePreview("", True, join_sentences(cost, remainder), claims=(seats,))
 
 
