@@ -1,8 +1,9 @@
 """Chooses the plays to try: a beam search over the planner's variations, which can stop after any round.
 
 1. The opening gives every offer the same chance: its knobs, and each response at the start of each fault.
-2. After that, a round varies the best play most. The rest goes to the best plays with other moves, to another offer's
-   best, and to one play of the frontier, because the level's promises may not be the right ones yet.
+2. After that, a round varies an offer's three best plays with different moves, and one play of the frontier,
+   because the level's promises may not be the right ones yet. The best offer has the turn until it stops improving: one
+   that needs three responses looks poor beside one that needs none.
 3. A change is expected to gain what it gained when it was last tried, and the most promising go first, as in lazy
    greedy search. One that failed is tried again only when the others have run out.
 4. A play that leaves updates unhonoured is run again with compensation for just that many.
@@ -12,6 +13,7 @@ The rounds don't depend on the number of workers, so the result doesn't either.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from functools import lru_cache
 from itertools import islice, zip_longest
@@ -25,7 +27,9 @@ from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.pareto import pareto_frontier
 
 BEAM = (10, 3, 2)  # the proposals of a round for the best play, and for the next ones with other moves
-SIDE_PROPOSALS = 2  # for the best play of another offer, and for one of the frontier
+FRONTIER_PROPOSALS = 2
+PATIENCE = 25  # this many proposals without a clear gain halve an offer's claim to the next round
+CLEAR_GAIN = 5  # in points
 OPENING_SHARE = 0.3  # of the budget, at most
 ATTENTION_POINTS = 2  # what a point of attention must earn to be worth spending
 NOTABLE_GAIN = 0.003  # in uptime or correctness; any move shifts later events a little, and the result with them
@@ -48,6 +52,8 @@ class Explorer:
         self._parents: dict[Candidate, Hashable] = {}  # the plays worth varying, with their outlines
         self._finished: set[Candidate] = set()  # those without an untried variation
         self._gains: dict[tuple[str, Hashable], float] = {}  # by offer and change
+        self._records: dict[str, float] = {}  # each offer's value at its last clear gain
+        self._stalled = Counter[str]()  # its proposals since the round of that gain
         self._variations = lru_cache(self._list_variations)
         self.measured: dict[Candidate, TrialOutcome] = {}
         self.exhausted = False  # no play that is worth varying had an untried variation
@@ -85,6 +91,10 @@ class Explorer:
             self._gains[play.offer, variation.change] = self._value(play) - self._value(parent)
             if self._is_progress(play, parent):
                 self._parents[play] = self._planner.outline(play)
+        self._stalled.update(parent.offer for parent, _ in batch)
+        for play in self._parents:
+            if self._value(play) >= self._records.get(play.offer, 0) + CLEAR_GAIN:
+                self._records[play.offer], self._stalled[play.offer] = self._value(play), 0
 
     def _measure(self, plays: Iterable[Candidate], budget: int) -> None:
         new = [play for play in dict.fromkeys(plays) if play not in self.measured][: max(0, budget - self._runner.runs)]
@@ -120,11 +130,12 @@ class Explorer:
         for play in sorted(self._parents, key=lambda play: -self._value(play)):
             by_outline.setdefault(self._parents[play], play)
         best = list(filter(self._has_untried, by_outline.values()))
-        by_offer = {play.offer: play for play in reversed(best) if play.offer != best[0].offer}
-        frontier = list(filter(self._has_untried, unbeaten(self.measured, self._parents)))
-        shares = list(zip(best, BEAM, strict=False))
-        sides = filter(None, (list(by_offer.values()), frontier))
-        shares += [(side[round_number % len(side)], SIDE_PROPOSALS) for side in sides]
+        leader = max(
+            best, key=lambda play: self._value(play) ** 2 / (PATIENCE + self._stalled[play.offer]), default=None
+        )
+        shares = list(zip((play for play in best if leader and play.offer == leader.offer), BEAM, strict=False))
+        if frontier := list(filter(self._has_untried, unbeaten(self.measured, self._parents))):
+            shares.append((frontier[round_number % len(frontier)], FRONTIER_PROPOSALS))
         batch: list[_Proposal] = []
         for play, count in shares:
             proposals = self._take(self._untried(play), count)

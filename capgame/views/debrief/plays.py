@@ -32,7 +32,6 @@ from capgame.views.briefing.cards import offer_label, offer_names_by_product
 from capgame.views.debrief.cap_labels import run_label
 from capgame.views.wording.correctness import CorrectnessUsage, result_correctness
 
-BEST_KNOWN_PLAY = "best known"  # how the name of a play that beats the reference starts
 CLOSE_POINTS = 15  # a smaller lead is within what a second's delay changes
 
 
@@ -106,7 +105,9 @@ def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) ->
     """Return each offer's best play, the level's best known ones and, if its debrief has a frontier, all others."""
     best = [best_known_play(level, seed, product, offer) for offer in offers]
     others = plays_on_night(
-        level, (play for play in level.plays if level.debrief.frontier or play.name.startswith(BEST_KNOWN_PLAY)), seed
+        level,
+        (play for play in level.plays if level.debrief.frontier or play.name.startswith(best_play_name("known"))),
+        seed,
     )
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
 
