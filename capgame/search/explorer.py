@@ -7,6 +7,8 @@
 3. A change is expected to gain what it gained when it was last tried, and the most promising go first, as in lazy
    greedy search. One that failed is tried again only when the others have run out.
 4. A play that leaves updates unhonoured is run again with compensation for just that many.
+5. A new leader changes whom every later fault hurts, so a promotion may pay only with the response to the next fault.
+   Such plays get their likely responses tried, best play first, even if they are not in the beam.
 
 The rounds don't depend on the number of workers, so the result doesn't either.
 """
@@ -28,6 +30,7 @@ from capgame.values.pareto import pareto_frontier
 
 BEAM = (10, 3, 2)  # the proposals of a round for the best play, and for the next ones with other moves
 FRONTIER_PROPOSALS = 2
+NEW_LEADER_PROPOSALS = 24
 PATIENCE = 25  # this many proposals without a clear gain halve an offer's claim to the next round
 CLEAR_GAIN = 5  # in points
 OPENING_SHARE = 0.3  # of the budget, at most
@@ -89,7 +92,10 @@ class Explorer:
         for (parent, variation), other in zip(ran, compensated, strict=True):
             play = max((play for play in (variation.play, other) if play in self.measured), key=self._value)
             self._gains[play.offer, variation.change] = self._value(play) - self._value(parent)
-            if self._is_progress(play, parent):
+            is_appointment = any(move.row.appoints and move not in parent.moves for move in play.moves)
+            if self._is_progress(play, parent) or (
+                is_appointment and self._value(play) and self._planner.changes_later_faults(play)
+            ):
                 self._parents[play] = self._planner.outline(play)
         self._stalled.update(parent.offer for parent, _ in batch)
         for play in self._parents:
@@ -142,6 +148,13 @@ class Explorer:
             if len(proposals) < count:
                 self._finished.add(play)
             batch += proposals
+        likely = (
+            proposal
+            for play in filter(self._planner.changes_later_faults, best)
+            for proposal in self._untried(play, Prospect.HIGH)
+            if self._gains.get((play.offer, proposal.variation.change), Prospect.HIGH) >= Prospect.HIGH
+        )
+        batch += self._take(likely, NEW_LEADER_PROPOSALS)
         return batch if batch or not shares else self._propose(round_number)
 
     def _has_untried(self, play: Candidate) -> bool:

@@ -94,6 +94,10 @@ class Planner:
         )
         return play.offer, *sorted(moves)
 
+    def changes_later_faults(self, play: Candidate) -> bool:
+        """Return whether a later fault meets another leader than it would without the play's moves."""
+        return bool(_appointments(play, self._anchors.onsets[-1] - NEAR_US - 1))
+
     def _times_for(self, move: Move) -> list[tuple[int, Prospect]]:
         anchors = self._anchors
         if move.row.recovers:
