@@ -105,7 +105,7 @@ for since, editions in REVISIONS.items():
     ROTATIONS += (ROTATIONS[-1].revised(since, editions),)
 FORECAST_LEVELS = (
     ("rain-or-shine", "c2bd0d82e16c6ab5"),
-    ("skeleton-crew", "79ec3a8898a5127d"),
+    ("skeleton-crew", "a04b8502dfa59ca6"),
     ("any-port", "fc31982f2c5c25cc"),
 )
 ROTATIONS += (

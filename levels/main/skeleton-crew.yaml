@@ -7,8 +7,8 @@ number: 25
 teaches: >
   You can't answer every partition. Each failover also decides who suffers in the next one, so plan them together.
 story: >
-  A talent show counts likes on an island and on the coast. The cable will fail four times, and you can answer about
-  twice. A promotion that completes during a cut keeps both sides open, and the new primary stays. One replay at the
+  A talent show counts likes on an island and on the coast. The cable will fail four times, and you can't answer them
+  all. A promotion that completes during a cut keeps both sides open, and the new primary stays. One replay at the
   end recovers all that the old primaries counted.
 
 cluster:
@@ -18,41 +18,41 @@ cluster:
   rtt: {inside: 2ms, island~coast: 30ms}
 
 causes:
-  second-fourth:
-    was: The second and the fourth cut each called for a promotion.
-    third-star: 820
+  long-detour:
+    was: One route could answer the first and the third cut, which left enough for the fourth.
+    third-star: 890
     clients:
-      island: {0s: 4/s, 20s: 12/s, 40s: 4/s, 55s: 12/s}
-      coast: {0s: 10/s, 20s: 8/s, 40s: 12/s, 55s: 6/s}
-  last-two:
-    was: The last two cuts each called for a promotion.
-    third-star: 825
+      island: {0s: 6/s, 20s: 12/s, 40s: 16/s, 55s: 10/s}
+      coast: {0s: 10/s, 20s: 6/s, 40s: 4/s, 55s: 14/s}
+  early-return:
+    was: The primary could follow the crowd through two cuts without a replay, which paid for a route in the third.
     clients:
-      island: {0s: 4/s, 20s: 6/s, 40s: 16/s, 55s: 6/s}
-      coast: {0s: 10/s, 20s: 2/s, 40s: 8/s, 55s: 14/s}
-  middle-two:
-    was: The second cut called for a promotion, and the third for a detour.
-    third-star: 830
+      island: {0s: 2/s, 20s: 10/s, 40s: 16/s, 55s: 4/s}
+      coast: {0s: 14/s, 20s: 2/s, 40s: 16/s, 55s: 4/s}
+  two-detours:
+    was: The first and the last cut called for routes, and the third for moving the primary beforehand.
+    third-star: 890
     clients:
-      island: {0s: 8/s, 20s: 10/s, 40s: 14/s, 55s: 4/s}
-      coast: {0s: 8/s, 20s: 12/s, 40s: 8/s, 55s: 10/s}
-  detour-fourth:
-    was: The second cut called for a detour, and the fourth for a promotion.
-    third-star: 835
+      island: {0s: 4/s, 20s: 12/s, 40s: 6/s, 55s: 10/s}
+      coast: {0s: 16/s, 20s: 2/s, 40s: 16/s, 55s: 8/s}
+  late-start:
+    was: The primary could follow the crowd through the middle cuts without a replay, which paid for a route in the last.
+    third-star: 870
     clients:
-      island: {0s: 4/s, 20s: 14/s, 40s: 12/s, 55s: 6/s}
-      coast: {0s: 12/s, 20s: 6/s, 40s: 2/s, 55s: 16/s}
-  first-fourth:
-    was: The first and the fourth cut each called for a promotion.
-    third-star: 840
+      island: {0s: 14/s, 20s: 2/s, 40s: 14/s, 55s: 8/s}
+      coast: {0s: 6/s, 20s: 14/s, 40s: 2/s, 55s: 12/s}
+  late-return:
+    was: The primary belonged on the coast for two cuts, and then on the island. Without a replay, a route was affordable.
+    third-star: 850
     clients:
-      island: {0s: 6/s, 20s: 2/s, 40s: 8/s, 55s: 12/s}
-      coast: {0s: 16/s, 20s: 2/s, 40s: 2/s, 55s: 12/s}
-  first-two:
-    was: The first cut called for a promotion, and the second for a detour.
+      island: {0s: 4/s, 20s: 4/s, 40s: 16/s, 55s: 12/s}
+      coast: {0s: 14/s, 20s: 12/s, 40s: 2/s, 55s: 14/s}
+  both-open:
+    was: The second and the fourth cut each called for two primaries.
+    third-star: 890
     clients:
-      island: {0s: 6/s, 20s: 12/s, 40s: 6/s, 55s: 6/s}
-      coast: {0s: 14/s, 20s: 4/s, 40s: 16/s, 55s: 4/s}
+      island: {0s: 2/s, 20s: 14/s, 40s: 2/s, 55s: 10/s}
+      coast: {0s: 6/s, 20s: 16/s, 40s: 10/s, 55s: 8/s}
 
 strategies:
   primary-backup: {primary: n1}
@@ -64,14 +64,17 @@ duration: 76s
 seed: CREW
 
 faults:
-  - {at: 5s, for: 10s, cut: island | coast, page: never}
-  - {at: 20s, for: 15s, cut: n1 | n2 n3, page: never, if: second-fourth or last-two or detour-fourth or first-two}
-  - {at: 20s, for: 15s, cut: island | coast, page: never, if: middle-two or first-fourth}
-  - {at: 40s, for: 10s, cut: island | coast, page: never, if: second-fourth or last-two or detour-fourth or first-two}
-  - {at: 40s, for: 10s, cut: n1 | n2 n3, page: never, if: middle-two or first-fourth}
-  - {at: 55s, for: 15s, cut: island | coast, page: never}
+  - {at: 5s, for: 10s, cut: island | coast, page: never, if: early-return or late-start or late-return or both-open}
+  - {at: 5s, for: 10s, cut: n1 | n2 n3, page: never, if: long-detour or two-detours}
+  - {at: 20s, for: 15s, cut: island | coast, page: never, if: long-detour or early-return or two-detours or late-start or late-return}
+  - {at: 20s, for: 15s, cut: n1 | n2 n3, page: never, if: both-open}
+  - {at: 40s, for: 10s, cut: island | coast, page: never, if: two-detours or late-start or late-return or both-open}
+  - {at: 40s, for: 10s, cut: n1 | n2 n3, page: never, if: long-detour or early-return}
+  - {at: 55s, for: 15s, cut: island | coast, page: never, if: long-detour or early-return or both-open}
+  - {at: 55s, for: 15s, cut: n1 | n2 n3, page: never, if: two-detours or late-start or late-return}
 pages:
   - {at: 2s, say: "The first cut is at 0:05. A promotion takes two seconds. If it completes before a cut, it only moves the primary."}
+  - {at: 71s, say: "The cable is repaired for good, and the count closes at 1:16."}
 forecast:
   - {faults: exact, crowds: exact}
 
@@ -81,7 +84,7 @@ score:
   model: eventual
   uptime: 76%
   correctness: 95%
-  stars: [740, 805]
+  stars: [740, 835]
 
 show: {details: [attention, clock], values: [likes]}
 
@@ -89,27 +92,32 @@ plays:
   - name: reference
     strategy: primary-backup
     moves:
-      - 3s promote n2 if first-fourth or first-two
-      - 18s promote n2 if second-fourth or middle-two
-      - 18s route coast n1 if detour-fourth
-      - 18s route island n2 if first-two
-      - 36s route coast home if detour-fourth
-      - 38s promote n2 if last-two
-      - 38s route island n2 if middle-two
-      - 53s promote n1 if second-fourth or last-two or first-fourth
-      - 53s promote n2 if detour-fourth
-      - 71s reconcile all replay
+      - 2s promote n2 if early-return or late-return
+      - 3s route coast n1 if long-detour or two-detours
+      - 17s promote n1 if early-return
+      - 17s promote n2 if late-start
+      - 18s promote n2 if both-open
+      - 37s promote n1 if late-start or late-return
+      - 37s promote n2 if two-detours
+      - 38s route coast home if two-detours
+      - 38s route coast n1 if early-return
+      - 53s promote n1 if both-open
+      - 53s promote n2 if long-detour
+      - 53s route coast home if long-detour
+      - 53s route coast n1 if late-start or late-return
+      - 53s route island n2 if two-detours
+      - 71s reconcile all replay if long-detour or both-open
     expect: [stars is 3]
   - {name: idle primary-backup, strategy: primary-backup, expect: [outcome is lost]}
-  - {name: the first two cuts, strategy: primary-backup, moves: [3s promote n2, 18s promote n1, 71s reconcile all replay], expect: [outcome is won, stars < 3]}
-  - {name: no replay, strategy: primary-backup, moves: [18s promote n2, 53s promote n1], expect: [outcome is lost]}
-  - {name: best raft, strategy: raft, moves: [18s route island n2], expect: [stars < 3, correctness is 100%]}
+  - {name: two promotions, strategy: primary-backup, moves: [38s promote n2, 53s promote n1, 71s reconcile all replay], expect: [outcome is won, stars < 3]}
+  - {name: no replay, strategy: primary-backup, moves: [38s promote n2, 53s promote n1], expect: [outcome is lost]}
+  - {name: best raft, strategy: raft, moves: [3s route island n2], expect: [stars < 3, correctness is 100%]}
 lesson: {choice: on, without: [promote, route], foresight: The cuts are in the forecast.}
 
 hints:
   - A cut that you sit out costs its length times the crowd on the side without the primary. Which side will that be by then?
-  - Customers can cross the cut between the replicas, so a route answers it and leaves the primary where it is. Bring them home before you promote on their side.
-  - "Pick primary-backup. Find the two cuts that are cheapest to sit out. For the others, route, or promote across the cut two seconds before it starts. After the last heal, `reconcile all replay`."
+  - Customers can cross a cut between the replicas, and a route stays until you end it. A promotion that completes before a cut leaves nothing to replay. What could that point of attention buy?
+  - "Pick primary-backup. Route across the cuts between replicas. If one side of a cut is quiet, promote on the busy side three seconds before it. If both are busy, promote two seconds before, and `reconcile all replay` at the end."
 
 debrief:
   frontier: on

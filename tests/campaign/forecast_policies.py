@@ -5,6 +5,9 @@ from itertools import product
 import capgame
 
 GATES = {"north": "n1", "south": "n3"}
+SHORES = {"island": "n1", "coast": "n2"}
+ACROSS = {"island": "coast", "coast": "island"}
+BEFORE_CUT, AS_CUT_BEGINS = 3, 2  # how many seconds ahead to order a promotion that completes then
 
 
 def play(level, seed):
@@ -54,28 +57,36 @@ def hand_out_seats(game, forecast):
             game.move(f"rebalance n2 {node} {count}")
 
 
-def answer_two_cuts(game, forecast):
-    options = [
-        ("wait", "promote", "route") if "n1" in cut.targets[0] else ("wait", "promote") for cut in forecast.faults
-    ]
-    _, moves = min(cost_and_moves(forecast, plan) for plan in product(*options) if plan.count("wait") == 2)
-    for at, move in (*moves, (forecast.faults[-1].end[0] + 1, "reconcile all replay")):
+def ration_attention(game, forecast):
+    """Price every affordable plan. For each cut, it says how long before to promote, and whose customers to route."""
+    plans = product(product((None, BEFORE_CUT, AS_CUT_BEGINS), (None, *SHORES)), repeat=len(forecast.faults))
+    priced = (price_plan(forecast, plan) for plan in plans)
+    *_, moves = min((missed, attention, moves) for missed, attention, moves in priced if attention <= 5)
+    for at, move in moves:
         game.advance_to(at)
         game.move(move)
 
 
-def cost_and_moves(forecast, plan):
-    nodes, cost, moves = {"island": "n1", "coast": "n2"}, 0, []
-    primary, other = nodes
-    for cut, response in zip(forecast.faults, plan, strict=True):
-        if response == "wait":
-            cost += during(forecast, other, cut)
-        elif response == "route":
-            moves += [(cut.start[0] - 2, f"route {other} {nodes[primary]}"), (cut.end[0] + 1, f"route {other} home")]
-        else:
-            moves.append((cut.start[0] - 2, f"promote {nodes[other]}"))
-            primary, other = other, primary
-    return cost, moves
+def price_plan(forecast, plan):
+    """Return the requests that it should miss, its attention and its moves."""
+    primary, routed, missed, moves = "island", None, 0, []
+    for cut, (lead, to_route) in zip(forecast.faults, plan, strict=True):
+        if lead:
+            primary = ACROSS[primary]
+            moves.append((cut.start[0] - lead, f"promote {SHORES[primary]}"))
+        if routed and routed != to_route:
+            moves.append((cut.start[0] - 2, f"route {routed} home"))
+        if to_route and routed != to_route:
+            moves.append((cut.start[0] - 2, f"route {to_route} {SHORES[ACROSS[to_route]]}"))
+        routed = to_route
+        for shore in SHORES:
+            asked = ACROSS[shore] if shore == routed else shore
+            arrives = asked == shore or isolated(cut) not in SHORES
+            if not (arrives and (asked == primary or lead == AS_CUT_BEGINS)):
+                missed += during(forecast, shore, cut)
+    if any(lead == AS_CUT_BEGINS for lead, _ in plan):
+        moves.append((forecast.faults[-1].end[0] + 1, "reconcile all replay"))
+    return missed, sum(2 if move.startswith("promote") else 1 for _, move in moves), moves
 
 
 def hedge_and_mend(game, forecast):
@@ -112,6 +123,6 @@ def expected(forecast, region, start, end):
 
 CHOICES = {
     "rain-or-shine": choose_for_festival,
-    "skeleton-crew": lambda _: ("primary-backup", answer_two_cuts),
+    "skeleton-crew": lambda _: ("primary-backup", ration_attention),
     "any-port": lambda _: ("escrow", hedge_and_mend),
 }
