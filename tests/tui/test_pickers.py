@@ -104,3 +104,10 @@ def test_no_backup_is_suggested_for_promotion_while_each_side_has_a_primary():
     with_two = suggested("14s promote n2")
     assert tr("display.move-promote") not in with_two
     assert with_two[-1] == tr("display.move-promote-one")
+
+
+@pytest.mark.parametrize("typed", ["2o0", "1.5", "0"])
+def test_a_mistyped_amount_is_refused_instead_of_becoming_another(typed):
+    state, _ = begin("home-crowd", "escrow", 15, "rebalance")
+    assert press(state, "1", "3", *typed, "enter") is None
+    assert repr(typed) in str(state.draft_problem)

@@ -25,7 +25,7 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.introduction import introduction_headline
-from capgame.tui.shift.move_draft import MoveDraft
+from capgame.tui.shift.move_draft import NUMERIC_ARGUMENTS, MoveDraft
 from capgame.values.units import format_clock, format_seconds
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.alert_moves import moves_for_alert
@@ -185,7 +185,9 @@ def _picking_headline(draft: MoveDraft, input_state: InputState, view: ShiftView
     tag = f"{product}: " if product else ""
     tag = (tag + (draft.ready_move or draft.move).text).upper()
     candidates = _candidate_suggestions(draft, input_state, brief=brief)
-    if draft.ready_move is not None and input_state.problem(draft.ready_move):
+    if problem := input_state.draft_problem:
+        if draft.argument in NUMERIC_ARGUMENTS:  # unlike half a duration, more typing won't mend it
+            return Headline(tag, "you", str(problem))
         return Headline(tag, "you", input_state.note or _argument_prompt(draft, input_state))
     if draft.ready_move is not None:
         preview = input_state.current_preview or MovePreview("", True)

@@ -73,6 +73,11 @@ class InputState:
             return error
         return None
 
+    @property
+    def draft_problem(self) -> BadInput | None:
+        """Why Enter would be refused, once the draft has all its arguments."""
+        return None if self.draft is None or self.draft.ready_move is None else self.problem(self.draft.ready_move)
+
     def parse(self, text: str) -> Move | None:
         """Return the move if the text is a complete and valid one."""
         move = parse_legal_move(text, self.legal_moves)
@@ -150,7 +155,7 @@ class InputState:
         if draft is None:
             return False, None
         if key == "enter" and draft.ready_move is not None:
-            if error := self.problem(draft.ready_move):
+            if error := self.draft_problem:
                 self.set_note(str(error), refused=True, advice=error.problems[0].advice)
                 return True, None
             self.clear()

@@ -145,7 +145,8 @@ class MoveDraft:
     def type(self, character: str) -> MoveDraft | None:
         """Append a character to a typed argument; return None if it is not allowed there."""
         number = self.argument in NUMERIC_ARGUMENTS or (self.candidates and all(map(str.isdigit, self.candidates)))
-        fits = character in (digits if number else ARGUMENT_CHARACTERS)
+        # A slip within a number stays, to be refused: dropping it would turn `2o0` into 20.
+        fits = character in (digits if number and not self.typed else ARGUMENT_CHARACTERS)
         return (
             replace(self, typed=self.typed + character) if self.accepts_text and fits and len(character) == 1 else None
         )

@@ -307,7 +307,7 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
     """Return the command row: the draft, the typed text or the last note, or else `idle_note`."""
     input_state, line = move_input.state, move_input.line
     if input_state.draft is not None:
-        shown = draft_command_row(input_state.draft)
+        shown = draft_command_row(input_state.draft, is_valid=input_state.draft_problem is None)
         if view.shows(ScreenDetail.ATTENTION) and not view.is_playground:
             return shown
         return replace(shown, note=tr("display.takes", seconds=input_state.draft.verb.takes_us / 1_000_000))
@@ -319,7 +319,7 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
     return CommandLineState(note=input_state.note or idle_note, refused=input_state.refused)
 
 
-def draft_command_row(draft: MoveDraft) -> CommandLineState:
+def draft_command_row(draft: MoveDraft, *, is_valid: bool = True) -> CommandLineState:
     """Return the command row for a draft: its text, the marked candidate and its cost."""
     price = (
         tr("game.nothing")
@@ -327,7 +327,7 @@ def draft_command_row(draft: MoveDraft) -> CommandLineState:
         else "◆" * draft.effective_verb.cost or tr("game.nothing")
     )
     note = tr("game.price", price=price, seconds=draft.verb.takes_us / 1_000_000)
-    if draft.ready_move is not None:
+    if draft.ready_move is not None and is_valid:
         return CommandLineState(text=tr("game.confirm", move=draft.ready_move.text), note=note)
     ghost = "" if draft.typed else f"{draft.marked_candidate} …".lstrip()
     return CommandLineState(text=draft.text, completion=ghost, note=note)
