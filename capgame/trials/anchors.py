@@ -19,9 +19,9 @@ NEAR_US = 3 * SECOND_US  # of two anchors that are closer, one is enough, becaus
 
 @dataclass(frozen=True, slots=True)
 class Anchors:
-    """Times in microseconds, none of them before the first page."""
+    """Times in microseconds, none of them before the player could know of a fault."""
 
-    onsets: tuple[int, ...]  # the first page, and the start of each later fault
+    onsets: tuple[int, ...]  # the first of `response_starts`, and the start of each later fault
     later: tuple[int, ...]  # the other pages, and the middle of each fault
     announced: tuple[int, ...]  # the onsets that the forecast shows, so that a move can take effect by then
     heals: tuple[int, ...]  # just after each fault ends, late enough for the nights on which it lasts longer
@@ -30,7 +30,7 @@ class Anchors:
 
 def find_anchors(level: Level, seed: str) -> Anchors:
     night = draw_night(level, seed)
-    pages, end = page_times(night) or (0,), level.duration_us
+    pages, end = response_starts(night), level.duration_us
     starts = [max(pages[0], fault.at) for fault in night.faults]
     middles = (
         start + (min(end, _end_us(fault) or end) - start) // (2 * SECOND_US) * SECOND_US
@@ -50,6 +50,13 @@ def find_anchors(level: Level, seed: str) -> Anchors:
         if any(fault.begins.low <= at <= fault.begins.high for fault in forecast_at(night, at - 1).faults)
     )
     return Anchors(onsets, later, tuple(announced), tuple(overruns), tuple(overruns.values()))
+
+
+def response_starts(night: Level) -> tuple[int, ...]:
+    """Return the pages' times, preceded by 0 if there is none, or if a forecast can be acted on from the start."""
+    pages = page_times(night)
+    is_forewarned = not night.moves.from_page and forecast_at(night, 0).faults
+    return tuple(dict.fromkeys((0, *pages))) if is_forewarned or not pages else pages
 
 
 def with_prompt_recovery(level: Level, play: RunChoices) -> RunChoices:

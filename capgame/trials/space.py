@@ -18,6 +18,7 @@ from capgame.moves import Move, MoveKind
 from capgame.moves.attention import Attention
 from capgame.moves.validation import enumerate_moves
 from capgame.moves.verbs import HOME, READ_MODES, MoveArgument
+from capgame.trials.anchors import response_starts
 from capgame.values.page_instants import format_page_instant
 from capgame.values.units import SECOND_US
 
@@ -44,13 +45,13 @@ class Candidate:
 
 
 class PlaySpace:
-    """The plays of one level on one night. Moves start at the first page, because nobody can foresee it."""
+    """The plays of one level on one night. Moves start at the first page, unless a forecast comes sooner."""
 
     def __init__(self, level: Level, seed: str) -> None:
         self.level = level
         self._seed = seed
         self.pages = [at for at in page_times(draw_night(level, seed)) if at < level.duration_us]
-        self.instants = _whole_seconds_after(self.pages or (0,), level.duration_us)
+        self.instants = _whole_seconds_after(response_starts(draw_night(level, seed)), level.duration_us)
         self._configs = {offer.name: configure_run(level, offer=offer.name, seed=seed) for offer in level.offers}
         self._plans = {name: plan_settings(config) for name, config in self._configs.items()}
         self.first_moves = cache(self._list_first_moves)

@@ -71,6 +71,22 @@ plays:
   - {name: only a replay, strategy: primary-backup, moves: [page 1 + 0s promote n2, page 2 + 22.5s reconcile all replay], expect: [outcome is lost]}
   - {name: idle raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
   - {name: best raft, strategy: raft, moves: [page 1 + 0s reads n1 stale], expect: [stars is 2, correctness is 100%]}
+  - name: best known
+    strategy: primary-backup
+    moves:
+      - page 1 + 0s promote n2
+      - page 2 + 5s freeze n2
+      - page 2 + 22.5s reconcile all replay
+      - page 2 + 22.5s thaw n2
+    expect: [stars is 3]
+  - name: best known without a freeze
+    strategy: primary-backup
+    moves:
+      - page 1 + 0s reads n2 stale
+      - page 1 + 0s reads n3 stale
+      - page 2 + 4s promote n2
+      - page 2 + 22.5s reconcile all replay
+    expect: [stars is 3]
 lesson: {choice: on, without: [promote, reads]}
 
 hints:

@@ -50,6 +50,7 @@ plays:
     strategy: chain
     moves: [page 1 + 1s reconfigure n1 n2]
     expect: [stars is 3, correctness is 100%, "20s served(mainland, 5s) is 100%", "20s served(island, 5s) is 0%"]
+  - {name: best known, strategy: chain, moves: [page 1 + 0s reconfigure n1], expect: [stars is 3]}
 lesson: {choice: on, without: [reconfigure, fence]}
 
 hints:

@@ -52,6 +52,7 @@ plays:
     expect: [outcome is lost, counts.lost-write >= 10]
   - {name: reference, strategy: semi-sync, moves: [page 1 + 1s promote n2], expect: [stars is 3, correctness is 100%]}
   - {name: best sync, strategy: sync, moves: [page 1 + 1s promote n2], expect: [outcome is lost, correctness is 100%]}
+  - {name: best known, strategy: semi-sync, moves: [page 1 + 0s promote n2], expect: [stars is 3]}
 lesson: {choice: on, without: [promote]}
 
 hints:

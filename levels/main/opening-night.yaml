@@ -87,6 +87,11 @@ plays:
     strategy: cart=crdt,seats=crdt,wallet=raft
     moves: [page 1 + 1s reads n3 stale]
     expect: [outcome is lost]
+  - name: best known
+    strategy: cart=crdt,seats=escrow,wallet=raft
+    moves:
+      - page 1 + 0s reads n3 stale
+    expect: [stars is 3]
 lesson: {choice: on, without: [reads]}
 
 hints:

@@ -50,6 +50,7 @@ plays:
   - {name: best strict, strategy: strict, moves: [page 1 + 1s tune w 1], expect: [stars is 3]}
   - {name: best majority, strategy: majority, expect: [outcome is lost, correctness is 100%]}
   - {name: reference, strategy: loose, moves: [page 1 + 1s tune r 2], expect: [stars is 3]}
+  - {name: best known, strategy: loose, moves: [page 1 + 0s tune r 2], expect: [stars is 3]}
 lesson: {choice: on, without: [tune]}
 
 hints:

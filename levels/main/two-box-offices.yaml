@@ -67,6 +67,14 @@ plays:
     moves: [page 1 + 0s promote n2, page 2 + 5s freeze n1, page 2 + 26.5s thaw n1]
     expect: [outcome is lost]
   - {name: best raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}
+  - name: best known
+    strategy: primary-backup
+    moves:
+      - page 1 + 0s promote n2
+      - page 2 + 12s freeze n2
+      - page 2 + 26.5s reconcile all replay
+      - page 2 + 26.5s thaw n2
+    expect: [stars is 3]
 lesson: {choice: on, without: [promote]}
 
 hints:

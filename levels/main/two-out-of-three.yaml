@@ -52,6 +52,7 @@ plays:
     expect: [outcome is lost, uptime is 100%, counts.stale-read >= 15]
   - {name: best all, strategy: all, moves: [page 1 + 1s route asia n1], expect: [outcome is lost, uptime < 75%]}
   - {name: reference, strategy: majority, moves: [page 1 + 1s route asia n1], expect: [stars is 3, correctness is 100%]}
+  - {name: best known, strategy: majority, moves: [page 1 + 0s route asia n1], expect: [stars is 3]}
 lesson: {choice: on, without: [route]}
 
 hints:

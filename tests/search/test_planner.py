@@ -97,3 +97,10 @@ def test_trials_that_share_a_session_keep_their_own_refused_moves():
     plays = [RunChoices("primary-backup", "A0", (), moves) for moves in (("1s promote n2",), ("1s promote n3",), ())]
     outcomes = Runner(level).measure(plays)
     assert [tuple(outcomes[each].result.script) for each in plays] == [each.moves for each in plays]
+
+
+def test_a_forecast_lets_the_search_move_before_the_first_page_if_the_console_is_open():
+    text = SEATS.replace("at: 2s, for: 18s", "at: 8s, for: 9s") + "forecast: [{faults: exact}]"
+    for level, is_tried in ((text, False), (text.replace(", from: page", ""), True)):
+        moves = {move.line for each in planner(level).other_plans(play()) for move in each.play.moves}
+        assert ("6s promote n2" in moves) == is_tried

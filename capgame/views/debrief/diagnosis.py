@@ -189,6 +189,10 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
     updates = ledger_bar(LedgerTotals(acknowledged=claim.count), night).title
     text = tr(f"diagnosis.{total}", count=claim.count, updates=updates)
     fact = Statement(text if ledger.exact else tr("diagnosis.at-least", fact=text), claim)
+    if has_no_replay and ledger.refundable:
+        unseated = LedgerCount(claim.product, "refundable", ledger.refundable)
+        message_id = "diagnosis.unrefunded" if MoveKind.REFUND in night.moves.allow else "diagnosis.unseated"
+        fact = join_statements(fact, Statement(tr(message_id, count=unseated.count), unseated))
     return HarmKind.NOT_REPLAYED if total == "replayable" else HarmKind.WRONG_ANSWERS, fact
 
 
