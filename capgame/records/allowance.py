@@ -8,6 +8,7 @@ from capgame.i18n import tr
 
 FILES_MAX = 10_000
 RUNS_MAX = 10_000
+ORDINARY_RUNS = 3  # a text with this many is read, whatever its neighbours took
 FILE_BYTES_MAX = 64_000_000  # of an archive, of a file in one, and of a mail with its attachments
 UNPACKED_BYTES_MAX = 256_000_000
 # Keeps the work in proportion to the submitted file's size. Ordinary text packs to a third or a tenth.
@@ -34,7 +35,7 @@ class Allowance:
         self.files -= count
 
     def take_runs(self, count: int) -> None:
-        if count > self.runs:
+        if count > max(self.runs, ORDINARY_RUNS):
             raise CannotRead(tr("records.too-many-runs", most=RUNS_MAX))
         self.runs -= count
 

@@ -33,7 +33,9 @@ _HEADINGS = {
 }
 _TITLE_ROWS_MAX = 10
 _CANVAS_SUBHEADING = "Points Possible"
-_REMARK = re.compile(r"#|```|sep=")  # a comment, a chat's fence, or Excel's line that names the separator
+_REMARK = re.compile(
+    r"#(?!\d)|```|sep="
+)  # a comment (unlike `#12`), a chat's fence, or Excel's line that names the separator
 _LIST_MARK = re.compile(r"\A(?:\d+[.)]\s|\d+、|[-*•]\s)\s*")
 
 
@@ -77,7 +79,8 @@ def _find_header(rows: Sequence[Row]) -> Row | None:
     top = rows[:_TITLE_ROWS_MAX]
     for index, row in enumerate(top):
         columns, width = _find_columns(row), _count_filled(row)
-        if not (_Column.WHOLE in columns or len(columns) > 1) or any("@" in cell for cell in row.cells):
+        names_all = _Column.WHOLE in columns or len(columns) > 1 or (columns and width == 1 and not index)
+        if not names_all or any("@" in cell for cell in row.cells):
             continue
         later = [other for other in top[index + 1 :] if other.cells != row.cells and _find_columns(other)]
         is_title = any(_count_filled(other) > width or width == 1 for other in later)
@@ -110,10 +113,18 @@ def _name_by_columns(cells: Sequence[str], columns: dict[_Column, int]) -> list[
     values = {column: cells[index] for column, index in columns.items() if index < len(cells)}
     whole, given, family = (values.get(column, "") for column in _Column)
     if whole and not (given and family):
-        if any(part and part not in whole for part in (given, family)):  # as under `Name, Surname` or `Name, Vorname`
+        if any(
+            part and not _is_part_of(part, whole) for part in (given, family)
+        ):  # as under `Name, Surname` or `Name, Vorname`
             return [given or whole, family or whole]
         return [whole]
     return [given, family]
+
+
+def _is_part_of(part: str, whole: str) -> bool:
+    """`Li` is no part of `Liam`, but 王 is one of 王芳: a script without case has no spaces between names either."""
+    boundary = r"\b" if part.lower() != part.upper() else ""
+    return bool(re.search(boundary + re.escape(part.rstrip(".")) + boundary, whole))
 
 
 def _name_without_columns(cells: Sequence[str]) -> list[str]:

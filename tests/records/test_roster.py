@@ -2,6 +2,7 @@
 
 import csv
 import json
+from dataclasses import astuple
 from functools import cache
 from pathlib import Path
 
@@ -183,3 +184,16 @@ def test_weeks_are_ranked_by_student():
     week = (Path(__file__).parents[1] / "released/week-2.txt").read_text("utf-8")
     listed = [(row["who"], row["runs"], row["score"] != "") for row in rank_class({"Cy Three.txt": week})["weeks"]]
     assert listed == [("Cy Three", 1, True), ("Zoë One", 0, False), ("Bo Two", 0, False)]
+
+
+@pytest.mark.parametrize(
+    ("text", "parts"),
+    [
+        ("Name,Surname\nLiam,Li\nAnna Li,Li\n", [("Liam", "Li"), ("Anna Li",)]),
+        ("姓名,姓\n王芳,王\n", [("王芳",)]),
+        ("ID,Name\n#12,Anna Wang\n# left early\n13,Ben Li\n", [("Anna Wang",), ("Ben Li",)]),
+        ("名字\n王芳\n", [("王芳",)]),
+    ],
+)
+def test_no_name_is_shortened_dropped_or_invented(text, parts):
+    assert [astuple(student)[0] for student in parse_roster(text, "roster.csv")] == parts

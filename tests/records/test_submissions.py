@@ -313,10 +313,16 @@ def test_the_limits_of_an_archive_cover_the_archives_in_it(monkeypatch):
     inner = zipped({"1.txt": code().ljust(5_000), "2.txt": code().ljust(5_000)})
     write({"a.zip": zipped({"x.zip": inner, "y.zip": inner})})
     assert len(names("a.zip")) == 4
-    for limit, kept in (({"files": 5}, 2), ({"size_bytes": 19_000}, 3), ({"runs": 3}, 3)):
+    for limit, kept in (({"files": 5}, 2), ({"size_bytes": 19_000}, 3)):
         monkeypatch.setattr("capgame.records.extraction.Allowance", partial(Allowance, **limit))
         runs, skipped = rank("a.zip")
         assert (len(runs), len(skipped)) == (kept, 1)
+
+
+def test_a_file_that_uses_up_the_limit_on_codes_leaves_the_ordinary_ones_readable(monkeypatch):
+    monkeypatch.setattr("capgame.records.extraction.Allowance", partial(Allowance, runs=9))
+    write({"a.zip": zipped({"ada.txt": "recap1 " * 9, "bo.txt": code(), "cy.txt": f"{code('PEAR')}\n" * 4})})
+    assert rank("a.zip") == ([("bo", "KIWI")], ["a.zip/ada.txt", "a.zip/cy.txt"])
 
 
 def test_a_code_is_read_from_a_mail_with_a_large_picture():
