@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Set
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from capgame.checkers.final_state import FinalValues
@@ -43,6 +44,8 @@ def local_values(service: ServiceState, key: str, state_of: StateReader = own_co
 
 def final_report(service: ServiceState, values: FinalValues, salvaged: Set[str]) -> StrategyReport:
     """Report on the final values that don't speak for themselves. Those of the `salvaged` keys are not answers."""
+    if not is_built_in(service.config.strategy):
+        return _report(service, {})
     is_sum = isinstance(service.workload.sequential, Bank | Counter)
     in_doubt = {key: copies for key, copies in values.items() if is_sum or len(set(copies.values())) > 1}
     inspector, applied = service.inspector, {}
@@ -50,7 +53,7 @@ def final_report(service: ServiceState, values: FinalValues, salvaged: Set[str])
         sources = {name: name for name in values[key]} if key in salvaged else _sources(service, key, values[key])
         if copies := _applied_updates(service, inspector, key, sources):
             applied[key] = {name: updates & ids for name, ids in copies.items()}
-    return _report(service, applied)
+    return replace(_report(service, applied), stranded=_stranded_writes(service, inspector, values))
 
 
 def read_live_ledger(service: ServiceState) -> LiveLedger:
@@ -62,7 +65,7 @@ def read_live_ledger(service: ServiceState) -> LiveLedger:
     values, applied = {}, {}
     contenders = _contenders(service, running)
     for key in _keys_in_doubt(service, inspector, contenders[0]):
-        values[key] = {name: value for name in running if (value := local_value(service, name, key)) is not None}
+        values[key] = {name: value for name in running if (value := _live_value(service, name, key)) is not None}
         if copies := _applied_updates(service, inspector, key, {name: name for name in values[key]}):
             applied[key] = copies
     is_complete = (bool(applied) or inspector.merges_updates) and not _may_hold_more(service)
@@ -84,6 +87,32 @@ def _report(service: ServiceState, applied: AppliedUpdates) -> StrategyReport:
     followers = {name for name, status in service.statuses().items() if cluster.reigns and not status.leads}
     replayed = set(map(operation_id, cluster.recovery.replayed))
     return StrategyReport(applied, tuple(operation_id(update.identity) for update in discarded), replayed, followers)
+
+
+def _live_value(service: ServiceState, name: str, key: str) -> State:
+    try:
+        return local_value(service, name, key)
+    except Exception:  # a user's `copy_of` may fail for a key that hasn't arrived yet, and looking must not stop a run
+        if is_built_in(service.config.strategy):
+            raise
+        return None
+
+
+def _stranded_writes(service: ServiceState, inspector: ReplicaInspector, values: FinalValues) -> dict[int, str]:
+    """Return the writes that only unread nodes have seen. The other side's later writes would hide them."""
+    spec, read = service.workload.sequential, {name for copies in values.values() for name in copies}
+    unread = [name for name in service.cluster.copies if name not in read]
+    if not (unread and isinstance(spec, Register | Feed)):
+        return {}
+    seen = {name: inspector.seen_updates(name) or set() for name in service.cluster.copies}
+    survivors = set().union(*(ids for name, ids in seen.items() if name in read))
+    return {
+        op.id: name
+        for op in acknowledged_updates(spec, service.judge.history.operations)
+        for name in unread
+        if op.id in seen[name] and op.id not in survivors
+        if local_value(service, name, op.key) not in values[op.key].values()
+    }
 
 
 def _updates_by_key(service: ServiceState, keys: Iterable[str]) -> dict[str, set[int]]:
@@ -132,7 +161,7 @@ def _keys_in_doubt(service: ServiceState, inspector: ReplicaInspector, prevailin
     spec, strategy = service.workload.sequential, service.config.strategy
     updates = acknowledged_updates(spec, service.judge.history.operations)
     if prevailing and isinstance(inspector, LogInspector) and is_built_in(strategy):
-        logged = inspector.logged_updates(prevailing[0]) or set()
+        logged = inspector.seen_updates(prevailing[0]) or set()
         updates = [op for op in updates if op.id not in logged]
     return list({key: None for op in updates for key in _updated_keys(spec, op)})
 

@@ -1,5 +1,5 @@
 """Rare states that a run reached, each tied to a request, from which a debrief names a mechanism; and the updates
-behind each version of a sum, for the ledger.
+behind each version of a value, for the ledger.
 
 No protocol may act on any of this. It can therefore use knowledge that no single node has.
 """
@@ -33,7 +33,7 @@ class Evidence:
     returned: dict[str, Any] = field(default_factory=dict)  # by key: the newest version that any read returned
     attempts: dict[int, int] = field(default_factory=dict)  # identity -> operation id, if attempts share no identity
     # (key, version) -> the version that it was made from, and the identity of the update, or 0 for a mere copy
-    lineage: dict[tuple[str, Hashable], tuple[Hashable, int]] = field(default_factory=dict)
+    lineage: dict[tuple[str, Any], tuple[Hashable, int]] = field(default_factory=dict)
 
     def operation_id(self, identity: int) -> int:
         return self.attempts.get(identity, identity)

@@ -74,6 +74,10 @@ class ReplicaInspector:
         versions = self.sum_versions(name, key) if is_sum(self.cluster) else None
         return None if versions is None else self.cluster.evidence.updates_behind(key, versions)
 
+    def seen_updates(self, name: str) -> Set[int] | None:
+        """Return the ids of the operations that have reached the node, replaced ones too; None if unknown."""
+        return None
+
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         """Return the versions, as passed to `note_version`, that make up the node's sum; None if unknown."""
         return None
@@ -100,9 +104,9 @@ class LogInspector(ReplicaInspector):
         raise NotImplementedError
 
     def applied_updates(self, name: str, key: str) -> Set[int] | None:
-        return self.logged_updates(name)
+        return self.seen_updates(name)
 
-    def logged_updates(self, name: str) -> Set[int] | None:
+    def seen_updates(self, name: str) -> Set[int] | None:
         if name not in self._applied and (machine := self.whole_log(name)) is not None:
             identities = (identity for identity, answer in machine.answers.items() if not answer.no)
             self._applied[name] = set(map(self.cluster.evidence.operation_id, identities))

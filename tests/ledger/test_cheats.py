@@ -9,6 +9,7 @@ import capgame
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
+from capgame.lint.score_notes import score_notes
 from capgame.strategies.primary_backup import PrimaryBackup
 
 REPLAY = "reconcile all replay"
@@ -66,6 +67,36 @@ def test_fencing_every_node_repairs_nothing(workload):
     fenced = play("fence-all", *(f"18.9s fence n{number}" for number in (1, 2, 3)), **quiet_end)
     assert fenced.result.ledger == play("fence-all", **quiet_end).result.ledger
     assert fenced.result.outcome == "lost"
+
+
+@pytest.mark.parametrize("workload", WORKLOADS[1:3])
+@pytest.mark.parametrize("fenced", ["n1", "n2"])
+def test_writes_on_a_fenced_side_do_not_hide_behind_later_writes_of_the_other(workload, fenced):
+    changes = {"workload": (TICKETS, workload), "allow": ("[force]", "[force, fence]")}
+    run = play(
+        "force", "2s force n1", f"15s fence {fenced}", f"15s fence {'n3' if fenced == 'n2' else 'n1'}", **changes
+    )
+    assert {anomaly.operations[0] for anomaly in run.result.anomalies} == {op.id for op in updates(run, 1, node=fenced)}
+
+
+@pytest.mark.parametrize("repairs", [False, True])
+def test_fencing_a_replica_costs_the_writes_that_it_never_passed_on(repairs):
+    changes = {"repairs": (", anti-entropy-every: off", "")} if repairs else {}
+    run = play("fence-all", "15s fence n3", workload=(CART, WORKLOADS[1]), **changes)
+    assert run.result.truth.spent == (0 if repairs else len(updates(run, 2, node="n3")))
+
+
+def test_a_user_s_copy_of_is_not_needed_while_every_node_answers():
+    class Careless(PrimaryBackup):
+        id = "careless"
+
+        def copy_of(self, key):
+            raise KeyError(key)
+
+    assert capgame.run(case_level("bank-net"), strategy=Careless).counts == {}
+    with capgame.start(case_level("bank-net", workload=(WORKLOADS[-1], WORKLOADS[1])), strategy=Careless) as game:
+        game.advance("1s")
+        assert not game.observe().ledger.exact
 
 
 def test_fencing_one_side_of_a_bank_loses_each_of_its_payments():
@@ -138,8 +169,13 @@ def test_a_discarded_sale_costs_as_much_as_a_missing_seat_unless_it_has_its_own_
 
 
 def test_fencing_a_forced_cluster_still_pays_for_its_tickets():
-    result = play("force", "2s force n1", "18.9s fence n1").result
+    result = play("force", "2s force n1", "18.9s fence n1", allow=("[force]", "[force, fence]")).result
     assert (result.counts, result.truth.spent, result.outcome) == ({"lost-seat": 73}, 73 * 4, "lost")
+
+
+@pytest.mark.parametrize(("prices", "notes"), [("lost-seat: 9", 1), ("lost-seat: 9, diverged-write: 9", 0)])
+def test_the_lint_notes_prices_that_make_a_fork_cheaper_than_its_end(prices, notes):
+    assert len(list(score_notes(case_level("force", prices=("no-seat: 4", prices))))) == notes
 
 
 def test_sales_that_found_no_seat_keep_waiting():

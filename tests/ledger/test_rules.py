@@ -202,6 +202,18 @@ def test_the_newest_acknowledged_sales_beyond_the_seats_are_lost(seats, expected
     assert fates(close(Tickets(seats), text, (1, 2, 3, 4))) == "kept kept kept"
 
 
+def test_unacknowledged_tickets_of_different_copies_do_not_add_up():
+    text = "n1 reserve 1, n1 reserve 2 ?, n2 reserve 3"
+    ledger = close(Tickets(2), text, (1, 2), (1, 3), applied=[{1}, {1, 3}], followers={"n1"}, counts_seats=True)
+    assert ledger.anomalies == ()
+
+
+@pytest.mark.parametrize(("final", "expected"), [(3, "kept diverged kept"), (1, "kept lost lost")])
+def test_a_write_that_only_a_silent_node_ever_had_has_diverged_unless_it_is_lost(final, expected):
+    ledger = close(REGISTER, "n1 write 1, n2 write 2, n1 write 3", final, stranded={2: "n2"})
+    assert (fates(ledger), len(ledger.anomalies)) == (expected, 3 - expected.count("kept"))
+
+
 def test_both_sides_of_a_fork_need_seats_except_for_cancelled_tickets():
     text = "n1 reserve 1, n1 reserve 2, n2 reserve 3, n2 reserve 4, n2 cancel 1"
     ledger = close(Tickets(2), text, (1, 2), (3, 4), counts_seats=True)

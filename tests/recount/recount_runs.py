@@ -96,6 +96,8 @@ def compare(service):
         charged["lost"] += charged.pop("unbalanced", 0)
         bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - charged["overdrawn"], hidden)
         bounds.add("doubled", 0, sum(op.attempts > 1 for op in judge.history.operations))
+    if any_order and any(len(values) < len(service.cluster.copies) for values in finals.values()):
+        bounds.add("lost", 0, judge.ledger.totals.diverged)  # the final reads don't show a fenced side's writes
     # An operation is charged once, so one that was charged for another harm may be missing from these.
     phantoms, splits = charged.pop("phantom", 0), charged.pop("split", 0)
     bounds.add("stale", -phantoms)

@@ -36,6 +36,8 @@ class StrategyReport:
     replayed: Set[int] = frozenset()  # what earlier replays tried
     followers: Set[str] = frozenset()  # nodes that only copy a leader, and so may lag
     unreadable: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by key: nodes with no answer and no copy
+    # The writes that no answering replica ever had, each with a fenced or silent node that still does.
+    stranded: Mapping[int, str] = field(default_factory=dict)
 
 
 NO_REPORT = StrategyReport()

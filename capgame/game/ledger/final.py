@@ -1,7 +1,8 @@
 """Closes the ledger: decides the fate of each acknowledged update, and lists the harm to charge for.
 
 1. An update is lost if no replica ends with it, and diverged if only some do, however the fork came about.
-2. A write that a later write replaced is kept. An update of unknown outcome has no entry.
+2. A write that a later write replaced is kept, unless its side of a fork was only switched off. An update of unknown
+   outcome has no entry.
 3. A follower that only lacks updates lags, and is no side of a fork.
 4. A report can add to what the history and the values prove, and can't take from it.
 5. A sale that ends without a seat is lost, if the level charges for that.
@@ -81,17 +82,18 @@ def _harmed(updates: Sequence[Operation], anomalies: Sequence[Anomaly]) -> dict[
 def _unreadable_updates(
     updates: Sequence[Operation], ending: FinalState, report: StrategyReport, blamed: Container[int]
 ) -> Iterator[Anomaly]:
-    """Yield the updates that can't be read back: from any node, or from the one that acknowledged them."""
+    """Yield the updates that can't be read back: from any node, or from the side that has them."""
     for op in updates:
-        if op.key not in report.unreadable or op.id in blamed:
+        if op.id in blamed or not (op.key in report.unreadable or op.id in report.stranded):
             continue
         update, answering = describe_acknowledged(op), ending.finals[op.key]
         if not answering:
             message = tr("ledger.nobody-answers", update=update, key=op.key)
             yield make_anomaly(loss_kind(op, op.key), message, op, at=ending.at)
-        elif op.node in report.unreadable[op.key]:
-            message = tr("ledger.no-answer", update=update, key=op.key, node=op.node)
-            yield Anomaly(AnomalyKind.DIVERGED_WRITE, ending.at, op.key, (op.id,), (op.node, *answering), message)
+        elif op.id in report.stranded or op.node in report.unreadable[op.key]:
+            node = report.stranded.get(op.id) or op.node or ""
+            message = tr("ledger.no-answer", update=update, key=op.key, node=node)
+            yield Anomaly(AnomalyKind.DIVERGED_WRITE, ending.at, op.key, (op.id,), (node, *answering), message)
 
 
 def _forks(copies: FinalValues, report: StrategyReport) -> FinalValues:

@@ -26,7 +26,7 @@ def refund_anomaly(cancel: Operation) -> Anomaly:
 
 
 def unseated_sales(state: FinalState, seats: int) -> dict[str, list[Operation]]:
-    """Return each event's sales beyond its seats. The tickets of all replicas count, since there is only one hall.
+    """Return each event's sales beyond its seats. There is only one hall, so a sale on any replica counts.
 
     Seats have no identity, so the newest acknowledged sales are named.
     """
@@ -38,7 +38,8 @@ def unseated_sales(state: FinalState, seats: int) -> dict[str, list[Operation]]:
             continue
         on_key = [op for op in reversed(state.operations) if op.key == key]
         cancelled = {op.value for op in on_key if op.f == CANCEL and took_effect(op)}
-        tickets -= cancelled - set.intersection(*lists)
+        sold = {op.value for op in on_key if op.f == RESERVE and took_effect(op)}
+        tickets = set.intersection(*lists) | (tickets & sold - cancelled)
         sales = [op for op in on_key if op.f == RESERVE and op.value in tickets]
         unseated[key] = sorted(sales, key=lambda op: not took_effect(op))[: max(0, len(tickets) - seats)]
     return unseated

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.handlers import NodeComponent, on
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
-from capgame.strategies.inspector import is_sum, note_version
+from capgame.strategies.inspector import note_version
 from capgame.strategies.quorum.conflict import MERGE, sibling_union, visible_dot, visible_state
 from capgame.strategies.quorum.knobs import READ_REPAIR, N
 from capgame.strategies.quorum.messages import ReadRepair
@@ -93,9 +93,9 @@ class Coordinator(NodeComponent):
         cells = tuple(
             [(key, self.next_cell(key, seen[key], state)) for key, state in zip(touched, new_states, strict=True)]
         )
-        for key, cell in cells if is_sum(self.node.cluster) else ():
+        for key, cell in cells:
             dot = Dot(actor_count(cell.context, self.actor), self.actor)
-            note_version(self.node.cluster, key, dot, visible_dot(seen[key]), write.identity)
+            self.node.cluster.evidence.lineage[key, dot] = visible_dot(seen[key]), write.identity
         if self.node.cluster.clients_retry:  # the versions of a cart would take memory quadratic in its size
             self.begun[write.identity] = cells, answer
         return await self._store_observed(write, cells, answer, {} if spec.blind(write.f) else seen)

@@ -39,13 +39,13 @@ def describe_aftermath(session: Session, visibility: VisibilityFilter) -> Statem
 
 def visible_ledger(session: Session, visibility: VisibilityFilter) -> LiveTotals | None:
     """Return the shown product's ledger, or None if it would reveal something that the player can't see."""
-    return None if _never_shows_ledger(session) or visibility.out_of_sight else session.service.live_ledger().totals
+    return None if _hides_ledger(session) or visibility.out_of_sight else session.service.live_ledger().totals
 
 
 def recovery_bar(session: Session, visibility: VisibilityFilter) -> LedgerBar | None:
     """Return the ledger's bar in a level with recovery, or None if the level has no row for it."""
     is_playground = session.level.moves.budget == UNLIMITED_ATTENTION
-    if is_playground or not offered_recovery(session) or _never_shows_ledger(session):
+    if is_playground or not offered_recovery(session) or _hides_ledger(session):
         return None
     totals = visible_ledger(session, visibility)
     return LedgerBar(tr("ledger.out-of-sight")) if totals is None else ledger_bar(totals, session.service.level)
@@ -103,10 +103,13 @@ def name_updates(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
     return (service.workload.noun if len(updates) == 1 else service.workload.plural)(updates[0].f)
 
 
-def _never_shows_ledger(session: Session) -> bool:
-    """Hiding it only while a fault is undiscovered, or only on the nights that have one, would give that away."""
-    level = session.level
-    return level.cluster.fog or any(fault.unseen_us for fault in (level.written or level).faults)
+def has_unseen_faults(session: Session) -> bool:
+    """Return whether any night of the level has one. Hiding a figure only while one lasts would give it away."""
+    return any(fault.unseen_us for fault in (session.level.written or session.level).faults)
+
+
+def _hides_ledger(session: Session) -> bool:
+    return session.level.cluster.fog or has_unseen_faults(session)
 
 
 def _describe_discarded(session: Session) -> Statement | None:

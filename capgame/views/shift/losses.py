@@ -12,6 +12,7 @@ from capgame.game.results.projection import ProjectedLoss
 from capgame.game.service import Service
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
 from capgame.values.sequential import WRITE
+from capgame.views.shift.aftermath import has_unseen_faults
 from capgame.views.shift.budgets import BudgetStatus
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES, describe_anomaly, stores_only_totals, uses_fresh_keys
@@ -65,7 +66,7 @@ def describe_projected_losses(service: Service, losses: Sequence[ProjectedLoss],
         return tr(
             "harm.books.wiped" if first.kind in BALANCE_ANOMALIES else "harm.lost-write.wiped", count=count, what=what
         )
-    if session is not None and all(loss.is_certain for loss in similar) and not VisibilityFilter(session).unseen_faults:
+    if session is not None and all(loss.is_certain for loss in similar) and not has_unseen_faults(session):
         return tr(
             "ledger.gone", count=count, what=tr("trouble.updates") if len({loss.f for loss in similar}) > 1 else what
         )
