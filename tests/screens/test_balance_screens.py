@@ -79,7 +79,7 @@ async def test_the_debrief_shows_earlier_attempts_and_lets_only_a_winner_watch(t
     async with playing(tmp_path, size=(120, 40), home=True) as player:
         await open_briefing(player, "overbooked")
         await player.end_with(frozen_at(second))
-        assert tr("whatif.earlier") in player.text
+        assert tr("tradeoff.this-night") in player.text
         await player.until(lambda: tr("balance.working") not in player.text)
         await player.press("down", "v")
         assert isinstance(player.app.screen, LookBackScreen) == can_watch

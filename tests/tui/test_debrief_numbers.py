@@ -87,11 +87,9 @@ def figures(id_: str, *names: str) -> str:
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)])
 def test_title_shows_the_run_its_stars_and_its_score(case: Case, size: tuple[int, int]) -> None:
     document = case.document
-    count = len([move for move in document["moves"] if move["result"] == "done"])
-    moves = tr("screens.moves", count=count) if count else tr("screens.no-moves")
     title = case.screen(*size).splitlines()[0]
     night = tr("screens.night", night=document["seed"])
-    assert f"{document['level']['title']}  {document['offer']} · {moves} · {night}" in title
+    assert f"{document['level']['title']}  {document['offer']} · {night}" in title
     assert title.endswith(f"{'★' * document['stars']}{'☆' * (3 - document['stars'])} {document['score']}")
 
 

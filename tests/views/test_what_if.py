@@ -200,3 +200,14 @@ def test_a_thaw_is_offered_only_after_its_freeze():
     what_if = WhatIf(OVERBOOKED, RunChoices("crdt", "FARE"), ["crdt"], "", measured)
     assert turn(what_if, DecisionKind.NEW_MOVE, "freeze", "n3", tr("whatif.and-more", count=1)) == best.choices
     assert "thaw" not in [stop.label[0] for stop in what_if.stops]
+
+
+def test_the_what_if_opens_past_a_probe_and_leaves_a_dial_of_equal_bars():
+    level = find_level("the-king-who-did-not-know")
+    what_if = WhatIf(level, best_known_play(level, level.seed, "", "raft"), ["raft"])
+    assert what_if.play.moves[0].verb == "probe"
+    assert (what_if.decision.kind, what_if.decision.slot) == (DecisionKind.TIME, 1)
+    equal = dict.fromkeys(what_if.wanted(), frozen_at(22))
+    assert what_if.decisions[what_if.next_row_if_flat(equal)].slot == 2
+    assert what_if.next_row_if_flat(equal | {what_if.own: frozen_at(4)}) is None
+    assert what_if.next_row_if_flat({}) is None
