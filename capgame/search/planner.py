@@ -10,7 +10,6 @@ from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
 
-from capgame.checkers.anomaly import AnomalyKind
 from capgame.moves import Move
 from capgame.trials.anchors import NEAR_US, Anchors
 from capgame.trials.outcome import TrialOutcome
@@ -75,7 +74,7 @@ class Planner:
 
     def compensated(self, play: Candidate, outcome: TrialOutcome) -> Candidate | None:
         """Return the play with compensation for what it left unhonoured; None if it has some, or none is possible."""
-        count = sum(part.counts.get(AnomalyKind.NO_SEAT, 0) + part.ledger.refundable for part in outcome.products)
+        count = sum(part.ledger.refundable for part in outcome.products)
         move = next((move for move in self._space.first_moves(play.offer, play.knobs) if move.row.compensates), None)
         if not count or move is None or play != _without_compensation(play):
             return None

@@ -103,6 +103,16 @@ plays:
     cause: south-rush
     moves: [page 2 + 8s route north n2]
     expect: [outcome is won, correctness is 100%]
+  - name: best known
+    strategy: primary-backup
+    cause: north-rush
+    moves:
+      - page 2 + 6s route south n1
+      - page 2 + 21.5s route south home
+      - page 3 + 9s promote n3
+      - page 3 + 25.5s refund 145
+      - page 3 + 25.5s reconcile all replay
+    expect: [stars is 3]
 lesson: {choice: on, without: [promote, route]}
 
 hints:

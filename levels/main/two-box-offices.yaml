@@ -75,6 +75,14 @@ plays:
       - page 2 + 26.5s reconcile all replay
       - page 2 + 26.5s thaw n2
     expect: [stars is 3]
+  - name: best known with n3
+    strategy: primary-backup
+    moves:
+      - page 1 + 0s freeze n2
+      - page 1 + 0s promote n3
+      - page 2 + 22.5s thaw n2
+      - page 2 + 26.5s reconcile all replay
+    expect: [stars is 3]
 lesson: {choice: on, without: [promote]}
 
 hints:

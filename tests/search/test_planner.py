@@ -61,7 +61,7 @@ def test_a_move_is_made_in_time_only_for_an_announced_cut():
 
 def test_the_amount_of_a_refund_is_what_the_run_left_without_a_seat():
     result = replace(make_result(counts={"no-seat": 4}), ledger=LedgerTotals(lost=30, replayable=13, refundable=17))
-    assert planner().compensated(play(), TrialOutcome(result)) == play("20.5s refund 21")
+    assert planner().compensated(play(), TrialOutcome(result)) == play("20.5s refund 17")
     assert planner().compensated(play(), TrialOutcome(make_result())) is None
 
 

@@ -49,6 +49,11 @@ def test_a_missed_replay_is_named_although_the_overdrafts_after_it_cost_more():
     assert lesson_view(level, run.result).with_rule == tr("diagnosis.lesson-not-replayed")
 
 
+def test_no_replay_is_missed_if_the_cut_outlasts_the_shift():
+    _, run, diagnosis = play("2s promote n2", text=FUND.replace("for: 8s, ", "").replace("9000", "90000"))
+    assert diagnosis.text == f"{run.result.ledger.lost} payments were acknowledged and then lost."
+
+
 def test_what_a_replay_could_not_save_is_not_put_down_to_a_missing_one():
     _, run, diagnosis = play("2s promote n2", "9.5s reconcile all replay", text=FUND.replace("9000", "4000"))
     assert run.result.ledger.lost

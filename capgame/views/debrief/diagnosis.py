@@ -19,7 +19,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import AnomalyKind
-from capgame.checkers.contracts import CONTRACTS
+from capgame.checkers.contracts import suspect_kinds
 from capgame.game.config import product_level
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.results.schema import MoveResult, RunResult, WrongAnswer, standing_anomalies
@@ -132,7 +132,7 @@ def _wrong_answers(night: Level, result: RunResult) -> Iterator[Diagnosis]:
             and wrong.at_us // SECOND_US > replay_due_us // SECOND_US
         )
         families["" if wrong.kind in LOSSES or is_respent else wrong.kind].append(wrong)
-    broken = {kind for name, state in result.contracts.items() if state == "broken" for kind in CONTRACTS[name]}
+    broken = {kind for name, state in result.contracts.items() if state == "broken" for kind in suspect_kinds(name)}
     for family, answers in families.items():
         kind, fact = (
             (HarmKind.WRONG_ANSWERS, _describe_wrong(night, result, answers))
@@ -175,7 +175,8 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
         return HarmKind.WRONG_ANSWERS, _describe_wrong(
             night, result, [wrong for wrong in answers if wrong.kind == kind]
         )
-    can_replay = MoveKind.RECONCILE in night.moves.allow
+    healed_us = _heal_after(night, max((change.at_us for change in result.takeovers), default=0))
+    can_replay = MoveKind.RECONCILE in night.moves.allow and (healed_us or 0) < night.duration_us
     if ledger.diverged > ledger.lost:
         total = "diverged"
     elif has_no_replay or (can_replay and 3 * ledger.replayable >= ledger.lost):
