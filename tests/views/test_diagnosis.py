@@ -7,6 +7,7 @@ from results import SMALL_CUT, make_result
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.views.debrief.diagnosis import HarmKind, diagnose
 from capgame.views.debrief.lanes import LaneMark, lane_marks
@@ -124,6 +125,8 @@ def test_a_lane_has_no_mark_for_a_refused_move_or_a_free_undo():
 
 @pytest.mark.soak
 def test_the_first_line_points_at_a_reference_move_that_was_left_out():
+    """The last act's references endure large harms on purpose, so there the line need only be true."""
     rows = [row for path in sorted(MAIN.glob("*.yaml")) for row in omissions(path.stem)]
     assert [row for row in rows if row.errors] == []
+    rows = [row for row in rows if find_level(row.night.split()[0]).act <= 4]
     assert sum(row.points_at_it for row in rows) >= 0.9 * len(rows)
