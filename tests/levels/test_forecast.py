@@ -159,6 +159,19 @@ def test_skipping_goes_to_an_announced_heal():
     assert next_decision_time(session) == 38 * S + CATCH_UP_US
 
 
+def test_refunds_that_open_at_a_heal_share_its_stop():
+    assert next_decision_time(session_at(find_level("volunteers-wanted"), 5)) == 32 * S + CATCH_UP_US
+
+
+def test_a_replay_of_counts_is_not_said_to_overwrite_anything():
+    session = session_at(find_level("skeleton-crew"), 3)
+    assert session.submit("promote n2").accepted
+    run_stepped(session.advance(16 * S))
+    preview = instant_preview(session, "reconcile all replay")
+    assert preview.looks_good
+    assert not preview.harmful
+
+
 def test_skipping_stops_at_a_silent_cut_that_a_later_page_has_nothing_to_do_with():
     assert next_decision_time(session_at(find_level("any-port"), 8)) == 10 * S
 

@@ -64,7 +64,8 @@ def next_decision_time(session: Session) -> int:
             times.append(fault.at)
         if fault.for_us and (heal := fault.at + fault.for_us) not in pages:
             times.append(heal + CATCH_UP_US)  # at the heal itself, nothing waits for recovery yet
-    if window := session.level.moves.refund_window:
+    window = session.level.moves.refund_window
+    if window and window.from_us + CATCH_UP_US not in times:  # one that opens at a heal shares its stop
         times.append(window.from_us)
     ahead = (at for at in times if at > session.now and not session.operator.too_soon(at))
     return min([*ahead, session.duration])
