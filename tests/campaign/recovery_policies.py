@@ -67,19 +67,23 @@ class RefundWhatWillNotCancel:
 
 
 class FollowTheCrowd:
-    """Closing Night: help only a busy gate, and at the end refund until the replay fits."""
+    """Closing Night: help only a busy gate, and at the end refund what a replay leaves waiting."""
 
     def __init__(self):
         self.answered = set()
+        self.has_replayed = False
 
     def tick(self, desk):
         seen = desk.observe()
-        if seen.cuts and seen.pages and seen.cuts[0] not in self.answered:
-            self.answered.add(seen.cuts[0])
+        stops = [at for at in (5, 27, 49) if at <= seen.now]  # the first page, and just before each announced cut
+        if stops and stops[-1] not in self.answered:
+            self.answered.add(stops[-1])
             self.respond(desk, seen)
-        elif len(self.answered) == 3 and not seen.cuts and (waiting := count_in_headline(seen, "reservations")):
-            missing = waiting + 5 - count_in_headline(seen, "free seat")
-            desk.move(*[f"refund {missing}"] * (missing > 0), "reconcile all replay")
+        elif seen.now > 68 and seen.ledger.waiting and not self.has_replayed:
+            self.has_replayed = True
+            desk.move("reconcile all replay")
+        elif seen.now >= 72 and seen.ledger.waiting:
+            desk.move(f"refund {seen.ledger.waiting}")
 
     def respond(self, desk, seen):
         busy = max(seen.groups, key=lambda name: seen.groups[name].ok + seen.groups[name].not_answered)

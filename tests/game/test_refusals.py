@@ -56,6 +56,7 @@ def test_unserved_operations_are_grouped_by_reason_group_and_bound() -> None:
             23 * S,
             AvailabilityBound.MAJORITY,
             tr("refusals.had", subject="reads and writes", why=tr_reason("no lock in time")),
+            per_second=(1, 0, 1, 1),
         ),
         RefusalCause(
             "late",
@@ -65,6 +66,7 @@ def test_unserved_operations_are_grouped_by_reason_group_and_bound() -> None:
             26 * S,
             AvailabilityBound.ONE_HISTORY,
             tr("refusals.late-once", took=812, promised=400),
+            per_second=(1,),
         ),
         RefusalCause(
             "refused: no lock in time",
@@ -74,6 +76,7 @@ def test_unserved_operations_are_grouped_by_reason_group_and_bound() -> None:
             60 * S,
             AvailabilityBound.NOBODY,
             tr("refusals.had", subject="reads", why=tr_reason("no lock in time")),
+            per_second=(1,),
         ),
     )
 

@@ -123,10 +123,20 @@ def test_a_lane_has_no_mark_for_a_refused_move_or_a_free_undo():
     assert lane_marks(make_result(moves=moves), 9) == expected
 
 
+@pytest.fixture(scope="module")
+def omitted_moves():
+    return [row for path in sorted(MAIN.glob("*.yaml")) for row in omissions(path.stem)]
+
+
 @pytest.mark.soak
-def test_the_first_line_points_at_a_reference_move_that_was_left_out():
-    """The last act's references endure large harms on purpose, so there the line need only be true."""
-    rows = [row for path in sorted(MAIN.glob("*.yaml")) for row in omissions(path.stem)]
-    assert [row for row in rows if row.errors] == []
-    rows = [row for row in rows if find_level(row.night.split()[0]).act <= 4]
+def test_the_first_line_is_never_false_when_a_reference_move_is_left_out(omitted_moves):
+    assert [row for row in omitted_moves if row.errors] == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize(
+    "last_act", [4, pytest.param(5, marks=pytest.mark.xfail(reason="it may name a cut that was endured on purpose"))]
+)
+def test_the_first_line_points_at_a_reference_move_that_was_left_out(omitted_moves, last_act):
+    rows = [row for row in omitted_moves if find_level(row.night.split()[0]).act <= last_act]
     assert sum(row.points_at_it for row in rows) >= 0.9 * len(rows)
