@@ -33,6 +33,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.preferences.store import PreferenceStore
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.sharing.screens import replay_best_run
+from capgame.week.rival import load_rival
 
 FOLDERS = sorted(path for path in Path(__file__).parent.iterdir() if path.is_dir() and not path.name.startswith("_"))
 REPLAYS = {path.stem: path.read_text(encoding="ascii") for folder in FOLDERS for path in folder.glob("*.capreplay")}
@@ -314,3 +315,13 @@ def test_refunds_that_rules_15_counted_as_traffic_show_both_results(name, sample
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["score"], document["today"]["score"], document["today"]["stars"]) == (*REFUNDED[name], 3)
+
+
+def test_released_distinction_still_loads():
+    (distinction,) = Progress(Path(__file__).parent / "e95e5167" / "save").distinctions("two-box-offices")
+    assert (distinction.night, distinction.score, distinction.lead) == ("PLAY", 844, 0)
+
+
+def test_released_rival_of_a_week_still_loads():
+    (night,) = load_rival(Progress(Path(__file__).parent / "e95e5167" / "save"), "KIWI").nights
+    assert (night.score, night.cost[:2]) == (412, (31, 7))
