@@ -106,8 +106,8 @@ class AllCausesScript:
 @wire(
     "Level",
     "capgame id title act number teaches story cluster offers workload deadline_us duration_us seed causes faults"
-    " pages forecast requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
-    "source path shipped campaign warnings",
+    " pages requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
+    "source path shipped campaign warnings forecast",
 )
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Level:
@@ -217,10 +217,6 @@ class Level:
         tuple[ScriptedPage, ...],
         FileKey("pages", tr_lazy("reference.calls-to-the-player"), takes=tr_lazy("reference.a-list")),
     ] = ()
-    forecast: Annotated[
-        tuple[Announcement, ...],
-        FileKey("forecast", tr_lazy("forecast.key"), takes=tr_lazy("reference.a-list"), hashed=False),
-    ] = ()
     requests: Annotated[
         tuple[ManualRequest, ...],
         FileKey("requests", tr_lazy("requests.requests-key"), takes=tr_lazy("reference.a-list")),
@@ -293,6 +289,10 @@ class Level:
     shipped: bool = False
     campaign: str = ON_CALL_CAMPAIGN  # the id of its pack
     warnings: tuple[Problem, ...] = field(default=(), compare=False)  # for keys that have no effect
+    forecast: Annotated[
+        tuple[Announcement, ...],
+        FileKey("forecast", tr_lazy("forecast.key"), takes=tr_lazy("reference.a-list"), hashed=False),
+    ] = ()
 
     @property
     def is_attack(self) -> bool:

@@ -91,7 +91,7 @@ plays:
       - page 3 + 5s route south home if north-rush or north-calm
       - page 3 + 6s promote n3
       - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
-      - page 3 + 27s refund 180 if north-rush
+      - page 3 + 27s refund 165 if north-rush
       - page 3 + 27s refund 195 if south-rush
       - page 3 + 27s refund 35 if south-calm or north-calm
     expect: [stars is 3]

@@ -168,7 +168,7 @@ def test_every_missing_part_of_an_incomplete_move_is_listed() -> None:
         ("k", "night.kit"),
         ("V", "build.compare"),
         ("equals_sign", "shift.faster"),
-        ("home", "past.first"),
+        ("home", "past.end_back"),
         ("ctrl+p", "app.palette"),
     ],
 )

@@ -4,14 +4,17 @@ import ast
 from pathlib import Path
 
 import pytest
+from players import playing
 
 import capgame
 from capgame.i18n import tr
+from capgame.playground.own_levels import register_own_level
+from capgame.records.progress import Progress
 from capgame.render.footer import draw_key_hints
 from capgame.render.glyphs import ASCII_SUBSTITUTES, BRAILLE_BASE, RenderMode
 from capgame.render.state import RenderState
-from capgame.tui.playground.my_levels_screen import LEVEL_KEYS
-from capgame.tui.preferences.keys import HOME_KEY
+from capgame.tui.playground.my_levels_screen import MyLevelsScreen
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.widgets.appearance import key_label_overrides
 
 
@@ -43,8 +46,12 @@ def test_enter_and_left_have_distinct_ascii_labels():
     assert footer.click_target_at(2, 0) == ("key", "enter")
 
 
-def test_home_key_hint_fits_in_my_levels_footer_in_ascii_mode():
+@pytest.mark.slow
+async def test_home_key_hint_fits_in_my_levels_footer_in_ascii_mode(tmp_path):
     """A player with only a mouse needs it, and ASCII key names are longer."""
-    footer = RenderState(mode=RenderMode.ASCII, key_labels=key_label_overrides(RenderMode.ASCII, {})).canvas(80, 1)
-    draw_key_hints(footer, (*LEVEL_KEYS, HOME_KEY))
-    assert footer.text().endswith("esc " + tr("keys.home"))
+    progress = Progress(tmp_path)
+    register_own_level(progress, Path(__file__).parents[1] / "ledger" / "cases" / "force.yaml", "Two clusters")
+    async with playing(tmp_path, size=(80, 24), home=True, options=PlayerOptions(ink=RenderMode.ASCII)) as player:
+        await player.app.push_screen(MyLevelsScreen(progress))
+        await player.until(lambda: tr("keys.build-on") in player.text)
+        assert "esc " + tr("keys.home") in player.text

@@ -108,7 +108,7 @@ def test_pinned_libraries_satisfy_the_project_requirements() -> None:
     pinned = {pin.name: pin.requirement.partition("==")[2] for pin in packages.read_pins() if pin.tool == "pip"}
     asked = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["dependencies"]
     wanted = {one.name.replace(".", "-"): one.specifier for one in map(Requirement, asked)}
-    assert wanted.keys() - pinned.keys() == {"argcomplete", "outcome", "pyperclip", "pytest", "trio"}
+    assert wanted.keys() - pinned.keys() == {"argcomplete", "chardet", "outcome", "pyperclip", "pytest", "trio"}
     assert [name for name in wanted.keys() & pinned.keys() if pinned[name] not in wanted[name]] == []
 
 

@@ -94,7 +94,7 @@ def test_an_oversell_is_explained_while_every_replica_shows_seats_left():
 
 
 def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():
-    assert "no lost writes: kept; 34 of 299 wrong" in screen(
+    assert "no lost writes: kept; 34 of 299 used" in screen(
         build_shift_view(run("the-like-button", "crdt", "RINA6", 12))
     )
 

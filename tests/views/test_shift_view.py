@@ -219,13 +219,13 @@ def test_region_is_cut_off_only_when_no_link_to_it_is_left(cuts: tuple[str, ...]
     assert [region.name for region in build_shift_view(session).regions if region.cut_off] == off
 
 
-def test_lost_counter_adds_blame_no_node() -> None:
-    """n2 is wiped with adds that only it knew, but the checker charges the latest adds, which others acknowledged."""
+def test_lost_counter_adds_are_those_of_the_wiped_node() -> None:
+    """n2 is wiped with adds that only it knew. The sum alone would suggest the latest adds, which others took."""
     faults = "{at: 1s, cut: n2 | *}, {at: 3s, crash: n2, disk: wipe}"
     session = Session(configure_run(load_text(ZONES % ("crdt: {}", "counter, add: 80%, read: 20%", faults))))
     run_stepped(session.advance(6 * S))
     losses = run_stepped(project_run(session)).products[0].losses
-    assert {loss.nodes[0] for loss in losses} == {"n1", "n3"}
+    assert {loss.nodes[0] for loss in losses} == {"n2"}
     count = sum(loss.count for loss in losses)
     assert describe_projected_losses(session.service, losses) == tr(
         "harm.sum-short.will", count=count, what=tr_term("adds")
