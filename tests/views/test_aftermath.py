@@ -15,6 +15,7 @@ from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.decisions import may_skip, no_decision_left
+from tests.ledger.test_cheats import case_level
 
 BOTH_SELL = ("5s promote n2", "17s freeze n1")
 
@@ -167,3 +168,13 @@ def test_no_move_is_lit_before_the_console_opens():
     assert not any(group.routable for group in early.groups)
     assert not any(verb.closed for verb in paged.verbs)
     assert any(group.routable for group in paged.groups)
+
+
+def test_previews_count_the_waiting_sales_that_a_refund_leaves():
+    session = at("", 12.5, "2s promote n2", level=case_level("second-replay", clients=("10/s", "{0s: 10/s, 12s: 0/s}")))
+    seated = len(session.cluster.machines["n2"].node.copy_of("e0"))
+    waiting = len(updates(session, "reserve")) - seated
+    left = f"{waiting - 5} sales would still wait, and a replay could seat {80 - seated}."
+    assert instant_preview(session, "refund 5").sentence.endswith(left)
+    session.submit("refund 5")
+    assert f"redo {waiting - 5} " in instant_preview(session, "reconcile all replay").sentence

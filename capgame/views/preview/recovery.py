@@ -28,7 +28,8 @@ def preview_reconcile(known: KnownState, args: MoveArgs) -> MovePreview | None:
     can_count = args == (ALL_KEYS, REPLAY_POLICY) and not known.hides_something
     if can_count and (updates := awaiting_replay(service)):
         waiting = AwaitingReplay(service.name, known.session.now, len(updates))
-        sentence = tr("aftermath.replays", count=waiting.count, what=name_updates(service, updates))
+        refunded = sum(item.is_waiting for item in (_refundable(service) or [])[: _ordered_refunds(known)])
+        sentence = tr("aftermath.replays", count=waiting.count - refunded, what=name_updates(service, updates))
         return MovePreview("", True, sentence, claims=(waiting,))
     uses_wall_clock = FaultKind.CLOCK in known.strategy.voids(service.config.knobs, service.workload.sequential)
     restamps = args[1] == "lww" and uses_wall_clock
@@ -40,7 +41,7 @@ def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
     service, count = known.session.service, int(args[0])
     is_unknown = known.through_monitor or is_catching_up(known.session)
     seats, refundable = None if is_unknown else seats_left(service), _refundable(service)
-    ordered = sum(int(move.args[0]) for move in known.pending_moves if move.verb == MoveKind.REFUND)
+    ordered = _ordered_refunds(known)
     if seats is not None and refundable is not None:
         ordered = min(ordered, len(refundable))
         count = min(count, len(refundable) - ordered)
@@ -50,6 +51,10 @@ def preview_refund(known: KnownState, args: MoveArgs) -> MovePreview:
         return MovePreview("", True, cost)
     remainder = _describe_remainder(known, seats, refundable or [], ordered + count)
     return MovePreview("", True, join_sentences(cost, remainder), claims=(seats,))
+
+
+def _ordered_refunds(known: KnownState) -> int:
+    return sum(int(move.args[0]) for move in known.pending_moves if move.verb == MoveKind.REFUND)
 
 
 def _refundable(service: Service) -> list[RefundableSale] | None:
