@@ -2,6 +2,7 @@
 
 import pytest
 
+from capgame.checkers.anomaly import AnomalyKind, make_anomaly
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.numeric.bank_final_state import bank_final_anomalies
 from capgame.checkers.numeric.counter import counter_final_anomalies
@@ -10,6 +11,7 @@ from capgame.checkers.reservations.tickets_final_state import tickets_final_anom
 from capgame.game.ledger.entries import LedgerTotals, LiveTotals, StrategyReport
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.live import RunningReplicas, live_ledger
+from capgame.game.ledger.losses import is_missing_update
 from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Register, Tickets
 
@@ -258,3 +260,47 @@ def test_tickets_beyond_the_seats_wait_as_far_as_one_replica_knows_of_them():
     text = ", ".join(f"n1 reserve {ticket}" for ticket in range(1, 6))
     ledger = live(Tickets(2), text, (1, 2, 3), (4, 5), contenders=[["n1", "n2"]], counts_seats=True)
     assert states(ledger) == "safe safe at_risk at_risk waiting"
+
+
+@pytest.mark.parametrize(("f", "ahead"), [("deposit", 107), ("withdraw", 93)])
+def test_a_second_leader_that_lacks_a_payment_is_a_fork_whichever_balance_is_higher(f, ahead):
+    assert fates(close(BANK, f"n1 {f} 7", ahead, 100, applied=[{1}, set()])) == "diverged"
+
+
+def test_followers_that_agree_are_still_one_side_of_a_fork():
+    ledger = close(COUNTER, "n1 add 1, n3 add 2", 1, 1, 2, applied=[{1}, {1}, {2}], followers={"n1", "n2"})
+    assert fates(ledger) == "diverged diverged"
+
+
+@pytest.mark.parametrize(
+    ("spec", "text", "values", "blamed"),
+    [
+        (BANK, "n1 deposit 1 ?, n1 deposit 20, n1 deposit 30", (151, 150), 1),
+        (COUNTER, "n1 add 1 ?, n1 add 2, n1 add 4 !", (3, 2), 1),
+        (COUNTER, "n1 add 1, n1 add 2, n1 add 4 !", (5, 3), 2),
+        (COUNTER, "n1 add 4 !", (4, 0), 1),
+    ],
+)
+@pytest.mark.parametrize("other_key", ["a", "z"])
+def test_a_gap_that_no_missing_update_explains_is_charged_once(spec, text, values, blamed, other_key):
+    operations = history(f"{text}, {' '.join(text.split()[:2])} 9 ?")
+    operations[-1].key = other_key
+    ledger = close_ledger(spec, FinalState(operations, by_node(*values)), [])
+    assert charges(ledger) == [("diverged-write", blamed)]
+
+
+def test_a_stranded_write_names_the_node_that_has_it():
+    (anomaly,) = close(REGISTER, "n2 write 1, n1 write 2", 2, stranded={1: "n3"}).anomalies
+    assert (anomaly.nodes, anomaly.at) == (("n3", "n1"), 999)
+
+
+def test_a_ticket_without_a_seat_is_one_that_is_still_held():
+    text = "n1 reserve 1, n1 reserve 2, n1 reserve 3, n1 cancel 3, n1 cancel 2 !"
+    assert charges(close(Tickets(1), text, (1, 2), counts_seats=True))[-1:] == [("no-seat", 2)]
+    assert states(live(Tickets(1), text, (1, 2))) == "safe safe safe safe"
+
+
+@pytest.mark.parametrize(("step", "expected"), [("n1 write 1", True), ("n1 write 1 ?", False), ("n1 read 1", False)])
+def test_only_an_acknowledged_update_can_be_missing(step, expected):
+    (op,) = history(step)
+    assert is_missing_update(make_anomaly(AnomalyKind.DIVERGED_WRITE, "", op), op) == expected

@@ -56,7 +56,7 @@ SCOPES = {
     ),
     "ledger": Scope(
         sources=["game/ledger/*.py", "game/scoring/judge.py"],
-        tests=["ledger/test_rules.py", "ledger/test_cheats.py"],
+        tests=["ledger/test_rules.py", "ledger/test_charges.py", "ledger/test_cheats.py"],
         quick_tests=["recount", "game", "views/test_ledger.py"],
         counts_goldens=False,
     ),

@@ -1,0 +1,125 @@
+"""From answers and the ledger to charges, on a judge that is fed by hand."""
+
+from collections import Counter
+
+import pytest
+
+from capgame.game.config import configure_run
+from capgame.game.events import AnomalyCharged, RequestFailed
+from capgame.game.session import Session
+from capgame.history.operation import FAIL, OK, Operation
+from capgame.sim.requests import Ok
+from tests.recount.recount_runs import make_level
+
+BANK = "bank, accounts: 1, opening: 100, withdraw: 100%"
+COUNTER = "counter, add: 100%"
+TICKETS = "tickets, seats: 2, reserve: 100%"
+
+
+def judged(workload, score, *steps):
+    """Each step is (node, operation, value), and takes 0.4 s. A fourth item is the reason why it failed.
+
+    Both budgets are 5 if the promises are 80%.
+    """
+    judge = Session(configure_run(make_level(workload, "raft", score=f"correctness: 80%, {score}", rate=0))).judge
+    judge.meters.tally.uptime.offered = judge.meters.tally.truth.offered = 25
+    for number, (node, f, value, *why) in enumerate(steps, 1):
+        argument = None if f in ("read", "balance", "list") else value
+        op = Operation(number, number, "a", f, "k", argument, judge.timeline.now, -1, deadline_us=500_000)
+        judge.invoke(op)
+        judge.timeline.now += 400_000
+        judge.complete(op, FAIL if why else OK, Ok(value, node), "".join(why))
+    return judge
+
+
+def charges(judge):
+    return [(item.anomaly.kind, item.anomaly.operations[0], item.price, item.refunded) for item in judge.charges]
+
+
+def test_reads_that_only_showed_a_lost_write_are_waived_and_others_stand():
+    steps = ("n1", "write", 1), ("n2", "read", 0), ("n1", "write", 2), ("n2", "read", 1)
+    judge = judged("register", "prices: {stale-read: 2, lost-write: 7}", *steps)
+    judge.settle({"k": {"n2": 1}}, ())
+    assert charges(judge) == [("stale-read", 2, 2, False), ("stale-read", 4, 0, True), ("lost-write", 3, 7, False)]
+    totals = judge.meters.totals()
+    assert (judge.meters.tally.truth.spent, totals.wrong, totals.waived, len(judge.standing_charges)) == (9, 3, 1, 2)
+
+
+@pytest.mark.parametrize(("price", "waived"), [(1, 0), (2, 1), (5, 2), (6, 3)])
+def test_reads_that_missed_a_diverged_write_are_waived_up_to_its_price(price, waived):
+    steps = [("n1", "write", 1), *[("n2", "read", 0)] * 4]
+    judge = judged("register", f"prices: {{stale-read: 2, diverged-write: {price}}}", *steps)
+    judge.settle({"k": {"n1": 1, "n2": 0}}, ())
+    assert [item.refunded for item in judge.charges] == [True] * waived + [False] * (5 - waived)
+
+
+def test_the_disks_of_a_silent_key_need_not_agree():
+    judge = judged("register", "", ("n1", "write", 1))
+    judge.settle({"k": {"n1": 1, "n2": 0}}, (), silent={"k"})
+    assert judge.charges == []
+
+
+def test_an_audit_charges_a_loss_once():
+    judge = judged("register", "", ("n1", "write", 1), ("n1", "write", 2))
+    for _ in range(2):
+        judge.audit({"k": {"n1": 1}}, ())
+    assert charges(judge) == [("lost-write", 2, 1, False)]
+
+
+def test_a_doubled_add_that_a_read_revealed_is_not_charged_again():
+    judge = judged(COUNTER, "", ("n1", "add", 1), ("n1", "read", 2), *[("n1", "add", 1)] * 3)
+    judge.settle({"k": {"n1": 7}}, ())
+    assert Counter(item.anomaly.kind for item in judge.charges) == {"double-add": 3}
+
+
+@pytest.mark.parametrize(("short", "price"), [(1, 3), (100, 3), (101, 6), (301, 12)])
+def test_an_overdraft_costs_its_price_for_each_hundred_begun(short, price):
+    judge = judged(BANK, "prices: {overdraft: 3}", ("n1", "withdraw", 100), ("n2", "withdraw", short))
+    assert charges(judge) == [("overdraft", 2, price, False)]
+
+
+def test_only_a_lost_seat_takes_the_price_of_a_missing_one():
+    judge = judged(TICKETS, "prices: {no-seat: 6}", ("n1", "reserve", 1), ("n1", "reserve", 2), ("n1", "cancel", 2))
+    judge.settle({"k": {"n1": (2,)}}, ())
+    assert charges(judge) == [("lost-seat", 1, 6, False), ("resurrected-item", 3, 1, False)]
+
+
+@pytest.mark.parametrize(
+    ("f", "final", "kept"), [("deposit", 114, True), ("withdraw", 100, False), ("withdraw", 86, True)]
+)
+def test_only_a_missing_payment_breaks_no_lost_writes(f, final, kept):
+    judge = judged(BANK, "contracts: [no-lost-writes, money-conserved, no-split-brain]", ("n1", f, 7))
+    judge.settle({"k": {"n1": final}}, ())
+    assert judge.meters.tally.contracts == {"no-lost-writes": kept, "money-conserved": False, "no-split-brain": True}
+
+
+@pytest.mark.parametrize(
+    ("score", "steps", "is_lost"),
+    [
+        ("", [("n1", "reserve", 9, "busy")] * 5, False),
+        ("", [("n1", "reserve", 9, "busy")] * 6, True),
+        ("contracts: [no-oversell]", [("n1", "reserve", 3)], True),
+        ("prices: {oversold: 6}", [("n1", "reserve", 3)], True),
+        ("prices: {oversold: 5}", [("n1", "reserve", 3), ("n2", "list", ())], False),
+        ("prices: {stale-read: 9}", [("n2", "list", ())], False),
+    ],
+)
+def test_a_shift_is_lost_early_only_by_what_cannot_be_waived(score, steps, is_lost):
+    assert judged(TICKETS, score, ("n1", "reserve", 1), ("n1", "reserve", 2), *steps).is_lost == is_lost
+
+
+def test_nothing_reads_as_zero_and_a_value_of_the_wrong_type_is_a_phantom():
+    judge = judged(COUNTER, "", ("n1", "read", None), ("n1", "read", "many"))
+    assert [op.value for op in judge.history.operations] == [0, None]
+    assert charges(judge) == [("phantom-read", 2, 1, False)]
+
+
+def test_answers_are_counted_by_node_and_second():
+    judge = judged(COUNTER, "", *[("n1", "add", 1)] * 3, ("n2", "add", 1, "busy"), ("n2", "add", 1))
+    assert (judge.answered, judge.served_by) == (4, {("n1", 0): 2, ("n1", 1): 1, ("n2", 2): 1})
+
+
+def test_each_reason_and_each_kind_of_wrong_answer_is_logged_once():
+    failures = (("n1", "add", 1, why) for why in ("busy", "busy", "full"))
+    judge = judged(COUNTER, "", *failures, ("n1", "add", 1), *[("n2", "read", 0)] * 2)
+    assert [type(event) for event in judge.log.events] == [RequestFailed, RequestFailed, AnomalyCharged]
