@@ -89,11 +89,14 @@ plays:
       - page 2 + 6s route north n2 if south-rush or south-calm
       - page 2 + 6s route south n1 if north-rush or north-calm
       - page 3 + 5s route south home if north-rush or north-calm
-      - page 3 + 6s promote n3
+      - page 3 + 5s promote n3 if north-rush
+      - page 3 + 6s promote n3 if south-rush or south-calm or north-calm
+      - page 3 + 17s freeze n1 if north-rush
       - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
-      - page 3 + 27s refund 165 if north-rush
-      - page 3 + 27s refund 195 if south-rush
-      - page 3 + 27s refund 35 if south-calm or north-calm
+      - page 3 + 27s refund 128 if north-rush
+      - page 3 + 27s refund 196 if south-rush
+      - page 3 + 27s refund 65 if south-calm
+      - page 3 + 27s refund 35 if north-calm
     expect: [stars is 3]
   - {name: idle primary-backup, strategy: primary-backup, expect: [outcome is lost]}
   - {name: best raft, strategy: raft, expect: [outcome is lost, correctness is 100%]}

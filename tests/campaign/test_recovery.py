@@ -53,7 +53,7 @@ def policy_share(name, seeds):
 def test_the_reference_moves_during_a_cut_and_after_it(name):
     moves, faults = reference_moves(name), level(name).faults
     assert 55 * SECOND_US <= level(name).duration_us <= 90 * SECOND_US
-    assert len(moves) >= (4 if name == FINALE else 3)  # on the finale's own night, no seat is left for a replay
+    assert len(moves) >= (5 if name == FINALE else 3)
     assert any(fault.at <= move.at < fault.at + fault.for_us for move in moves for fault in faults)
     assert any(move.verb in RECOVERY_VERBS and move.at >= faults[-1].at + faults[-1].for_us for move in moves)
 
