@@ -16,7 +16,8 @@ never agree were recorded with 30 s. It covers five cases:
   reads again. The node then answers for a cluster (possibly a second one) or not at all. This happens even if all
   replicas agree, since they may all lack the last writes until a new leader commits. Such a node is never read if a
   `reconfigure` removed it, or if a `force` did and its disk was wiped.
-- If fences have left the cluster unable to answer, they are lifted. Switching replicas off must not hide their data.
+- If fences have left the cluster unable to answer, they are lifted, unless the replicas report their logs.
+  Switching replicas off must not hide their data.
 - A key that some node did not answer for is read again, one node at a time (`serial_reads.py`). A node that still gives
   no answer has no entry in `final_values`, and is listed in `silent_nodes`.
 
@@ -38,6 +39,7 @@ from capgame.nemesis.runner import Nemesis
 from capgame.sim.auditor import Auditor
 from capgame.sim.machine import Machine
 from capgame.sim.timeline import Timeline
+from capgame.strategies.inspector import LogInspector
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import SECOND_US
 
@@ -172,7 +174,9 @@ class ReplicaAudit:
         """Unfence every node if the cluster is down, and return whether that changed anything."""
         service = self._service
         is_down = not all(service.final_values.values()) or (service.cluster.reigns and service.lacks_leader)
-        if not is_down or self._nodes == self._members:
+        # Logs are compared as they are. Unfencing a primary could discard writes that the player can still save.
+        reports_logs = isinstance(service.inspector, LogInspector) and is_built_in(service.config.strategy)
+        if not is_down or reports_logs or self._nodes == self._members:
             return False
         for name in self._members:
             service.cluster.machines[name].fenced = False

@@ -82,7 +82,7 @@ def follow(problem, text, mistake=""):
         ("loader.write", "example"),
         ("loader.example", "example"),
     ):
-        if (found := parameters(problem.advice, message_id)) and after.startswith(wrong):
+        if (found := parameters(re.sub(r"\? .*", "?", problem.advice), message_id)) and after.startswith(wrong):
             return before + first_of(found[name]) + after.removeprefix(wrong)
     return move_or_remove(problem, text, line, column)
 

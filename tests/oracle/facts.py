@@ -10,7 +10,7 @@ from collections import Counter
 from capgame.history.operation import Completion
 from capgame.sim.monitor import console_monitor
 from capgame.values.log import TermLog
-from capgame.values.sequential import FEED_READ, READ_OPERATIONS, Feed, Tickets
+from capgame.values.sequential import FEED_READ, READ_OPERATIONS, Feed, Tickets, apply_operation
 from capgame.views import claims
 from capgame.views.claims import Condition
 from capgame.views.preview import claims as preview_claims
@@ -232,13 +232,22 @@ def seats_left(claim, truth):
     yield from differs("(free, excess)", (claim.free, claim.excess), actual)
 
 
+def _applied(spec, log):
+    """Return the identities that took effect. A replayed sale that found no seat is in the log, but did not."""
+    states, done = {}, set()
+    for write in (entry.command for entry in log.after(log.start, log.last) if entry.command):
+        if write.identity not in done and not apply_operation(spec, states, write.f, write.key, write.value).no:
+            done.add(write.identity)
+    return done
+
+
 def awaiting_replay(claim, truth):
     service = truth.live_service(claim.product, claim.at)
     leaders = [name for name, status in service.statuses().items() if status.leads]
     logs = [TermLog(service.cluster.machines[name].disk.log("log")) for name in leaders]
     sent = {op.id for op in service.judge.history.operations if op.completion is Completion.OK and not op.no}
     updates = sent - {op.id for op in service.judge.history.operations if op.f in READ_OPERATIONS}
-    missing = [updates - {e.command.identity for e in log.after(log.start, log.last) if e.command} for log in logs]
+    missing = [updates - _applied(service.workload.sequential, log) for log in logs]
     if service.level.workload.identity and claim.count > (most := max(map(len, missing), default=0)):
         yield f"only {most} acknowledged updates are missing on a primary"
 

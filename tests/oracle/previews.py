@@ -112,6 +112,7 @@ def _gone(truth, product, plan):
 def _lost(truth, product, plan):
     """Return the ids of the lost updates that had completed when the move was due, and of the later ones."""
     judge = truth.service(product).judge
-    lost = set(judge.ledger.missing)
+    is_down = truth.service(product).lacks_leader
+    lost = {op_id for op_id in judge.ledger.missing if not is_down or judge.ledger.fates.get(op_id) == "lost"}
     earlier = {op.id for op in judge.history.operations if op.ended is not None and op.ended <= plan.due}
     return lost & earlier, lost - earlier

@@ -76,11 +76,13 @@ async def test_the_smallest_screen_opens_on_the_whole_story_and_shows_each_selec
             await player.until(lambda level=level: tr_prose(level.title) in player.text.splitlines()[0])
             assert unspaced(tr_prose(level.story)) in unspaced(player.text), level.id
             cards = player.app.screen.plan.chooser.products[0].cards
-            assert player.page_text.count(tr("chooser.in-a-partition")) == len(cards), level.id
+            has_forecast = bool(player.app.screen.query(".-forecast"))  # it takes the room of the cards' details
+            assert has_forecast or player.page_text.count(tr("chooser.in-a-partition")) == len(cards), level.id
             for card in cards:
                 await player.press(card.key)
                 assert f"[{card.name}]" in player.text, level.id
-                assert unspaced(card.card.description.systems) in unspaced(player.text).replace("▌", ""), level.id
+                last_fact = tr("chooser.in-a-partition") if has_forecast else card.card.description.systems
+                assert unspaced(last_fact) in unspaced(player.text).replace("▌", ""), level.id
 
 
 def test_on_the_smallest_screen_detail_belongs_to_the_selected_card():

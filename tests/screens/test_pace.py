@@ -14,6 +14,7 @@ from capgame.moves import parse_move
 from capgame.sim.stepped import run_stepped
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.views.shift.aftermath import CATCH_UP_US
 from capgame.views.shift.decisions import next_decision_time, no_decision_left, timing_matters
 from capgame.views.shift.quiet import is_quiet
 
@@ -155,7 +156,7 @@ async def test_skipping_is_refused_while_timing_is_the_decision_and_then_stops_w
         await shift.move_input.submit(parse_move("freeze n3"))
         await player.press("j")
         await run_until_paused(player)  # and not at the refusals that freezing is meant to cause
-        assert shift.live.session.now == 35 * S
+        assert shift.live.session.now == 35 * S + CATCH_UP_US
         assert tr("display.no-decision") not in player.text
 
 

@@ -63,7 +63,7 @@ async def test_backspace_while_picking_undoes_only_the_pick(tmp_path: Path) -> N
         await until(player, 14 * S)
         await player.press("r", "e", "backspace", "backspace")
         assert player.shift.live.session.now == 14 * S
-        assert player.shift.move_input.state.draft is None
+        assert player.shift.move_input.state.draft.args == ()
 
 
 @pytest.mark.slow

@@ -127,7 +127,7 @@ def test_a_strategy_that_cannot_win_is_blamed_before_its_moves():
 def test_three_stars_have_no_mistake_and_cost_no_search():
     analysis, played = analyse("just-looking", "raft", "6s reads n3 stale")
     assert (analysis.trade_off.mistake, analysis.mistake_row) == ("", None)
-    assert len(played) < len(analysis.level.offers)
+    assert sorted(choices.offer for choices in played) == ["crdt", "raft"]  # only the best known play of each
 
 
 def test_losses_with_equal_scores_are_ordered_by_how_near_they_came():

@@ -163,9 +163,9 @@ def test_writes_held_only_by_a_dead_primary_count_as_lost():
 
 
 @pytest.mark.slow
-def test_the_warning_stands_if_discarded_writes_show_only_as_wrong_answers():
+def test_a_forced_fork_is_counted_even_if_later_writes_replace_its_writes():
     preview = tried_preview(at(level("raft", faults=("at: 1s, cut: n5 | *",)), "", 5), "force n5")
-    assert quote("preview.risk-missing", nodes="n5") in sentence(preview)
+    assert quote("preview.loses-budget", count=54) in sentence(preview)
     assert quote("preview.discards-nothing") not in sentence(preview)
 
 

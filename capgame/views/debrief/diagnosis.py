@@ -318,8 +318,8 @@ def _describe_failovers(night: Level, result: RunResult, since_us: int, until_us
         return ""
     homes = {node: region.name for region in night.cluster.regions for node in region.nodes}
     node = change.node
-    if node in homes and homes[node] != homes.get(change.previous):
-        node = tr("diagnosis.node-in", node=node, region=region_name(homes[node]))
+    if (home := homes.get(change.node)) and home != homes.get(change.previous):
+        node = tr("diagnosis.node-in", node=node, region=region_name(home))
     at = format_clock(change.at_us, tenths=False)
     return join_statements(
         Statement(

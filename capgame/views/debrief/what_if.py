@@ -141,6 +141,8 @@ class WhatIf:
 
     def next_row_if_flat(self, measured: Measurements) -> int | None:
         """Return the next decision worth showing, if the whole dial is measured and its bars would all look alike."""
+        if self.decision.kind is DecisionKind.STRATEGY:  # that no strategy does better is worth seeing
+            return None
         points = [measured.get(self.choices(stop.play)) for stop in self.stops]
         merits = [point.merit for point in points if point]
         if len(merits) < len(points) or max(merits) - min(merits) >= CLOSE_POINTS:

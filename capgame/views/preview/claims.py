@@ -7,7 +7,7 @@ A prediction is about a *trial*: the run up to `TrialPlan.at`, continued as foll
 2. At `heals_at` all faults end (`Nemesis.end_all`), while the load continues.
 3. At `ends_at` the session is settled.
 
-An update is *lost* if the ledger has it as missing from some or all replicas.
+An update is *lost* if the ledger has it as missing from all replicas, or from some while a node leads.
 """
 
 from __future__ import annotations
