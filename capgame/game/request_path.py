@@ -114,13 +114,16 @@ class RequestPath:
         return self._operation.ended is None or message.sent_us <= self._operation.ended
 
     def _has_update(self, node: str, at_us: int) -> bool:
-        return any(message.received and message.received[0] <= at_us for message in self._deliveries.get(node, ()))
+        for message in self._deliveries.get(node, ()):  # noqa: SIM110 (a hot loop)
+            if message.received and message.received[0] <= at_us:
+                return True
+        return False
 
     def _may_replicate(self, message: SentMessage) -> bool:
         if self._operation.f in READ_OPERATIONS or message.target not in self._cluster.copies:
             return False
         sent_us = message.sent_us
-        return self._has_update(message.source, sent_us) and not self._has_update(message.target, sent_us)
+        return not self._has_update(message.target, sent_us) and self._has_update(message.source, sent_us)
 
     def _carries(self, message: SentMessage) -> bool:
         op, parts = self._operation, list(walk_message(message.body))
@@ -198,7 +201,8 @@ def _is_retransmission(hop: RequestHop, earlier: RequestHop) -> bool:
 
 def walk_message(body: Any) -> Iterator[Any]:
     """Yield a message and everything nested in it."""
-    yield body
-    if isinstance(body, tuple):
-        for part in body:
-            yield from walk_message(part)
+    stack = [body]
+    while stack:
+        yield (part := stack.pop())
+        if isinstance(part, tuple):
+            stack += part[::-1]

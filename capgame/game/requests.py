@@ -35,6 +35,7 @@ from capgame.values.sequential import CAS
 # Requests run after all other events of their instant. A request that is added to a running session then has the same
 # position in the order as one that was in the level from the start.
 REQUEST_RANK = RANK_ARRIVAL + 1
+PRUNING_INTERVAL_US = 100_000  # asking at every message whether a path is finished costs more than following it
 MAX_TRACED_REQUESTS = 16  # requests whose replication is still followed; an update may never reach some replicas
 
 
@@ -65,6 +66,7 @@ class RequestSender:
 
     def __init__(self, level: Level, cluster: Cluster, judge: Judge, clients: Mapping[str, ClientGroup]) -> None:
         self.traces_paths = True  # if not, reports have no `path`; tracing takes longer than the run itself
+        self._next_pruning_us = 0
         self._cluster = cluster
         self._judge = judge
         self._clients = clients
@@ -118,7 +120,9 @@ class RequestSender:
             self._tracer.tap_links()
 
     def _observe(self, message: SentMessage) -> None:
-        self._open_paths = [path for path in self._open_paths if not path.finished]
+        if message.sent_us >= self._next_pruning_us:
+            self._next_pruning_us = message.sent_us + PRUNING_INTERVAL_US
+            self._open_paths = [path for path in self._open_paths if not path.finished]
         for path in self._open_paths:
             path.observe(message)
         if self._tracer is not None and not self._open_paths:
