@@ -109,11 +109,12 @@ def set_keeps(operations):
 
 
 def tickets_keep(operations):
-    """Check only for missing tickets; extra ones are left to the online checker."""
+    """Check the tickets that are missing or were sold; other extra ones are left to the online checker."""
     *updates, view = operations
     as_set = {"reserve": "add", "cancel": "remove"}
     renamed = [_renamed(op, as_set[op.f]) for op in updates]
-    return all(_one(renamed, view, it.value) for it in renamed if it.f == "add" and it.value not in view.value)
+    sales = (it for it in renamed if it.f == "add" and (it.value not in view.value or it.completion == "ok"))
+    return all(_one(renamed, view, it.value) for it in sales)
 
 
 def _one(updates, view, element):
