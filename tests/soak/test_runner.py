@@ -26,6 +26,7 @@ from capgame.soak.report import case_file_text, case_path, soak_document, summar
 from capgame.soak.runner import SoakPlan, SoakTotals, case_seed, run_soak_plan, shrink_failure
 from capgame.soak.trial import CaseOutcome, run_case
 from capgame.strategies import STRATEGIES
+from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.strategies.user_strategies import load_strategies
 
 PLANTED, AMNESIAC = (str(Path(__file__).parent / name) for name in ("planted.py", "amnesiac.py"))
@@ -66,7 +67,7 @@ def test_claims_hold_for_a_few_runs_of_each_strategy() -> None:
     tally = run_soak(runs=8)
     assert tally.runs == 8
     assert not tally.violations, [(found.strategy, found.violation) for found in tally.failures]
-    assert {strategy for strategy, _, _ in tally.runs_by_setup} == set(STRATEGIES)
+    assert {strategy for strategy, _, _ in tally.runs_by_setup} == set(BUILTIN_STRATEGIES)
     assert tally.answered > 1_000  # the soak plays thousands
 
 
