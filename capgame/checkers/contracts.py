@@ -19,6 +19,9 @@ CONTRACTS: dict[str, tuple[AnomalyKind, ...]] = {
 
 
 def suspect_kinds(contract: str) -> tuple[AnomalyKind, ...]:
-    """Return the kinds that can break a contract. A lost removal or withdrawal shares its kind with other harm."""
-    lost_removals = (AnomalyKind.RESURRECTED_ITEM, AnomalyKind.MONEY_MADE) if contract == NO_LOST_WRITES else ()
-    return (*CONTRACTS[contract], *lost_removals)
+    """Return the kinds that can break a contract. Some do so only if they concern an acknowledged update."""
+    sometimes = {
+        NO_LOST_WRITES: (AnomalyKind.RESURRECTED_ITEM, AnomalyKind.MONEY_MADE),
+        "money-conserved": (AnomalyKind.DIVERGED_WRITE,),
+    }
+    return (*CONTRACTS[contract], *sometimes.get(contract, ()))

@@ -3,9 +3,10 @@
 Start with `session`, which builds and advances a run, or `headless`, which plays a whole run from a script.
 
 - `config`: the level, offer, knobs and seed of a run.
-- `service`: one product's cluster, clients and judge. Its parts are `probes`, `move_tracker`, `log_growth` and
-  `final_check`, which see it as a `service_state`.
+- `service`: one product's cluster, clients and judge. Its parts are `probes`, `move_tracker`, `log_growth`,
+  `replica_reports`, `wipes` and `final_check`, which see it as a `service_state`.
 - `operator`: the player's moves. `scoring`: checks and budgets. `results`: the final result and its JSON.
+- `ledger`: what became of each acknowledged update.
 - `settling`: the final reads after the shift. `fog`: what the player learns, and when.
 - `events`: the typed events that the pager reports. `attribution`: the fault behind a wrong answer.
 - `requests`, `request_path` and `demo`: single requests sent by hand, and the messages that they cause.

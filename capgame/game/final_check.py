@@ -1,99 +1,110 @@
-"""Decides which of the replicas' values count at the end of a run, and passes them to the judge."""
+"""Collects every replica's final copy for the judge: its answers to the final reads, or else what it stores."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Set
+from typing import TYPE_CHECKING, NamedTuple
 
-from capgame.checkers.anomaly import Anomaly
-from capgame.checkers.final_state import FinalState, FinalValues, Promotions, superseding_promotion
 from capgame.errors import SimulationError
-from capgame.game.known_answers import is_built_in
-from capgame.game.ledger.entries import acknowledged_updates
-from capgame.game.replica_reports import final_report, local_value, local_values
-from capgame.game.scoring.judge import MISSING_DATA_KINDS
+from capgame.game.ledger.records import Copies, build_records
+from capgame.game.replica_reports import ReplicaProbe
 from capgame.i18n import tr
 from capgame.runtime.user_errors import print_notice
-from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import State, is_read_result
+from capgame.values.sequential import State
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
 
+WipedUpdates = Mapping[str, Set[int] | None]
 
-def check_final_state(service: ServiceState) -> None:
-    """Judge the answers of the settle phase. A key that went unanswered is read from the replicas' own copies."""
+
+class KeyCopies(NamedTuple):
+    """One key's part of `Copies`."""
+
+    values: Mapping[str, State]
+    may_lag: tuple[str, ...] = ()
+    unreadable: tuple[str, ...] = ()
+
+
+def check_final_state(service: ServiceState, wiped: WipedUpdates) -> None:
+    """Close the ledger, after the settle phase and while the fences are still lifted."""
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
-    sequential, f = service.workload.sequential, service.workload.final
-    answers = {
-        key: {node: values[node] for node in sorted(values) if is_read_result(sequential, values[node])}
-        for key, values in service.final_values.items()
-    }
+    offer, probe = service.config.offer.name, ReplicaProbe(service)
     try:
-        salvaged = _salvage(service, answers)
-        finals = answers | salvaged
-        copies, unreadable = _copies_to_compare(service, answers, promotions)
-        if unanswered := [key for key, values in finals.items() if not values]:
-            print_notice(tr("judge.unreadable", offer=service.config.offer.name))
-            unreadable |= dict.fromkeys(unanswered, service.cluster.copies)
-        report = final_report(service, copies | salvaged, salvaged.keys())
-        if service.cluster.reigns:  # the cluster is down, and only a report can tell a fork from copies that lag
-            copies |= {key: values if key in report.applied else {} for key, values in salvaged.items()}
-        silent = {part for key in salvaged for part in (key, *sequential.keys(f, key, None))}
-        service.judge.settle(finals, promotions, silent, copies, report=replace(report, unreadable=unreadable))
+        copies = FinalCopies(service, probe).collect(wiped)
+        records = build_records(service.workload.reader, service.judge.history.operations, copies, promotions)
+        service.judge.close(records, promotions, probe.recovery())
     except (TypeError, ValueError) as error:  # a user's strategy may answer with values of another data type
-        message = tr("api.unreadable-final-state", offer=service.config.offer.name, kind=service.workload.id, why=error)
+        message = tr("api.unreadable-final-state", offer=offer, kind=service.workload.id, why=error)
         raise SimulationError(message) from error
+    if not all(copies.values.values()):
+        print_notice(tr("judge.unreadable", offer=offer))
+    if records.contradicted:
+        print_notice(tr("ledger.report-contradicted", offer=offer, key=records.contradicted))
 
 
-def find_losses(service: ServiceState, keys: Iterable[str]) -> list[Anomaly]:
-    """Return the data losses at `keys` if the replicas' own copies were final now."""
-    copies = {key: local_values(service, key) for key in dict.fromkeys(keys)}
-    anomalies = service.workload.finish(FinalState(service.judge.history.operations, copies)) if copies else ()
-    return [anomaly for anomaly in anomalies if anomaly.kind in MISSING_DATA_KINDS and anomaly.key in copies]
+class FinalCopies:
+    def __init__(self, service: ServiceState, probe: ReplicaProbe) -> None:
+        self._service, self._probe, self._names = service, probe, service.cluster.copies
+        is_valid = service.workload.sequential.is_read_result
+        self._answers = service.workload.reader.split(
+            {
+                key: {node: values[node] for node in sorted(values) if is_valid(values[node])}
+                for key, values in service.final_values.items()
+            }
+        )
+        self._has_leaders, self._lacks_leader = bool(service.cluster.reigns), service.lacks_leader
+        self._is_down = self._has_leaders and self._lacks_leader
+        answering = set() if self._is_down else set[str]().union(*self._answers.values())
+        self._responders = {name: service.responders.get(name, name) for name in self._names if name in answering}
+        # A node that forwards reads to a leader speaks for that leader's side.
+        followers = service.followers()
+        self._followers = {name for name in followers if self._responders.get(name, name) in followers}
+        partial = (name for name, node in probe.nodes.items() if not node.keeps_every_key)
+        self._may_lag = {*followers, *service.removed_nodes(), *partial}
+        dispensable = set(self._names) if self._has_leaders else self._may_lag
+        self._outside = dispensable - answering if answering else set()
 
+    def collect(self, wiped: WipedUpdates) -> Copies:
+        reader = self._service.workload.reader
+        completed = {
+            key: self._complete(key, answers)
+            for key, answers in self._answers.items()
+            if self._is_down or len(answers) < len(self._names)
+        }
+        values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
+        in_doubt = wiped or reader.is_sum or any(len({*by_node.values()}) > 1 for by_node in values.values())
+        return Copies(
+            values,
+            self._probe.reports(values, self._responders) if in_doubt else {},
+            followers=self._followers,
+            fenced=set(self._service.lifted_fences),
+            outside=self._outside,
+            may_lag={key: copies.may_lag for key, copies in completed.items() if copies.may_lag},
+            unreadable={key: copies.unreadable for key, copies in completed.items() if copies.unreadable},
+            wiped=wiped,
+        )
 
-def _salvage(service: ServiceState, answers: FinalValues) -> dict[str, dict[str, State]]:
-    """Return what the replicas' disks hold of the keys that too few of them answered for."""
-    # Without a leader, a replica answers only for its own copy, so every replica must have answered.
-    needed = len(service.cluster.copies) if service.lacks_leader else 1
-    salvaged = {}
-    for key in (key for key, values in answers.items() if len(values) < needed):
-        copies = local_values(service, key, lambda node, part: node.salvage(part))
-        if not copies and not answers[key]:
-            copies = local_values(service, key)
-        if copies:
-            salvaged[key] = copies
-    return salvaged
+    def _complete(self, key: str, answers: Mapping[str, State]) -> KeyCopies:
+        """Add what the silent nodes store. Without a leader, an answer speaks only for one copy."""
+        silent = [name for name in self._probe.nodes if name not in answers]
+        own = {name: value for name in silent if (value := self._probe.value(name, key)) is not None}
+        if (self._lacks_leader or not answers) and (salvaged := self._salvage(key, {**answers, **own})):
+            return salvaged
+        if not answers and len(own) < len(self._names):
+            return KeyCopies({}, unreadable=self._names)
+        values = dict(sorted({**answers, **own}.items()))
+        if self._is_down or (self._has_leaders and not answers):
+            return KeyCopies(values, may_lag=self._names)
+        owing = [name for name in silent if name not in self._may_lag and self._probe.nodes[name].leaderless]
+        may_lag = tuple(name for name in own if name in self._may_lag)
+        return KeyCopies(values, may_lag, tuple(name for name in owing if name not in own))
 
-
-def _copies_to_compare(
-    service: ServiceState, answers: FinalValues, promotions: Promotions
-) -> tuple[dict[str, dict[str, State]], dict[str, tuple[str, ...]]]:
-    """Return the answers together with the copies of the silent nodes that must agree, and the nodes that show none."""
-    copies = {key: dict(values) for key, values in answers.items()}
-    unreadable: dict[str, tuple[str, ...]] = {}
-    if service.cluster.reigns and service.lacks_leader:  # the copies differ until the cluster commits again
-        return {key: values for key, values in copies.items() if len(values) == len(service.cluster.copies)}, {}
-    for node in _independent_nodes(service, promotions):
-        for key in (key for key, values in answers.items() if node.name not in values):
-            if (value := local_value(service, node.name, key)) is not None:
-                copies[key][node.name] = value
-            elif node.leaderless:
-                unreadable[key] = (*unreadable.get(key, ()), node.name)
-    return copies, unreadable
-
-
-def _independent_nodes(service: ServiceState, promotions: Promotions) -> list[Strategy]:
-    """Return the members whose copies count even if they don't answer. A silent follower's copy may merely lag."""
-    cluster, removed = service.cluster, service.removed_nodes()
-    names = [name for name in cluster.copies if name not in removed and not cluster.machines[name].fenced]
-    if cluster.reigns:
-        # A built-in leader that can't answer has lost its cluster, and what only it holds is charged as lost.
-        operations = () if is_built_in(service.config.strategy) else service.judge.history.operations
-        updates = acknowledged_updates(service.workload.sequential, operations)
-        rivals = {op.node for op in updates if superseding_promotion(op, promotions)}
-        names = [name for name in names if name in rivals]
-    nodes = (cluster.machines[name].node for name in names)
-    return [node for node in nodes if isinstance(node, Strategy) and node.keeps_every_key]
+    def _salvage(self, key: str, shown: Mapping[str, State]) -> KeyCopies | None:
+        """Disks may differ in uncommitted updates, so they can't stand in for copies that must agree and don't."""
+        disks = self._probe.values(key, salvage=True)
+        binding = [value for name, value in shown.items() if name not in self._may_lag and not self._has_leaders]
+        if len(disks) < len(self._names) or self._service.workload.reader.differ(binding):
+            return None
+        is_unchecked = self._service.config.strategy.leaderless and not shown
+        return KeyCopies(disks, tuple(name for name in disks if name in self._may_lag or not is_unchecked))

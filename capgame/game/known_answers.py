@@ -43,7 +43,7 @@ class EarlierRead(NamedTuple):
 def can_skip_reads(service: ServiceState, keys: Sequence[str]) -> bool:
     """Return whether the verdict depends only on the replicas' copies, and not on the timing of the reads."""
     strategy, knobs = service.config.strategy, service.cluster.knobs
-    if len(keys) < MIN_KEYS or not is_built_in(strategy):
+    if len(keys) < MIN_KEYS or not _is_built_in(strategy):
         return False
     # Without anti-entropy, what a quorum returns and repairs depends on which replicas respond first.
     return "read-repair" not in knobs or bool(knobs["anti-entropy-every"])
@@ -139,7 +139,7 @@ class KnownAnswers:
         self._copies_at = now
 
 
-def is_built_in(strategy: type[Strategy]) -> bool:
+def _is_built_in(strategy: type[Strategy]) -> bool:
     """A subclass is not: it may answer from anything."""
     return strategy.id in BUILTIN_STRATEGIES and strategy.__module__.startswith("capgame.strategies.")
 

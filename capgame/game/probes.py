@@ -15,7 +15,6 @@ from capgame.strategies.resource import ProtectedResource
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.sequential import LockState
 from capgame.values.units import SECOND_US
-from capgame.workloads.lock import LockWorkload
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -132,7 +131,7 @@ def describe_tokens(service: ServiceState, name: str) -> str:
     A resource that checks tokens refuses jobs until the lock service's tokens are as high as its own.
     """
     node, workload = service.cluster.machines[name].node, service.workload
-    if not isinstance(workload, LockWorkload) or not isinstance(node, Strategy):
+    if not workload.takes_locks or not isinstance(node, Strategy):
         return ""
     locks = [f"{workload.letter}{index}" for index in range(workload.demand.parameters[workload.words.keys])]
     if isinstance(node, ProtectedResource):

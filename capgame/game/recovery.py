@@ -58,7 +58,7 @@ def estimate_recovery(judge: Judge, charges: Sequence[Charge], verbs: RecoveryVe
     against = {name for charge in remaining for name in judge.contracts_against(charge.anomaly)}
     broken = tuple(name for name in judge.meters.tally.contracts if name in against)
     unsaved = len({*ledger.missing, *ledger.refundable} - saved)
-    return Recovery(verbs, sum((charge.price for charge in remaining), refunds), broken, unsaved)
+    return Recovery(verbs, sum((charge.price - charge.replaces for charge in remaining), refunds), broken, unsaved)
 
 
 def _is_affordable(session: Session, verbs: RecoveryVerbs) -> bool:

@@ -18,8 +18,6 @@ from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.sim.clients import RequestClients
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import CANCEL, RESERVE
-from capgame.workloads.tickets import TicketsWorkload
 
 
 class RefundableSale(NamedTuple):
@@ -38,10 +36,10 @@ def refunding_node(service: Service) -> str | None:
 
 def refundable_tickets(service: Service, node: str) -> list[RefundableSale]:
     """Return the reservations that can be refunded at `node`, in the order in which they would be."""
-    workload, operations = service.workload, service.judge.history.operations
-    assert isinstance(workload, TicketsWorkload), workload.id
-    cancelled = {(op.key, op.value) for op in operations if op.f == CANCEL and not had_no_effect(op)}
-    sales = [op for op in operations if op.f == RESERVE and took_effect(op) and (op.key, op.value) not in cancelled]
+    limit, operations = service.workload.reader.limit, service.judge.history.operations
+    assert limit is not None, service.workload.id
+    cancelled = {(op.key, op.value) for op in operations if op.f == limit.frees and not had_no_effect(op)}
+    sales = [op for op in operations if op.f == limit.takes and took_effect(op) and (op.key, op.value) not in cancelled]
     copies = {key: _tickets_at(service, node, key) for key in {op.key: None for op in sales}}
     discarded = {service.cluster.evidence.operation_id(item.identity) for item in service.inspector.discarded_updates()}
     held = {sale.id: sale for sale in sales if (copy := copies[sale.key]) is None or sale.value in copy}
@@ -51,7 +49,7 @@ def refundable_tickets(service: Service, node: str) -> list[RefundableSale]:
     refundable = []
     for sale in (*held.values(), *waiting):
         taken[sale.key] += 1
-        refundable.append(RefundableSale(sale, taken[sale.key] > workload.seats, sale.id not in held))
+        refundable.append(RefundableSale(sale, taken[sale.key] > limit.size, sale.id not in held))
     return sorted(refundable, key=lambda item: item.lacks_seat)[::-1]
 
 
@@ -59,18 +57,18 @@ def send_refunds(service: Service, node: str, count: int) -> int:
     """Refund up to `count` tickets at `node`, and return how many."""
     region = service.cluster.geography.nodes[node]
     group = max(service.clients, key=lambda name: (service.is_connected(name, node), name == region))
-    workload, clients = service.workload, service.clients[group]
-    assert isinstance(workload, TicketsWorkload), workload.id
+    limit, clients = service.workload.reader.limit, service.clients[group]
+    assert limit is not None, service.workload.id
     assert isinstance(clients, RequestClients)
     refunds = refundable_tickets(service, node)[:count]
     for sale, _, is_waiting in refunds:
-        workload.forget(sale)
+        service.workload.forget(sale)
         service.judge.expect_refund(sale)
         if is_waiting:
             service.cluster.recovery.withdrawn.add(sale.id)
-            clients.record_done(node, CANCEL, sale.key, sale.value)
+            clients.record_done(node, limit.frees, sale.key, sale.value)
         else:
-            clients.send(node, CANCEL, sale.key, sale.value)
+            clients.send(node, limit.frees, sale.key, sale.value)
     return len(refunds)
 
 

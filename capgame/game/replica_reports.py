@@ -1,173 +1,146 @@
-"""Collects the ledger's input from a cluster: the replicas' own copies, and the strategy's report."""
+"""Reads the running replicas for the ledger: their own copies, and the strategy's report on them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Set
-from dataclasses import replace
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
-from capgame.checkers.final_state import FinalValues
-from capgame.game.known_answers import is_built_in
-from capgame.game.ledger.entries import AppliedUpdates, LiveLedger, StrategyReport, acknowledged_updates
-from capgame.history.operation import Operation
+from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.events import took_effect
+from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
+from capgame.game.ledger.entries import LiveLedger, StrategyReport
+from capgame.game.ledger.final import close_ledger
+from capgame.game.ledger.records import ClusterRecords, Copies, Reports, build_records
+from capgame.i18n import tr
+from capgame.runtime.user_errors import print_notice
 from capgame.sim.auditor import as_final_value
-from capgame.strategies.inspector import LogInspector, ReplicaInspector
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import Bank, Counter, Feed, Register, SequentialSpec, State, is_read_result
+from capgame.values.sequential import State
+from capgame.workloads.copies import UpdateReport
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
 
-StateReader = Callable[[Strategy, str], State]
+CHECKED_KEYS = 16  # of the keys that a report calls safe, the live ledger reads this many, to check that report
 
 
-def own_copy(node: Strategy, key: str) -> State:
-    return node.copy_of(key)
+class ReplicaProbe:
+    """Reads one service at one instant. A strategy's hooks are optional, so one that fails stops nothing."""
 
+    def __init__(self, service: ServiceState) -> None:
+        self._service = service
+        self.inspector = service.inspector
+        nodes = {name: service.cluster.machines[name].node for name in sorted(service.cluster.copies)}
+        self.nodes = {name: node for name, node in nodes.items() if isinstance(node, Strategy)}
 
-def local_value(service: ServiceState, name: str, key: str, state_of: StateReader = own_copy) -> State:
-    """Return what a final read of one replica's own state would give, or None if that state is unavailable."""
-    sequential, f = service.workload.sequential, service.workload.final
-    node = service.cluster.machines[name].node
-    states = [state_of(node, part) if isinstance(node, Strategy) else None for part in sequential.keys(f, key, None)]
-    if None in states:
-        return None
-    value = sequential.step(f, None, *states)[1].value
-    return as_final_value(value) if is_read_result(sequential, value) else None
+    def value(self, name: str, key: str, *, salvage: bool = False) -> State:
+        """Return a replica's own value of a stored key, or None if it shows none."""
+        workload = self._service.workload
+        try:
+            state = self.nodes[name].salvage(key) if salvage else self.nodes[name].copy_of(key)
+            value = None if state is None else as_final_value(workload.reader.value_of(state, workload.final))
+            (value,) = {value}  # the ledger compares values in sets
+        except Exception:  # `copy_of` may well fail for a key that hasn't arrived yet
+            return None
+        return value
 
+    def values(self, key: str, *, salvage: bool = False) -> dict[str, State]:
+        return {name: value for name in self.nodes if (value := self.value(name, key, salvage=salvage)) is not None}
 
-def local_values(service: ServiceState, key: str, state_of: StateReader = own_copy) -> dict[str, State]:
-    """Return each replica's own value for `key`, or an empty dict if any replica's state is unavailable."""
-    values = {name: local_value(service, name, key, state_of) for name in service.cluster.copies}
-    return {} if None in values.values() else values
+    def report(self, name: str, key: str) -> UpdateReport | None:
+        try:
+            applied = self.inspector.reported_updates(name, key)
+            return None if applied is None else UpdateReport(applied, self.inspector.pending_updates(name))
+        except Exception as error:
+            print_notice(tr("ledger.report-failed", offer=self._service.config.offer.name, why=type(error).__name__))
+            return None
 
+    def reports(self, values: FinalValues, responders: Mapping[str, str] | None = None) -> Reports:
+        """Return a report for every value, or none. Pass the `responders` if the values are answers to reads."""
+        reports: dict[str, dict[str, UpdateReport]] = {}
+        for key, by_node in values.items():
+            for name, value in by_node.items():
+                source = self._source(key, value, responders[name]) if responders and name in responders else name
+                if (report := self.report(source, key)) is None:
+                    return {}
+                reports.setdefault(key, {})[name] = report
+        return reports
 
-def final_report(service: ServiceState, values: FinalValues, salvaged: Set[str]) -> StrategyReport:
-    """Report on the final values that don't speak for themselves. Those of the `salvaged` keys are not answers."""
-    if not is_built_in(service.config.strategy):
-        return _report(service, {})
-    is_sum = isinstance(service.workload.sequential, Bank | Counter)
-    in_doubt = {key: copies for key, copies in values.items() if is_sum or len(set(copies.values())) > 1}
-    inspector, applied = service.inspector, {}
-    for key, updates in _updates_by_key(service, in_doubt).items():
-        sources = {name: name for name in values[key]} if key in salvaged else _sources(service, key, values[key])
-        if copies := _applied_updates(service, inspector, key, sources):
-            applied[key] = {name: updates & ids for name, ids in copies.items()}
-    return replace(_report(service, applied), stranded=_stranded_writes(service, inspector, values))
+    def recovery(self) -> StrategyReport:
+        cluster, operation_id = self._service.cluster, self._service.cluster.evidence.operation_id
+        discarded = self.inspector.discarded_updates() if self._service.workload.final else ()
+        replayed = set(map(operation_id, cluster.recovery.replayed))
+        return StrategyReport(tuple(operation_id(update.identity) for update in discarded), replayed)
+
+    def records(self, keys: Iterable[str] | None = None) -> ClusterRecords:
+        """Return what each running replica holds of these stored keys; by default, of all that have updates."""
+        reader, operations = self._service.workload.reader, self._service.judge.history.operations
+        values = {key: self.values(key) for key in (reader.updates_by_key(operations) if keys is None else keys)}
+        return build_records(reader, operations, Copies(values, self.reports(values)))
+
+    def _source(self, key: str, answer: State, responder: str) -> str:
+        """Return whose copy an answer came from. A coordinator may have asked others."""
+        return next((name for name in (responder, *self.nodes) if self.value(name, key) == answer), responder)
 
 
 def read_live_ledger(service: ServiceState) -> LiveLedger:
     """Return the ledger as it stands, without changing the run. It takes time linear in the history."""
     from capgame.game.ledger.live import RunningReplicas, live_ledger  # imported late: a scripted run doesn't need it
 
-    judge, spec, inspector = service.judge, service.workload.sequential, service.inspector
-    running = [name for name in service.cluster.copies if service.cluster.machines[name].node is not None]
-    values, applied = {}, {}
-    contenders = _contenders(service, running)
-    for key in _keys_in_doubt(service, inspector, contenders[0]):
-        values[key] = {name: value for name in running if (value := _live_value(service, name, key)) is not None}
-        if copies := _applied_updates(service, inspector, key, {name: name for name in values[key]}):
-            applied[key] = copies
-    is_complete = (bool(applied) or inspector.merges_updates) and not _may_hold_more(service)
-    replicas = RunningReplicas(values, contenders, is_complete)
-    report = _report(service, applied)
+    judge, probe = service.judge, ReplicaProbe(service)
+    contenders = _contenders(service, probe)
+    records = probe.records(_keys_in_doubt(service, probe, contenders))
+    if records.contradicted:
+        records = probe.records()
+    is_complete = (bool(records.copies.reports) or probe.inspector.merges_updates) and not _may_hold_more(service)
     return live_ledger(
-        spec,
+        service.workload.reader,
         judge.history.operations,
-        replicas,
-        report=report,
+        RunningReplicas(records, contenders, is_complete),
+        report=probe.recovery(),
         refunds=judge.ticket_refunds,
         counts_seats=judge.counts_seats,
     )
 
 
-def _report(service: ServiceState, applied: AppliedUpdates) -> StrategyReport:
-    cluster, operation_id = service.cluster, service.cluster.evidence.operation_id
-    discarded = service.inspector.discarded_updates() if service.workload.final else ()
-    followers = {name for name, status in service.statuses().items() if cluster.reigns and not status.leads}
-    replayed = set(map(operation_id, cluster.recovery.replayed))
-    return StrategyReport(applied, tuple(operation_id(update.identity) for update in discarded), replayed, followers)
+def losses_at(service: ServiceState, keys: Iterable[str]) -> list[Anomaly]:
+    """Return the ledger's losses at these stored keys, if the replicas' own copies were final now."""
+    probe, workload, keys = ReplicaProbe(service), service.workload, set(keys)
+    if not keys or len(probe.nodes) < len(service.cluster.copies):
+        return []
+    run = FinalState(service.judge.history.operations, {})
+    ledger = close_ledger(workload.reader, run, probe.records(sorted(keys)), workload.finish)
+    losses = workload.reader.blamed_losses(run, ledger.anomalies).values()
+    return [anomaly for anomaly in losses if anomaly.key in keys and not is_disagreement(anomaly)]
 
 
-def _live_value(service: ServiceState, name: str, key: str) -> State:
-    try:
-        return local_value(service, name, key)
-    except Exception:  # a user's `copy_of` may fail for a key that hasn't arrived yet, and looking must not stop a run
-        if is_built_in(service.config.strategy):
-            raise
-        return None
-
-
-def _stranded_writes(service: ServiceState, inspector: ReplicaInspector, values: FinalValues) -> dict[int, str]:
-    """Return the writes that only unread nodes have seen. The other side's later writes would hide them."""
-    spec, read = service.workload.sequential, {name for copies in values.values() for name in copies}
-    unread = [name for name in service.cluster.copies if name not in read]
-    if not (unread and isinstance(spec, Register | Feed)):
-        return {}
-    seen = {name: inspector.seen_updates(name) or set() for name in service.cluster.copies}
-    survivors = set().union(*(ids for name, ids in seen.items() if name in read))
-    return {
-        op.id: name
-        for op in acknowledged_updates(spec, service.judge.history.operations)
-        for name in unread
-        if op.id in seen[name] and op.id not in survivors
-        if local_value(service, name, op.key) not in values[op.key].values()
-    }
-
-
-def _updates_by_key(service: ServiceState, keys: Iterable[str]) -> dict[str, set[int]]:
-    spec = service.workload.sequential
-    updates: dict[str, set[int]] = {key: set() for key in keys}
-    for op in acknowledged_updates(spec, service.judge.history.operations if updates else ()):
-        for key in _updated_keys(spec, op):
-            if key in updates:
-                updates[key].add(op.id)
-    return updates
-
-
-def _sources(service: ServiceState, key: str, answers: Mapping[str, State]) -> dict[str, str]:
-    """Return whose copy each node answered with, or nothing if that is unclear. A node may have asked others."""
-    own = {name: local_value(service, name, key) for name in service.cluster.copies}
-    holders = {value: name for name, value in own.items()}
-    if not holders.keys() >= set(answers.values()):
-        return {}
-    return {name: name if own[name] == value else holders[value] for name, value in answers.items()}
-
-
-def _applied_updates(
-    service: ServiceState, inspector: ReplicaInspector, key: str, sources: Mapping[str, str]
-) -> dict[str, Set[int]]:
-    """Return what each node's source has applied, or nothing unless that is known for all."""
-    if not is_built_in(service.config.strategy):  # a subclass may keep updates where its inspector doesn't look
-        return {}
-    reports = {name: inspector.applied_updates(source, key) for name, source in sources.items()}
-    known = {name: ids for name, ids in reports.items() if ids is not None}
-    return known if len(known) == len(reports) else {}
-
-
-def _contenders(service: ServiceState, running: list[str]) -> list[list[str]]:
+def _contenders(service: ServiceState, probe: ReplicaProbe) -> list[list[str]]:
+    running = list(probe.nodes)
     if service.cluster.reigns:
         leader = service.leader_name()
         return [[leader] if leader in running and service.statuses()[leader].leads else running]
-    keeps_newest = isinstance(service.workload.sequential, Register | Feed) or service.config.strategy.by_majority
-    is_sharded = not all(node.keeps_every_key for node in service.cluster.nodes if isinstance(node, Strategy))
-    if keeps_newest or is_sharded or not running or service.inspector.merges_updates:
+    keeps_newest = service.workload.reader.overwrites or service.config.strategy.by_majority
+    is_sharded = not all(node.keeps_every_key for node in probe.nodes.values())
+    if keeps_newest or is_sharded or not running or probe.inspector.merges_updates:
         return [running]
     return [[name] for name in running]
 
 
-def _keys_in_doubt(service: ServiceState, inspector: ReplicaInspector, prevailing: list[str]) -> list[str]:
-    """Return the updated keys, without those whose updates are all in the leader's log. There may be thousands."""
-    spec, strategy = service.workload.sequential, service.config.strategy
-    updates = acknowledged_updates(spec, service.judge.history.operations)
-    if prevailing and isinstance(inspector, LogInspector) and is_built_in(strategy):
-        logged = inspector.seen_updates(prevailing[0]) or set()
-        updates = [op for op in updates if op.id not in logged]
-    return list({key: None for op in updates for key in _updated_keys(spec, op)})
+def _keys_in_doubt(service: ServiceState, probe: ReplicaProbe, contenders: list[list[str]]) -> list[str]:
+    """Return the keys to read. There may be thousands, of which the copy that prevails reports nearly all as safe."""
+    workload = service.workload
+    updates = workload.reader.updates_by_key(service.judge.history.operations)
+    if workload.reader.limit is not None:
+        return list(dict.fromkeys((*workload.stocks, *updates)))
+    if len(contenders) > 1 or not contenders[0]:
+        return list(updates)
 
+    def is_safe(key: str) -> bool:
+        report = probe.report(contenders[0][0], key)
+        return report is not None and all(report.includes(op.id) for op in updates[key] if took_effect(op))
 
-def _updated_keys(spec: SequentialSpec, op: Operation) -> tuple[str, ...]:
-    return spec.keys(op.f, op.key, op.value) if isinstance(spec, Bank) else (op.key,)
+    keys = list(updates)
+    return [key for key in keys[:-CHECKED_KEYS] if not is_safe(key)] + keys[-CHECKED_KEYS:]
 
 
 def _may_hold_more(service: ServiceState) -> bool:

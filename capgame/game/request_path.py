@@ -22,8 +22,9 @@ from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.requests import CLIENT_PREFIX, Read, Write
 from capgame.sim.stream import StreamAck
-from capgame.values.sequential import READ_OPERATIONS, Register
+from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.wire import wire_name
+from capgame.workloads.copies import reader_for
 
 MAX_LOSSES = 20  # of one type on one link; a partition repeats large batches, which are slow to search
 
@@ -51,6 +52,7 @@ class RequestPath:
     def __init__(self, cluster: Cluster, operations: Sequence[Operation], operation_id: int) -> None:
         self.messages: dict[SentMessage, bool] = {}  # whether each carries the request or its update
         self._cluster, self._operations, self._operation_id = cluster, operations, operation_id
+        self._stores_argument = reader_for(cluster.sequential).stores_argument
         self._attempts: set[SentMessage] = set()  # membership tests only
         self._deliveries: dict[str, list[SentMessage]] = {}  # by node: the messages that bring it the update
         self._losses: Counter[tuple[str, str, type]] = Counter()
@@ -133,7 +135,7 @@ class RequestPath:
         if op.f in READ_OPERATIONS or message.target not in self._cluster.copies or not names_key(message.body, op.key):
             return False
         # Only a register's value travels as it was written. A counter's add, for example, is part of a sum.
-        if isinstance(self._cluster.sequential, Register):
+        if self._stores_argument:
             return stored_value(op) in parts
         return message.request is None or message.request in self._attempts
 

@@ -22,7 +22,7 @@ from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.verdict import Verdict
 from capgame.game.service import Service
 from capgame.history.operation import FAIL, INFO, OK, Operation
-from capgame.values.sequential import READ, READ_OPERATIONS, TRANSFER, WITHDRAW, WRITE, Counter, Register
+from capgame.values.sequential import READ, READ_OPERATIONS, TRANSFER, WITHDRAW, WRITE
 
 
 class DeliveryRecord(Protocol):
@@ -64,7 +64,7 @@ def _resent_updates(service: Service, anomaly: Anomaly) -> list[Operation]:
 
 def _is_implicated(service: Service, anomaly: Anomaly, update: Operation) -> bool:
     """Return whether the update is the one charged, or wrote a register's value that a read of the anomaly saw."""
-    if not isinstance(service.workload.sequential, Register):
+    if not service.workload.reader.stores_argument:
         return update.id == anomaly.operations[0]
     involved = (service.judge.history.operations[number - 1] for number in anomaly.operations)
     return any(op.f == READ and op.value == update.value for op in involved)
@@ -72,12 +72,12 @@ def _is_implicated(service: Service, anomaly: Anomaly, update: Operation) -> boo
 
 def _explains(service: Service, anomaly: Anomaly, update: Operation, active_until_us: int) -> bool:
     """Return whether the anomaly could come from applying the update again, by `active_until_us`."""
-    sequential = service.workload.sequential
+    reader = service.workload.reader
     if anomaly.kind is AnomalyKind.DIVERGED_WRITE:  # replicas must agree however often it was applied
         return False
-    if isinstance(sequential, Counter):
+    if reader.only_grows:
         return anomaly.kind is AnomalyKind.DOUBLE_ADD
-    if not isinstance(sequential, Register):
+    if not reader.stores_argument:
         return not (anomaly.kind is AnomalyKind.MONEY_MADE and update.f == WITHDRAW)
     history = _register_history(service, anomaly)
     copy = _second_application(update, history, active_until_us)

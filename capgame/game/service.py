@@ -17,15 +17,17 @@ from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_client_config, build_geography, build_workload
 from capgame.game.events import EventLog
-from capgame.game.final_check import check_final_state, find_losses
+from capgame.game.final_check import check_final_state
 from capgame.game.ledger.entries import LiveLedger
+from capgame.game.ledger.records import ClusterRecords
 from capgame.game.log_growth import LOG_GROWTH_WINDOW_S, LogGrowthMeter
 from capgame.game.move_tracker import MoveTracker
-from capgame.game.replica_reports import read_live_ledger
+from capgame.game.replica_reports import ReplicaProbe, losses_at, read_live_ledger
 from capgame.game.requests import RequestSender
 from capgame.game.scoring.budgets import Tally, offered_value, parse_amounts
 from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.scoring.meters import GROUP_WINDOW_US, Meters
+from capgame.game.wipes import WipeLog
 from capgame.i18n import punctuate
 from capgame.levels.level import checks_split_brain
 from capgame.nemesis.runner import ActiveFault
@@ -44,7 +46,6 @@ from capgame.strategies.strategy import NodeStatus
 from capgame.values.sequential import CAS
 from capgame.values.units import WHOLE_PPM
 from capgame.workloads.arrivals import draw_arrivals
-from capgame.workloads.lock import LockWorkload
 
 MAX_TRACKED_MESSAGES = 300  # node-to-node messages that a watched service keeps
 TOLERABLE_TRUTH_SHARE = 0.5  # share of the truth budget; see `Service.tolerates_anomalies`
@@ -85,11 +86,14 @@ class Service:
         self.cluster.clients_retry = self.level.workload.retry > 0
         self.final_values: FinalValues = {}  # each replica's answers in the settle phase
         self.silent_nodes: dict[str, tuple[str, ...]] = {}  # by key: the replicas that were read and gave no answer
+        self.responders: dict[str, str] = {}  # by node: the replica that answered the final reads for it
+        self.lifted_fences: tuple[str, ...] = ()  # the nodes that the player left fenced, once the shift has ended
         self.skipped_final_reads = False  # if so, the trace differs from that of a full run
         self.recent_messages: deque[MessageInFlight] = deque(maxlen=MAX_TRACKED_MESSAGES)
         self.probe_reports: dict[str, str] = {}  # the latest probe report for each machine
         self.reported_links: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
         self._live_ledger: tuple[tuple[int, int], LiveLedger] | None = None  # the latest, after its instant
+        self.wipes = WipeLog(self)
         self.move_tracker = MoveTracker(self)
         self._log_growth = LogGrowthMeter(self)
         timeline.onlookers.append(self.move_tracker.report_progress)
@@ -137,7 +141,7 @@ class Service:
     def _create_clients(self) -> Mapping[str, RequestClients | LockWorkers]:
         counters = IdCounters()
         behavior = build_client_config(self.level)
-        if isinstance(self.workload, LockWorkload):
+        if self.workload.takes_locks:
             hold_us = self.workload.hold_us
             return {
                 group: LockWorkers(
@@ -187,9 +191,25 @@ class Service:
                 link.watcher = self.recent_messages.append
         self.requests.tap_links()
 
+    def lift_fences(self) -> None:
+        """Unfence every node until `settle`. Switching a replica off must not hide its data, or stop the others."""
+        for machine in self.cluster.machines.values():
+            if machine.fenced:
+                machine.fenced = False
+                self.lifted_fences += (machine.name,)
+
     def settle(self) -> None:
-        """Check the final state, after the settle phase has read every replica."""
-        check_final_state(self)
+        """Check the final state, after the settle phase has read every replica. Then put the fences back."""
+        check_final_state(self, self.wipes.erased)
+        for name in self.lifted_fences:
+            self.cluster.machines[name].fenced = True
+        for key, answers in self.final_values.items() if self.lifted_fences else ():
+            unfenced = {node: value for node, value in answers.items() if node not in self.lifted_fences}
+            self.final_values[key] = unfenced or answers
+
+    def records(self) -> ClusterRecords:
+        """Return which acknowledged updates each running replica holds now."""
+        return ReplicaProbe(self).records()
 
     def live_ledger(self) -> LiveLedger:
         """Return how the acknowledged updates stand now, whether or not the player can see that."""
@@ -203,13 +223,17 @@ class Service:
         """Whether the strategy has leaders, and no node is one."""
         return not (self.config.strategy.leaderless or any(status.leads for status in self.statuses().values()))
 
+    def followers(self) -> list[str]:
+        """Return the running nodes that only copy a leader; none if no node has ever taken the lead."""
+        return [name for name, status in self.statuses().items() if not status.leads] if self.cluster.reigns else []
+
     def hinted_keys(self) -> list[str]:
         """Return the key of every hint that is waiting for handoff."""
         return [key for status in self.statuses().values() for key in status.hinted]
 
     def losses_without_hints(self) -> list[Anomaly]:
         """Return the data losses that would occur if all hints were dropped."""
-        return find_losses(self, self.hinted_keys())
+        return losses_at(self, self.hinted_keys())
 
     @property
     def needs_promotion(self) -> bool:

@@ -25,6 +25,8 @@ class ServiceState(Protocol):
     judge: Judge
     final_values: FinalValues
     silent_nodes: dict[str, tuple[str, ...]]
+    responders: dict[str, str]
+    lifted_fences: tuple[str, ...]
     reported_links: set[tuple[int, str]]
 
     @property
@@ -39,6 +41,8 @@ class ServiceState(Protocol):
     def leader_name(self) -> str: ...
 
     def statuses(self) -> dict[str, NodeStatus]: ...
+
+    def followers(self) -> list[str]: ...
 
     def removed_nodes(self) -> list[str]: ...
 

@@ -6,7 +6,6 @@ from capgame.game.config import RunConfig, build_geography, build_workload
 from capgame.moves import MoveKind
 from capgame.moves.verbs import MoveArgument
 from capgame.strategies.knob import Count, Knob, Shares
-from capgame.values.sequential import Tickets
 
 STEP_COUNT = 20  # into how many steps a stock or a percentage is divided
 SHARE_PERCENTS = range(10, 100, 10)
@@ -48,15 +47,16 @@ def amounts_of(config: RunConfig, argument: MoveArgument, verb: str = "") -> tup
 
 def max_refunds(config: RunConfig) -> int:
     """Return the largest refund worth suggesting or searching: half of the seats, or 0 if there are no tickets."""
-    specs = (build_workload(part.level).sequential for part in config.parts)
-    return max((-(-spec.seats // 2) for spec in specs if isinstance(spec, Tickets)), default=0)
+    limits = (build_workload(part.level).reader.limit for part in config.parts)
+    return max((-(-limit.size // 2) for limit in limits if limit), default=0)
 
 
 def initial_stock(config: RunConfig) -> int:
     """Return the initial amount that the strategy divides among its nodes, or 0 if it divides nothing."""
-    objects = (build_workload(part.level).sequential for part in config.parts if part.strategy.divides)
-    divided = next(objects, None)
-    stock = divided.seats if isinstance(divided, Tickets) else getattr(divided, "initial", 0)
+    reader = next((build_workload(part.level).reader for part in config.parts if part.strategy.divides), None)
+    if reader is None:
+        return 0
+    stock = reader.limit.size if reader.limit else reader.spec.initial
     return stock if isinstance(stock, int) else 0
 
 

@@ -16,10 +16,10 @@ never agree were recorded with 30 s. It covers five cases:
   reads again. The node then answers for a cluster (possibly a second one) or not at all. This happens even if all
   replicas agree, since they may all lack the last writes until a new leader commits. Such a node is never read if a
   `reconfigure` removed it, or if a `force` did and its disk was wiped.
-- If fences have left the cluster unable to answer, they are lifted, unless the replicas report their logs.
-  Switching replicas off must not hide their data.
-- A key that some node did not answer for is read again, one node at a time (`serial_reads.py`). A node that still gives
-  no answer has no entry in `final_values`, and is listed in `silent_nodes`.
+- All fences are lifted, and those nodes are read too. The ledger then decides whose answers count.
+- A key that some node did not answer for is read again, one node at a time (`serial_reads.py`), unless only
+  followers were silent. A node that still gives no answer has no entry in `final_values`, and is listed in
+  `silent_nodes`.
 
 Every read is part of the digest. A run that needs none leaves out the reads that can tell nothing new
 (`known_answers.py`), and gets the same verdict.
@@ -31,7 +31,7 @@ import sys
 from collections.abc import Collection, Generator, Iterator, Sequence
 from dataclasses import dataclass
 
-from capgame.game.known_answers import KnownAnswers, can_skip_reads, is_built_in
+from capgame.game.known_answers import KnownAnswers, can_skip_reads
 from capgame.game.serial_reads import SerialReader
 from capgame.game.service import Service
 from capgame.moves import Move, MoveKind
@@ -39,7 +39,6 @@ from capgame.nemesis.runner import Nemesis
 from capgame.sim.auditor import Auditor
 from capgame.sim.machine import Machine
 from capgame.sim.timeline import Timeline
-from capgame.strategies.inspector import LogInspector
 from capgame.strategies.strategy import Strategy
 from capgame.values.units import SECOND_US
 
@@ -85,9 +84,11 @@ class SettlePhase:
 
     def _run_overtime(self, audits: Sequence[ReplicaAudit]) -> Iterator[int]:
         timeline = self._timeline
+        for audit in audits:
+            audit.lift_fences()
         yield from self._deliver_hints()
         for service, audit in zip(self._services, audits, strict=True):
-            if audit.lift_fences() or audit.before_hand_off:
+            if audit.before_hand_off:
                 audit.seconds_most = max(audit.seconds_most, 2 * MAX_SETTLE_S)
             for machine in _stale_readers(service):
                 if not _must_converge(machine):
@@ -152,7 +153,7 @@ def _must_converge(machine: Machine) -> bool:
 
 
 class ReplicaAudit:
-    """The final reads of one service. Fenced nodes and witnesses serve nothing, so they are not read."""
+    """The final reads of one service. Witnesses are not read, nor are fenced nodes until `lift_fences`."""
 
     def __init__(self, service: Service, unasked: Collection[str], full_rounds: int | None = None) -> None:
         self._service = service
@@ -167,21 +168,15 @@ class ReplicaAudit:
         self._full_rounds_left = full_rounds or 0
         self.before_hand_off = False  # whether hints existed when the last round began
         self._agreeing_rounds = 0  # consecutive rounds in which all replicas gave the same, unchanged answers
-        # How long this service may take to settle, overtime included.
-        self.seconds_most = MAX_SYNC_ROUNDS * service.config.strategy.round_us(cluster.knobs) // SECOND_US
+        self._sync_s = MAX_SYNC_ROUNDS * service.config.strategy.round_us(cluster.knobs) // SECOND_US
+        self.seconds_most = self._sync_s  # how long this service may take to settle, overtime included
 
-    def lift_fences(self) -> bool:
-        """Unfence every node if the cluster is down, and return whether that changed anything."""
-        service = self._service
-        is_down = not all(service.final_values.values()) or (service.cluster.reigns and service.lacks_leader)
-        # Logs are compared as they are. Unfencing a primary could discard writes that the player can still save.
-        reports_logs = isinstance(service.inspector, LogInspector) and is_built_in(service.config.strategy)
-        if not is_down or reports_logs or self._nodes == self._members:
-            return False
-        for name in self._members:
-            service.cluster.machines[name].fenced = False
-        self._nodes = self._members
-        return True
+    def lift_fences(self) -> None:
+        """Unfence every node, and allow the whole time for settling again if any was fenced."""
+        self._service.lift_fences()
+        if self._service.lifted_fences:
+            self._nodes = self._members
+            self.seconds_most = MAX_SETTLE_S + max(MAX_SETTLE_S, self._sync_s)
 
     def begin(self, *, read_all: bool = True) -> bool:
         """Start a round of reads, and return whether no client request was in flight before it."""
@@ -205,12 +200,12 @@ class ReplicaAudit:
     def repeat_unanswered(self) -> Iterator[int]:
         """Read again the keys that lack an answer, and store which nodes still give none."""
         service = self._service
-        # The reads of a built-in strategy don't compete, so its refusals are final.
-        if not is_built_in(service.config.strategy):
-            reader = SerialReader(service.timeline, self._auditor)
-            for key in self._silent_nodes():
+        reader, followers = SerialReader(service.timeline, self._auditor), set(service.followers())
+        for key, silent in () if service.needs_promotion else self._silent_nodes().items():
+            if not (service.final_values[key] and followers.issuperset(silent)):
                 service.final_values[key] |= yield from reader.read_key(key, self._nodes)
         service.silent_nodes = self._silent_nodes()
+        service.responders = {name: node for name, node in self._auditor.responders.items() if node in self._members}
 
     def _silent_nodes(self) -> dict[str, tuple[str, ...]]:
         return {

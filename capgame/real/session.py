@@ -115,7 +115,8 @@ class RealSession(Session):
             await trio.sleep(SETTLE_ROUND_S)
         self._servers.end_shift()
         keys = sorted({op.key for op in self.judge.history.operations})
-        names = [name for name, machine in self.cluster.machines.items() if not machine.fenced]
+        self.service.lift_fences()
+        names = list(self.cluster.machines)
         previous = None
         # Two equal rounds are needed, because a write that a cut held back can commit between the reads of one.
         while (latest := await self._servers.read_final_values(names, keys)) is None or latest != previous:

@@ -31,6 +31,7 @@ class Auditor:
     def __init__(self, cluster: Cluster, f: str = "read") -> None:
         self._f = f  # name of the read operation
         self.finals: FinalValues = {}
+        self.responders: dict[str, str] = {}  # by node: who gave its latest answer, which it may have forwarded
         self._cluster = cluster
         self._key_by_call: dict[int, str] = {}
         for name in cluster.machines:
@@ -60,3 +61,4 @@ class Auditor:
         key = self._key_by_call.pop(-call_id, None)
         if key is not None and type(reply) is Ok:
             self.finals[key][node] = as_final_value(reply.value)
+            self.responders[node] = reply.node

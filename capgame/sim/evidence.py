@@ -38,6 +38,9 @@ class Evidence:
     def operation_id(self, identity: int) -> int:
         return self.attempts.get(identity, identity)
 
+    def operation_ids(self, identities: Iterable[int]) -> set[int]:
+        return set(map(self.operation_id, identities) if self.attempts else identities)
+
     def updates_behind(self, key: str, versions: Iterable[Hashable]) -> set[int]:
         """Return the ids of the operations that led to these versions of a sum."""
         identities: dict[Hashable, int] = {}
@@ -45,7 +48,7 @@ class Evidence:
             while (key, version) in self.lineage and version not in identities:
                 parent, identities[version] = self.lineage[key, version]
                 version = parent
-        return {self.operation_id(identity) for identity in identities.values() if identity}
+        return self.operation_ids(filter(None, identities.values()))
 
     def note(self, state: str, at: int, node: str, key: str, identity: int, details: Mapping[str, object]) -> None:
         self.sightings.append(Sighting(state, at, node, key, identity, details))

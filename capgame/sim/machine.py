@@ -55,6 +55,7 @@ class Machine:
         self.frozen = False  # set by the operator: writes are refused
         self.fenced = False  # set by the operator: all requests are refused
         self.aborted = False  # a node stopped it, and it has not been booted since
+        self.before_crash: Callable[[str], None] | None = None  # gets the disk's fate; must not affect the run
         self.boots = 0
         self.slowness = 1  # current slowdown factor
         self.queue: ServiceQueue | None = ServiceQueue(self, capacity) if capacity.service_us else None
@@ -81,6 +82,8 @@ class Machine:
 
     def crash(self, fate: str = "keep") -> None:
         """Stop the node. `fate` says what happens to the disk: "keep", "lose" (unsynced writes) or "wipe"."""
+        if self.before_crash is not None:
+            self.before_crash(fate)
         node, self.node = self.node, None
         self.paused = False
         self.update_receiver()

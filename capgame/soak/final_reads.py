@@ -15,7 +15,6 @@ from capgame.i18n import tr
 from capgame.soak.liveness import must_answer_final_reads
 from capgame.strategies.strategy import Strategy
 from capgame.strategies.user_strategies import is_users_class
-from capgame.values.sequential import is_read_result
 
 
 def proven_charges(service: Service, charges: Sequence[Charge]) -> Sequence[Charge]:
@@ -25,7 +24,7 @@ def proven_charges(service: Service, charges: Sequence[Charge]) -> Sequence[Char
     answers = {
         key: values
         for key, values in service.final_values.items()
-        if values and all(is_read_result(service.workload.sequential, value) for value in values.values())
+        if values and all(map(service.workload.sequential.is_read_result, values.values()))
     }
     anomalies = service.workload.finish(FinalState(service.judge.history.operations, answers))
     proven = {anomaly.key for anomaly in anomalies if anomaly.key in answers}

@@ -6,11 +6,12 @@ They are computed on request, because some need several replicas or a pass over 
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Set
+from collections.abc import Hashable, Iterable, Sequence, Set
 from typing import NamedTuple, TypeVar
 
 from capgame.sim.cluster import Cluster
 from capgame.strategies.state_machine import StateMachine
+from capgame.values.log import LogEntry
 from capgame.values.sequential import Bank, Counter
 
 T = TypeVar("T")
@@ -25,13 +26,19 @@ class DiscardedUpdate(NamedTuple):
 class ReplicaInspector:
     """Reads a cluster without changing it. The defaults suit a protocol that has none of these figures.
 
-    A strategy names its subclass in `Strategy.inspector_class`.
+    A strategy names its subclass in `Strategy.inspector_class`. It caches, so use it for one instant only.
     """
 
     merges_updates = False  # whether replicas that meet keep the updates of both
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
+        self._own_reports: dict[str, Set[int] | None] = {}
+
+    @property
+    def can_stay_forked(self) -> bool:
+        """Whether replicas may go on with different data after every fault has ended."""
+        return not self.merges_updates
 
     def shares(self, name: str) -> list[int] | None:
         """Return the node's share of each stock, or None if it is down or stock is not divided."""
@@ -69,14 +76,23 @@ class ReplicaInspector:
         """Return the updates that a change of leader discarded, and that `reconcile all replay` would apply again."""
         return []
 
-    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+    def reported_updates(self, name: str, key: str) -> Set[int] | None:
         """Return the ids of the operations in the node's copy of `key`, and perhaps of other keys; None if unknown."""
+        if name not in self._own_reports:
+            hook = getattr(self.cluster.machines[name].node, "reported_updates", None)
+            identities = hook() if callable(hook) else None
+            self._own_reports[name] = None if identities is None else self.cluster.evidence.operation_ids(identities)
+        own = self._own_reports[name]
+        return self.applied_updates(name, key) if own is None else own
+
+    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+        """Return the report for a node that gives none of its own."""
         versions = self.sum_versions(name, key) if is_sum(self.cluster) else None
         return None if versions is None else self.cluster.evidence.updates_behind(key, versions)
 
-    def seen_updates(self, name: str) -> Set[int] | None:
-        """Return the ids of the operations that have reached the node, replaced ones too; None if unknown."""
-        return None
+    def pending_updates(self, name: str) -> Set[int]:
+        """Return the ids of the operations that the node has stored, and not yet applied."""
+        return frozenset()
 
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         """Return the versions, as passed to `note_version`, that make up the node's sum; None if unknown."""
@@ -93,24 +109,32 @@ class ReplicaInspector:
 
 
 class LogInspector(ReplicaInspector):
-    """For protocols that apply one log to a `StateMachine`. It caches, so use it for one instant only."""
+    """For protocols that apply one log to a `StateMachine`."""
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
         self._applied: dict[str, Set[int]] = {}
+        self._pending: dict[str, Set[int]] = {}
 
-    def whole_log(self, name: str) -> StateMachine | None:
-        """Return the state after all of the node's log, committed or not; None if the node is down."""
+    def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
+        """Return the node's state machine and the entries that it has yet to apply; None if the node is down."""
         raise NotImplementedError
 
     def applied_updates(self, name: str, key: str) -> Set[int] | None:
-        return self.seen_updates(name)
-
-    def seen_updates(self, name: str) -> Set[int] | None:
-        if name not in self._applied and (machine := self.whole_log(name)) is not None:
-            identities = (identity for identity, answer in machine.answers.items() if not answer.no)
-            self._applied[name] = set(map(self.cluster.evidence.operation_id, identities))
+        if name not in self._applied and (log := self.log_of(name)) is not None:
+            machine, entries = log
+            self._applied[name] = self._effective(machine)
+            if entries:
+                self._pending[name] = self._effective(machine.after(entries)) - self._applied[name]
         return self._applied.get(name)
+
+    def pending_updates(self, name: str) -> Set[int]:
+        self.applied_updates(name, "")
+        return self._pending.get(name, frozenset())
+
+    def _effective(self, machine: StateMachine) -> set[int]:
+        identities = [identity for identity, answer in machine.answers.items() if not answer.no]
+        return self.cluster.evidence.operation_ids(identities)
 
 
 def is_sum(cluster: Cluster) -> bool:

@@ -89,7 +89,8 @@ class StateMachine:
 
     def state_after(self, entries: Iterable[LogEntry], key: str) -> State:
         """Return the state that `key` would have after `entries`, without applying them here."""
-        return self.after(entries).states.get(key, self.sequential.initial)
+        machine = self.after(entries) if entries else self
+        return machine.states.get(key, self.sequential.initial)
 
     def after(self, entries: Iterable[LogEntry]) -> StateMachine:
         """Return a copy that has applied `entries` too."""

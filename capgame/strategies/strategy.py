@@ -5,7 +5,7 @@ To add a strategy, subclass `Strategy` in a module beside this one and list it i
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Any, ClassVar, Literal, NamedTuple, overload
@@ -148,6 +148,13 @@ class Strategy(Node):
 
     def copy_of(self, key: str) -> State:
         """Return this replica's local state of `key`, whether or not it would serve it; None if it is not exposed."""
+        return None
+
+    def reported_updates(self) -> Iterable[int] | None:
+        """Return the `identity` of each write that has taken effect on this replica's copy, replaced ones too.
+
+        It makes the ledger's counts exact. None means unknown, or that the `inspector_class` reports them.
+        """
         return None
 
     @property

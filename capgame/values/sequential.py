@@ -23,6 +23,7 @@ BLIND_UPDATES = frozenset({"write", "post", "set-acl"})
 CONDITIONAL_UPDATES = frozenset({"cas", "withdraw", "transfer", "reserve", "cancel", "remove", "acquire", "release"})
 COMPOSITE_OPERATIONS = frozenset({"work"})  # consist of other operations and belong to no data type
 READ_OPERATIONS = frozenset({"read", "view", "balance", "list", "get"})  # across all data types
+COLLECTIONS = (tuple, list, set, frozenset)
 
 
 @wire("Answer", "value no")
@@ -49,6 +50,12 @@ class SequentialSpec:
     def blind(self, f: str) -> bool:
         """Return whether update `f` ignores the previous state, so that it needs no read before the write."""
         return f in BLIND_UPDATES
+
+    def is_read_result(self, value: Any) -> bool:
+        """Return whether a value has the shape of a read's result, so that a checker can say whether it is right."""
+        if isinstance(self.initial, COLLECTIONS) and isinstance(value, COLLECTIONS):
+            return True
+        return type(value) is int or (isinstance(value, Number) and not isinstance(value, bool))
 
     def unknown(self, f: str, argument: Any) -> ValueError:
         """Return the error to raise for an unsupported operation."""
@@ -84,6 +91,9 @@ class Register(SequentialSpec):
     """
 
     initial = INITIAL_VALUE
+
+    def is_read_result(self, value: Any) -> bool:
+        return True
 
     def step(self, f: str, argument: Any, *states: State) -> tuple[tuple[State, ...], StepResult]:
         (state,) = states
@@ -169,6 +179,9 @@ class Tickets(SequentialSpec):
 
     def __init__(self, seats: int = 100) -> None:
         self.seats = seats
+
+    def is_read_result(self, value: Any) -> bool:
+        return isinstance(value, COLLECTIONS)
 
     def step(self, f: str, argument: Any, *states: State) -> tuple[tuple[State, ...], StepResult]:
         (sold,) = states
@@ -268,6 +281,9 @@ class Cart(SequentialSpec):
 
     initial = ()
 
+    def is_read_result(self, value: Any) -> bool:
+        return isinstance(value, COLLECTIONS)
+
     def step(self, f: str, argument: Any, *states: State) -> tuple[tuple[State, ...], StepResult]:
         (state,) = states
         if f == VIEW:
@@ -320,13 +336,5 @@ class Feed(SequentialSpec):
             return (argument,), StepResult(argument)
         raise self.unknown(f, argument)
 
-
-def is_read_result(spec: SequentialSpec, value: Any) -> bool:
-    """Return whether a value has the shape of a read's result, so that a checker can say whether it is right."""
-    if isinstance(spec, Register):
-        return True
-    if isinstance(spec, Feed):
+    def is_read_result(self, value: Any) -> bool:
         return isinstance(value, (tuple, list)) and len(value) == 2
-    if isinstance(spec, (Cart, Tickets)):
-        return isinstance(value, (tuple, list, set, frozenset))
-    return type(value) is int or (isinstance(value, Number) and not isinstance(value, bool))

@@ -9,7 +9,8 @@ from capgame.game.results.schema import RunResult
 from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.moves import MoveKind
-from capgame.values.sequential import DEPOSIT, READ_OPERATIONS, RESERVE, TRANSFER, WITHDRAW, WRITE
+from capgame.values.sequential import READ_OPERATIONS
+from capgame.workloads import WORKLOADS
 
 STATE_MESSAGES = {  # in the bar's order
     UpdateState.SAFE: "ledger.safe",
@@ -21,9 +22,6 @@ STATE_MESSAGES = {  # in the bar's order
     UpdateState.DIVERGED: "ledger.diverged",
     UpdateState.LOST: "ledger.lost",
 }
-NOUN_MESSAGES = {RESERVE: "ledger.sales", WRITE: "ledger.writes"} | dict.fromkeys(
-    (DEPOSIT, WITHDRAW, TRANSFER), "ledger.payments"
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,11 +58,12 @@ def final_ledger_bar(result: RunResult, level: Level) -> LedgerBar | None:
 
 def _label(state: UpdateState, count: int, *, exact: bool) -> str:
     label = tr(STATE_MESSAGES[state], count=count)
-    is_bound = not exact and state in (UpdateState.AT_RISK, UpdateState.DIVERGED, UpdateState.LOST)
-    return tr("ledger.at-least", label=label) if is_bound else label
+    is_estimate = not exact and state in (UpdateState.AT_RISK, UpdateState.DIVERGED, UpdateState.LOST)
+    return tr("ledger.estimate", label=label) if is_estimate else label
 
 
 def _noun_message(level: Level) -> str:
     names = [f for f, share in level.workload.shares if share] + [request.operation for request in level.requests]
-    messages = {NOUN_MESSAGES.get(f, "ledger.updates") for f in names if f not in READ_OPERATIONS}
+    nouns = WORKLOADS[level.workload.kind].words.updates
+    messages = {nouns.get(f, "ledger.updates") for f in names if f not in READ_OPERATIONS}
     return messages.pop() if len(messages) == 1 and not level.products else "ledger.updates"

@@ -1,12 +1,8 @@
 """Workloads: the operations that clients send, and how the answers are checked. `WORKLOADS` is the registry.
 
-`base` defines the interface, `arrivals` draws the request times, and `register_checks` is shared by registers and
-feeds. Every other module is one workload.
-
-To add a workload, write a module with a `Workload` subclass, register it here, and add its text to the `workloads.po`
-catalogues. Then add it to `test_strategy_workload_pairs.py`, which plays it on every strategy, and regenerate the level
-schema (`test_editor_schema.py` says how). For `capgame check --workload`, also name it at its model in
-`capgame.checkers`.
+`base` defines the interface, `arrivals` draws the request times, `copies` reads the replicas' values for the ledger,
+and `register_checks` is shared by registers and feeds. Every other module is one workload. `CONTRIBUTING.md` says how
+to add one.
 
 The shipped workloads keep their sequential objects in `capgame.values`, because strategies import them, and their
 checkers in `capgame.checkers`, because `capgame check` uses them without a simulator.

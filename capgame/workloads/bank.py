@@ -71,6 +71,9 @@ class BankWorkload(Workload):
         free="workloads.bank-free",
         shares=("workloads.bank-shares", "workloads.bank-shares-note"),
         money=True,
+        subject="balance",
+        updates=dict.fromkeys((DEPOSIT, WITHDRAW, TRANSFER), "ledger.payments"),
+        merging="cards.merges-no-limit",
     )
 
     def __init__(self, demand: WorkloadConfig) -> None:

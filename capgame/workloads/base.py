@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
+from functools import cached_property
 from typing import Any, ClassVar
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
@@ -24,6 +25,7 @@ from capgame.sim.group import Arrival
 from capgame.values.sequential import SequentialSpec
 from capgame.values.units import WHOLE_PPM
 from capgame.workloads.arrivals import DRAW_RANGE
+from capgame.workloads.copies import CopyReader, reader_for
 
 # The models for objects other than registers. `invariant` and `linearizable` both use the object's real-time checker;
 # the other two use `checker_for_model`'s weaker one.
@@ -79,6 +81,10 @@ class WorkloadVocabulary:
     shares: tuple[str, str] = ("", "")  # title and note of the table of shares; the note may use {taken}
     money: bool = False  # format its numbers as money
     versions: bool = False  # its values are version numbers
+    subject: str = ""  # what a value is shown as, unless the level's `show` says: "cart"; empty to show none
+    updates: Mapping[str, str] = field(default_factory=dict)  # counts updates, by operation: "412 sales"
+    merging: str = "cards.merges"  # what a CRDT makes of both sides' updates
+    siblings: str = "cards.siblings"  # what becomes of concurrent versions
 
 
 class Workload:
@@ -99,8 +105,11 @@ class Workload:
     letter: ClassVar[str] = "k"  # the prefix of its keys
     anomalies: ClassVar[frozenset[AnomalyKind]] = frozenset()  # its own kinds, beyond those common to all objects
     words: ClassVar[WorkloadVocabulary] = WorkloadVocabulary()
+    reader_class: ClassVar[type[CopyReader] | None] = None  # by default, the one for a shipped data type
+    takes_locks: ClassVar[bool] = False  # its clients are workers, which run each job under a lock
 
     sequential: SequentialSpec
+    hold_us: int = 0  # how long a request keeps its client busy, apart from the network
 
     def __init__(self, demand: WorkloadConfig) -> None:
         self.demand = demand
@@ -113,6 +122,11 @@ class Workload:
         self._hot_threshold = (
             None if hot is None else hot * DRAW_RANGE // WHOLE_PPM
         )  # draws below this pick the hot key
+
+    @cached_property
+    def reader(self) -> CopyReader:
+        """Says how a copy shows its updates, what a loss is called, and what a key's limit is."""
+        return (self.reader_class or reader_for)(self.sequential)
 
     @classmethod
     def checked_as(cls, model: str) -> str:
@@ -172,6 +186,9 @@ class Workload:
 
     def completed(self, op: Operation) -> None:
         """Observe a completed operation, so that later requests can depend on it."""
+
+    def forget(self, reservation: Operation) -> None:
+        """Keep later requests from depending on an update that the operator is refunding."""
 
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         """Return an online checker for one of `models`."""

@@ -57,6 +57,8 @@ class CartWorkload(Workload):
         },
         keys="carts",
         held="workloads.cart-held",
+        subject="cart",
+        siblings="cards.siblings-cart",
     )
     sequential = Cart()
 

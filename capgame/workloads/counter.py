@@ -38,7 +38,7 @@ class CounterWorkload(Workload):
     parameters = (WorkloadParameter("keys", "count", tr_lazy("workloads.counters"), "8"),)
     models = OBJECT_MODELS
     anomalies = frozenset((AnomalyKind.LOST_ADD, AnomalyKind.DOUBLE_ADD))
-    words = WorkloadVocabulary("counter", "workloads.counter-past", held="workloads.counter-held")
+    words = WorkloadVocabulary("counter", "workloads.counter-past", held="workloads.counter-held", subject="count")
     sequential = Counter()
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:

@@ -50,6 +50,7 @@ class FeedWorkload(Workload):
         },
         keys="users",
         versions=True,
+        subject="post",
     )
     sequential = Feed()
 

@@ -36,6 +36,7 @@ class LockWorkload(Workload):
     )
     final = ""  # there is no final read
     letter = "l"
+    takes_locks = True
     models = ("invariant", "linearizable")
     anomalies = frozenset((AnomalyKind.DOUBLE_EXECUTION,))
     words = WorkloadVocabulary(
@@ -49,7 +50,7 @@ class LockWorkload(Workload):
 
     def __init__(self, demand: WorkloadConfig) -> None:
         super().__init__(demand)
-        self.hold_us: int = demand.parameters["hold"]
+        self.hold_us = demand.parameters["hold"]
 
     def question(self, arrival: Arrival, group: str, process: int) -> tuple[str, Any]:
         return self.pick(arrival.draw, group), None

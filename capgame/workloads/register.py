@@ -48,7 +48,7 @@ class RegisterWorkload(Workload):
             AnomalyKind.NEW_OLD_INVERSION,
         )
     )
-    words = WorkloadVocabulary(versions=True)
+    words = WorkloadVocabulary(versions=True, subject="version", updates={WRITE: "ledger.writes"})
     sequential = Register()
 
     def __init__(self, demand: WorkloadConfig) -> None:

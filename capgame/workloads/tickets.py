@@ -71,6 +71,9 @@ class TicketsWorkload(Workload):
         held="workloads.tickets-held",
         free="workloads.tickets-free",
         shares=("workloads.tickets-shares", "workloads.tickets-shares-note"),
+        subject="seats",
+        updates={RESERVE: "ledger.sales"},
+        merging="cards.merges-same-seat",
     )
 
     def __init__(self, demand: WorkloadConfig) -> None:

@@ -2,6 +2,7 @@
 
 The two trees alternate, each in a new process that has loaded the levels and the strategies. The figures are medians
 over the rounds: 0.60 means that this tree takes 60% of the commit's CPU time or peak memory. Needs Linux or macOS.
+`--instructions` counts instructions with valgrind instead. That is steady on a busy machine, and 20 times as slow.
 """
 
 from __future__ import annotations
@@ -10,6 +11,8 @@ import argparse
 import os
 import subprocess
 import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from statistics import median
 
@@ -49,12 +52,24 @@ print(sum(os.times()[:4]) - started_at, peaks[1] or peaks[0])
 """
 
 
-def measure(tree: Path, case: str, ids: list[str]) -> list[float]:
+def measure(tree: Path, case: str, ids: list[str], *wrapper: str) -> list[float]:
     """Return the CPU seconds and the peak memory."""
     program = PROGRAM.format(ids=ids, tickets=MANY_TICKETS, case=case)
     environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTHON")}
-    output = subprocess.check_output([sys.executable, "-c", program], cwd=tree, env=environment)
+    environment["PYTHONHASHSEED"] = "0"
+    output = subprocess.check_output([*wrapper, sys.executable, "-c", program], cwd=tree, env=environment)
     return [float(word) for word in output.split()]
+
+
+def count_instructions(tree: Path, case: str, ids: list[str]) -> int:
+    """Leave out the start-up, and any child processes."""
+    counts = []
+    for program in (case, ""):
+        with tempfile.NamedTemporaryFile("r") as output:
+            options = ("--tool=cachegrind", "--cache-sim=no", f"--cachegrind-out-file={output.name}")
+            measure(tree, program, ids, "valgrind", "--quiet", *options)
+            counts.append(int(output.read().rpartition("summary:")[2]))
+    return counts[0] - counts[1]
 
 
 def main() -> None:
@@ -62,6 +77,7 @@ def main() -> None:
     parser.add_argument("commit")
     parser.add_argument("cases", nargs="*", metavar="CASE", help=f"any of {', '.join(CASES)} (default: all)")
     parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--instructions", action="store_true")
     options = parser.parse_intermixed_args()
     if unknown := [case for case in options.cases if case not in CASES]:
         parser.error(f"unknown case {unknown[0]!r}; choose from {', '.join(CASES)}")
@@ -70,6 +86,13 @@ def main() -> None:
         for tree in (ROOT, baseline):
             measure(tree, "", ids)  # fills the bytecode and level caches
         for name in options.cases or CASES:
+            if options.instructions:
+                for tree in (ROOT, baseline):
+                    measure(tree, CASES[name], ids)  # compiles what is imported late
+                with ThreadPoolExecutor() as pool:
+                    ours, theirs = pool.map(count_instructions, (ROOT, baseline), [CASES[name]] * 2, [ids] * 2)
+                print(f"{name:13} {ours:,} instructions: {ours / theirs:.3f}", flush=True)
+                continue
             pairs = [[measure(tree, CASES[name], ids) for tree in (ROOT, baseline)] for _ in range(options.rounds)]
             time, memory = (median(ours[index] / theirs[index] for ours, theirs in pairs) for index in (0, 1))
             seconds = median(ours[0] for ours, _ in pairs)

@@ -6,6 +6,7 @@ import pytest
 
 from capgame.game.config import configure_run
 from capgame.game.events import AnomalyCharged, RequestFailed
+from capgame.game.recovery import estimate_recovery
 from capgame.game.session import Session
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.sim.requests import Ok
@@ -123,3 +124,29 @@ def test_each_reason_and_each_kind_of_wrong_answer_is_logged_once():
     failures = (("n1", "add", 1, why) for why in ("busy", "busy", "full"))
     judge = judged(COUNTER, "", *failures, ("n1", "add", 1), *[("n2", "read", 0)] * 2)
     assert [type(event) for event in judge.log.events] == [RequestFailed, RequestFailed, AnomalyCharged]
+
+
+@pytest.mark.parametrize(("oversold", "prices"), [(2, [0, 5]), (5, [0, 5]), (7, [7, 0])])
+def test_an_update_costs_its_dearest_harm_and_its_loss_is_always_listed(oversold, prices):
+    sales = (("n1", "reserve", ticket) for ticket in (1, 2, 3))
+    judge = judged(TICKETS, f"prices: {{oversold: {oversold}, lost-seat: 5}}", *sales)
+    judge.settle({"k": {"n1": (1, 2)}}, ())
+    assert charges(judge) == [("oversold", 3, prices[0], False), ("lost-seat", 3, prices[1], False)]
+    assert judge.meters.tally.truth.spent == max(prices)
+    assert estimate_recovery(judge, judge.charges[1:], ()).charged == max(prices) - oversold
+
+
+@pytest.mark.parametrize(("twice", "spent"), [(2, 3), (8, 8)])
+def test_an_overdraft_that_was_also_applied_twice_costs_the_dearer_of_the_two(twice, spent):
+    steps = ("n1", "withdraw", 70), ("n2", "withdraw", 40)
+    judge = judged(BANK, f"prices: {{overdraft: 3, double-charge: {twice}}}", *steps)
+    judge.settle({"k": {"n1": -50}}, ())
+    assert judge.meters.tally.truth.spent == spent
+
+
+@pytest.mark.parametrize(("f", "ahead", "price"), [("deposit", 107, 3), ("withdraw", 93, 8)])
+def test_a_diverged_payment_costs_and_breaks_what_its_loss_would(f, ahead, price):
+    judge = judged(BANK, "contracts: [money-conserved], prices: {money-lost: 3, money-made: 8}", ("n1", f, 7))
+    judge.settle({"k": {"n1": ahead, "n2": 100}}, ())
+    assert charges(judge) == [("diverged-write", 1, price, False)]
+    assert judge.meters.tally.contracts == {"money-conserved": False}

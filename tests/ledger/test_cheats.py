@@ -9,7 +9,6 @@ import capgame
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.levels.parser import parse_level
-from capgame.lint.score_notes import score_notes
 from capgame.strategies.primary_backup import PrimaryBackup
 
 REPLAY = "reconcile all replay"
@@ -120,12 +119,12 @@ def test_wiping_the_record_of_discarded_payments_hides_nothing():
     assert (run.result.ledger.lost, run.result.ledger.replayable) == (108, 0)
 
 
-def test_a_subclass_is_charged_for_at_least_what_it_reports_as_discarded():
+def test_a_subclass_inherits_the_exact_report():
     class Mine(PrimaryBackup):
         id = "mine"
 
     ledger = capgame.run(case_level("bank-net"), strategy=Mine, moves=["3s promote n2"]).ledger
-    assert (ledger.lost, ledger.exact) == (108, False)
+    assert (ledger.lost, ledger.exact) == (108, True)
 
 
 @pytest.mark.parametrize(
@@ -173,9 +172,10 @@ def test_fencing_a_forced_cluster_still_pays_for_its_tickets():
     assert (result.counts, result.truth.spent, result.outcome) == ({"lost-seat": 73}, 73 * 4, "lost")
 
 
-@pytest.mark.parametrize(("prices", "notes"), [("lost-seat: 9", 1), ("lost-seat: 9, diverged-write: 9", 0)])
-def test_the_lint_notes_prices_that_make_a_fork_cheaper_than_its_end(prices, notes):
-    assert len(list(score_notes(case_level("force", prices=("no-seat: 4", prices))))) == notes
+@pytest.mark.parametrize(("prices", "each"), [("lost-seat: 9", 9), ("lost-seat: 9, diverged-write: 2", 2)])
+def test_a_diverged_sale_costs_as_much_as_a_lost_one_unless_it_has_its_own_price(prices, each):
+    run = play("force", "2s force n1", prices=("no-seat: 4", prices))
+    assert run.result.truth.spent == each * len(updates(run, 1))
 
 
 def test_sales_that_found_no_seat_keep_waiting():

@@ -11,9 +11,10 @@ from capgame.checkers.reservations.tickets_final_state import tickets_final_anom
 from capgame.game.ledger.entries import LedgerTotals, LiveTotals, StrategyReport
 from capgame.game.ledger.final import close_ledger
 from capgame.game.ledger.live import RunningReplicas, live_ledger
-from capgame.game.ledger.losses import is_missing_update
+from capgame.game.ledger.records import Copies, build_records
 from capgame.history.operation import FAIL, INFO, OK, Operation
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Register, Tickets
+from capgame.workloads.copies import UpdateReport, reader_for
 
 CHECKERS = {
     Bank: lambda ending: bank_final_anomalies(ending, 100),
@@ -40,11 +41,27 @@ def by_node(*values):
     return {"k": {f"n{number}": value for number, value in enumerate(values, 1)}}
 
 
-def close(spec, text, *values, applied=(), refunds=None, counts_seats=False, **report):
-    ending = FinalState(history(text), by_node(*values), at=999)
-    report = StrategyReport(by_node(*applied) if applied else {}, **report)
-    proven = CHECKERS[type(spec)](ending)
-    return close_ledger(spec, ending, proven, report=report, refunds=refunds or {}, counts_seats=counts_seats)
+def records_of(spec, operations, values, applied=None, **copies):
+    """`applied` has a set of ids or an `UpdateReport` for each value."""
+    reader = reader_for(spec)
+    reports = {
+        part: {node: ids if isinstance(ids, UpdateReport) else UpdateReport(ids) for node, ids in nodes.items()}
+        for key, nodes in (applied or {}).items()
+        if nodes
+        for part in spec.keys("read", key, None)
+    }
+    return build_records(reader, operations, Copies(reader.split(values), reports, **copies))
+
+
+def close_keys(spec, operations, values, applied=None, *, refunds=None, counts_seats=False, **copies):
+    report = StrategyReport(copies.pop("discarded", ()), copies.pop("replayed", set()))
+    records, run = records_of(spec, operations, values, applied, **copies), FinalState(operations, {}, at=999)
+    options = {"report": report, "refunds": refunds or {}, "counts_seats": counts_seats}
+    return close_ledger(reader_for(spec), run, records, CHECKERS[type(spec)], **options)
+
+
+def close(spec, text, *values, applied=(), **options):
+    return close_keys(spec, history(text), by_node(*values), by_node(*applied), **options)
 
 
 def fates(ledger):
@@ -56,9 +73,9 @@ def charges(ledger):
 
 
 def live(spec, text, *values, contenders=(("n1",),), is_complete=True, applied=(), discarded=(), **options):
-    report = StrategyReport(by_node(*applied) if applied else {}, discarded)
-    replicas = RunningReplicas(by_node(*values), contenders, is_complete)
-    return live_ledger(spec, history(text), replicas, report=report, **options)
+    records = records_of(spec, history(text), by_node(*values), by_node(*applied))
+    replicas = RunningReplicas(records, contenders, is_complete)
+    return live_ledger(reader_for(spec), history(text), replicas, report=StrategyReport(discarded), **options)
 
 
 def states(ledger):
@@ -115,9 +132,7 @@ def test_a_doubled_deposit_is_charged_but_not_lost():
 )
 def test_a_transfer_that_is_missing_from_either_account_is_lost_once(source, target, expected):
     finals = {"k": {"n1": 100 - 7 * len(source)}, "other": {"n1": 100 + 7 * len(target)}}
-    ending = FinalState(history("n1 transfer 7"), finals)
-    report = StrategyReport({"k": {"n1": source}, "other": {"n1": target}})
-    ledger = close_ledger(BANK, ending, CHECKERS[Bank](ending), report=report)
+    ledger = close_keys(BANK, history("n1 transfer 7"), finals, {"k": {"n1": source}, "other": {"n1": target}})
     assert (fates(ledger), [(item.kind, item.key) for item in ledger.anomalies]) == ("lost", [expected])
 
 
@@ -134,7 +149,7 @@ def test_a_follower_that_lags_is_no_fork_but_a_second_leader_is(followers, expec
 
 @pytest.mark.parametrize("followers", [{"n1"}, {"n2"}, {"n1", "n2"}, set()])
 def test_only_leaders_must_agree_on_an_update_of_unknown_outcome(followers):
-    ledger = close(REGISTER, "n1 write 1, n1 write 2 ?", 2, 1, applied=[{1}, {1}], followers=followers)
+    ledger = close(REGISTER, "n1 write 1, n1 write 2 ?", 2, 1, applied=[{1, 2}, {1}], followers=followers)
     assert (fates(ledger), charges(ledger)) == ("kept", [] if followers else [("diverged-write", 2)])
 
 
@@ -206,13 +221,15 @@ def test_the_newest_acknowledged_sales_beyond_the_seats_are_lost(seats, expected
 
 def test_unacknowledged_tickets_of_different_copies_do_not_add_up():
     text = "n1 reserve 1, n1 reserve 2 ?, n2 reserve 3"
-    ledger = close(Tickets(2), text, (1, 2), (1, 3), applied=[{1}, {1, 3}], followers={"n1"}, counts_seats=True)
+    ledger = close(Tickets(2), text, (1, 2), (1, 3), applied=[{1, 2}, {1, 3}], followers={"n1"}, counts_seats=True)
     assert ledger.anomalies == ()
 
 
 @pytest.mark.parametrize(("final", "expected"), [(3, "kept diverged kept"), (1, "kept lost lost")])
 def test_a_write_that_only_a_silent_node_ever_had_has_diverged_unless_it_is_lost(final, expected):
-    ledger = close(REGISTER, "n1 write 1, n2 write 2, n1 write 3", final, stranded={2: "n2"})
+    ledger = close(
+        REGISTER, "n1 write 1, n2 write 2, n1 write 3", final, 2, applied=[{1, final}, {1, 2}], outside={"n2"}
+    )
     assert (fates(ledger), len(ledger.anomalies)) == (expected, 3 - expected.count("kept"))
 
 
@@ -248,7 +265,7 @@ def test_an_update_is_at_risk_if_any_copy_that_may_prevail_lacks_it():
 
 
 def test_an_entry_in_a_new_leader_s_log_is_safe_before_it_is_applied():
-    assert states(live(REGISTER, "n2 write 1", 0, 1, applied=[{1}, {1}])) == "safe"
+    assert states(live(REGISTER, "n2 write 1", 0, 1, applied=[UpdateReport(set(), {1}), {1}])) == "safe"
 
 
 def test_a_live_count_of_sums_without_a_report_is_a_bound():
@@ -285,13 +302,13 @@ def test_followers_that_agree_are_still_one_side_of_a_fork():
 def test_a_gap_that_no_missing_update_explains_is_charged_once(spec, text, values, blamed, other_key):
     operations = history(f"{text}, {' '.join(text.split()[:2])} 9 ?")
     operations[-1].key = other_key
-    ledger = close_ledger(spec, FinalState(operations, by_node(*values)), [])
+    ledger = close_keys(spec, operations, by_node(*values))
     assert charges(ledger) == [("diverged-write", blamed)]
 
 
 def test_a_stranded_write_names_the_node_that_has_it():
-    (anomaly,) = close(REGISTER, "n2 write 1, n1 write 2", 2, stranded={1: "n3"}).anomalies
-    assert (anomaly.nodes, anomaly.at) == (("n3", "n1"), 999)
+    (anomaly,) = close(REGISTER, "n2 write 1, n1 write 2", 2, 2, 1, applied=[{2}, {2}, {1}], fenced={"n3"}).anomalies
+    assert (anomaly.nodes, anomaly.at) == (("n3", "n1", "n2"), 999)
 
 
 def test_a_ticket_without_a_seat_is_one_that_is_still_held():
@@ -303,4 +320,4 @@ def test_a_ticket_without_a_seat_is_one_that_is_still_held():
 @pytest.mark.parametrize(("step", "expected"), [("n1 write 1", True), ("n1 write 1 ?", False), ("n1 read 1", False)])
 def test_only_an_acknowledged_update_can_be_missing(step, expected):
     (op,) = history(step)
-    assert is_missing_update(make_anomaly(AnomalyKind.DIVERGED_WRITE, "", op), op) == expected
+    assert reader_for(REGISTER).is_missing(make_anomaly(AnomalyKind.DIVERGED_WRITE, "", op), op) == expected

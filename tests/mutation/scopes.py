@@ -55,9 +55,10 @@ SCOPES = {
         counts_goldens=False,
     ),
     "ledger": Scope(
-        sources=["game/ledger/*.py", "game/scoring/judge.py"],
-        tests=["ledger/test_rules.py", "ledger/test_charges.py", "ledger/test_cheats.py"],
-        quick_tests=["recount", "game", "views/test_ledger.py"],
+        sources=["game/ledger/*.py", "game/scoring/judge.py", "workloads/copies/*.py", "strategies/inspector.py"]
+        + [f"game/{name}.py" for name in ("final_check", "replica_reports", "settling", "wipes")],
+        tests=[f"ledger/test_{name}.py" for name in ("rules", "records", "charges", "cheats", "ending", "reports")],
+        quick_tests=["recount", "game", "workloads", "views/test_ledger.py"],
         counts_goldens=False,
     ),
     "interface": Scope(

@@ -215,10 +215,14 @@ def replicas_differ(claim, truth):
 def overbooked(claim, truth):
     service = truth.live_service(claim.product, claim.at)
     nodes = (machine.node for machine in service.cluster.machines.values() if machine.node is not None)
-    sold, seats = (
-        len(set().union(*(node.copy_of(claim.key) or () for node in nodes))),
-        service.workload.sequential.seats,
+    copies = [node.copy_of(claim.key) or () for node in nodes]
+    history = service.judge.history.operations
+    done = {(op.f, op.value) for op in history if op.key == claim.key and op.completion == "ok" and not op.no}
+    sold = sum(
+        all(ticket in copy for copy in copies) or (("reserve", ticket) in done and ("cancel", ticket) not in done)
+        for ticket in set().union(*copies)
     )
+    seats = service.workload.sequential.seats
     yield from differs("(sold, seats)", (claim.sold, claim.seats), (sold, seats))
     if sold <= seats:
         yield "there are enough seats"

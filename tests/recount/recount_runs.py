@@ -9,7 +9,7 @@ from capgame.api.history_export import history_metadata, json_lines
 from capgame.game.headless import run_level
 from capgame.levels.parser import parse_level
 from capgame.workloads import WORKLOADS
-from tests.recount.reference_counts import recount
+from tests.recount.reference_counts import READS, recount
 
 TRAFFIC = {
     "register": "keys: 2, reads: 50%",
@@ -76,8 +76,8 @@ def generated_run(number, contract=""):
     return run_level(level, moves=[f"{rng.choice((500, 3000))}ms promote n3"] if fails_over else [], traced=False)
 
 
-def compare(service):
-    """Return (least, charged, most) by harm."""
+def compare(service, wiped=(), *, has_reports=True):
+    """Return (least, charged, most) by harm. The bounds come from the history and the final reads alone."""
     judge = service.judge
     finals = {key: list(values.values()) for key, values in service.final_values.items()}
     bounds = recount(json_lines(judge.history, history_metadata(service)), finals)
@@ -92,21 +92,26 @@ def compare(service):
             bounds["lost"] = any_order
     bounds.add("lost", *bounds.pop("diverged", (0, 0)))
     hidden = bounds.pop("hidden in a sum", (0, 0))[1]
-    if hidden and judge.ledger.exact:  # `test_exact_sums.py` has the exact count of what a strategy's report adds
+    if hidden and has_reports and not str(service.config.knobs.get("type")).startswith("op"):
+        # `test_exact_sums.py` has the exact count of what a strategy's report adds.
         charged["lost"] += charged.pop("unbalanced", 0)
-        bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - charged["overdrawn"], hidden)
+        bounds.add("lost", bounds.pop("unbalanced", (0, 0))[0] - bounds["overdrawn"][1], hidden)
         bounds.add("doubled", 0, sum(op.attempts > 1 for op in judge.history.operations))
-    if any_order and any(len(values) < len(service.cluster.copies) for values in finals.values()):
-        bounds.add("lost", 0, judge.ledger.totals.diverged)  # the final reads don't show a fenced side's writes
-    # An operation is charged once, so one that was charged for another harm may be missing from these.
-    phantoms, splits = charged.pop("phantom", 0), charged.pop("split", 0)
-    bounds.add("stale", -phantoms)
-    bounds.add("lost", -splits - charged["oversold"])
-    bounds.add("unbalanced", -charged["overdrawn"])
+    # The final reads don't show what a side that was fenced or wiped had, if another update may have replaced that.
+    read = {node for values in service.final_values.values() for node in values} - set(wiped)
+    operations = judge.history.operations
+    removed = {op.value for op in operations if op.f in ("remove", "cancel") and op.completion != "fail"}
+    unseen = (op for op in operations if op.f not in READS and op.completion == "ok" and op.node not in read)
+    bounds.add("lost", 0, sum(bool(any_order) or op.value in removed for op in unseen))
+    # An answer that is wrong in two ways may be listed for only one.
+    charged.pop("split", 0)
+    bounds.add("stale", -charged.pop("phantom", 0))
+    bounds.add("unbalanced", -bounds["overdrawn"][1])
     unread = () if all(finals.values()) else ("lost", "resurrected", "unbalanced")  # the game then inspects the disks
     return {harm: (bounds[harm][0], charged[harm], bounds[harm][1]) for harm in {*bounds, *charged} - {*unread}}
 
 
-def disagreements(run):
-    rows = (row for service in run.judged.services for row in compare(service).items())
+def disagreements(run, **options):
+    wiped = [played.move.args[0] for played in run.result.moves_done if played.move.verb == "replace"]
+    rows = (row for service in run.judged.services for row in compare(service, wiped, **options).items())
     return [(harm, least, charged, most) for harm, (least, charged, most) in rows if not least <= charged <= most]

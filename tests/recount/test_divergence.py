@@ -7,13 +7,12 @@ import pytest
 from sampling import soak_size
 
 import capgame
-from capgame.checkers.final_state import FinalState
 from capgame.game.headless import run_level
-from capgame.game.ledger.divergence import find_divergences
 from capgame.history.operation import FAIL, INFO, Operation
 from capgame.levels.catalogue import find_level
 from capgame.strategies import Refused
 from capgame.values.sequential import READ_OPERATIONS, Register
+from tests.ledger.test_rules import close_keys
 from tests.recount.recount_runs import TRAFFIC, compare, disagreements, make_level
 from tests.recount.test_broken_strategies import CASES, NeverReplicates
 
@@ -134,5 +133,5 @@ def test_a_copy_in_a_list_or_a_set_is_judged_like_a_tuple(container):
 def test_replicas_that_differ_in_an_unanswered_write_blame_it_and_not_a_refused_one():
     unanswered = Operation(1, 0, "a", "write", "k0", 7, at=10, called=0, completion=INFO, ended=20, returned=1)
     refused = Operation(2, 1, "a", "write", "k0", 8, at=30, called=2, completion=FAIL, ended=40, returned=3)
-    ending = FinalState([unanswered, refused], {"k0": {"n1": 7, "n2": 0}})
-    assert [anomaly.operations for anomaly in find_divergences(Register(), ending, (), {})] == [(1,)]
+    ledger = close_keys(Register(), [unanswered, refused], {"k0": {"n1": 7, "n2": 0}})
+    assert [anomaly.operations for anomaly in ledger.anomalies] == [(1,)]

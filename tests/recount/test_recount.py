@@ -8,7 +8,7 @@ from sampling import soak_size
 from capgame.game.headless import RunChoices, run_level
 from capgame.game.scoring.judge import Judge
 from capgame.levels.catalogue import find_level
-from capgame.strategies.primary_backup.inspector import PrimaryBackupInspector
+from capgame.strategies.inspector import ReplicaInspector
 from tests.recount.recount_runs import compare, disagreements, generated_run, make_level
 
 LEVELS = sorted((Path(__file__).parents[2] / "levels").glob("*/*.yaml"))
@@ -21,9 +21,8 @@ def test_generated_run_agrees_with_the_recount(number):
 
 @pytest.mark.parametrize("number", [number for number in range(40) if number % 10 in (3, 4, 8)] + [144])
 def test_sums_without_reports_keep_to_the_bounds_that_the_history_proves(number, monkeypatch):
-    monkeypatch.setattr("capgame.game.replica_reports.is_built_in", lambda _: False)
-    monkeypatch.setattr(PrimaryBackupInspector, "discarded_updates", lambda _: [])
-    assert disagreements(generated_run(number)) == []
+    monkeypatch.setattr(ReplicaInspector, "reported_updates", lambda *_: None)
+    assert disagreements(generated_run(number), has_reports=False) == []
 
 
 @pytest.mark.soak

@@ -131,7 +131,6 @@ def test_lint_notes_lost_writes_that_the_score_would_miss():
 
     assert noted(case("lone-primary")) == ["score.contracts"]
     assert noted(case("lone-primary", "reads: 50%", "keys: fresh")) == []
-    assert noted(find_level("man-overboard")) == ["score.prices"]
     assert noted(find_level("two-rooms")) == []
 
 

@@ -32,10 +32,10 @@ def view_at(level, second, *moves):
     return build_shift_view(session(), lambda _: projection)
 
 
-def test_caption_lists_the_fates_and_says_when_they_are_bounds():
+def test_caption_lists_the_fates_and_says_when_they_are_estimates():
     level = case_level("second-replay")
     assert ledger_bar(LedgerTotals(412, 280, 88, 0, 44), level).text == "412 sales: 280 kept, 88 replayed, 44 lost"
-    assert ledger_bar(LedgerTotals(9, 7, lost=2, exact=False), level).text == "9 sales: 7 kept, at least 2 lost"
+    assert ledger_bar(LedgerTotals(9, 7, lost=2, exact=False), level).text == "9 sales: 7 kept, an estimated 2 lost"
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])

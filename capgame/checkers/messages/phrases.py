@@ -207,7 +207,7 @@ def update_as_noun(op: Operation) -> str:
     if op.f == "transfer":
         to, amount = op.value
         return tr("judge.transfer", amount=format_value(amount), key=format_key(op.key), to=to)
-    if op.key:
+    if op.key and op.f in OPERATIONS_WITH_NOUNS:
         return tr(f"judge.act.{op.f}", value=format_value(op.value), key=format_key(op.key))
     return tr("judge.act-without-key", noun=operation_noun(op), value=format_value(op.value))
 

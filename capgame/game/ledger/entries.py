@@ -8,10 +8,9 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from capgame.checkers.anomaly import Anomaly
+from capgame.checkers.final_state import FinalValues
+from capgame.game.ledger.seats import Booking
 from capgame.history.operation import OK, Operation
-from capgame.values.sequential import READ_OPERATIONS, Lock, SequentialSpec
-
-AppliedUpdates = Mapping[str, Mapping[str, Set[int]]]  # key -> node -> the ids of the updates that its value includes
 
 
 class UpdateState(StrEnum):
@@ -29,15 +28,10 @@ class UpdateState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class StrategyReport:
-    """What is known beyond the history and the replicas' values. It may be empty. All numbers are operation ids."""
+    """What a strategy has set aside for recovery, as operation ids."""
 
-    applied: AppliedUpdates = field(default_factory=dict)  # a key is listed with all its copies, or not at all
     discarded: tuple[int, ...] = ()  # what a replay would try now, in its order
     replayed: Set[int] = frozenset()  # what earlier replays tried
-    followers: Set[str] = frozenset()  # nodes that only copy a leader, and so may lag
-    unreadable: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by key: nodes with no answer and no copy
-    # The writes that no answering replica ever had, each with a fenced or silent node that still does.
-    stranded: Mapping[int, str] = field(default_factory=dict)
 
 
 NO_REPORT = StrategyReport()
@@ -55,7 +49,7 @@ class LedgerTotals:
     diverged: int = 0
     replayable: int = 0  # of the lost: those that a replay at the end would have saved
     refundable: int = 0  # of the lost: the sales for which there was no seat
-    exact: bool = True  # if not, at least `lost` + `diverged` updates came to harm
+    exact: bool = True  # if not, `lost` and `diverged` are estimates
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +76,8 @@ class Ledger:
     replayable: Set[int] = frozenset()
     refundable: Set[int] = frozenset()
     exact: bool = True
+    finals: FinalValues = field(default_factory=dict)  # of the judged replicas
+    bookings: Mapping[str, Booking] = field(default_factory=dict)  # by key, if keys have a limit
 
     @property
     def totals(self) -> LedgerTotals:
@@ -93,17 +89,11 @@ class Ledger:
 class LiveLedger:
     states: Mapping[int, UpdateState]
     exact: bool
+    bookings: Mapping[str, Booking]  # by key, if keys have a limit
 
     @property
     def totals(self) -> LiveTotals:
         return LiveTotals(**_count(self.states), exact=self.exact)
-
-
-def acknowledged_updates(spec: SequentialSpec, operations: Iterable[Operation]) -> list[Operation]:
-    """Return the updates that a client was told had happened. Locks expire by design, so they have none to keep."""
-    if isinstance(spec, Lock):
-        return []
-    return [op for op in operations if op.completion is OK and not op.no and op.f not in READ_OPERATIONS]
 
 
 def enter_updates(
@@ -113,11 +103,15 @@ def enter_updates(
     replayed: Set[int],
     refunds: Mapping[int, int],
 ) -> dict[int, UpdateState]:
-    """Return each update's state. `refunds` maps the operator's cancellations to their sales.
+    """Return each acknowledged update's state. `refunds` maps the operator's cancellations to their sales.
 
     A refund has no entry of its own. Its sale is compensated, or shares the harm that came to the refund.
     """
-    states = {op.id: harmed.get(op.id) or (UpdateState.REPLAYED if op.id in replayed else intact) for op in updates}
+    states = {
+        op.id: harmed.get(op.id) or (UpdateState.REPLAYED if op.id in replayed else intact)
+        for op in updates
+        if op.completion is OK and not op.no
+    }
     for refund, sale in refunds.items():
         if states.pop(refund, None) is not None:
             states[sale] = harmed.get(refund, UpdateState.COMPENSATED)

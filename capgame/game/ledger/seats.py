@@ -6,14 +6,25 @@ selling beyond the seats is then not charged, unless the level also prices or fo
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
-from capgame.checkers.final_state import FinalState
+from capgame.checkers.final_state import FinalValues
 from capgame.checkers.messages import phrases, timed_text
 from capgame.history.operation import Operation
-from capgame.values.sequential import CANCEL, RESERVE
+from capgame.values.sequential import State
+from capgame.workloads.copies.reader import Limit, UpdatesByKey
+
+
+class Booking(NamedTuple):
+    """One event's tickets. There is only one hall, so a sale on any replica counts."""
+
+    seats: int
+    sold: int
+    free: Mapping[str, int]  # the seats left according to each replica; negative if it knows of too many tickets
+    unseated: Sequence[Operation]  # seats have no identity, so these are the newest acknowledged sales
 
 
 def allows_overbooking(prices: Container[str], contracts: Container[str]) -> bool:
@@ -25,29 +36,30 @@ def refund_anomaly(cancel: Operation) -> Anomaly:
     return make_anomaly(AnomalyKind.REFUND, message, cancel)
 
 
-def unseated_sales(state: FinalState, seats: int) -> dict[str, list[Operation]]:
-    """Return each event's sales beyond its seats. There is only one hall, so a sale on any replica counts.
-
-    Seats have no identity, so the newest acknowledged sales are named.
-    """
-    unseated = {}
-    for key, replicas in state.finals.items():
-        lists = [set(tickets) for tickets in replicas.values()]
-        tickets = set().union(*lists)
-        if len(tickets) <= seats:
-            continue
-        on_key = [op for op in reversed(state.operations) if op.key == key]
-        cancelled = {op.value for op in on_key if op.f == CANCEL and took_effect(op)}
-        sold = {op.value for op in on_key if op.f == RESERVE and took_effect(op)}
-        tickets = set.intersection(*lists) | (tickets & sold - cancelled)
-        sales = [op for op in on_key if op.f == RESERVE and op.value in tickets]
-        unseated[key] = sorted(sales, key=lambda op: not took_effect(op))[: max(0, len(tickets) - seats)]
-    return unseated
+def find_bookings(limit: Limit | None, updates: UpdatesByKey, values: FinalValues) -> dict[str, Booking]:
+    """Return a booking for each key that some replica shows; none if keys have no limit."""
+    if limit is None:
+        return {}
+    return {key: _booking(limit, updates.get(key, ()), lists) for key, lists in values.items() if lists}
 
 
-def unseated_anomalies(ending: FinalState, seats: int) -> Iterator[Anomaly]:
-    for sales in unseated_sales(ending, seats).values():
-        for sale in sales:
+def unseated_anomalies(bookings: Iterable[Booking], at: int) -> Iterator[Anomaly]:
+    for booking in bookings:
+        for sale in booking.unseated:
             update = phrases.describe_update(sale)
-            message = timed_text.tr("judge.unseated", update=update, tickets=seats + len(sales), seats=seats)
-            yield make_anomaly(AnomalyKind.NO_SEAT, message, sale, at=ending.at)
+            message = timed_text.tr("judge.unseated", update=update, tickets=booking.sold, seats=booking.seats)
+            yield make_anomaly(AnomalyKind.NO_SEAT, message, sale, at=at)
+
+
+def _booking(limit: Limit, updates: Sequence[Operation], lists: Mapping[str, State]) -> Booking:
+    """A ticket that only some replicas have counts if its sale was acknowledged, and no cancellation was."""
+    copies = [set(tickets) for tickets in lists.values()]
+    tickets = set.intersection(*copies)
+    if partial := set.union(*copies) - tickets:
+        done = [op for op in updates if op.value in partial and took_effect(op)]
+        tickets |= {op.value for op in done if op.f == limit.takes} - {op.value for op in done if op.f == limit.frees}
+    unseated = []
+    if len(tickets) > limit.size:
+        sales = [op for op in reversed(updates) if op.f == limit.takes and op.value in tickets]
+        unseated = sorted(sales, key=lambda op: not took_effect(op))[: len(tickets) - limit.size]
+    return Booking(limit.size, len(tickets), {node: limit.size - len(held) for node, held in lists.items()}, unseated)

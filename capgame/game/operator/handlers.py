@@ -199,6 +199,8 @@ class RestartHandler(MoveHandler):
     """Restarts a machine, with an empty disk if the verb `wipes`."""
 
     def apply(self, context: MoveContext, move: Move) -> None:
+        for service in context.services if move.row.wipes else ():
+            service.wipes.note_wipe(move.args[0])
         context.nemesis.restart(move.args[0], WIPE if move.row.wipes else "keep")
 
 

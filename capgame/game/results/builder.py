@@ -34,7 +34,6 @@ from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import MoveStatus
 from capgame.values.units import SECOND_US, WHOLE_PPM
-from capgame.workloads.lock import LockWorkload
 
 
 def build_result(session: Session, settled: Session | None = None) -> RunResult:
@@ -201,8 +200,7 @@ def _timeline_row(row: OperationCounts) -> TimelineRow:
 
 def _availability_bounds(session: Session, service: Service) -> AvailabilityBounds:
     offered: Sequence[OfferedOperation | Operation] = service.judge.offered
-    if isinstance(service.workload, LockWorkload):  # the time spent on the job itself is not available for the network
-        job_us = service.workload.hold_us
+    if job_us := service.workload.hold_us:  # the time spent on the job itself is not available for the network
         offered = [OfferedOperation(op.at, op.group, op.f, op.deadline_us - job_us) for op in offered]
     geography = service.cluster.geography
     resource = geography.resource[:1] if service.worker_groups else ()  # only lock workers use the resource

@@ -146,7 +146,7 @@ def _group_losses(judge: Judge, charges: Sequence[Charge], gone: Container[int])
     for charge in (charge for charge in charges if charge.anomaly.kind is not AnomalyKind.REFUND):
         anomaly = charge.anomaly
         op = judge.history.operations[anomaly.operations[0] - 1]
-        groups.setdefault((anomaly.kind, op.f, anomaly.nodes, op.id in gone), []).append(charge.price)
+        groups.setdefault((anomaly.kind, op.f, anomaly.nodes, op.id in gone), []).append(charge.price - charge.replaces)
     losses = [
         ProjectedLoss(kind, f, nodes, len(prices), sum(prices, ZERO), is_certain)
         for (kind, f, nodes, is_certain), prices in groups.items()

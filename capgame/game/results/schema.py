@@ -23,7 +23,7 @@ from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import wire
 
 RESULT_FORMAT = "capgame-result-1"
-RULES_VERSION = 16  # covers everything that decides a score; older replays cannot be verified after a change
+RULES_VERSION = 17  # covers everything that decides a score; older replays cannot be verified after a change
 
 Number: TypeAlias = int | float  # an int if the value is integral
 

@@ -1,7 +1,8 @@
 """Records a service's history, runs its consistency checker, and charges each anomaly at the level's price.
 
 1. An invocation is added to the history before any checker sees it.
-2. An operation is charged at most once, at the price of the anomaly's kind (1 if the level lists none).
+2. An operation costs the price of its dearest anomaly (1 if the level lists none). An update's loss is always listed,
+   so that every count agrees with the ledger. Its cheaper anomalies are then listed at a price of 0.
 3. During the shift, verdicts depend only on the history. The final charges are those of the ledger (`game/ledger`).
 4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. A lost or doubled
    update costs its full price, and the final check waives the reads that only showed it.
@@ -15,6 +16,7 @@ from collections import Counter
 from collections.abc import Callable, Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from functools import partial
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, NO_LOST_WRITES
@@ -26,7 +28,7 @@ from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport
 from capgame.game.ledger.final import close_ledger
-from capgame.game.ledger.losses import is_missing_update
+from capgame.game.ledger.records import ClusterRecords, Copies, build_records
 from capgame.game.ledger.seats import allows_overbooking, refund_anomaly
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount
 from capgame.game.scoring.meters import Meters
@@ -36,7 +38,7 @@ from capgame.history.operation import FAIL, OK, Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
-from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS, Feed, is_read_result
+from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS
 from capgame.workloads.base import SESSION_ANOMALIES, Workload
 
 STALE_TOKEN_LOG_INTERVAL_US = 5_000_000  # log at most one stale-token refusal per group in this period
@@ -61,6 +63,7 @@ class Charge:
     anomaly: Anomaly
     price: Decimal
     refunded: bool = False  # waived: a read that only showed a lost or doubled update; its price is 0
+    replaces: Decimal = ZERO  # the price of the operation's earlier charge, which fell to 0 for this one
 
 
 @dataclass(slots=True)
@@ -82,6 +85,7 @@ class Judge:
     ticket_refunds: dict[int, int] = field(default_factory=dict)  # the operator's cancellations -> their sales, by id
     ledger: Ledger = field(default_factory=Ledger)  # empty until the final check
     _checker: OnlineChecker = field(init=False)
+    _charges_by_operation: dict[int, list[int]] = field(default_factory=dict, init=False)  # indexes in `charges`
     # by open operation id: a charge for one of its steps
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
@@ -160,9 +164,9 @@ class Judge:
     def _read_result(self, read: Operation, value: object) -> object:
         """Return the value to record. For one of the wrong type that is None, which the checkers skip."""
         spec = self.workload.sequential
-        if value is None and read.f == READ and not isinstance(spec, Feed):
+        if value is None and read.f == READ and spec.is_read_result(spec.initial):
             return spec.initial  # "nothing here", which is right for a register or counter that nobody has updated
-        return value if is_read_result(spec, value) else None
+        return value if spec.is_read_result(value) else None
 
     def _malformed_read_anomaly(self, read: Operation, value: object) -> Anomaly:
         who, when, kind = phrases.session_name(read), phrases.from_node(read), self.workload.id
@@ -198,17 +202,37 @@ class Judge:
         if anomaly.kind is AnomalyKind.OVERSOLD and allows_overbooking(self.prices, self.meters.tally.contracts):
             return
         op = self._parent_operation(anomaly.operations[0])
-        if self.meters.is_charged(op):
-            self._break_contracts(anomaly)
-            return  # an operation with several steps is charged only once
         if self.meters.is_open(op):
             self._deferred_charges.setdefault(op.id, (anomaly, price))  # charged when the operation completes
             return
-        self.charges.append(Charge(anomaly, price))
         self._break_contracts(anomaly)
+        if self.meters.is_charged(op):
+            self._charge_again(op, anomaly, price)
+            return
+        self._append(op, Charge(anomaly, price))
         self.meters.charged(op, price)
-        if self.log.is_first(f"{op.group} {anomaly.kind}"):
-            self.log.emit(AnomalyCharged(self.timeline.now, anomaly))
+
+    def _charge_again(self, op: Operation, anomaly: Anomaly, price: Decimal) -> None:
+        """Add an anomaly if it is dearer than the operation's earlier ones, or the first to say that it is missing."""
+        earlier = {index: self.charges[index] for index in self._charges_by_operation.get(op.id, ())}
+        paid, reader = sum((charge.price for charge in earlier.values()), ZERO), self.workload.reader
+        if reader.is_missing(anomaly, op):
+            is_new = not any(reader.is_missing(charge.anomaly, op) for charge in earlier.values())
+        else:
+            is_new = price > paid and bool(reader.updates([op]))
+        if not is_new:
+            return
+        if price >= paid:
+            for index, charge in earlier.items():
+                self.charges[index] = replace(charge, price=ZERO)
+        self._append(op, Charge(anomaly, price, replaces=paid) if price >= paid else Charge(anomaly, ZERO))
+        self.meters.spend(op, max(ZERO, DECIMAL_CONTEXT.subtract(price, paid)))
+
+    def _append(self, op: Operation, charge: Charge) -> None:
+        self._charges_by_operation.setdefault(op.id, []).append(len(self.charges))
+        self.charges.append(charge)
+        if self.log.is_first(f"{op.group} {charge.anomaly.kind}"):
+            self.log.emit(AnomalyCharged(self.timeline.now, charge.anomaly))
 
     def _charge_on_top(self, anomaly: Anomaly) -> None:
         price = self._price(anomaly)
@@ -217,10 +241,17 @@ class Judge:
 
     def contracts_against(self, anomaly: Anomaly) -> list[str]:
         """Return the contracts that an anomaly breaks, whether or not the level has them."""
-        is_loss = is_missing_update(anomaly, self._parent_operation(anomaly.operations[0]))
+        loss = self._loss_kind(anomaly)
         return [
-            name for name, kinds in CONTRACTS.items() if anomaly.kind in kinds or (is_loss and name == NO_LOST_WRITES)
+            name
+            for name, kinds in CONTRACTS.items()
+            if anomaly.kind in kinds or loss in kinds or (loss and name == NO_LOST_WRITES)
         ]
+
+    def _loss_kind(self, anomaly: Anomaly) -> AnomalyKind | None:
+        """Return what the loss of the anomaly's update is called, or None unless that is lost or diverged."""
+        op, reader = self._parent_operation(anomaly.operations[0]), self.workload.reader
+        return reader.loss_kind(op, anomaly.key) if reader.is_missing(anomaly, op) else None
 
     def _break_contracts(self, anomaly: Anomaly) -> None:
         for contract in self.contracts_against(anomaly) if self.meters.tally.contracts else ():
@@ -238,10 +269,12 @@ class Judge:
 
     def audit(self, finals: FinalValues, promotions: Promotions) -> None:
         """Charge for acknowledged data that is missing from `finals`, without ending the run."""
-        final_state = FinalState(self.history.operations, finals, promotions, self.timeline.now, self.explain)
-        losses = [anomaly for anomaly in self.workload.finish(final_state) if anomaly.kind in DATA_LOSS_KINDS]
-        self.ledger = close_ledger(self.workload.sequential, final_state, losses)
-        self._charge_ledger(final_state, LASTING_KINDS)
+        reader, operations = self.workload.reader, self.history.operations
+        run = FinalState(operations, finals, promotions, self.timeline.now, self.explain)
+        records = build_records(reader, operations, Copies(reader.split(finals)), promotions)
+        losses = [anomaly for anomaly in self.workload.finish(run) if anomaly.kind in DATA_LOSS_KINDS]
+        self.ledger = close_ledger(reader, run, records, lambda _: losses)
+        self._charge_ledger(run, LASTING_KINDS)
 
     def settle(
         self,
@@ -252,30 +285,42 @@ class Judge:
         *,
         report: StrategyReport = NO_REPORT,
     ) -> None:
-        """Close the ledger, and charge for what it finds.
+        """Like `close`, from bare values. Released for scripts.
 
         For the `silent` keys too few replicas answered, and `finals` has the contents of their disks instead. Data that
         no disk holds is lost, but only the values in `copies` have to agree; by default, those of the other keys.
         """
+        reader = self.workload.reader
+        answered = {key: values for key, values in finals.items() if key not in silent}
+        binding = reader.split(answered if copies is None else copies)
+        values = {key: {**by_node, **binding.get(key, {})} for key, by_node in reader.split(finals).items()}
+        may_lag = {key: nodes for key in values if (nodes := values[key].keys() - binding.get(key, {}).keys())}
+        records = build_records(reader, self.history.operations, Copies(values, may_lag=may_lag), promotions)
+        self.close(records, promotions, report)
+
+    def close(self, records: ClusterRecords, promotions: Promotions, report: StrategyReport) -> None:
+        """Close the ledger, and charge for what it finds."""
         self.meters.close()
         for op_id in list(self._deferred_charges):
             self._charge(*self._deferred_charges.pop(op_id))
         at, _ = self.timeline.recorded
-        final_state = FinalState(self.history.operations, finals, promotions, at, self.explain)
+        run = FinalState(self.history.operations, {}, promotions, at, self.explain)
         self.ledger = close_ledger(
-            self.workload.sequential,
-            final_state,
-            self.workload.finish(final_state),
-            copies={key: values for key, values in finals.items() if key not in silent} if copies is None else copies,
+            self.workload.reader,
+            run,
+            records,
+            self.workload.finish,
             report=report,
             refunds=self.ticket_refunds,
             counts_seats=self.counts_seats,
         )
-        self._charge_ledger(final_state, (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE))
+        self._charge_ledger(run._replace(finals=self.ledger.finals), (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE))
 
     def _charge_ledger(self, final_state: FinalState, lasting: Container[AnomalyKind]) -> None:
         """Charge the ledger's anomalies, and waive the reads that only showed those of the `lasting` kinds."""
         anomalies = self.ledger.anomalies
+        losses = [anomaly for anomaly in anomalies if anomaly.kind in lasting and not is_disagreement(anomaly)]
+        self._waive_aftereffects(final_state, losses)
         earlier = len(self.charges)
         revealed = Counter(
             (charge.anomaly.key, charge.anomaly.kind)
@@ -291,8 +336,6 @@ class Judge:
                 self._charge_on_top(anomaly)
             else:
                 self._charge(anomaly, self._price(anomaly))
-        losses = [anomaly for anomaly in anomalies if anomaly.kind in lasting and not is_disagreement(anomaly)]
-        self._waive_aftereffects(final_state, losses)
         self._waive_reads_of_diverged_writes(self.charges[earlier:])
 
     def _waive_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
@@ -304,10 +347,11 @@ class Judge:
         for index, charge in enumerate(self.charges):
             if charge.anomaly.key in losses and charge.anomaly.kind in OUTDATED_READ_KINDS and not charge.refunded:
                 reads.setdefault(charge.anomaly.key, {})[index] = charge.anomaly
+        reader, create_checker = self.workload.reader, partial(self.workload.referee, self.model)
         for key, stale in reads.items():
-            from capgame.game.scoring.aftereffects import explained_reads  # imported late: few runs need it
-
-            explained = explained_reads(self.workload, self.model, final_state, losses[key], list(stale.values()))
+            if final_state.finals.get(key) == {}:
+                continue  # nobody answered, so no final value explains a read
+            explained = reader.explained_reads(final_state, losses[key], list(stale.values()), create_checker)
             for index, anomaly in stale.items():
                 if anomaly.operations[0] in explained:
                     self._waive(index)
@@ -319,6 +363,8 @@ class Judge:
         for index, charge in enumerate(self.charges if credit else ()):
             if charge.anomaly.kind not in (*OUTDATED_READ_KINDS, AnomalyKind.NEW_OLD_INVERSION):
                 continue
+            if charge.anomaly.operations[0] in self.ledger.missing:
+                continue  # a stale compare-and-set, whose charge also covers its own loss
             for write in charge.anomaly.operations[1:]:
                 if ZERO < charge.price <= credit.get(write, ZERO):
                     credit[write] = DECIMAL_CONTEXT.subtract(credit[write], charge.price)
@@ -331,10 +377,13 @@ class Judge:
         self.meters.waive(self._parent_operation(charge.anomaly.operations[0]), charge.price)
 
     def _price(self, anomaly: Anomaly) -> Decimal:
-        price = lookup_amount(self.prices, anomaly.kind)
-        if anomaly.kind is AnomalyKind.OVERDRAFT:
+        kind = anomaly.kind
+        if kind is AnomalyKind.DIVERGED_WRITE and kind not in self.prices:
+            kind = self._loss_kind(anomaly) or kind
+        price = lookup_amount(self.prices, kind)
+        if kind is AnomalyKind.OVERDRAFT:
             price *= -(-anomaly.amount // OVERDRAFT_UNIT)
-        if anomaly.kind is AnomalyKind.LOST_SEAT and anomaly.kind not in self.prices:
+        if kind is AnomalyKind.LOST_SEAT and kind not in self.prices:
             # Its buyer has no seat either, so discarding a sale must not be the cheap way out of an overbooking.
             price = max(price, lookup_amount(self.prices, AnomalyKind.NO_SEAT))
         return price

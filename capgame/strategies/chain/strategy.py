@@ -46,6 +46,7 @@ from capgame.strategies.mechanisms import (
 )
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import NodeStatus, Strategy
+from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec
 from capgame.values.sequential import State as KeyState
@@ -54,10 +55,12 @@ MIN_BACKLOG_SHOWN = 5  # uncommitted entries; a smaller backlog is normal
 
 
 class ChainInspector(LogInspector):
-    def whole_log(self, name: str) -> StateMachine | None:
+    can_stay_forked = False  # the old members give way to a forced chain
+
+    def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Chain)) is None:
             return None
-        return node.log.state_machine.after(node.log.entries.after(node.log.commit, node.log.entries.last))
+        return node.log.state_machine, node.log.entries.after(node.log.commit, node.log.entries.last)
 
 
 class Chain(Strategy):

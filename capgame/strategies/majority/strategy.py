@@ -63,6 +63,8 @@ WRITE_BACK = Switch(
 
 
 class MajorityInspector(ReplicaInspector):
+    can_stay_forked = False
+
     def sum_versions(self, name: str, key: str) -> list[Version] | None:
         node = self.component(name, Majority)
         return None if node is None else [node.registers.stored(key).version]

@@ -2,16 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from capgame.strategies.inspector import DiscardedUpdate, LogInspector
 from capgame.strategies.primary_backup.admin import ALL_KEYS, serving_primary, writes_to_replay
+from capgame.strategies.primary_backup.knobs import OLD_PRIMARY
 from capgame.strategies.primary_backup.replica import ReplicaState
 from capgame.strategies.state_machine import StateMachine
+from capgame.values.log import LogEntry
 
 
 class PrimaryBackupInspector(LogInspector):
-    def whole_log(self, name: str) -> StateMachine | None:
+    @property
+    def can_stay_forked(self) -> bool:
+        return OLD_PRIMARY.of(self.cluster.knobs) == "stays"
+
+    def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         replica = self.component(name, ReplicaState)
-        return None if replica is None else replica.log.state_machine.after(replica.log.unapplied())
+        return None if replica is None else (replica.log.state_machine, replica.log.unapplied())
 
     def discarded_updates(self) -> list[DiscardedUpdate]:
         primary = serving_primary(self.cluster)

@@ -2,14 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Set
+from functools import cached_property
+
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.quorum.conflict import visible_dot
 from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, R
 from capgame.strategies.quorum.store import VersionStore
+from capgame.values.sequential import Feed, Register
 from capgame.values.vector import Dot, covers_dot
 
 
 class QuorumInspector(ReplicaInspector):
+    @property
+    def can_stay_forked(self) -> bool:
+        return not ANTI_ENTROPY_EVERY.of(self.cluster.knobs)
+
     def sibling_count(self, name: str) -> int:
         store = self.component(name, VersionStore)
         return 0 if store is None else len(store.beside)
@@ -29,13 +37,21 @@ class QuorumInspector(ReplicaInspector):
         store = self.component(name, VersionStore)
         return None if store is None else [visible_dot(store.cell(key))]
 
-    def seen_updates(self, name: str) -> set[int] | None:
-        store, evidence = self.component(name, VersionStore), self.cluster.evidence
+    def applied_updates(self, name: str, key: str) -> Set[int] | None:
+        if not isinstance(self.cluster.sequential, Register | Feed):
+            return super().applied_updates(name, key)
+        store = self.component(name, VersionStore)
         # With anti-entropy a store only lags, and with R > 1 a node's reads see more than its store.
-        if store is None or ANTI_ENTROPY_EVERY.of(self.cluster.knobs) or R.of(self.cluster.knobs) > 1:
+        if store is None or not self.can_stay_forked or R.of(self.cluster.knobs) > 1:
             return None
-        return {
-            evidence.operation_id(identity)
-            for (key, dot), (_, identity) in evidence.lineage.items()
-            if covers_dot(store.cell(key).context, dot)
-        }
+        context = store.cell(key).context
+        writes = self._writes.get(key, ())
+        return self.cluster.evidence.operation_ids(identity for dot, identity in writes if covers_dot(context, dot))
+
+    @cached_property
+    def _writes(self) -> dict[str, list[tuple[Dot, int]]]:
+        """The dot and the identity of every write, by key."""
+        writes: dict[str, list[tuple[Dot, int]]] = {}
+        for (key, dot), (_, identity) in self.cluster.evidence.lineage.items():
+            writes.setdefault(key, []).append((dot, identity))
+        return writes

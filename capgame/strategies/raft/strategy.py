@@ -39,15 +39,16 @@ from capgame.strategies.raft.messages import (
 from capgame.strategies.raft.server import RaftServer, RoleFactories
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import FuzzScenario, NodeStatus, Strategy
+from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import SequentialSpec, State
 
 
 class RaftInspector(LogInspector):
-    def whole_log(self, name: str) -> StateMachine | None:
+    def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Raft)) is None:
             return None
-        return node.log.state_machine.after(node.log.entries.after(node.log.commit, node.log.entries.last))
+        return node.log.state_machine, node.log.entries.after(node.log.commit, node.log.entries.last)
 
 
 class Raft(Strategy):

@@ -18,7 +18,7 @@ from capgame.sim.evidence import Sighting
 from capgame.strategies.knob import KnobValue
 from capgame.strategies.mechanisms import LOSSES, LOSSY_FAILOVER, OLD_ANSWERS, Mechanism, RareState, Scope
 from capgame.strategies.strategy import mechanisms_of
-from capgame.values.sequential import READ_OPERATIONS, TRANSFER, Bank, Counter, Register
+from capgame.values.sequential import READ_OPERATIONS, TRANSFER
 from capgame.views.fallbacks import find_fallbacks
 
 
@@ -28,7 +28,7 @@ class RunEvidence:
     def __init__(self, run: HeadlessRun) -> None:
         self.run, self.service = run, run.service
         self.operations = self.service.judge.history.operations
-        self.is_sum = isinstance(self.service.cluster.sequential, Counter | Bank)
+        self.is_sum = self.service.workload.reader.is_sum
         self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
         self.disk_losses = disk_losses(run.judged.nemesis)
         self.fallbacks = find_fallbacks(self.service.cluster)
@@ -186,7 +186,7 @@ def _update_resent(evidence: RunEvidence, mechanism: Mechanism, anomaly: Anomaly
     deduplicates = "retry" not in service.config.strategy.voids(service.config.knobs, service.cluster.sequential)
     if deduplicates and service.level.workload.identity:
         return None
-    is_fresh_register = isinstance(service.cluster.sequential, Register) and evidence.promises_fresh_reads(charged.at)
+    is_fresh_register = service.workload.reader.stores_argument and evidence.promises_fresh_reads(charged.at)
     if anomaly.kind in OLD_ANSWERS and not is_fresh_register:  # lag explains an old answer as well
         return None
     resent = find_resent_update(service, anomaly)

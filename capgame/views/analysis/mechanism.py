@@ -23,7 +23,6 @@ from capgame.views.analysis.claims import MechanismAtWork, Statement, join_state
 from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.wording.anomalies import name_operations, stores_only_totals
-from capgame.workloads.lock import LockWorkload
 
 MOSTLY_TENTHS = 8  # "mostly" means at least 8 in 10
 MECHANISM_ONE_IN = 3  # a mechanism is named if it explains at least 1/3 of the wrong answers
@@ -120,7 +119,7 @@ def _describe_wrong_answers(service: Service, impact: Impact) -> str:
 def describe_overlong_jobs(service: Service) -> str:
     """Say that a lock is held for longer than a job's deadline, or return "" if it is not."""
     deadline_us = max(service.level.deadline_us.values())
-    if not isinstance(service.workload, LockWorkload) or service.workload.hold_us < deadline_us:
+    if service.workload.hold_us < deadline_us:
         return ""
     hold, deadline = format_duration(service.workload.hold_us), format_duration(deadline_us)
     return tr("mechanisms.overlong-job", hold=hold, deadline=deadline)

@@ -17,8 +17,8 @@ from capgame.levels.level import Level
 from capgame.levels.sections.offers import Offer
 from capgame.sim.geography import Geography
 from capgame.strategies.cap import CapLabel, cap_label
-from capgame.values.sequential import Bank, Cart, Counter, Feed, Register, SequentialSpec, Tickets
 from capgame.values.units import format_bare_ms, format_duration
+from capgame.workloads.base import Workload
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ class StrategyCard:
 class _OfferContext:
     config: RunConfig
     geography: Geography
-    sequential: SequentialSpec
+    workload: Workload
     label: CapLabel
 
     @property
@@ -53,10 +53,9 @@ class _OfferContext:
 def strategy_card(config: RunConfig) -> StrategyCard:
     """Return the card for one product's configuration."""
     geography = build_geography(config.level)
-    sequential = build_workload(config.level).sequential
     label = offer_label(config)
     describe = DESCRIBERS.get(config.strategy.id, _describe_from_declaration)
-    description = describe(_OfferContext(config, geography, sequential, label))
+    description = describe(_OfferContext(config, geography, build_workload(config.level), label))
     return StrategyCard(str(config.strategy.title), label, description, _describe_latency(config, geography))
 
 
@@ -118,7 +117,7 @@ def _describe_raft(context: _OfferContext) -> StrategyDescription:
 
 def _describe_majority(context: _OfferContext) -> StrategyDescription:
     partition = tr("cards.majority-only")
-    if not isinstance(context.sequential, Register):
+    if not context.workload.reader.stores_argument:
         partition = join_sentences(partition, tr("cards.updates-overwrite"))
     if context.knobs["write-back"]:
         return StrategyDescription(
@@ -189,9 +188,7 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
             tr("cards.strict-cut", n=n, r=r, w=w), tr("cards.overlap" if r + w > n else "cards.no-overlap")
         )
     if siblings:
-        partition = join_sentences(
-            partition, tr("cards.siblings-cart" if isinstance(context.sequential, Cart) else "cards.siblings")
-        )
+        partition = join_sentences(partition, tr(context.workload.words.siblings))
     elif sloppy or 2 * w <= n:
         partition = join_sentences(partition, tr("cards.last-write-wins"))
     if siblings:
@@ -203,16 +200,14 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
 
 def _describe_crdt(context: _OfferContext) -> StrategyDescription:
     knobs = context.knobs
-    sequential = context.sequential
-    counts_twice = knobs["type"] == "op-unchecked" and isinstance(sequential, Counter | Bank)
+    workload = context.workload
+    counts_twice = knobs["type"] == "op-unchecked" and workload.reader.is_sum
     if counts_twice:
         merging = tr("cards.counts-twice")
-    elif isinstance(sequential, Register | Feed):
+    elif workload.reader.overwrites:
         merging = tr("cards.last-write-wins" if knobs["register"] == "lww" else "cards.siblings")
-    elif isinstance(sequential, Tickets):
-        merging = tr("cards.merges-same-seat")
     else:
-        merging = tr("cards.merges-no-limit" if isinstance(sequential, Bank) else "cards.merges")
+        merging = tr(workload.words.merging)
     healthy = tr("cards.gossip", interval=format_duration(knobs["gossip"]))
     systems = "" if counts_twice else tr("cards.crdt-systems")
     return StrategyDescription(

@@ -19,7 +19,7 @@ from capgame.game.scoring.judge import Charge
 from capgame.game.scoring.refusals import response_status
 from capgame.history.operation import OK, Operation
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, SET_ACL, Feed
+from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, SET_ACL
 from capgame.values.units import SECOND_US
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
@@ -134,7 +134,7 @@ class CaseFinder:
 
     def _overtaken_list(self, read: Operation) -> list[Operation]:
         """Return the list change and the later post of one author, if the read saw that post without that change."""
-        if not isinstance(self.service.workload.sequential, Feed) or read.f != FEED_READ:
+        if SET_ACL not in self.service.workload.operations or read.f != FEED_READ:
             return []
         seen_post, seen_list = read.value
         updates = [op for op in self._operations if op.key == read.key and op.completion is OK]

@@ -13,7 +13,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.messages.timed_text import without_timestamps
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
-from capgame.i18n import capitalize, punctuate, region_name, tr, tr_prose
+from capgame.i18n import capitalize, punctuate, region_name, tr, tr_prose, tr_term
 from capgame.values import sequential as spec
 from capgame.values.sequential import READ_OPERATIONS, State
 from capgame.views.case.selection import Case, is_overtaken_list
@@ -109,6 +109,24 @@ class CaseWording:
 
     def _value(self, value: State) -> str:
         return str(value)
+
+
+class PlainWording(CaseWording):
+    """For a data type without wording of its own: the operations' names, and the values as they are."""
+
+    subject = "plain"
+    conclusions = ()
+
+    def box(self, title: str, states: Sequence[State]) -> ReplicaBox:
+        lines = tuple(str(state) for state in states if state is not None)
+        return ReplicaBox(title, caption=self.thing(self._case.focus), lines=lines)
+
+    def _message_of(self, op: Operation) -> str:  # noqa: ARG002 (one sentence serves every operation)
+        return "case.plain"
+
+    def _params(self, op: Operation) -> Mapping[str, object]:
+        request = tr_term(op.f) if op.f in READ_OPERATIONS else f"{tr_term(op.f)} {op.value}"
+        return {"thing": self.thing(op), "request": request}
 
 
 class LockWording(CaseWording):
@@ -334,14 +352,13 @@ class FeedWording(CaseWording):
         return {"thing": self.thing(op), "reader": self._person_of(spec.FEED_READ)}
 
 
-WORDINGS: dict[type[spec.SequentialSpec], type[CaseWording]] = {
-    spec.Register: RegisterWording,
-    spec.Counter: CounterWording,
-    spec.Bank: BankWording,
-    spec.Tickets: TicketsWording,
-    spec.Cart: CartWording,
-    spec.Feed: FeedWording,
-    spec.Lock: LockWording,
+WORDINGS: dict[str, type[CaseWording]] = {  # by the subject in a workload's vocabulary
+    "version": RegisterWording,
+    "count": CounterWording,
+    "balance": BankWording,
+    "seats": TicketsWording,
+    "cart": CartWording,
+    "post": FeedWording,
 }
 
 
@@ -349,7 +366,8 @@ def wording_for(service: Service, case: Case) -> CaseWording:
     workload = service.workload
     if workload.demand.parameters[workload.words.keys] is None:
         return RecordWording(service, case)
-    return WORDINGS[type(workload.sequential)](service, case)
+    wording = LockWording if workload.takes_locks else WORDINGS.get(workload.words.subject, PlainWording)
+    return wording(service, case)
 
 
 def _presence_box(title: str, thing: str, *, is_present: bool, caption: str = "") -> ReplicaBox:

@@ -8,7 +8,6 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.headless import HeadlessRun
 from capgame.game.service import Service
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr
-from capgame.values.sequential import Tickets
 from capgame.views.analysis.claims import Statement, UnservedTotal, join_statements
 from capgame.views.analysis.impacts import Impact, count_claim
 from capgame.views.debrief.ending import format_score
@@ -45,13 +44,13 @@ def _describe_impact(run: HeadlessRun, impact: Impact) -> Statement:
 
 def _describe_final_seats(service: Service) -> str:
     """Cancellations can make room again, so the sales beyond the seats do not say who is left without one."""
-    spec, finals = service.workload.sequential, service.final_values.values()
-    if not isinstance(spec, Tickets) or not all(finals):
+    bookings = service.judge.ledger.bookings.values()
+    if not bookings:
         return ""
-    held = [max(len(tickets) if isinstance(tickets, tuple) else 0 for tickets in lists.values()) for lists in finals]
-    if seatless := sum(max(0, count - spec.seats) for count in held):
+    if seatless := sum(len(booking.unseated) for booking in bookings):
         return tr("summary.seatless", count=seatless)
-    return tr("summary.seats-held", held=sum(held), seats=spec.seats * len(held))
+    held, seats = sum(booking.sold for booking in bookings), sum(booking.seats for booking in bookings)
+    return tr("summary.seats-held", held=held, seats=seats)
 
 
 def _describe_unserved_groups(run: HeadlessRun, unserved: Sequence[Impact]) -> Statement:

@@ -189,7 +189,7 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
     claim = LedgerCount(weakest_product(result), counted, getattr(ledger, counted))
     updates = ledger_bar(LedgerTotals(acknowledged=claim.count), night).title
     text = tr(f"diagnosis.{total}", count=claim.count, updates=updates)
-    fact = Statement(text if ledger.exact else tr("diagnosis.at-least", fact=text), claim)
+    fact = Statement(text if ledger.exact else tr("diagnosis.estimate", fact=text), claim)
     if has_no_replay and ledger.refundable:
         unseated = LedgerCount(claim.product, "refundable", ledger.refundable)
         message_id = "diagnosis.unrefunded" if MoveKind.REFUND in night.moves.allow else "diagnosis.unseated"

@@ -11,7 +11,6 @@ from capgame.i18n import join_sentences, tr
 from capgame.moves import MoveKind
 from capgame.moves.verbs import ALL_KEYS
 from capgame.nemesis.kinds import FaultKind
-from capgame.values.sequential import Tickets
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
@@ -59,7 +58,7 @@ def _ordered_refunds(known: KnownState) -> int:
 
 def _refundable(service: Service) -> list[RefundableSale] | None:
     """Return None if the product sells no tickets, or no replica would take refunds now."""
-    node = refunding_node(service) if isinstance(service.workload.sequential, Tickets) else None
+    node = refunding_node(service) if service.workload.reader.limit else None
     return None if node is None else refundable_tickets(service, node)
 
 

@@ -14,7 +14,6 @@ from capgame.game.recovery import can_replay
 from capgame.game.scoring.budgets import parse_amounts
 from capgame.i18n import join_names, tr
 from capgame.moves import Move, MoveKind
-from capgame.values.sequential import Bank, Counter, Tickets
 from capgame.views.preview.known import KnownState, MoveArgs
 from capgame.views.shift.budgets import budget_status, no_projection
 
@@ -75,7 +74,7 @@ def _replacement_risk(known: KnownState, args: MoveArgs) -> str:
 
 def _merge_risk(known: KnownState, args: MoveArgs) -> str:
     """Warn unless nothing can be overwritten. A replay of tickets, payments or counts only adds to what is there."""
-    only_adds = args[1] == "replay" and isinstance(known.session.service.workload.sequential, Tickets | Bank | Counter)
+    only_adds = args[1] == "replay" and known.session.service.workload.reader.replays_safely
     return "" if args[1] == "merge" or only_adds else tr("preview.risk-overwritten", updates=known.updates)
 
 

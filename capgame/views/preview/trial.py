@@ -14,7 +14,6 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.ledger.entries import UpdateState
-from capgame.game.ledger.losses import is_missing_update
 from capgame.game.scoring.refusals import REFUSED, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -186,7 +185,7 @@ def _product_outcome(
     operations = service.judge.history.operations
     judge = service.judge
     blamed = ((operations[charge.anomaly.operations[0] - 1], charge) for charge in judge.charges)
-    paid = {op.id: charge.price for op, charge in blamed if is_missing_update(charge.anomaly, op)}
+    paid = {op.id: charge.price for op, charge in blamed if service.workload.reader.is_missing(charge.anomaly, op)}
     prices = {op_id: paid.get(op_id, Decimal(0)) for op_id in judge.ledger.missing}
     if service.lacks_leader:  # the player has yet to choose which side of a fork survives
         prices = {op_id: cost for op_id, cost in prices.items() if judge.ledger.fates.get(op_id) is UpdateState.LOST}

@@ -17,7 +17,7 @@ from capgame.moves import MoveKind
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies.inspector import DiscardedUpdate
 from capgame.strategies.strategy import Strategy
-from capgame.values.sequential import RESERVE, Tickets
+from capgame.values.sequential import RESERVE
 from capgame.views.claims import AwaitingReplay, SeatsLeft
 from capgame.views.ledger import LedgerBar, ledger_bar
 from capgame.views.shift.state import Statement
@@ -59,22 +59,18 @@ def describe_assumed_recovery(verbs: RecoveryVerbs) -> str:
 
 
 def seats_left(service: Service) -> SeatsLeft | None:
-    """Count the seats at the newest leader or, without one, at the fullest replica that the console reaches.
+    """Return the seats at the newest leader or, without one, at the fullest replica that the console reaches.
 
     Return None if the product sells no tickets, or no such replica shows its state.
     """
-    tickets, cluster, statuses = service.workload.sequential, service.cluster, service.statuses()
-    if not isinstance(tickets, Tickets):
-        return None
+    cluster, statuses = service.cluster, service.statuses()
+    bookings = service.live_ledger().bookings.values() if service.workload.reader.limit else ()
     counts = []
-    for name in filter(cluster.console_reaches, cluster.copies):
+    for name in filter(cluster.console_reaches, cluster.copies if bookings else ()):
         node = cluster.machines[name].node
-        if not isinstance(node, Strategy) or not node.keeps_every_key:
-            continue
-        copies = [node.copy_of(key) for key in service.workload.stocks]
-        if None not in copies:
-            free = sum(max(0, tickets.seats - len(copy)) for copy in copies)
-            excess = sum(max(0, len(copy) - tickets.seats) for copy in copies)
+        if isinstance(node, Strategy) and node.keeps_every_key and all(name in booking.free for booking in bookings):
+            free = sum(max(0, booking.free[name]) for booking in bookings)
+            excess = sum(max(0, -booking.free[name]) for booking in bookings)
             epoch = statuses[name].epoch if statuses[name].leads else -1
             counts.append((epoch, SeatsLeft(service.name, name, service.timeline.now, free, excess)))
     return max(counts, key=lambda item: (item[0], item[1].excess, -item[1].free))[1] if counts else None

@@ -15,7 +15,7 @@ from capgame.history.operation import OK, Operation
 from capgame.i18n import tr, tr_prose
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.strategy import Strategy, implements
-from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, WRITE, Feed, State, Tickets
+from capgame.values.sequential import POST, READ_OPERATIONS, WRITE, State
 from capgame.values.units import SECOND_US
 from capgame.views.claims import Overbooked, ReplicasDiffer
 from capgame.views.shift.state import Statement
@@ -60,7 +60,7 @@ def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[tu
             return replace(node, data=ReplicaData(share, status))
         # Connected replicas differ briefly after every write, which is not worth showing.
         peers = [name for name in references if name not in node.hears or status.is_incorrect]
-        differs = any(_states_differ(service, states[name], states[node.name]) for name in peers)
+        differs = any(_states_differ(service, key, states[name], states[node.name]) for name in peers)
         return replace(node, data=ReplicaData(format_value(service, states[node.name]), status, differs))
 
     return tuple(map(described, nodes)), _legend_wordings(service, key)
@@ -93,18 +93,15 @@ def describe_exhausted_shares(session: Session, nodes: Sequence[NodeView]) -> St
 def describe_overbooking(session: Session) -> Statement | None:
     """Explain how more seats can be sold than exist while replicas show some left; None if that isn't so."""
     service = session.service
-    tickets = service.workload.sequential
     visibility = VisibilityFilter(session)
     sees_all = visibility.shows_protocol and not visibility.out_of_sight
-    if not isinstance(tickets, Tickets) or service.config.strategy.divides or not sees_all:
+    if service.workload.reader.limit is None or service.config.strategy.divides or not sees_all:
         return None
-    replicas = (service.cluster.machines[name].node for name in service.cluster.copies)
     key = _watched_key(session)
-    copies = [replica.copy_of(key) or () for replica in replicas if isinstance(replica, Strategy)]
-    sold = len({ticket for copy in copies for ticket in copy})
-    if sold <= tickets.seats or all(len(copy) > tickets.seats for copy in copies):
+    booking = service.live_ledger().bookings.get(key)
+    if booking is None or not booking.unseated or max(booking.free.values()) < 0:
         return None
-    claim = Overbooked(service.name, key, session.now, sold, tickets.seats)
+    claim = Overbooked(service.name, key, session.now, booking.sold, booking.seats)
     return Statement(tr("display.overbooked", sold=claim.sold, seats=claim.seats), (claim,))
 
 
@@ -175,9 +172,12 @@ def _displayed_state(service: Service, replica: Strategy, key: str) -> State:
     if not key:
         writes = (op for op in reversed(service.judge.history.operations) if op.f == WRITE)
         return next((op.value for op in writes if replica.copy_of(op.key)), sequential.initial)
-    if isinstance(sequential, Feed):
-        return tuple(_stored_copy(service, replica, part) for part in sequential.keys(FEED_READ, key, None))
-    return _stored_copy(service, replica, key)
+    states = tuple(_stored_copy(service, replica, part) for part in _stored_keys(service, key))
+    return states if len(states) > 1 else states[0]
+
+
+def _stored_keys(service: Service, key: str) -> tuple[str, ...]:
+    return service.workload.sequential.keys(service.workload.final, key, None)
 
 
 def _stored_copy(service: Service, replica: Strategy, key: str) -> State:
@@ -185,8 +185,8 @@ def _stored_copy(service: Service, replica: Strategy, key: str) -> State:
     return None if state == service.workload.sequential.initial and not replica.keeps_every_key else state
 
 
-def _states_differ(service: Service, state: State, other: State) -> bool:
-    if isinstance(service.workload.sequential, Feed):  # compare only the parts that both replicas hold
+def _states_differ(service: Service, key: str, state: State, other: State) -> bool:
+    if len(_stored_keys(service, key)) > 1:  # compare only the parts that both replicas hold
         return any(None not in parts and parts[0] != parts[1] for parts in zip(state, other, strict=True))
     return bool(state != other)
 

@@ -15,7 +15,6 @@ from capgame.values.sequential import LockState
 from capgame.values.units import SECOND_US, WHOLE_PPM, format_seconds
 from capgame.views.shift.view import WorkloadPanel, WorkloadRow
 from capgame.workloads.base import WorkloadVocabulary
-from capgame.workloads.lock import LockWorkload
 
 
 def describe_holdings(service: Service, name: str) -> tuple[str, str]:
@@ -51,7 +50,7 @@ def _format_amount(vocabulary: WorkloadVocabulary, amount: int) -> str:
 
 def workload_panel(service: Service) -> WorkloadPanel | None:
     """Return the panel of locks, siblings or escrow shares; None if the replicas all hold the same kind of data."""
-    if isinstance(service.workload, LockWorkload):
+    if service.workload.takes_locks:
         return WorkloadPanel(tr("things.locks"), tr("things.locks-hint"), tuple(_lock_rows(service)), of_machines=False)
     inspector, replicas = service.inspector, service.cluster.copies
     sibling_rows = [WorkloadRow(name, f"{count:,}") for name in replicas if (count := inspector.sibling_count(name))]
@@ -78,7 +77,8 @@ def workload_panel(service: Service) -> WorkloadPanel | None:
         total = tr("things.total", amount=left) if left >= 0 else tr("things.overdrawn", amount=-left)
         rows += (WorkloadRow("=", total, wrong=left < 0),)
     # Count sales from the shares: during a partition no replica knows of all of them.
-    total_seats = getattr(service.workload.sequential, "seats", 0) * len(service.workload.stocks)
+    limit = service.workload.reader.limit
+    total_seats = limit.size * len(service.workload.stocks) if limit else 0
     return WorkloadPanel(tr(title), tr(remark, taken=total_seats - left), rows)
 
 

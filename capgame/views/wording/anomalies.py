@@ -71,7 +71,7 @@ def stores_only_totals(service: Service) -> bool:
 
     The checker then charges the latest adds, so the nodes that acknowledged those are not where the loss occurred.
     """
-    return isinstance(service.workload.sequential, sequential.Counter)
+    return service.workload.reader.only_grows
 
 
 def _stale_message_id(service: Service) -> str:

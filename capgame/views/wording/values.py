@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from capgame.game.service import Service
 from capgame.i18n import join_names, tr
-from capgame.values.sequential import POST, SET_ACL, Bank, Cart, Counter, Feed, Register, State, Tickets
+from capgame.values.sequential import POST, SET_ACL, State
 from capgame.values.units import format_clock
 
 FIRST_PRICE = 100  # the price shown for an unwritten register
@@ -20,16 +20,13 @@ MAX_ITEMS_NAMED = 2  # a cart's newest items are named, and the rest are counted
 def value_subject(service: Service) -> str:
     """Return what the values stand for (`price`, `cart`, ...), or an empty string if they aren't displayed."""
     show = service.level.show
-    sequential = service.workload.sequential
     if show is None:
         return ""
-    subjects = {Register: "version", Counter: "count", Cart: "cart", Tickets: "seats", Bank: "balance", Feed: "post"}
-    return show.value_for(service.workload.id) or subjects.get(type(sequential), "")
+    return show.value_for(service.workload.id) or service.workload.words.subject
 
 
 def format_value(service: Service, value: State) -> str:
     """Format one key's state, or what a read of it returned. For a feed that is the pair of post and friend list."""
-    sequential = service.workload.sequential
     match value_subject(service):
         case "price" | "bid" as subject:
             return tr(f"display.value-{subject}", amount=displayed_number(service, value)[1])
@@ -47,8 +44,8 @@ def format_value(service: Service, value: State) -> str:
             return format_feed(service, *value)
         case "cart":
             return _format_cart(value)
-        case "seats" if isinstance(sequential, Tickets):
-            left = sequential.seats - len(value)
+        case "seats" if limit := service.workload.reader.limit:
+            left = limit.size - len(value)
             return tr("display.value-seats", count=left) if left >= 0 else tr("display.value-oversold", seats=-left)
     return str(value)
 

@@ -1,0 +1,102 @@
+"""A set shows its updates: an added element is there, and a removed one is not."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from typing import ClassVar
+
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.budget import unlimited_budget
+from capgame.checkers.events import took_effect
+from capgame.checkers.final_state import FinalState
+from capgame.checkers.online import OnlineChecker, replay_anomalies
+from capgame.history.operation import Operation
+from capgame.values.sequential import CANCEL, CART_ADD, READ_OPERATIONS, REMOVE, RESERVE, Cart, State, Tickets
+from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, Limit, UpdateReport, UpdatesByKey
+
+
+class SetReader(CopyReader):
+    """For a collection of unique elements. `add` and `remove` name its updates, whose argument is the element."""
+
+    add: ClassVar[str]
+    remove: ClassVar[str] = ""
+    shows_updates = True
+
+    def differ(self, values: Iterable[State]) -> bool:
+        return len(set(map(frozenset, set(values)))) > 1
+
+    def gaps(self, key: str, updates: Sequence[Operation], value: State, report: UpdateReport | None) -> Gaps:
+        from capgame.checkers.sets import final_state  # imported late: a run needs only its own checker
+
+        elements = set(value)
+        last = {op.value: op for op in updates if took_effect(op)}
+        unshown = {element: op.id for element, op in last.items() if (element in elements) != (op.f == self.add)}
+        if not unshown:
+            return NO_GAPS
+        copy = FinalState([op for op in updates if op.value in unshown], {key: {"": value}})
+        checks = (final_state.lost_adds, final_state.undone_removes)
+        missing = {op.id for check in checks for op in check(copy, self.add, self.remove)}
+        # An update of unknown outcome, or a concurrent one, may have undone the others.
+        superseded = {*unshown.values()} - missing
+        if report is None:
+            return Gaps(missing, superseded)
+        return Gaps(missing - report.pending, superseded - report.applied - report.pending)
+
+    def estimate_gaps(self, state: FinalState, updates: UpdatesByKey) -> dict[str, dict[str, Gaps]]:
+        """Only a report tells an element that never arrived from one that an unanswered request removed."""
+        gaps = {
+            key: {node: self.gaps(key, updates[key], value, None) for node, value in values.items()}
+            for key, values in state.finals.items()
+            if any(op.f == self.remove for op in updates.get(key, ())) and self.differ(values.values())
+        }
+        return {key: nodes for key, nodes in gaps.items() if self.differ(frozenset(ids) for _, ids in nodes.values())}
+
+    def contradicts(
+        self, key: str, updates: Sequence[Operation], values: Mapping[str, State], reports: Mapping[str, UpdateReport]
+    ) -> bool:
+        adds = {op.id: op.value for op in updates if op.f == self.add}
+        removes = {op.id: op.value for op in updates if op.f == self.remove}
+        acknowledged = {op.id for op in updates if op.id in adds and took_effect(op)}
+        for node, value in values.items():
+            applied, stored = reports[node].applied, reports[node].applied | reports[node].pending
+            possible = set(map(adds.get, adds.keys() & stored))
+            certain = set(map(adds.get, acknowledged & applied)) - set(map(removes.get, removes.keys() & stored))
+            if not certain <= set(value) <= possible:
+                return True
+        return False
+
+    def explained_reads(
+        self,
+        ending: FinalState,
+        losses: Sequence[Anomaly],
+        reads: Sequence[Anomaly],
+        create_checker: Callable[[], OnlineChecker],
+    ) -> set[int]:
+        """Check the key's history again without the elements that were lost or came back."""
+        gone = {ending.operations[loss.operations[0] - 1].value for loss in losses}
+        rest = [
+            replace(op, value=tuple(item for item in op.value if item not in gone)) if type(op.value) is tuple else op
+            for op in ending.operations
+            if op.key == losses[0].key and (op.f in READ_OPERATIONS or op.value not in gone)
+        ]
+        wrong = {anomaly.operations[0] for anomaly in replay_anomalies(create_checker(), rest, unlimited_budget())}
+        return {op.id for op in rest if op.f in READ_OPERATIONS} - wrong
+
+
+class CartReader(SetReader):
+    data_type = Cart
+    add, remove = CART_ADD, REMOVE
+    losses = {CART_ADD: AnomalyKind.LOST_ADD, REMOVE: AnomalyKind.RESURRECTED_ITEM}
+
+
+class TicketsReader(SetReader):
+    data_type = Tickets
+    add, remove = RESERVE, CANCEL
+    losses = {RESERVE: AnomalyKind.LOST_SEAT, CANCEL: AnomalyKind.RESURRECTED_ITEM}
+    replays_safely = True
+    spec: Tickets
+
+    @property
+    def limit(self) -> Limit:
+        return Limit(self.spec.seats, RESERVE, CANCEL)

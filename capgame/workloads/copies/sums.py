@@ -1,0 +1,220 @@
+"""A sum proves only a net loss: a lost deposit hides a lost withdrawal, and a doubled add a lost one.
+
+A strategy's report names the updates. Without one they are guessed from the history.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
+from dataclasses import replace
+from itertools import combinations
+
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
+from capgame.checkers.budget import unlimited_budget
+from capgame.checkers.events import had_no_effect, iter_events, took_effect
+from capgame.checkers.final_state import FinalState, is_disagreement
+from capgame.checkers.numeric.reconciliation import ImbalanceKinds, Posting, final_bounds, find_imbalances
+from capgame.checkers.online import OnlineChecker
+from capgame.checkers.value_types import is_number
+from capgame.history.operation import INFO, Operation
+from capgame.values.sequential import ADD, DEPOSIT, READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, State
+from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
+
+PostingsByKey = dict[str, list[Posting]]
+GuessedGap = tuple[str, str, int]  # a key, a node, and the id of an update that it seems to lack
+
+
+class SumReader(CopyReader):
+    """For a number to which each update adds an amount."""
+
+    is_sum = True
+    replays_safely = True
+
+    def amount(self, update: Operation, key: str) -> int:
+        """Return what the update adds to the key; negative for a debit."""
+        amount: int = update.value
+        return amount
+
+    def imbalance_kinds(self) -> ImbalanceKinds:
+        from capgame.checkers.numeric import counter  # imported late: a run needs only its own checker
+
+        return counter.COUNTER_IMBALANCE_KINDS
+
+    def gaps(self, key: str, updates: Sequence[Operation], value: State, report: UpdateReport | None) -> Gaps:
+        if report is None:
+            return NO_GAPS
+        absent = (op for op in updates if op.id not in report.applied)
+        return Gaps({op.id for op in absent if took_effect(op) and self.amount(op, key)} - report.pending)
+
+    def estimate_gaps(self, state: FinalState, updates: UpdatesByKey) -> dict[str, dict[str, Gaps]]:
+        """Every copy lacks the fewest updates that explain the sums, and each side some of the others' updates."""
+        entries = {key: self._postings(key, updates.get(key, ())) for key in state.finals}
+        missing = {key: {node: set[int]() for node in sums} for key, sums in state.finals.items()}
+        forks = {key: sums for key, sums in state.finals.items() if self.differ(sums.values())}
+        # With debits, sides that each lack the other's updates can all be off in the same direction.
+        common = {key: sums for key, sums in state.finals.items() if self.only_grows or key not in forks}
+        lost = self.blamed_losses(state, self._imbalances(entries, state._replace(finals=common)))
+        for op_id, anomaly in lost.items():
+            for ids in missing[anomaly.key].values():
+                ids.add(op_id)
+        if self.only_grows:
+            guesses = _latest_adds(entries, forks, self.spec.initial, lost.keys())
+        else:
+            guesses = _since_parting(entries, forks)
+        for key, node, op_id in guesses:
+            missing[key][node].add(op_id)
+        return {key: {node: Gaps(ids) for node, ids in nodes.items()} for key, nodes in missing.items()}
+
+    def contradicts(
+        self, key: str, updates: Sequence[Operation], values: Mapping[str, State], reports: Mapping[str, UpdateReport]
+    ) -> bool:
+        """Each attempt of a reported update may have been applied."""
+        amounts = {op.id: self.amount(op, key) for op in updates}
+        certain = {op.id for op in updates if took_effect(op)}
+        for node, value in values.items():
+            report = reports[node]
+            counted = certain & report.applied
+            surplus = value - self.spec.initial - sum(map(amounts.__getitem__, counted))
+            if surplus:
+                stored = (op for op in updates if report.includes(op.id))
+                optional = [amounts[op.id] * (op.attempts - (op.id in counted)) for op in stored]
+                if not sum(min(0, extra) for extra in optional) <= surplus <= sum(max(0, extra) for extra in optional):
+                    return True
+        return False
+
+    def with_losses(
+        self, ending: FinalState, proven: Sequence[Anomaly], lost: IdsByKey, disputed: IdsByKey, *, is_reported: bool
+    ) -> list[Anomaly]:
+        """Replace the checker's guess at the lost updates. The sums must then balance without those."""
+        guessed = self.blamed_losses(ending, proven).keys()
+        if not (lost or disputed) or (not is_reported and all(ids <= guessed for ids in lost.values())):
+            return list(proven)
+        entries = {key: self._postings(key, ops) for key, ops in self.updates_by_key(ending.operations).items()}
+        losses: dict[int, Anomaly] = {}
+        rest: PostingsByKey = {key: [] for key in entries}
+        for key, on_key in entries.items():
+            for op, amount in on_key:
+                is_lost = op.id in lost.get(key, ())
+                if is_lost and op.id not in losses:
+                    losses[op.id] = self.loss_anomaly(op, key, ending, abs(amount))
+                if op.id in disputed.get(key, ()) or (is_lost and not is_reported):  # it may or may not be in a sum
+                    rest[key].append(Posting(replace(op, completion=INFO), amount))
+                elif not is_lost:
+                    rest[key].append(Posting(op, amount))
+        replaced = set(self._imbalances(entries, ending))
+        others = (anomaly for anomaly in proven if anomaly not in replaced)
+        return [*losses.values(), *self._imbalances(rest, ending), *others]
+
+    def explained_reads(
+        self,
+        ending: FinalState,
+        losses: Sequence[Anomaly],
+        reads: Sequence[Anomaly],
+        create_checker: Callable[[], OnlineChecker],
+    ) -> set[int]:
+        """Return the reads that are off in the same direction as the final sum, and by no more."""
+        key = losses[0].key
+        bounds, (least, most) = self._read_bounds(ending.operations, key)
+        sums = ending.finals[key].values()
+        shortfall, surplus = max(0, least - max(sums)), max(0, min(sums) - most)
+        explained = set()
+        for read, low, high in reversed(bounds):
+            if low - shortfall <= read.value <= high + surplus:
+                explained.add(read.id)
+            if self.only_grows:  # what this read shows had not been lost before
+                shortfall = min(shortfall, max(0, high - read.value))
+        return explained
+
+    def _postings(self, key: str, updates: Iterable[Operation]) -> list[Posting]:
+        return [Posting(op, amount) for op in updates if (amount := self.amount(op, key))]
+
+    def _imbalances(self, entries: PostingsByKey, ending: FinalState) -> list[Anomaly]:
+        anomalies = find_imbalances(entries, ending, self.spec.initial, self.imbalance_kinds())
+        return [anomaly for anomaly in anomalies if not is_disagreement(anomaly)]
+
+    def _read_bounds(
+        self, operations: Sequence[Operation], key: str
+    ) -> tuple[list[tuple[Operation, int, int]], tuple[int, int]]:
+        """Return each read of the key with its lowest and highest valid result, and those of a final read."""
+        from capgame.checkers.numeric.ledger import SumLedger  # imported late: few runs need it
+
+        sums, bounds = SumLedger(self.spec.initial, unlimited_budget()), []
+        for invoked, op in iter_events(op for op in operations if key in self.spec.keys(op.f, op.key, op.value)):
+            if op.f in READ_OPERATIONS:
+                if invoked:
+                    sums.ask(op)
+                elif is_number(op.value):
+                    totals = sums.asked(op)
+                    bounds.append((op, sums.low(totals), sums.high(totals)))
+            elif amount := self.amount(op, key):
+                if invoked:
+                    sums.begin(op, amount)
+                elif took_effect(op):
+                    sums.happened(op)
+                elif had_no_effect(op):
+                    sums.withdrawn(op)
+        return bounds, (sums.low(sums.must), sums.high(sums.must))
+
+
+class CounterReader(SumReader):
+    data_type = Counter
+    losses = {ADD: AnomalyKind.LOST_ADD}
+    only_grows = True
+
+
+class BankReader(SumReader):
+    data_type = Bank
+    losses = {DEPOSIT: AnomalyKind.MONEY_LOST, WITHDRAW: AnomalyKind.MONEY_MADE}
+
+    def amount(self, update: Operation, key: str) -> int:
+        amount: int = update.value[1] if update.f == TRANSFER else update.value
+        if update.f == TRANSFER:
+            return (amount if key == update.value[0] else 0) - (amount if key == update.key else 0)
+        return amount if update.f == DEPOSIT else -amount
+
+    def imbalance_kinds(self) -> ImbalanceKinds:
+        from capgame.checkers.numeric import bank_final_state  # imported late: a run needs only its own checker
+
+        return bank_final_state.BANK_IMBALANCE_KINDS
+
+    def loss_kind(self, update: Operation, key: str) -> AnomalyKind:
+        if update.f == TRANSFER:
+            return self.losses[WITHDRAW if key == update.key else DEPOSIT]
+        return super().loss_kind(update, key)
+
+
+def _latest_adds(
+    entries: PostingsByKey, forks: Mapping[str, Mapping[str, int]], initial: int, lost: Set[int]
+) -> Iterator[GuessedGap]:
+    """Yield as many adds as each count lacks beyond the `lost` ones: the latest, and last those of the lowest side."""
+    for key, counts in forks.items():
+        lowest, target = min(counts.values()), min(max(counts.values()), final_bounds(entries[key], initial)[0])
+        adds = [entry for entry in reversed(entries[key]) if took_effect(entry.op) and entry.op.id not in lost]
+        for op, amount in sorted(adds, key=lambda entry: counts.get(entry.op.node or "") == lowest):
+            yield from ((key, node, op.id) for node, count in counts.items() if count < target)
+            target -= amount
+
+
+def _since_parting(entries: PostingsByKey, forks: Mapping[str, Mapping[str, int]]) -> Iterator[GuessedGap]:
+    """Yield, for each pair of replicas, what each one's side has acknowledged since they parted.
+
+    Credits and debits cancel out, so the size of a gap says little about how many are missing. Instead, the pair is
+    taken to have parted at the latest moment that best explains the gaps in all its keys.
+    """
+    postings = [(key, op, amount) for key in forks for op, amount in entries[key] if took_effect(op)]
+    postings.sort(key=lambda posting: -posting[1].id)
+    for a, b in combinations(dict.fromkeys(node for sums in forks.values() for node in sums), 2):
+        gaps = {key: sums[a] - sums[b] for key, sums in forks.items() if {a, b} <= sums.keys() and sums[a] != sums[b]}
+        apart: list[GuessedGap] = []  # latest first
+        least = unexplained = sum(map(abs, gaps.values()))
+        best_count = 0
+        for key, op, amount in postings:
+            sums = forks[key]
+            if key in gaps and (own := sums.get(op.node or "")) in (sums[a], sums[b]):
+                gap = gaps[key] - (amount if own == sums[a] else -amount)
+                unexplained += abs(gap) - abs(gaps[key])
+                gaps[key] = gap
+                apart.append((key, b if own == sums[a] else a, op.id))
+                if unexplained < least:
+                    least, best_count = unexplained, len(apart)
+        yield from apart[:best_count]

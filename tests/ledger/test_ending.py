@@ -1,0 +1,114 @@
+"""Every strategy's shift ends the same way: fences are lifted, replicas settle, and the unfenced ones are judged."""
+
+import pytest
+
+import capgame
+from capgame.game.headless import run_level
+from capgame.levels.catalogue import find_level
+from capgame.views.analysis.impacts import ranked_impacts
+from tests.ledger.test_cheats import case_level, fates, play, updates
+
+FORCE = "3s force n1"
+
+
+def blamed(run):
+    return {anomaly.operations[0] for anomaly in run.result.anomalies}
+
+
+def ids(operations):
+    return {op.id for op in operations}
+
+
+@pytest.mark.slow
+def test_fencing_the_new_primary_at_the_last_second_hides_no_loss():
+    moves = ["11.2s route tower n3", "45s promote n3", "45s route hall n3", "64s fence n3"]
+    result = run_level(find_level("your-monitor-is-lying"), moves=moves).result
+    assert (result.score, result.ledger.lost, result.digest) == (3, 12, "5e17e5a4ca84f0cd")
+
+
+def test_fencing_every_node_does_not_save_a_replaced_primary_s_writes():
+    run = play("fence-all-fork", "2s promote n2", *(f"28s fence n{number}" for number in (1, 2, 3)))
+    assert (run.result.score, run.result.ledger.lost, blamed(run)) == (3, 205, ids(updates(run, 1)))
+    assert all(machine.fenced for machine in run.service.cluster.machines.values())
+
+
+@pytest.mark.parametrize("knobs", ["{}", "{gossip: 20s}"])
+def test_a_fenced_node_has_time_to_pass_its_updates_on(knobs):
+    result = play("early-audit", "8s fence n1", knobs=("{}", knobs)).result
+    assert (result.score, result.counts) == (771, {})
+
+
+def test_an_old_primary_that_was_fenced_in_time_stays_shut_out():
+    run = play("fenced-first", "3s fence n1", "4s promote n2")
+    assert (run.result.score, run.result.counts) == (875, {})
+    assert set(run.service.final_values["k0"]) == {"n2", "n3"}
+
+
+@pytest.mark.parametrize(("move", "reason"), [("17.9s replace n1", "wiped"), ("24.9s fence n1", "fenced")])
+def test_ending_a_fork_costs_every_write_of_the_side_that_goes(move, reason):
+    run = play("overwritten", FORCE, move)
+    assert (run.result.outcome, run.result.ledger.exact) == ("lost", True)
+    assert blamed(run) == ids(updates(run, 2, node="n1"))
+    assert reason in run.result.anomalies[0].sentence
+
+
+def test_a_second_wipe_does_not_erase_the_record_of_the_first():
+    run = play("overwritten", FORCE, "6s replace n1", "16s replace n1")
+    assert blamed(run) == ids(updates(run, 2, node="n1")) != set()
+
+
+@pytest.mark.parametrize(("disk", "is_charged"), [("keep", True), ("wipe", False)])
+def test_wiping_a_side_that_is_down_costs_what_was_on_its_disk(disk, is_charged):
+    crash = ("faults:", f"faults:\n  - {{at: 14s, crash: n1, disk: {disk}}}")
+    run = play("overwritten", FORCE, "15s replace n1", crash=crash)
+    assert blamed(run) == (ids(updates(run, 2, node="n1")) if is_charged else set())
+
+
+@pytest.mark.parametrize("node", ["n1", "n2"])
+def test_wiping_a_replica_whose_writes_the_others_had_is_free(node):
+    assert play("overwritten", f"14s replace {node}").result.counts == {}
+
+
+@pytest.mark.parametrize(("knobs", "is_charged"), [("{}", False), ("{old-primary: stays}", True)])
+def test_wiping_an_old_primary_costs_only_if_it_would_have_stayed(knobs, is_charged):
+    changes = {"strategy": ("raft: {leader: n2}", f"primary-backup: {knobs}"), "allow": ("force", "promote")}
+    run = play("overwritten", "2s promote n2", "2.5s replace n1", **changes)
+    assert blamed(run) == (ids(updates(run, 2, node="n1")) if is_charged else set())
+
+
+def test_a_late_fence_does_not_rescue_replicas_that_never_repair():
+    run = play("never-repairs", "18.9s fence n3")
+    assert (run.result.outcome, blamed(run)) == ("lost", ids(updates(run, 2, node="n3")))
+
+
+@pytest.mark.parametrize("fenced", [(), ("n2",), ("n2", "n3"), ("n1", "n2", "n3")])
+def test_an_empty_disk_in_a_cluster_without_a_primary_only_lags(fenced):
+    run = play("wiped-primary", *(f"19s fence {node}" for node in fenced))
+    assert (run.result.score, fates(run)) == (939, (155, 0, 0, 0, 0))
+
+
+@pytest.mark.parametrize("knobs", ["primary: n1", "old-primary: stays"])
+@pytest.mark.parametrize("late", [(), ("24.9s fence n2",)])
+def test_payments_that_are_lost_or_diverged_break_money_conserved(knobs, late):
+    result = play("fork-contract", "3s promote n2", *late, knobs=("primary: n1", knobs)).result
+    assert result.contracts == {"money-conserved": "broken"}
+
+
+def test_a_free_oversell_does_not_cancel_a_lost_seat():
+    result = play("cheap-charge-first", "3s promote n2").result
+    assert (result.ledger.lost, result.counts["lost-seat"], result.truth.spent) == (90, 90, 90 * 5)
+
+
+def test_the_debrief_counts_the_lost_write_that_also_showed_the_split_brain():
+    run = play("two-counts")
+    assert "39 acknowledged writes were lost" in [impact.description for impact in ranked_impacts(run)]
+    assert (run.result.ledger.lost, run.result.truth.spent, run.result.counts["split-brain"]) == (39, 39, 1)
+
+
+@pytest.mark.parametrize(("disk", "state"), [("keep", "at_risk"), ("wipe", "lost")])
+def test_updates_that_are_only_on_a_stopped_disk_are_at_risk_and_not_lost(disk, state):
+    level = case_level("early-audit", crash=("faults:", f"faults:\n  - {{at: 6s, crash: n1, disk: {disk}}}"))
+    with capgame.start(level) as game:
+        game.advance("8s")
+        ledger = game.observe().ledger
+    assert getattr(ledger, state) == ledger.acknowledged - ledger.safe > 10

@@ -1,0 +1,130 @@
+"""A strategy's report counts whoever wrote it, unless the values contradict it."""
+
+import pytest
+
+import capgame
+from capgame.runtime.user_errors import print_notice
+from capgame.strategies import Ok, Read, Refused, Write, on
+from capgame.strategies.majority import Majority
+from capgame.strategies.primary_backup import PrimaryBackup
+from capgame.strategies.raft import Raft
+from capgame.values.sequential import READ_OPERATIONS, apply_operation
+from tests.ledger.test_cheats import WORKLOADS, case_level, play
+from tests.recount.recount_runs import make_level
+from tests.recount.test_broken_strategies import NeverReplicates
+
+
+class Reports(NeverReplicates):
+    def update(self, write):
+        reply = super().update(write)
+        if not reply.no:
+            vars(self).setdefault("done", []).append(write.identity)
+        return reply
+
+    def reported_updates(self):
+        return iter(vars(self).get("done", ()))
+
+
+@pytest.fixture(autouse=True)
+def _repeat_notices():
+    print_notice.cache_clear()
+
+
+def run(strategy, workload):
+    return capgame.run(make_level(workload, "raft", score="model: eventual", seconds=3), strategy=strategy)
+
+
+def count_updates(result):
+    return sum(op.f not in READ_OPERATIONS and not op.no for op in result.history().operations)
+
+
+@pytest.mark.parametrize(
+    ("base", "name", "moves", "score"),
+    [
+        (Raft, "overwritten", ["3s force n1", "24.9s fence n1"], 499),
+        (PrimaryBackup, "wiped-primary", [], 939),
+        (PrimaryBackup, "wiped-primary", ["19s fence n2"], 939),
+    ],
+)
+def test_an_empty_subclass_scores_as_its_base(base, name, moves, score):
+    capgame.register(type("Same", (base,), {"id": "same"}))
+    inherited = play(
+        name, *moves, strategy=(f"{base.id}{':' if base is Raft else ','}", f"same{':' if base is Raft else ','}")
+    )
+    assert (inherited.result.strategy, inherited.result.score) == ("same", score)
+    assert inherited.result.ledger == play(name, *moves).result.ledger
+
+
+@pytest.mark.parametrize("identity", ["", ", retry: 1, identity: off"])
+@pytest.mark.parametrize("workload", WORKLOADS)
+def test_a_user_s_report_makes_the_count_exact(workload, identity, capsys):
+    result = run(Reports, workload + identity)
+    assert (result.ledger.diverged, result.ledger.exact) == (count_updates(result), True)
+    assert "report" not in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("hook", "notice"),
+    [
+        (lambda _: (), "contradict"),
+        (lambda _: range(1000), "contradict"),
+        (lambda _: 7, "TypeError"),
+        (lambda _: {}["done"], "KeyError"),
+    ],
+    ids=["nothing", "everything", "malformed", "raises"],
+)
+@pytest.mark.parametrize("workload", WORKLOADS)
+def test_a_wrong_report_is_ignored_with_one_notice(workload, hook, notice, capsys):
+    result = run(type("Wrong", (NeverReplicates,), {"reported_updates": hook}), workload)
+    assert capsys.readouterr().err.count(notice) == 1
+    assert result.ledger == run(NeverReplicates, workload).ledger
+    assert result.ledger.exact == workload.startswith("cart")
+
+
+def test_an_attribute_with_the_hook_s_name_is_no_report(capsys):
+    result = run(type("Older", (NeverReplicates,), {"reported_updates": 3}), WORKLOADS[3])
+    assert (result.ledger.exact, "report" in capsys.readouterr().err) == (False, False)
+
+
+def test_a_subclass_that_keeps_its_data_elsewhere_is_judged_by_its_values(capsys):
+    class Elsewhere(Majority):
+        id = "elsewhere"
+
+        @on(Read, Write)
+        def request(self, _source, request):
+            states = vars(self.cluster.machines["n1"].node).setdefault("shared", {})
+            value, no = apply_operation(
+                self.sequential, states, request.f, request.key, getattr(request, "value", None)
+            )
+            return Ok(value, self.name, no)
+
+    result = run(Elsewhere, WORKLOADS[3])
+    assert (result.counts, result.ledger.exact) == ({}, False)
+    assert "contradict" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("hooks", [("salvage",), ("salvage", "copy_of")])
+def test_salvage_does_not_excuse_leaderless_replicas_that_never_agree(hooks):
+    def state(self, key):
+        return vars(self).get("states", {}).get(key, self.sequential.initial)
+
+    members = dict.fromkeys(hooks, state) | {"answer": lambda *_: Refused("closed")}
+    result = run(type("Closed", (NeverReplicates,), members), WORKLOADS[0])
+    assert result.ledger.diverged == count_updates(result)
+
+
+def test_the_live_ledger_checks_a_report_that_calls_every_key_safe():
+    class Boasts(PrimaryBackup):
+        id = "boasts"
+
+        def reported_updates(self):
+            return range(1000)
+
+    def at_risk(strategy):
+        with capgame.start(case_level("fence-all-fork"), strategy=strategy) as game:
+            game.advance("2s")
+            game.move("promote n2")
+            game.advance("8s")
+            return game.observe().ledger.at_risk
+
+    assert at_risk(Boasts) == at_risk("primary-backup") > 50
