@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from capgame.history.operation import Completion, Operation
+from capgame.history.operation import FAIL, OK, Operation
 
 
 def iter_events(operations: Iterable[Operation], until: int = sys.maxsize) -> Iterator[tuple[bool, Operation]]:
@@ -40,7 +40,7 @@ def group_by_key(operations: Iterable[Operation]) -> dict[str, list[Operation]]:
 
 def took_effect(op: Operation) -> bool:
     """Return whether a completed operation certainly took effect."""
-    return op.completion is Completion.OK and not op.no
+    return op.completion is OK and not op.no
 
 
 def had_no_effect(op: Operation) -> bool:
@@ -48,7 +48,7 @@ def had_no_effect(op: Operation) -> bool:
 
     If it was resent as a new request, a negative response covers only the last attempt.
     """
-    return op.completion is Completion.FAIL or (bool(op.no) and not op.anew)
+    return op.completion is FAIL or (bool(op.no) and not op.anew)
 
 
 NEVER: Final = sys.maxsize  # the return index of an operation that has not returned

@@ -128,8 +128,14 @@ class RequestPath:
         return not self._has_update(message.target, sent_us) and self._has_update(message.source, sent_us)
 
     def _carries(self, message: SentMessage) -> bool:
-        op, parts = self._operation, list(walk_message(message.body))
-        if requests := [part for part in parts if type(part) in (Read, Write)]:
+        op, parts = self._operation, [message.body]
+        requests = []
+        for part in parts:  # `walk_message` takes twice as long, and gossip has hundreds of parts
+            if isinstance(part, tuple):
+                parts += part
+                if type(part) in (Read, Write):
+                    requests.append(part)
+        if requests:
             identities = {attempt.body.identity for attempt in self._attempts}
             return any(request.identity in identities for request in requests)
         if op.f in READ_OPERATIONS or message.target not in self._cluster.copies or not names_key(message.body, op.key):

@@ -14,7 +14,7 @@ from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.weak_models import SetSessionChecker
-from capgame.history.operation import Completion, Operation
+from capgame.history.operation import OK, Operation
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
 from capgame.values.sequential import CART_ADD, REMOVE, VIEW, Cart
@@ -76,7 +76,7 @@ class CartWorkload(Workload):
         return key, self.next_number()
 
     def completed(self, op: Operation) -> None:
-        if op.completion is Completion.OK and op.f in (CART_ADD, VIEW) and op.value is not None:
+        if op.completion is OK and op.f in (CART_ADD, VIEW) and op.value is not None:
             session_cart = op.process, op.key
             self._seen[session_cart] = op.value if op.f == VIEW else (*self._seen.get(session_cart, ()), op.value)
 

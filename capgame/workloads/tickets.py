@@ -15,7 +15,7 @@ from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.weak_models import SetSessionChecker
-from capgame.history.operation import Completion, Operation
+from capgame.history.operation import OK, Operation
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
 from capgame.values.sequential import CANCEL, LIST, RESERVE, Tickets
@@ -96,7 +96,7 @@ class TicketsWorkload(Workload):
         return key, self.next_number()
 
     def completed(self, op: Operation) -> None:
-        if op.f == RESERVE and op.completion is Completion.OK and not op.no:
+        if op.f == RESERVE and op.completion is OK and not op.no:
             self._reservations.setdefault((op.process, op.key), deque()).append(op.value)
 
     def forget(self, reservation: Operation) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -58,6 +59,12 @@ def bank_final_anomalies(ending: FinalState, opening: Any = 0) -> list[Anomaly]:
 def _find_overdrafts(updates: list[Operation], opening: Any) -> list[Anomaly]:
     if not any(op.f != DEPOSIT and took_effect(op) for op in updates):
         return []
+    requested = Counter[str]()
+    for op in updates:
+        for key, amount in postings(op):
+            requested[key] -= min(0, amount) * op.attempts
+    if max(requested.values(), default=0) <= opening:
+        return []  # the opening balance covers every debit, so the history need not be checked again
     checker = RepeatTolerantChecker(BankChecker(opening), postings)
     result = run_online_checker(checker, RecordedHistory(updates), unlimited_budget())
     return [anomaly for anomaly in result.anomalies if anomaly.kind is AnomalyKind.OVERDRAFT]
