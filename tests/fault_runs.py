@@ -146,7 +146,7 @@ def run_config(setting: RunConfig, *, kernel: str = "") -> Outcome:
 def _is_lost_to_wipes(session: Session, charge: Charge) -> bool:
     """Return whether a write was lost because every copy was wiped, which no protocol can survive."""
     wiped = any(change.wiped for change in session.nemesis.changes)
-    at_the_end = charge.anomaly.at == session.now
+    at_the_end = charge.anomaly.at == session.timeline.recorded[0]
     return wiped and at_the_end and not any(session.service.final_values.values())
 
 

@@ -25,7 +25,6 @@ from capgame.rewind.keeper import ReplayKeeper
 from capgame.rewind.past import submitted_moves
 from capgame.rewind.snapshots import advance_with_moves
 from capgame.strategies import STRATEGIES
-from capgame.views.preview.claims import Predicted, UpdatesLost
 from capgame.views.preview.dispatch import preview_move, wants_trial
 from capgame.views.preview.trial import play_out
 
@@ -119,7 +118,7 @@ def test_promoting_past_a_fenced_primary_says_what_really_happens():
 
 
 @pytest.mark.slow
-def test_unfencing_a_stale_primary_warns_at_once_and_then_counts_the_loss():
+def test_unfencing_a_stale_primary_warns_but_adds_no_loss_to_what_the_end_of_the_shift_would():
     shift, fence = find_level("shoot-the-other-node"), "11s fence n2"
     session = at(shift, "pb-async", 27, fence, seed="DOMO5")
     warning, tried = instant_preview(session, "unfence n2", confirming=True), tried_preview(session, "unfence n2")
@@ -129,10 +128,9 @@ def test_unfencing_a_stale_primary_warns_at_once_and_then_counts_the_loss():
         shift, strategy="pb-async", seed="DOMO5", moves=[fence, "27s unfence n2"], until_us=34 * S
     ).result
     lost = sum(result.counts.get(kind, 0) for kind in DATA_LOSS_KINDS)
-    assert lost > 100
-    assert tried.harmful
-    assert sentence(tried).startswith(quote("preview.loses-budget", count=lost))
-    assert UpdatesLost("", lost, 0) in [claim.fact for claim in tried.claims if isinstance(claim, Predicted)]
+    left_fenced = run_level(shift, strategy="pb-async", seed="DOMO5", moves=[fence], until_us=34 * S).result
+    assert left_fenced.ledger.lost >= lost > 100
+    assert sentence(tried).endswith("No writes would count as lost because of it.")
 
 
 @pytest.mark.slow

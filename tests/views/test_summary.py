@@ -44,7 +44,9 @@ def test_a_move_that_mattered_is_named_with_the_score_without_it() -> None:
 
 @pytest.mark.slow
 def test_a_win_with_two_clusters_says_first_that_they_disagree() -> None:
-    lines = summary_of("man-overboard", "13s route ferry n1", "13s force n1", strategy="raft")
+    level = find_level("man-overboard")
+    level = replace(level, score=replace(level.score, prices=(*level.score.prices, ("diverged-write", "1"))))
+    lines = summarize_run(level, run_level(level, strategy="raft", moves=["13s route ferry n1", "13s force n1"]))
     assert lines.happened.startswith(tr("summary.diverged", count=213))
 
 
