@@ -52,7 +52,7 @@ class ReplicaProbe:
             applied = self.inspector.reported_updates(name, key)
             return None if applied is None else UpdateReport(applied, self.inspector.pending_updates(name))
         except Exception as error:
-            print_notice(tr("ledger.report-failed", offer=self._service.config.offer.name, why=type(error).__name__))
+            print_notice(tr("ledger.report-failed", offer=self._service.config.offer.name, why=repr(error)))
             return None
 
     def reports(self, values: FinalValues, responders: Mapping[str, str] | None = None) -> Reports:
@@ -62,6 +62,8 @@ class ReplicaProbe:
             for name, value in by_node.items():
                 source = self._source(key, value, responders[name]) if responders and name in responders else name
                 if (report := self.report(source, key)) is None:
+                    if responders and any(self.report(other, key) for other in self.nodes):
+                        print_notice(tr("ledger.report-partial", offer=self._service.config.offer.name, node=source))
                     return {}
                 reports.setdefault(key, {})[name] = report
         return reports

@@ -1,6 +1,6 @@
-"""Remembers which writes were on the disks that the player wiped.
+"""Remembers which updates were on the disks that the player wiped, or forced into another cluster.
 
-Wiping one side of a lasting fork ends it, and the other side's later writes then hide what was lost.
+Either move can end a lasting fork, and the other side's later updates then hide what was lost.
 """
 
 from __future__ import annotations
@@ -26,26 +26,28 @@ class WipeLog:
                 service.cluster.machines[name].before_crash = partial(self._note_crash, name)
 
     def note_wipe(self, name: str) -> None:
-        """Call this just before the player wipes a node."""
-        held, earlier = self._writes_on(name), self.erased.get(name, set())
+        """Call this just before a move that may erase a node's data."""
+        held, earlier = self._updates_on(name), self.erased.get(name, set())
         if held is None or earlier is None:
             self.erased[name] = None
         elif held:
             self.erased[name] = earlier | held
 
     def _note_crash(self, name: str, fate: str) -> None:
-        self._at_crash[name] = set() if fate == WIPE else self._writes_on(name)
+        self._at_crash[name] = set() if fate == WIPE else self._updates_on(name)
 
-    def _writes_on(self, name: str) -> set[int] | None:
-        """Return no writes if none can be hidden, or if the node would have given them up anyway."""
+    def _updates_on(self, name: str) -> set[int] | None:
+        """Leave out the keys on which all replicas agree, and all keys if the node would have given way anyway."""
         reader, probe = self._service.workload.reader, ReplicaProbe(self._service)
-        if not (reader.overwrites and probe.inspector.can_stay_forked):
+        if not (reader.shows_updates and probe.inspector.can_stay_forked):
             return set()
         if name not in probe.nodes:
             return self._at_crash.get(name, set())
         held: set[int] = set()
         for key, updates in reader.updates_by_key(self._service.judge.history.operations).items():
             if (report := probe.report(name, key)) is None:
-                return None
-            held.update(op.id for op in updates if report.includes(op.id))
+                return None if reader.overwrites else set()
+            values = probe.values(key)
+            if len(values) < len(self._service.cluster.copies) or reader.differ(values.values()):
+                held.update(op.id for op in updates if report.includes(op.id))
         return held

@@ -47,7 +47,7 @@ from capgame.strategies.mechanisms import (
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.crdt import MVRegister, ORSet, PNCounter
 from capgame.values.move_kind import MoveKind
-from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Register, SequentialSpec, State, StepResult
+from capgame.values.sequential import ABSENT, CAS, REMOVE, Feed, Lock, Register, SequentialSpec, State, StepResult
 from capgame.values.vector import total_count
 
 LWW = "lww"
@@ -252,7 +252,9 @@ class Crdt(GossipStrategy):
 
     @classmethod
     def refuses(cls, sequential: SequentialSpec) -> str:
-        return "" if crdt_mapping_for(sequential) else tr("strategies.crdt-no-lock")
+        if crdt_mapping_for(sequential):
+            return ""
+        return tr("strategies.crdt-no-lock" if isinstance(sequential, Lock) else "strategies.crdt-no-type")
 
     @classmethod
     def model(cls, knobs: Mapping[str, Any]) -> str:

@@ -80,7 +80,7 @@ class ReplicaInspector:
         """Return the ids of the operations in the node's copy of `key`, and perhaps of other keys; None if unknown."""
         if name not in self._own_reports:
             hook = getattr(self.cluster.machines[name].node, "reported_updates", None)
-            identities = hook() if callable(hook) else None
+            identities = None if hook is None else hook()
             self._own_reports[name] = None if identities is None else self.cluster.evidence.operation_ids(identities)
         own = self._own_reports[name]
         return self.applied_updates(name, key) if own is None else own

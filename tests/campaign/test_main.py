@@ -155,7 +155,6 @@ def test_the_lint_passes_the_main_campaign():
     with ProcessPool(1) as pool:
         reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))
     findings = [(report.level.id, finding.tried, finding.is_note) for report in reports for finding in report.findings]
-    # These two set no price on `diverged-write`, and a released level's prices can't change.
     assert findings == []
     assert build_pack_report(reports).warnings == ()
 

@@ -112,3 +112,26 @@ def test_updates_that_are_only_on_a_stopped_disk_are_at_risk_and_not_lost(disk, 
         game.advance("8s")
         ledger = game.observe().ledger
     assert getattr(ledger, state) == ledger.acknowledged - ledger.safe > 10
+
+
+def test_forcing_both_sides_into_one_cluster_costs_the_replaced_writes_of_one():
+    run = play("overwritten", FORCE, "14s force n1 n2 n3")
+    forced_s = run.session.operator.records[-1].due / 1_000_000
+    assert blamed(run) in [ids(updates(run, 2, forced_s, node)) for node in ("n1", "n2")]
+    assert run.result.ledger.lost > 30
+
+
+@pytest.mark.parametrize("read_repair", ["on", "off"])
+def test_wiping_a_quorum_replica_after_the_copies_have_converged_is_free(read_repair):
+    changes = {"cut": ("at: 2s,", "at: 2s, for: 4s,"), "allow": ("[fence]", "[replace]")}
+    run = play("never-repairs", "9s replace n3", repair=("repair: off", f"repair: {read_repair}"), **changes)
+    assert run.result.counts == {}
+
+
+def test_the_debrief_counts_keys_that_differ_in_unanswered_writes_apart_from_diverged_updates():
+    lost_replies = ("faults: [", 'faults: [{at: 9s, for: 2s, cut: "[n3] -/> c:eu"}, ')
+    run = play("never-repairs", keys=("keys: 2", "keys: fresh"), replies=lost_replies)
+    diverged = sum(len(set(run.service.final_values[op.key].values())) > 1 for op in updates(run))
+    descriptions = [impact.description for impact in ranked_impacts(run)]
+    assert run.result.ledger.diverged == diverged < run.result.counts["diverged-write"]
+    assert f"The replicas disagree on {diverged} updates" in descriptions

@@ -3,7 +3,7 @@
 import pytest
 
 from capgame.game.ledger.sides import find_sides
-from capgame.values.sequential import Cart
+from capgame.values.sequential import Cart, Tickets
 from capgame.workloads.copies import UpdateReport
 from tests.ledger.test_cheats import TICKETS, WORKLOADS, case_level, run_level
 from tests.ledger.test_rules import BANK, COUNTER, REGISTER, by_node, close, close_keys, fates, history, records_of
@@ -122,6 +122,7 @@ def test_without_a_leader_or_a_report_every_disk_counts_even_if_it_is_fenced():
     [
         ("n1 write 1", (1, 0), {}, True),
         ("n1 write 1", (1,), {"unreadable": {"k": ["n2"]}}, False),
+        ("n1 write 1, n1 write 2", (2,), {"outside": {"n2"}}, False),
         ("n1 write 1", (0,), {"wiped": {"n1": None}}, True),
         ("n1 write 1, n2 write 2", (2,), {"wiped": {"n1": None}}, False),
         ("n1 write 1, n2 write 2", (2,), {"wiped": {"n1": {1}}}, False),
@@ -130,3 +131,9 @@ def test_without_a_leader_or_a_report_every_disk_counts_even_if_it_is_fenced():
 )
 def test_a_count_is_exact_only_if_nothing_was_guessed_or_unread(text, values, copies, exact):
     assert close(REGISTER, text, *values, **copies).exact == exact
+
+
+def test_a_wiped_side_s_sale_is_lost_although_an_unanswered_cancellation_could_explain_its_absence():
+    arguments = Tickets(9), "n2 reserve 1, n1 cancel 1 ?", ()
+    assert fates(close(*arguments, applied=[set()], wiped={"n2": {1}})) == "lost"
+    assert fates(close(*arguments, applied=[{1, 2}], wiped={"n2": {1}})) == "kept"

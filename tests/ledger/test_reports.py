@@ -69,9 +69,11 @@ def test_a_user_s_report_makes_the_count_exact(workload, identity, capsys):
         (lambda _: (), "contradict"),
         (lambda _: range(1000), "contradict"),
         (lambda _: 7, "TypeError"),
-        (lambda _: {}["done"], "KeyError"),
+        (lambda _: {}["done"], "KeyError('done')"),
+        (property(lambda _: set()), "not callable"),
+        (lambda node: None if node.name == "n2" else (), "n2 gives no report"),
     ],
-    ids=["nothing", "everything", "malformed", "raises"],
+    ids=["nothing", "everything", "malformed", "raises", "property", "partial"],
 )
 @pytest.mark.parametrize("workload", WORKLOADS)
 def test_a_wrong_report_is_ignored_with_one_notice(workload, hook, notice, capsys):
@@ -79,11 +81,6 @@ def test_a_wrong_report_is_ignored_with_one_notice(workload, hook, notice, capsy
     assert capsys.readouterr().err.count(notice) == 1
     assert result.ledger == run(NeverReplicates, workload).ledger
     assert result.ledger.exact == workload.startswith("cart")
-
-
-def test_an_attribute_with_the_hook_s_name_is_no_report(capsys):
-    result = run(type("Older", (NeverReplicates,), {"reported_updates": 3}), WORKLOADS[3])
-    assert (result.ledger.exact, "report" in capsys.readouterr().err) == (False, False)
 
 
 def test_a_subclass_that_keeps_its_data_elsewhere_is_judged_by_its_values(capsys):

@@ -112,6 +112,8 @@ def compare(service, wiped=(), *, has_reports=True):
 
 
 def disagreements(run, **options):
-    wiped = [played.move.args[0] for played in run.result.moves_done if played.move.verb == "replace"]
+    wiped = [
+        node for done in run.result.moves_done if done.move.verb in ("replace", "force") for node in done.move.args
+    ]
     rows = (row for service in run.judged.services for row in compare(service, wiped, **options).items())
     return [(harm, least, charged, most) for harm, (least, charged, most) in rows if not least <= charged <= most]

@@ -47,7 +47,7 @@ def test_a_win_with_two_clusters_says_first_that_they_disagree() -> None:
     level = find_level("man-overboard")
     level = replace(level, score=replace(level.score, prices=(*level.score.prices, ("diverged-write", "1"))))
     lines = summarize_run(level, run_level(level, strategy="raft", moves=["13s route ferry n1", "13s force n1"]))
-    assert lines.happened.startswith(tr("summary.diverged", count=213))
+    assert lines.happened.startswith(f"{tr('summary.diverged', count=212)} {tr('harm.apart.keys', count=1)}.")
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ import pytest
 from capgame.checkers.anomaly import AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
 from capgame.game.headless import run_level
-from capgame.values.sequential import SequentialSpec, StepResult
+from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, StepResult
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.ledger import final_ledger_bar
 from capgame.workloads import WORKLOADS
@@ -104,3 +104,8 @@ def test_a_type_without_a_reader_is_not_taken_for_a_register(monkeypatch):
 def test_the_debrief_plays_a_lost_update_in_plain_words():
     run = fork("18s fence n1")
     assert "sends “flag " in text_of(first_case(run.service.level, run.result))
+
+
+@pytest.mark.parametrize("workload", [workload for workload in WORKLOADS.values() if workload.final])
+def test_final_names_an_operation_of_the_workload_that_is_in_read_operations(workload):
+    assert workload.final in workload.operations.keys() & READ_OPERATIONS

@@ -97,8 +97,9 @@ def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
         return True
     if copies.unreadable or not (reader.shows_updates or (reader.is_sum and copies.reports)):
         return False
-    may_hide_writes = any(ids is None or not copies.reports for ids in copies.wiped.values())
-    if may_hide_writes and any(len(updates) > 1 for updates in records.updates.values()):
+    has_unknown_wipe = any(ids is None or not copies.reports for ids in copies.wiped.values())
+    has_unknown_copy = has_unknown_wipe or any(node not in records.replicas for node in copies.outside)
+    if has_unknown_copy and reader.overwrites and any(len(updates) > 1 for updates in records.updates.values()):
         return False
     may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)
     return bool(copies.reports) or not (records.estimated or may_hide_fork)

@@ -89,6 +89,9 @@ class ProtocolHandler(MoveHandler):
         if fenced:
             return tr("console.fenced", count=len(fenced), nodes=join_names(fenced))
         services = context.supporting(move.verb)
+        for service in services if move.verb == MoveKind.FORCE else ():
+            for name in move.args:
+                service.wipes.note_wipe(name)
         epochs = [service.cluster.new_epoch() for service in services]
         reasons = [
             service.config.strategy.operate(service.cluster, move.verb, move.args, epoch)

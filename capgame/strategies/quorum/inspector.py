@@ -7,7 +7,7 @@ from functools import cached_property
 
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.quorum.conflict import visible_dot
-from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, R
+from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, R
 from capgame.strategies.quorum.store import VersionStore
 from capgame.values.sequential import Feed, Register
 from capgame.values.vector import Dot, covers_dot
@@ -16,7 +16,7 @@ from capgame.values.vector import Dot, covers_dot
 class QuorumInspector(ReplicaInspector):
     @property
     def can_stay_forked(self) -> bool:
-        return not ANTI_ENTROPY_EVERY.of(self.cluster.knobs)
+        return not (ANTI_ENTROPY_EVERY.of(self.cluster.knobs) or READ_REPAIR.of(self.cluster.knobs))
 
     def sibling_count(self, name: str) -> int:
         store = self.component(name, VersionStore)
@@ -41,7 +41,7 @@ class QuorumInspector(ReplicaInspector):
         if not isinstance(self.cluster.sequential, Register | Feed):
             return super().applied_updates(name, key)
         store = self.component(name, VersionStore)
-        # With anti-entropy a store only lags, and with R > 1 a node's reads see more than its store.
+        # With repairs a store only lags, and with R > 1 a node's reads see more than its store.
         if store is None or not self.can_stay_forked or R.of(self.cluster.knobs) > 1:
             return None
         context = store.cell(key).context

@@ -158,13 +158,17 @@ def broken_contracts(run: HeadlessRun) -> tuple[str, ...]:
 def _wrong_answer_impacts(service: Service) -> list[Impact]:
     families: dict[str, list[Charge]] = {}
     for charge in service.judge.standing_charges:
-        families.setdefault(_anomaly_family(charge.anomaly), []).append(charge)
+        families.setdefault(_anomaly_family(service.judge, charge.anomaly), []).append(charge)
     return [_impact_of_family(service, family, charges) for family, charges in families.items()]
 
 
-def _anomaly_family(anomaly: Anomaly) -> str:
+def _anomaly_family(judge: Judge, anomaly: Anomaly) -> str:
     """Return the message id of the anomaly's effect on customers. Kinds that share an id form a family."""
-    return DIVERGED_OUTCOME_ID if is_disagreement(anomaly) else ANOMALY_MESSAGES[anomaly.kind].outcome
+    if not is_disagreement(anomaly):
+        return ANOMALY_MESSAGES[anomaly.kind].outcome
+    if not judge.workload.reader.is_missing(anomaly, charged_operation(judge, anomaly)):
+        return "harm.apart.keys"  # the ledger has no entry for these
+    return DIVERGED_OUTCOME_ID if judge.ledger.exact else "harm.apart.estimate"
 
 
 def _impact_of_family(service: Service, family: str, charges: Sequence[Charge]) -> Impact:
@@ -176,7 +180,7 @@ def _impact_of_family(service: Service, family: str, charges: Sequence[Charge]) 
         (charged_operation(service.judge, anomaly) for anomaly in anomalies if anomaly.operations),
         key=lambda op: op.called,
     )
-    if family != DIVERGED_OUTCOME_ID and (message_id := workload.words.harms.get(kind)):
+    if not is_disagreement(anomalies[0]) and (message_id := workload.words.harms.get(kind)):
         description = tr(message_id, count=count)
     else:
         description = tr(

@@ -8,18 +8,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import MoveResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.moves import MoveStatus
 from capgame.trials.runner import Runner
 from capgame.values.units import format_clock
-from capgame.views.analysis.claims import ChargedTotal, RivalScore, Statement, join_statements
+from capgame.views.analysis.claims import LedgerCount, RivalScore, Statement, join_statements
 from capgame.views.analysis.fault_set import find_fault_set
 from capgame.views.analysis.impacts import Impact, narrow_to_worst_interval, ranked_impacts
 from capgame.views.analysis.luck import describe_luck
@@ -118,12 +117,13 @@ def _describe_move_effect(level: Level, result: RunResult, worst: Impact | None,
 
 def _describe_divergence(run: HeadlessRun) -> str:
     """Replicas that still disagree after the night matter even where the level charges little for them."""
-    kind = AnomalyKind.DIVERGED_WRITE
-    diverged = [charge.anomaly for charge in run.service.judge.charges if charge.anomaly.kind is kind]
-    if not diverged or not all(map(is_disagreement, diverged)):  # what a replaced leader lost is on no replica
-        return ""
-    claim = ChargedTotal(run.service.name, (kind,), len(diverged))
-    return Statement(tr("summary.diverged", count=claim.count), claim)
+    ledger = run.service.judge.ledger
+    claim, missing = LedgerCount(run.service.name, "diverged", ledger.totals.diverged), set(ledger.missing)
+    keys = sum(is_disagreement(anomaly) and anomaly.operations[0] not in missing for anomaly in ledger.anomalies)
+    return join_statements(
+        Statement(tr("summary.diverged", count=claim.count), claim) if claim.count else "",
+        punctuate("{}.", tr("harm.apart.keys", count=keys)) if keys else "",
+    )
 
 
 def _describe_failed_moves(run: HeadlessRun) -> str:

@@ -13,6 +13,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import had_no_effect, iter_events, took_effect
 from capgame.checkers.final_state import FinalState, is_disagreement
+from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.reconciliation import ImbalanceKinds, Posting, final_bounds, find_imbalances
 from capgame.checkers.online import OnlineChecker
 from capgame.checkers.value_types import is_number
@@ -124,6 +125,11 @@ class SumReader(CopyReader):
             if self.only_grows:  # what this read shows had not been lost before
                 shortfall = min(shortfall, max(0, high - read.value))
         return explained
+
+    def describe_disagreement(self, key: str, values: Mapping[str, State]) -> str:
+        if self.differ(values.values()):
+            return super().describe_disagreement(key, values)
+        return tr("ledger.equal-sums", key=key)
 
     def _postings(self, key: str, updates: Iterable[Operation]) -> list[Posting]:
         return [Posting(op, amount) for op in updates if (amount := self.amount(op, key))]
