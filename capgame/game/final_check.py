@@ -73,7 +73,8 @@ class FinalCopies:
             if self._is_down or len(answers) < len(self._names)
         }
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
-        in_doubt = wiped or reader.is_sum or any(len({*by_node.values()}) > 1 for by_node in values.values())
+        differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
+        in_doubt = differ or wiped or self._outside or reader.is_sum
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},

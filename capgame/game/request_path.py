@@ -129,7 +129,7 @@ class RequestPath:
 
     def _carries(self, message: SentMessage) -> bool:
         op, parts = self._operation, [message.body]
-        requests = []
+        requests: list[Any] = []
         for part in parts:  # `walk_message` takes twice as long, and gossip has hundreds of parts
             if isinstance(part, tuple):
                 parts += part

@@ -1,6 +1,7 @@
 """From answers and the ledger to charges, on a judge that is fed by hand."""
 
 from collections import Counter
+from dataclasses import replace
 
 import pytest
 
@@ -150,3 +151,11 @@ def test_a_diverged_payment_costs_and_breaks_what_its_loss_would(f, ahead, price
     judge.settle({"k": {"n1": ahead, "n2": 100}}, ())
     assert charges(judge) == [("diverged-write", 1, price, False)]
     assert judge.meters.tally.contracts == {"money-conserved": False}
+
+
+def test_a_read_with_two_diverged_writes_as_evidence_is_waived_once():
+    judge = judged("register", "prices: {diverged-write: 5}", ("n1", "write", 1), ("n1", "write", 2), ("n2", "read", 1))
+    (stale,) = judge.charges
+    judge.charges[0] = replace(stale, anomaly=replace(stale.anomaly, operations=(3, 2, 1)))
+    judge.settle({"k": {"n1": 2, "n3": 0}}, ())
+    assert (judge.meters.tally.truth.spent, judge.meters.totals().waived) == (10, 1)

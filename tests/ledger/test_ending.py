@@ -3,7 +3,7 @@
 import pytest
 
 import capgame
-from capgame.game.headless import run_level
+from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.views.analysis.impacts import ranked_impacts
 from tests.ledger.test_cheats import case_level, fates, play, updates
@@ -135,3 +135,17 @@ def test_the_debrief_counts_keys_that_differ_in_unanswered_writes_apart_from_div
     descriptions = [impact.description for impact in ranked_impacts(run)]
     assert run.result.ledger.diverged == diverged < run.result.counts["diverged-write"]
     assert f"The replicas disagree on {diverged} updates" in descriptions
+
+
+@pytest.mark.parametrize(("moves", "seconds"), [((), 3), (("4s promote n2",), 30)])
+def test_sums_settle_after_three_equal_rounds_and_a_fork_after_thirty_seconds(moves, seconds):
+    run = play("fenced-first", *moves, clients=("6/s", "{0s: 6/s, 20s: 0/s}"))
+    assert run.judged.now == (26 + seconds) * 1_000_000
+
+
+@pytest.mark.slow
+def test_a_removed_node_with_the_same_values_leaves_the_count_exact():
+    level = find_level("speed-of-light")
+    run = RunChoices.of_play(next(play for play in level.plays if play.name == "reference")).run(level)
+    assert all(len(answers) < len(run.service.cluster.copies) for answers in run.service.final_values.values())
+    assert run.result.ledger.exact

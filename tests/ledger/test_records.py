@@ -6,7 +6,18 @@ from capgame.game.ledger.sides import find_sides
 from capgame.values.sequential import Cart, Tickets
 from capgame.workloads.copies import UpdateReport
 from tests.ledger.test_cheats import TICKETS, WORKLOADS, case_level, run_level
-from tests.ledger.test_rules import BANK, COUNTER, REGISTER, by_node, close, close_keys, fates, history, records_of
+from tests.ledger.test_rules import (
+    BANK,
+    COUNTER,
+    REGISTER,
+    by_node,
+    charges,
+    close,
+    close_keys,
+    fates,
+    history,
+    records_of,
+)
 
 
 def records(spec, text, *values, applied=(), **copies):
@@ -137,3 +148,24 @@ def test_a_wiped_side_s_sale_is_lost_although_an_unanswered_cancellation_could_e
     arguments = Tickets(9), "n2 reserve 1, n1 cancel 1 ?", ()
     assert fates(close(*arguments, applied=[set()], wiped={"n2": {1}})) == "lost"
     assert fates(close(*arguments, applied=[{1, 2}], wiped={"n2": {1}})) == "kept"
+
+
+@pytest.mark.parametrize(("attempts", "contradicted"), [(1, "k"), (2, "")])
+def test_two_values_cannot_each_have_replaced_the_other_unless_one_was_resent(attempts, contradicted):
+    operations = history("n1 write 1, n2 write 2")
+    operations[0].attempts = attempts
+    assert records_of(REGISTER, operations, by_node(1, 2), by_node({1, 2}, {1, 2})).contradicted == contradicted
+
+
+def test_a_doubled_add_does_not_hide_behind_one_that_is_reported_lost():
+    operations = history("n1 add 5, n1 add 5")
+    operations[1].attempts = 2
+    ledger = close_keys(COUNTER, operations, by_node(10), by_node({2}))
+    assert charges(ledger) == [("lost-add", 1), ("double-add", 2)]
+
+
+def test_a_stranded_write_is_charged_under_its_own_key():
+    operations = history("n1 write 1, n2 write 2, n1 write 3")
+    operations[0].key = "other"
+    ledger = close_keys(REGISTER, operations, by_node(3, 2), fenced={"n2"})
+    assert [(anomaly.key, anomaly.operations) for anomaly in ledger.anomalies] == [("k", (2,))]

@@ -125,3 +125,18 @@ def test_the_live_ledger_checks_a_report_that_calls_every_key_safe():
             return game.observe().ledger.at_risk
 
     assert at_risk(Boasts) == at_risk("primary-backup") > 50
+
+
+def test_salvaged_disks_may_differ_while_the_committed_copies_agree():
+    class Blocked(NeverReplicates):
+        def answer(self, _read):
+            return Refused("blocked")
+
+        def copy_of(self, key):
+            return self.sequential.initial
+
+        def salvage(self, key):
+            return vars(self).get("states", {}).get(key, self.sequential.initial)
+
+    result = run(Blocked, WORKLOADS[0])
+    assert (result.counts, result.ledger.exact) == ({}, False)
