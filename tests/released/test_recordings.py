@@ -51,6 +51,7 @@ REBOOTED = "your-monitor-is-lying-rebooted"
 HIDDEN_SPLIT = "split-brain-won"
 REPEATED = "repeated-withdrawals"
 REREAD = "43-seconds-other-night"
+LATE_FENCE = "late-fence-rules-16"
 REFUNDED = {"volunteers-wanted-reference": (684, 670), "closing-night-rules-15": (783, 759)}  # recorded, and today
 # They come out otherwise today than under the rules that they were played by.
 MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebody-elses-disk-two-repairs": 8}
@@ -59,7 +60,10 @@ MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebo
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
-    sorted({*REPLAYS, *CODES} - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, REREAD, *MENDED, *REFUNDED}),
+    sorted(
+        {*REPLAYS, *CODES}
+        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, REREAD, LATE_FENCE, *MENDED, *REFUNDED}
+    ),
 )
 def test_released_recording_verifies(name: str) -> None:
     """On its own edition of the level, as a file and as a code."""
@@ -315,6 +319,16 @@ def test_refunds_that_rules_15_counted_as_traffic_show_both_results(name, sample
     assert run(["replay", str(path), "--json"]) == 3
     document = json.loads(capsys.readouterr().out)
     assert (document["score"], document["today"]["score"], document["today"]["stars"]) == (*REFUNDED[name], 3)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+def test_a_loss_that_a_fence_hid_under_rules_16_shows_both_results(samples, tmp_path, capsys):
+    path = tmp_path / "old"
+    path.write_text(samples[LATE_FENCE], encoding="ascii")
+    assert run(["replay", str(path), "--json"]) == 3
+    document = json.loads(capsys.readouterr().out)
+    assert (document["score"], document["today"]["score"]) == (745, 3)
 
 
 def test_released_distinction_still_loads():
