@@ -130,7 +130,7 @@ class RequestPath:
     def _carries(self, message: SentMessage) -> bool:
         op, parts = self._operation, [message.body]
         requests: list[Any] = []
-        for part in parts:  # `walk_message` takes twice as long, and gossip has hundreds of parts
+        for part in parts:  # not `walk_message`: a generator is slow for the hundreds of parts in gossip
             if isinstance(part, tuple):
                 parts += part
                 if type(part) in (Read, Write):

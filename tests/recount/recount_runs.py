@@ -103,6 +103,9 @@ def compare(service, wiped=(), *, has_reports=True):
     removed = {op.value for op in operations if op.f in ("remove", "cancel") and op.completion != "fail"}
     unseen = (op for op in operations if op.f not in READS and op.completion == "ok" and op.node not in read)
     bounds.add("lost", 0, sum(bool(any_order) or op.value in removed for op in unseen))
+    rules = service.level.score
+    if dict(rules.prices).keys() & {"no-seat", "oversold"} == {"no-seat"} and "no-oversell" not in rules.contracts:
+        bounds["oversold"] = 0, 0  # the level allows overbooking
     # An answer that is wrong in two ways may be listed for only one.
     charged.pop("split", 0)
     bounds.add("stale", -charged.pop("phantom", 0))

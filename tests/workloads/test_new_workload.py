@@ -9,7 +9,7 @@ from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, StepResul
 from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.ledger import final_ledger_bar
 from capgame.workloads import WORKLOADS
-from capgame.workloads.base import ArgumentKind, Workload, WorkloadParameter
+from capgame.workloads.base import ArgumentKind, Workload, WorkloadParameter, WorkloadVocabulary
 from capgame.workloads.copies import CopyReader, Gaps
 from tests.ledger.test_cheats import TICKETS, case_level, updates
 from tests.views.test_cases import first_case, text_of
@@ -55,6 +55,7 @@ class FlagsWorkload(Workload):
     parameters = (WorkloadParameter("keys", "count", "the number of masks", "1"),)
     models = ("eventual",)
     anomalies = frozenset((AnomalyKind.LOST_ADD,))
+    words = WorkloadVocabulary(subject="count")
     sequential = Flags()
     reader_class = FlagsReader
 

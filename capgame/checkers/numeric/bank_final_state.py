@@ -62,7 +62,7 @@ def _find_overdrafts(updates: list[Operation], opening: Any) -> list[Anomaly]:
     requested = Counter[str]()
     for op in updates:
         for key, amount in postings(op):
-            requested[key] -= min(0, amount) * op.attempts
+            requested[key] -= min(0, amount) * max(op.attempts, 1 + op.anew)
     if max(requested.values(), default=0) <= opening:
         return []  # the opening balance covers every debit, so the history need not be checked again
     checker = RepeatTolerantChecker(BankChecker(opening), postings)

@@ -352,13 +352,14 @@ class FeedWording(CaseWording):
         return {"thing": self.thing(op), "reader": self._person_of(spec.FEED_READ)}
 
 
-WORDINGS: dict[str, type[CaseWording]] = {  # by the subject in a workload's vocabulary
-    "version": RegisterWording,
-    "count": CounterWording,
-    "balance": BankWording,
-    "seats": TicketsWording,
-    "cart": CartWording,
-    "post": FeedWording,
+WORDINGS: dict[type[spec.SequentialSpec], type[CaseWording]] = {
+    spec.Register: RegisterWording,
+    spec.Counter: CounterWording,
+    spec.Bank: BankWording,
+    spec.Tickets: TicketsWording,
+    spec.Cart: CartWording,
+    spec.Feed: FeedWording,
+    spec.Lock: LockWording,
 }
 
 
@@ -366,8 +367,7 @@ def wording_for(service: Service, case: Case) -> CaseWording:
     workload = service.workload
     if workload.demand.parameters[workload.words.keys] is None:
         return RecordWording(service, case)
-    wording = LockWording if workload.takes_locks else WORDINGS.get(workload.words.subject, PlainWording)
-    return wording(service, case)
+    return WORDINGS.get(type(workload.sequential), PlainWording)(service, case)
 
 
 def _presence_box(title: str, thing: str, *, is_present: bool, caption: str = "") -> ReplicaBox:
