@@ -90,7 +90,9 @@ def compare(service, wiped=(), *, has_reports=True):
         bounds["stale"] = (0, 0) if judge.model == "eventual" else (session[0], max(session[1], bounds["stale"][1]))
         if any_order and judge.model != "sequential":
             bounds["lost"] = any_order
-    bounds.add("lost", *bounds.pop("diverged", (0, 0)))
+    diverged = bounds.pop("diverged", (0, 0))
+    if len({reign.node for reign in service.cluster.reigns}) != 1:  # copies of one leader's log can only lag
+        bounds.add("lost", *diverged)
     hidden = bounds.pop("hidden in a sum", (0, 0))[1]
     if hidden and has_reports and not str(service.config.knobs.get("type")).startswith("op"):
         # `test_exact_sums.py` has the exact count of what a strategy's report adds.
