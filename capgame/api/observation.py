@@ -56,7 +56,7 @@ def observe(session: Session, product: str | None = None) -> Observation:
 
     names = [service.name for service in session.services]
     session.shown = product_index(names, product)
-    view = build_shift_view(session)
+    view = build_shift_view(session, pictures=False)
     leading = sorted((node for node in view.nodes if node.leads), key=lambda node: -node.epoch)
     return Observation(
         now=view.now / SECOND_US,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence, Set
 from typing import TYPE_CHECKING
 
 from capgame.checkers.anomaly import Anomaly
@@ -43,6 +43,35 @@ class ReplicaProbe:
         except Exception:  # `copy_of` may well fail for a key that hasn't arrived yet
             return None
         return value
+
+    @property
+    def shows_copies(self) -> bool:
+        return any(type(node).copy_of is not Strategy.copy_of for node in self.nodes.values())
+
+    def states(self, name: str, keys: Sequence[str]) -> list[State]:
+        """Return a replica's states as it keeps them, which is much faster than asking for each `value`."""
+        try:
+            states = list(map(self.nodes[name].copy_of, keys))
+        except Exception:
+            return [self.value(name, key) for key in keys]
+        if all(isinstance(state, (int, tuple)) for state in states):
+            return states
+        return [self.value(name, key) for key in keys]  # a mutable state would change after it was read
+
+    def stores(self, name: str, key: str) -> bool:
+        """Return whether the replica is meant to have the key or, if the strategy doesn't say, whether it has."""
+        known = self.inspector.stores(name, key)
+        if known is not None:
+            return known
+        initial = self._service.workload.sequential.initial
+        return self.nodes[name].keeps_every_key or self.value(name, key) not in (None, initial)
+
+    def applied(self, name: str, key: str) -> Set[int] | None:
+        """Return that part of a `report` which is in the value. The ledger gives the notice if it fails."""
+        try:
+            return self.inspector.reported_updates(name, key)
+        except Exception:
+            return None
 
     def values(self, key: str, *, salvage: bool = False) -> dict[str, State]:
         return {name: value for name in self.nodes if (value := self.value(name, key, salvage=salvage)) is not None}
@@ -94,7 +123,7 @@ def read_live_ledger(service: ServiceState) -> LiveLedger:
     records = probe.records(_keys_in_doubt(service, probe, contenders))
     if records.contradicted:
         records = probe.records()
-    is_complete = (bool(records.copies.reports) or probe.inspector.merges_updates) and not _may_hold_more(service)
+    is_complete = (bool(records.copies.reports) or probe.inspector.merges_updates) and not may_hold_more(service)
     return live_ledger(
         service.workload.reader,
         judge.history.operations,
@@ -145,7 +174,7 @@ def _keys_in_doubt(service: ServiceState, probe: ReplicaProbe, contenders: list[
     return [key for key in keys[:-CHECKED_KEYS] if not is_safe(key)] + keys[-CHECKED_KEYS:]
 
 
-def _may_hold_more(service: ServiceState) -> bool:
+def may_hold_more(service: ServiceState) -> bool:
     """Return whether updates may exist that no running replica's copy shows: on a stopped disk, or as hints."""
     machines = [service.cluster.machines[name] for name in service.cluster.copies]
     if any(machine.node is None and any(True for _ in machine.disk) for machine in machines):

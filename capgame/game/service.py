@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
 from itertools import takewhile
+from typing import TYPE_CHECKING
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.split_brain import SplitBrainChecker
@@ -46,6 +47,9 @@ from capgame.strategies.strategy import NodeStatus
 from capgame.values.sequential import CAS
 from capgame.values.units import WHOLE_PPM
 from capgame.workloads.arrivals import draw_arrivals
+
+if TYPE_CHECKING:
+    from capgame.game.holdings import HoldingsTracker
 
 MAX_TRACKED_MESSAGES = 300  # node-to-node messages that a watched service keeps
 TOLERABLE_TRUTH_SHARE = 0.5  # share of the truth budget; see `Service.tolerates_anomalies`
@@ -210,6 +214,13 @@ class Service:
     def records(self) -> ClusterRecords:
         """Return which acknowledged updates each running replica holds now."""
         return ReplicaProbe(self).records()
+
+    @cached_property
+    def holdings(self) -> HoldingsTracker:
+        """The same as `records`, for a screen that asks several times a second."""
+        from capgame.game.holdings import HoldingsTracker  # imported late: a headless run draws nothing
+
+        return HoldingsTracker(self)
 
     def live_ledger(self) -> LiveLedger:
         """Return how the acknowledged updates stand now, whether or not the player can see that."""

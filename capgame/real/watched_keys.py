@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from capgame.values.units import SECOND_US
 
 WATCH_US = 2 * SECOND_US  # how long a key is polled after it was last asked for
-MAX_KEYS_PER_POLL = 128  # to find a replica's newest order, a screen asks for every order that the replica lacks
+MAX_KEYS_PER_POLL = 128  # a screen asks for every key that some replica lacks
 
 
 class WatchedKeys:

@@ -1,4 +1,4 @@
-"""Animation between views: moving messages, growing partition walls and sliding headline tags.
+"""Animation between views: moving messages, growing partition walls, merges and sliding headline tags.
 
 Rules:
 1. This module reads no clock. The caller passes the real time in seconds and the playback speed.
@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
+from capgame.render.copies.merge import MergeAnimation
 from capgame.render.state import MessageDot, RenderState
 from capgame.views.shift.view import FlightView, ShiftView
 
@@ -36,6 +37,7 @@ class Animator:
     """The animation state of one screen. Call `frame` with every view that is drawn."""
 
     def __init__(self) -> None:
+        self.merge = MergeAnimation()
         self._tag = ""
         self._tag_since = 0.0
         self._reset()
@@ -59,11 +61,13 @@ class Animator:
         if self._last_real_s is not None and speed > 0:
             self._clock += max(0.0, real_now - self._last_real_s)
         self._last_real_s = real_now
+        merge = self.merge.frame(view, real_now)
         if state.reduced_motion:
             return state
         self._update_flights(view, previous_us, speed)
         return replace(
             state,
+            merge=merge,
             dots=None if 0 < speed <= MAX_EXACT_SPEED else self._dots(),
             wall_progress=self._wall_progress(view, real_now, first_frame=previous_us < 0),
             wrong_mark_progress=self._wrong_mark_progress(view),

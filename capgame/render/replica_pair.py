@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.palette import Palette
 from capgame.render.text import clip, text_width, wrap
 from capgame.views.replica_pair import AnimatedMessage, Exchange, ExchangeOutcome, LinkState, PairFrame, ReplicaBox
@@ -19,10 +20,6 @@ OUTCOME_GLYPHS = {
     ExchangeOutcome.WRONG: "✕",
     ExchangeOutcome.REFUSED: "✕",
 }
-
-# Five rows of three pixels for each digit, the top row in the highest bits.
-_DIGIT_BITMAPS = (0o75557, 0o26227, 0o71747, 0o71717, 0o55711, 0o74717, 0o74757, 0o71111, 0o75757, 0o75717)
-_DIGIT_ROWS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,15 +135,13 @@ def _draw_number(canvas: Canvas, rect: Rect, number: int, currency: str) -> None
     palette = canvas.palette
     digits = str(number)
     prefix = f"{currency} " if currency else ""
-    pixel_width = min(2, (rect.width - 2 - 2 * len(prefix)) // (4 * len(digits) - 1))
-    if not pixel_width:
+    rows = large_digits(digits, rect.width - 2 - 2 * len(prefix))
+    if not rows:
         put_centred(canvas, rect, rect.y + rect.height // 2, Span(prefix + digits, palette.data, bold=True))
         return
-    top = rect.y + (rect.height - _DIGIT_ROWS) // 2
-    for row in range(_DIGIT_ROWS):
-        pixels = (f"{_DIGIT_BITMAPS[int(digit)] >> 3 * (_DIGIT_ROWS - 1 - row) & 7:03b}" for digit in digits)
-        blocks = "0".join(pixels).replace("0", " " * pixel_width).replace("1", "█" * pixel_width)
-        before = Span(prefix if row == _DIGIT_ROWS // 2 else " " * len(prefix), bold=True)
+    top = rect.y + (rect.height - DIGIT_ROWS) // 2
+    for row, blocks in enumerate(rows):
+        before = Span(prefix if row == DIGIT_ROWS // 2 else " " * len(prefix), bold=True)
         put_centred(canvas, rect, top + row, before, Span(blocks, palette.data), " " * len(currency))
 
 

@@ -17,6 +17,7 @@ from capgame.render.glyphs import ENTER, RenderMode
 from capgame.render.palette import DARK_PALETTE, Palette
 
 if TYPE_CHECKING:
+    from capgame.render.copies.merge import MergeFrame
     from capgame.rewind.race import RivalSample
     from capgame.views.shift.view import Headline, ShiftView
 
@@ -118,6 +119,7 @@ class RenderState:
     wall_progress: Mapping[str, float] = field(default_factory=dict)  # keyed by the cut's text
     # keyed by client group
     wrong_mark_progress: Mapping[str, float] = field(default_factory=dict)
+    merge: MergeFrame | None = None
     tag_progress: float = 1.0  # of the headline's tag sliding in
 
     @property

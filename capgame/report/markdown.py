@@ -126,7 +126,7 @@ def _impact_lines(captured: CapturedRun) -> Iterable[str]:
 
 def _timeline_table(captured: CapturedRun) -> Iterator[str]:
     """Yield a table of the event log, the faults and the refused moves, in time order."""
-    view = build_shift_view(captured.run.judged)
+    view = build_shift_view(captured.run.judged, pictures=False)
     end = captured.level.duration_us
     lines = {
         (fault.begins, tr("pages.fault", label=fault.label))

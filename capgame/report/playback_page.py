@@ -19,7 +19,11 @@ from capgame.i18n import tr, tr_prose
 from capgame.records.replay_file import parse_replay
 from capgame.records.share_text import OUTCOME_LABELS, format_stars
 from capgame.records.verification import load_replay_level, verify
-from capgame.render.shift.replica_logs import find_fork, nodes_with_logs
+from capgame.render.canvas import Canvas, Rect
+from capgame.render.copies.cells import name_width
+from capgame.render.copies.drawing import legend_spans
+from capgame.render.map.chip_data import PictureOptions, draw_data_rows
+from capgame.render.palette import Palette
 from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
 from capgame.report.capture import CapturedRun, FrameRecorder
@@ -29,13 +33,16 @@ from capgame.values.units import SECOND_US, format_clock
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
-from capgame.views.shift.view import ShiftView
+from capgame.views.shift.view import NodeView, ShiftView
 from capgame.views.wording.anomalies import describe_anomaly
 from capgame.views.wording.correctness import format_cost
 
 FORMAT = "capgame-film-1"
 MAX_FLIGHTS = 30_000
 MAX_WRONG_ANSWERS = 2_000
+COPY_AREA = Rect(0, 0, 24, 5)  # in cells; `CHIP` in map.js has room for it
+LEGEND_WIDTH = 400
+NAMED_PALETTE = Palette(**{name: name for name in Palette.__slots__})  # the page has a CSS variable for each colour
 PER_FRAME_FIELDS = ("nodes", "groups", "cuts", "noise", "headline", "attention", "regions", "knobs", "things", "seats")
 
 
@@ -44,7 +51,7 @@ def playback_data(captured: CapturedRun) -> dict[str, Any]:
     result = captured.result
     level = captured.level
     judged = captured.run.judged
-    final_view = build_shift_view(judged)
+    final_view = build_shift_view(judged, pictures=False)
     return {
         "format": FORMAT,
         "until": min(level.duration_us, round(result.virtual_s * SECOND_US)),
@@ -78,8 +85,20 @@ def _product_data(service: Service, views: Sequence[ShiftView], result: RunResul
 
 
 def _frame_data(view: ShiftView) -> dict[str, Any]:
-    fork = find_fork(nodes_with_logs(view.nodes))
-    return {**{name: as_json(getattr(view, name)) for name in PER_FRAME_FIELDS}, "fork": as_json(fork)}
+    legend = legend_spans(Canvas(0, 0, NAMED_PALETTE), view.copies, LEGEND_WIDTH)
+    return {
+        **{name: as_json(getattr(view, name)) for name in PER_FRAME_FIELDS},
+        "copies": {node.name: _copy_data(view, node) for node in view.nodes if node.state != "down"},
+        "legend": [(span.text, span.fg) for span in legend],
+        "customer": as_json(view.customer),
+    }
+
+
+def _copy_data(view: ShiftView, node: NodeView) -> list[list[tuple[str, int, str | None, str | None]]]:
+    """Draw a replica's data as the game does. Return the rows as runs: text, width, colour and background."""
+    canvas = Canvas(COPY_AREA.width, COPY_AREA.height, NAMED_PALETTE, background="chip")
+    draw_data_rows(canvas, COPY_AREA, node, view, PictureOptions(COPY_AREA.width, name_width(view.copies), None))
+    return [[run[:4] for run in line] for line in canvas.lines()]
 
 
 def _budget_data(budget: SloResult) -> dict[str, Any]:

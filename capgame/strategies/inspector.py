@@ -6,10 +6,11 @@ They are computed on request, because some need several replicas or a pass over 
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Sequence, Set
+from collections.abc import Callable, Hashable, Iterable, Sequence, Set
 from typing import NamedTuple, TypeVar
 
 from capgame.sim.cluster import Cluster
+from capgame.sim.requests import Write
 from capgame.strategies.state_machine import StateMachine
 from capgame.values.log import LogEntry
 from capgame.values.sequential import Bank, Counter
@@ -30,15 +31,24 @@ class ReplicaInspector:
     """
 
     merges_updates = False  # whether replicas that meet keep the updates of both
+    shows_all_data = False  # whether an update that is in no copy, log, hint or stopped disk is nowhere else either
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self._own_reports: dict[str, Set[int] | None] = {}
+        # From a node, a key and the versions of its sum to their updates. A caller that asks often may cache that.
+        self.trace_versions: Callable[[str, str, Iterable[Hashable]], Set[int]] = lambda _, key, versions: (
+            cluster.evidence.updates_behind(key, versions)
+        )
 
     @property
     def can_stay_forked(self) -> bool:
         """Whether replicas may go on with different data after every fault has ended."""
         return not self.merges_updates
+
+    def stores(self, name: str, key: str) -> bool | None:
+        """Return whether a running node is meant to have the key, where keys are partitioned; None if unknown."""
+        return None
 
     def shares(self, name: str) -> list[int] | None:
         """Return the node's share of each stock, or None if it is down or stock is not divided."""
@@ -88,10 +98,14 @@ class ReplicaInspector:
     def applied_updates(self, name: str, key: str) -> Set[int] | None:
         """Return the report for a node that gives none of its own."""
         versions = self.sum_versions(name, key) if is_sum(self.cluster) else None
-        return None if versions is None else self.cluster.evidence.updates_behind(key, versions)
+        return None if versions is None else self.trace_versions(name, key, versions)
 
     def pending_updates(self, name: str) -> Set[int]:
         """Return the ids of the operations that the node has stored, and not yet applied."""
+        return frozenset()
+
+    def logged_updates(self, name: str) -> Set[int]:
+        """A quick form of `pending_updates`, which includes those that will turn out to be declined."""
         return frozenset()
 
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
@@ -111,6 +125,8 @@ class ReplicaInspector:
 class LogInspector(ReplicaInspector):
     """For protocols that apply one log to a `StateMachine`."""
 
+    shows_all_data = True
+
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
         self._applied: dict[str, Set[int]] = {}
@@ -122,15 +138,22 @@ class LogInspector(ReplicaInspector):
 
     def applied_updates(self, name: str, key: str) -> Set[int] | None:
         if name not in self._applied and (log := self.log_of(name)) is not None:
-            machine, entries = log
-            self._applied[name] = self._effective(machine)
-            if entries:
-                self._pending[name] = self._effective(machine.after(entries)) - self._applied[name]
+            self._applied[name] = self._effective(log[0])
         return self._applied.get(name)
 
     def pending_updates(self, name: str) -> Set[int]:
-        self.applied_updates(name, "")
-        return self._pending.get(name, frozenset())
+        if name not in self._pending:
+            self._pending[name] = frozenset()
+            if (log := self.log_of(name)) is not None and log[1]:
+                machine, entries = log
+                self._pending[name] = self._effective(machine.after(entries)).difference(
+                    self.applied_updates(name, "") or ()
+                )
+        return self._pending[name]
+
+    def logged_updates(self, name: str) -> Set[int]:
+        _, entries = self.log_of(name) or (None, ())
+        return self.cluster.evidence.operation_ids(write.identity for _, write in entries if type(write) is Write)
 
     def _effective(self, machine: StateMachine) -> set[int]:
         identities = [identity for identity, answer in machine.answers.items() if not answer.no]

@@ -202,31 +202,6 @@ class Diverged(Claim):
 
 
 @dataclass(frozen=True, slots=True)
-class ReplicasDiffer(Claim):
-    """At `at` the two nodes' copies of `key` differ, and are shown as `values`.
-
-    An empty `key` means that every write has its own, and that the nodes hold different writes.
-    """
-
-    product: str
-    key: str
-    at: int
-    nodes: tuple[str, str]
-    values: tuple[str, str]
-
-
-@dataclass(frozen=True, slots=True)
-class Overbooked(Claim):
-    """At `at` the replicas of `key` together hold `sold` distinct tickets, which is more than its `seats`."""
-
-    product: str
-    key: str
-    at: int
-    sold: int
-    seats: int
-
-
-@dataclass(frozen=True, slots=True)
 class SeatsLeft(Claim):
     """At `at` the node's copies have `free` unsold seats, and `excess` tickets beyond the seats, over all events."""
 

@@ -124,7 +124,7 @@ class Desk:
                 Problem("product", str(product), tr("week.desk.a-product"), suggest_name(str(product), names))
             )
         session.shown = names.index(product)
-        return build_shift_view(session)
+        return build_shift_view(session, pictures=False)
 
     def move(self, *moves: str) -> bool:
         """Submit the moves and return whether all were accepted. Raises BadInput for text that is not a move."""

@@ -10,7 +10,7 @@ from collections import Counter
 from capgame.history.operation import Completion
 from capgame.sim.monitor import console_monitor
 from capgame.values.log import TermLog
-from capgame.values.sequential import FEED_READ, READ_OPERATIONS, Feed, Tickets, apply_operation
+from capgame.values.sequential import READ_OPERATIONS, apply_operation
 from capgame.views import claims
 from capgame.views.claims import Condition
 from capgame.views.preview import claims as preview_claims
@@ -194,40 +194,6 @@ def diverged(claim, truth):
     yield from differs("the number of entries", claim.entries, entries)
 
 
-def replicas_differ(claim, truth):
-    service = truth.live_service(claim.product, claim.at)
-    sequential = service.workload.sequential
-    if not claim.key:
-        keys = list(dict.fromkeys(op.key for op in service.judge.history.operations))
-    elif isinstance(sequential, Feed):
-        keys = sequential.keys(FEED_READ, claim.key, None)
-    else:
-        keys = [claim.key]
-    copies = [[service.cluster.machines[name].node.copy_of(key) for key in keys] for name in claim.nodes]
-    if copies[0] == copies[1]:
-        yield f"both hold {copies[0]}"
-    if isinstance(sequential, Tickets):
-        for text, (sold,) in zip(claim.values, copies, strict=True):
-            if f"{abs(sequential.seats - len(sold)):,}" not in text:
-                yield f"{len(sold)} of {sequential.seats} seats are sold there"
-
-
-def overbooked(claim, truth):
-    service = truth.live_service(claim.product, claim.at)
-    nodes = (machine.node for machine in service.cluster.machines.values() if machine.node is not None)
-    copies = [node.copy_of(claim.key) or () for node in nodes]
-    history = service.judge.history.operations
-    done = {(op.f, op.value) for op in history if op.key == claim.key and op.completion == "ok" and not op.no}
-    sold = sum(
-        all(ticket in copy for copy in copies) or (("reserve", ticket) in done and ("cancel", ticket) not in done)
-        for ticket in set().union(*copies)
-    )
-    seats = service.workload.sequential.seats
-    yield from differs("(sold, seats)", (claim.sold, claim.seats), (sold, seats))
-    if sold <= seats:
-        yield "there are enough seats"
-
-
 def seats_left(claim, truth):
     service = truth.live_service(claim.product, claim.at)
     node, seats = service.cluster.machines[claim.node].node, service.workload.sequential.seats
@@ -344,8 +310,6 @@ CHECKS = {
     claims.NoLeader: no_leader,
     claims.LeaderChanges: leader_changes,
     claims.Diverged: diverged,
-    claims.ReplicasDiffer: replicas_differ,
-    claims.Overbooked: overbooked,
     claims.SeatsLeft: seats_left,
     claims.AwaitingReplay: awaiting_replay,
     claims.Routed: routed,

@@ -8,6 +8,7 @@ from capgame.i18n import tr
 from capgame.views.claims import Healthy
 from capgame.views.shift.quiet import is_quiet
 from tests.oracle.facts import contradictions
+from tests.oracle.pictures import check_pictures
 from tests.oracle.truth import SERVED
 
 HEADLINE_AGE_US = 5_000_000  # a headline stays long enough to be read, but no longer than this
@@ -31,6 +32,7 @@ def check_view(truth, view, report, checked):
     report.add("headline without a claim", text, _unclaimed(view))
     report.add("count without a claim", text, _unclaimed_counts(view))
     report.add("outdated headline", text, _outdated(headline, view.now))
+    check_pictures(truth, view, report)
     if headline.mood == "calm":
         report.add("called well", text, _failures_now(truth, view))
     if is_quiet(truth.session):

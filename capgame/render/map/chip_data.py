@@ -1,29 +1,36 @@
-"""The contents of a node's chip in levels with a `show` key: its data, and how it is answering clients.
+"""A replica's data on its chip, in as many rows as there are below the name.
 
-    ○ n3                  ○ n3     refusing
-    $104 ≠                $104 ≠      t1 #22
-    refusing
+    70 seats left          70 seats left  ○63        ■■■●●○○··┃
+    ■■■■■●●●○○○···┃        ■■■■■●●●○○○···┃
+    ■■■■●●●●○○····┃
+    ○63 missing ●86 ahead
 
-The term, the log index and the load appear only if the view enables them.
+The term, the log index and the load appear beside the value if the view enables them.
 """
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from capgame.i18n import tr, tr_term
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
-from capgame.render.text import clip, text_width
-from capgame.views.shift.view import NodeView, ReplicaStatus, ShiftView
+from capgame.render.copies.drawing import count_spans, draw_picture
+from capgame.render.copies.merge import MergeFrame
+from capgame.render.text import clip, first_that_fits, text_width
+from capgame.values.units import format_seconds
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark
+from capgame.views.shift.view import NodeView, ShiftView
 
-HEALTHY_STATUSES = (ReplicaStatus.IDLE, ReplicaStatus.ANSWERING)
+ROWS_WITH_COUNTS = 3  # below the name
 
 
-def problem_span(canvas: Canvas, node: NodeView) -> Span | None:
-    """Return the node's status if it is failing its clients, otherwise None."""
-    if node.data is None or node.data.status in HEALTHY_STATUSES:
-        return None
-    colour = canvas.palette.wrong if node.data.status.is_incorrect else canvas.palette.unanswered
-    return Span(tr(f"display.status-{node.data.status}"), colour, bold=True)
+class PictureOptions(NamedTuple):
+    """What the pictures of all chips have in common."""
+
+    width: int
+    name_width: int
+    merge: MergeFrame | None
 
 
 def chain_position(node: NodeView) -> str:
@@ -34,66 +41,75 @@ def chain_position(node: NodeView) -> str:
     return ordinals.get(node.place, tr("screens.nth", place=node.place))
 
 
-def has_status_row(inside: Rect, view: ShiftView) -> bool:
-    """Return whether the status gets its own row. With all details shown, they need that row instead."""
-    return inside.height >= 3 and view.is_simple
+def is_value_beside_name(rect: Rect, picture: CopyPicture | None, view: ShiftView) -> bool:
+    """Return whether `rect`, the rows below the name, has none for the value."""
+    has_bar = picture is not None and bool(picture.parts) and not picture.large and not view.shows_everything
+    return rect.height <= has_bar
 
 
-def draw_data_rows(canvas: Canvas, inside: Rect, node: NodeView, view: ShiftView, background: str) -> None:
-    """Draw the rows below the name."""
-    if node.state == "down":
-        return
-    palette = canvas.palette
-    right = inside.right - 1
-    end = canvas.put_spans(inside.x, inside.y + 1, *data_spans(canvas, node, inside.width), bg=background)
-    details = _detail_spans(canvas, node, view, inside.right - end)
-    beside = _spans_that_fit(details, inside.right - end)
-    canvas.put_right(right, inside.y + 1, *beside, bg=background)
-    if inside.height < 3:
-        return
-    status = problem_span(canvas, node)
-    if status is None and node.data is not None and node.data.status is ReplicaStatus.ANSWERING:
-        status = Span(tr("display.status-answering"), palette.muted)
-    end = inside.x
-    if status is not None and has_status_row(inside, view):
-        end = canvas.put_spans(end, inside.y + 2, status._replace(text=clip(status.text, inside.width)), bg=background)
-    canvas.put_right(right, inside.y + 2, *_spans_that_fit(details[len(beside) :], inside.right - end), bg=background)
+def value_span(
+    canvas: Canvas, node: NodeView, picture: CopyPicture | None, max_width: int, before: CopyPicture | None = None
+) -> Span:
+    if picture is None:
+        return Span(clip(node.meter or node.holds, max_width), canvas.palette.muted)
+    texts = picture.values
+    if before is not None and before.values[-1] != texts[-1]:
+        texts = (f"{before.values[-1]} → {texts[0]}", *texts)
+    return Span(first_that_fits(max_width, *texts) or clip(texts[-1], max_width), canvas.palette.text, bold=True)
 
 
-def data_spans(canvas: Canvas, node: NodeView, max_width: int) -> list[Span]:
-    palette = canvas.palette
-    if node.data is None:
-        return [Span(clip(node.meter or node.holds, max_width), palette.muted)]
-    mark = " ≠" if node.data.differs and text_width(node.data.text) + 2 <= max_width else ""
-    return [
-        Span(clip(node.data.text, max_width) + mark, palette.wrong if node.data.differs else palette.text, bold=True)
-    ]
+def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, options: PictureOptions) -> None:
+    picture, merge = view.copy_at(node.name), options.merge or MergeFrame((), 1.0)
+    before = next((old for old in merge.before if old.node == node.name), None)
+    counts = picture.counts if picture else ()
+    has_counts_row = rect.height >= ROWS_WITH_COUNTS and not (picture and picture.large)
+    top, bottom = rect.y, rect.bottom
+    details = _detail_spans(canvas, node, view)
+    if not is_value_beside_name(rect, picture, view):
+        reserved = min(spans_width(details), rect.width // 2) if view.shows_everything else 0
+        if picture and counts and not has_counts_row and not reserved:
+            room = rect.width - text_width(picture.values[-1]) - 1
+            reserved = spans_width(count_spans(canvas, counts[:1], room)) + 1 if counts[0].mark in HARM_MARKS else 0
+        end = canvas.put_spans(rect.x, top, value_span(canvas, node, picture, rect.width - reserved, before))
+        beside = _spans_that_fit(details, rect.right - end)
+        details = details[len(beside) :]
+        if not has_counts_row:
+            is_harmed = bool(counts) and counts[0].mark in HARM_MARKS and not view.shows_everything
+            beside = [] if is_harmed else beside
+            beside = count_spans(canvas, counts, rect.right - end - 1 - spans_width(beside)) + beside
+        elif counts and counts[-1].mark is Mark.FREE and not beside:
+            beside = count_spans(canvas, counts[-1:], rect.right - end - 1)
+            counts = counts[:-1] if beside else counts
+        canvas.put_right(rect.right - 1, top, *beside)
+        top += 1
+    if has_counts_row or (view.shows_everything and details and bottom > top):
+        bottom -= 1
+        reserved = spans_width(details) if view.shows_everything else 0
+        end = canvas.put_spans(rect.x, bottom, *count_spans(canvas, counts, rect.width - reserved))
+        canvas.put_right(rect.right - 1, bottom, *_spans_that_fit(details, rect.right - end))
+    if picture is not None:
+        area = Rect(rect.x, top, options.width, bottom - top)
+        draw_picture(canvas, area, picture, options.name_width, before, merge.progress)
 
 
-def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, max_width: int) -> list[Span]:
-    """Return the details in order of importance. The simple screen spells out a term that fits in `max_width`."""
-    palette = canvas.palette
-    spans = []
-    if node.place and view.is_simple:  # beside the name, the status would hide it just when it matters
-        spans.append(Span(f" {chain_position(node)}", palette.text))
-    if view.shows(ScreenDetail.TERMS) and node.epoch_letter:
+def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView) -> list[Span]:
+    """Return the details in order of importance."""
+    palette, spans = canvas.palette, []
+    if node.waiting and view.shows(ScreenDetail.LOAD):
+        spans.append(Span(f" q{node.waiting}", palette.unanswered, bold=True))
+    if node.epoch_letter and view.shows(ScreenDetail.TERMS):
         colour = palette.unanswered if node.role == "candidate" else palette.muted
-        short = f" {node.epoch_letter}{node.epoch}"
-        long = f" {tr_term('term' if node.epoch_letter == 't' else 'epoch')} {node.epoch}"
-        spans.append(Span(long if view.is_simple and text_width(long) <= max_width else short, colour))
-    if view.shows(ScreenDetail.LOG) and node.newest is not None and not node.own_count:
+        spans.append(Span(f" {node.epoch_letter}{node.epoch}", colour))
+    if node.newest is not None and not node.own_count and view.shows(ScreenDetail.LOG):
+        colour = palette.unanswered if node.lag else palette.data
         lag = f" {node.lag:+d}" if node.lag else ""
-        if node.forked:
-            colour = palette.wrong
-        elif node.lag:
-            colour = palette.unanswered
-        else:
-            colour = palette.data
-        spans.append(Span(f" #{node.newest}{lag}", colour))
-    if view.shows(ScreenDetail.LOAD) and node.load:
+        spans.append(Span(f" #{node.newest}{lag}", palette.wrong if node.forked else colour))
+    if node.meter and not view.is_simple and view.copy_at(node.name):
+        spans.append(Span(f" {node.meter}", palette.data))
+    if node.load and view.shows(ScreenDetail.LOAD):
         spans.append(Span(f" {node.per_second}/s", palette.muted))
-        if node.waiting:
-            spans.append(Span(f" q{node.waiting}", palette.unanswered, bold=True))
+    if node.age_us and not node.seen_us_ago:
+        spans.append(Span(" " + tr("screens.ago", since=format_seconds(node.age_us)), palette.muted))
     return spans
 
 

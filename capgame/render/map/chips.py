@@ -1,8 +1,4 @@
-"""Node chips: the box on the map that shows a replica's role, log position and load.
-
-    ♛ n1  primary     role glyph, name, and a status word unless there is nothing to note
-    e7       #424     epoch or term; newest log entry and lag, or the strategy's own meter
-    ▄▂▁▁▂▄▂▁ 43/s     load, preceded by the queue length (`q12`) if requests are waiting
+"""Node chips: the box on the map with a replica's role, name and status, and below them its data (`chip_data`).
 
 A leader is teal, a leader whose log will be discarded magenta, and a candidate amber. A crashed node is an empty
 outline.
@@ -10,16 +6,21 @@ outline.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from capgame.i18n import tr, tr_term
-from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.map.chip_data import chain_position, data_spans, draw_data_rows, has_status_row, problem_span
-from capgame.render.map.layout import MapLayout
+from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.copies.cells import name_width
+from capgame.render.map.chip_data import (
+    ROWS_WITH_COUNTS,
+    PictureOptions,
+    chain_position,
+    draw_data_rows,
+    is_value_beside_name,
+    value_span,
+)
+from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
 from capgame.render.state import RenderState, TargetHint
-from capgame.render.text import clip, clip_middle, first_that_fits, text_width
-from capgame.values.units import format_seconds
-from capgame.views.shift.view import NodeState, NodeView, ResyncProgress, ShiftView
+from capgame.render.text import clip_middle, first_that_fits, text_width
+from capgame.views.shift.view import NodeState, NodeView, ReplicaStatus, ResyncProgress, ShiftView
 
 ROLE_GLYPHS = {
     "primary": "♛", "leader": "♛", "backup": "○", "follower": "○", "middle": "○", "candidate": "◇", "witness": "△",
@@ -37,18 +38,21 @@ OPERATOR_FLAGS = ("drained", "stale", "strong")  # set by the player's moves on 
 # Roles for which the glyph is enough.
 UNLABELLED_ROLES = frozenset({"follower", "backup", "middle", "holder", "replica", "owner"})
 NOTABLE_SKEW_US = 50_000  # clock skew from which the chip says "clock"
-NORMAL_LAG_ENTRIES = 5  # this many entries may simply be in flight
+HEALTHY_STATUSES = (ReplicaStatus.IDLE, ReplicaStatus.ANSWERING)
 SPARKLINE_BLOCKS = "▁▂▃▄▅▆▇█"
-_SHORT_STATUS_WORDS = {"stale-ok": "stale", "disk-full": "disk"}
+_SHORT_STATUS_WORDS = {"catching-up": "syncing", "stale-ok": "stale", "disk-full": "disk"}
 
 
 def draw_chips(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
     """Draw every node's chip, with target keys and the focus marker."""
-    peak_load = max((count for node in view.nodes for count in node.load), default=0)
+    width = min((chip_inside(rect).width for rect in layout.chips.values()), default=0)
+    options = PictureOptions(
+        width, name_width([*view.copies, *(state.merge.before if state.merge else ())]), state.merge
+    )
     for node in view.nodes:
         rect = layout.chips.get(node.name)
         if rect is not None:
-            _draw_chip(canvas, rect, node, view, peak_load, state)
+            _draw_chip(canvas, rect, node, view, state, options)
 
 
 def node_glyph(node: NodeView) -> str:
@@ -92,79 +96,52 @@ def _chip_background(canvas: Canvas, node: NodeView) -> str:
     return palette.chip_campaigns if node.role == "candidate" else palette.chip
 
 
-def _draw_chip(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, peak_load: int, state: RenderState) -> None:
-    background = _chip_background(canvas, node)
-    inside = _draw_chip_frame(canvas, rect, node, background)
+def _draw_chip(
+    canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, state: RenderState, options: PictureOptions
+) -> None:
+    background, inside = _chip_background(canvas, node), chip_inside(rect)
+    _draw_chip_frame(canvas, rect, node, background)
+    if background != canvas.palette.area:  # the picture's colours need a neutral ground
+        canvas.fill(inside.x - 1, inside.y + 1, inside.width + 2, inside.height - 1, canvas.palette.chip)
     canvas.set_click_target(rect, ("node", node.name))
-    # two rows can't hold both data and details
-    if view.display is None or (view.display.everything and inside.height < 3):
-        _draw_detailed_content(canvas, inside, node, peak_load, background)
+    below, picture = inside._replace(y=inside.y + 1, height=inside.height - 1), view.copy_at(node.name)
+    x = _draw_name(canvas, inside, node, background) + 1
+    room = inside.right - x
+    if is_value_beside_name(below, picture, view):
+        least = text_width(picture.values[-1]) + 1 if picture else 0
+        status = _status_spans(canvas, node, room if below.height else room - least, with_role=False)
+        if (room := room - spans_width(status) - bool(status)) >= least - 1:
+            canvas.put_spans(x, inside.y, value_span(canvas, node, picture, room))
     else:
-        _draw_data_content(canvas, inside, node, view, background)
+        status = _status_spans(canvas, node, room, with_role=True)
+    canvas.put_right(inside.right - 1, inside.y, *status)
+    if below.height and node.state != "down":
+        draw_data_rows(canvas, below, node, view, options)
     target = state.targets.get(node.name)
     if target is not None:
         _draw_target_key(canvas, rect, inside, target)
-    if target is not None and target.consequence and inside.height >= 2:
-        if view.is_simple and inside.height == 2:
-            _draw_consequence_beside_name(canvas, inside, node, target, background)
-        else:
+    if target is not None and target.consequence and below.height:
+        if below.height >= ROWS_WITH_COUNTS:
             _draw_consequence_row(canvas, rect, inside, target, background)
+        else:
+            _draw_consequence_beside_name(canvas, inside, node, target, background)
     if node.name in (state.selected or {state.focus}):
         _draw_focus(canvas, rect)
 
 
-def _draw_detailed_content(canvas: Canvas, inside: Rect, node: NodeView, peak_load: int, background: str) -> None:
-    _draw_name(canvas, inside, node, background)
-    status_word = _status_word(node, small=inside.height < 3)
-    if inside.height == 1 and node.newest is not None:
-        status_word = node.meter or node.holds or f"#{node.newest}"
-    _draw_status(canvas, inside, node, status_word, background)
-    if inside.height >= 2:
-        _draw_replica_row(canvas, inside, node, background)
-    if inside.height >= 3 and (node.load or node.state == "down"):
-        _draw_load_row(canvas, inside, node, peak_load, background)
-    elif inside.height >= 3 and node.age_us and not node.seen_us_ago:
-        canvas.put(
-            inside.x,
-            inside.y + 2,
-            tr("screens.ago", since=format_seconds(node.age_us)),
-            canvas.palette.muted,
-            background,
-        )
-
-
-def _draw_data_content(canvas: Canvas, inside: Rect, node: NodeView, view: ShiftView, background: str) -> None:
-    """Draw the chip of a level with `show`. Status or data without a row of its own goes beside the name."""
-    max_width = inside.right - _draw_name(canvas, inside, node, background) - 1
-    status = problem_span(canvas, node)
-    if inside.height == 1 and node.data is not None:
-        canvas.put_right(inside.right - 1, inside.y, *data_spans(canvas, node, max_width), bg=background)
-    elif not has_status_row(inside, view) and node.state == "ok" and status and text_width(status.text) <= max_width:
-        canvas.put_right(inside.right - 1, inside.y, status, bg=background)
-    else:
-        simplified = replace(node, untold=0, waiting=0) if view.is_simple else node
-        word = _status_word(simplified, small=inside.height < 3)
-        repeats_position = view.is_simple and node.place and word in (node.role, chain_position(node))
-        if not repeats_position:
-            _draw_status(canvas, inside, node, word, background)
-    if inside.height >= 2:
-        draw_data_rows(canvas, inside, node, view, background)
-
-
-def _draw_chip_frame(canvas: Canvas, rect: Rect, node: NodeView, background: str) -> Rect:
-    """Draw the chip's background and edges. Return the rectangle for its text."""
-    x, y, width, height = rect
-    if height < 4:
-        canvas.fill(x, y, width, height, background)
+def _draw_chip_frame(canvas: Canvas, rect: Rect, node: NodeView, background: str) -> None:
+    is_gone = node.state == "down" or bool(node.seen_us_ago)
+    if rect.height < FRAMED_CHIP_HEIGHT:
+        canvas.fill(*rect, background)
         if not canvas.mode.coloured:
             _draw_side_edges(canvas, rect, "▐", "▌", canvas.palette.text)
-        return Rect(x + 1, y, width - 2, height)
-    if node.state == "down" or node.seen_us_ago:
-        canvas.fill(x, y, width, height, background)
-        canvas.box(x, y, width, height, canvas.palette.dim)
+        elif is_gone:
+            _draw_side_edges(canvas, chip_inside(rect), "┊", "┊", canvas.palette.dim)
+    elif is_gone:
+        canvas.fill(*rect, background)
+        canvas.box(*rect, canvas.palette.dim)
     else:
-        canvas.soft_box(x, y, width, height, background)
-    return Rect(x + 2, y + 1, width - 4, height - 2)
+        canvas.soft_box(*rect, background)
 
 
 def _draw_name(canvas: Canvas, inside: Rect, node: NodeView, background: str) -> int:
@@ -178,43 +155,32 @@ def _draw_name(canvas: Canvas, inside: Rect, node: NodeView, background: str) ->
     )  # fmt: skip
 
 
-def _draw_status(canvas: Canvas, inside: Rect, node: NodeView, status_word: str, background: str) -> None:
-    palette = canvas.palette
-    colour = node_colour(canvas, node)
-    if status_word == "catching-up" and not _fits_beside_name(tr_term(status_word), node, inside):
-        status_word = "syncing"
-    status_word = _shorten_status(status_word, node, inside)
-    if node.resync and status_word == _resync_label(node.resync) and not _fits_beside_name(status_word, node, inside):
-        status_word = f"{node.resync.percent}%"
-    if status_word == "slow" and _operator_flag(node) and inside.height < 3:  # taller chips show the flag in row 3
-        combined = f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}"
-        status_word = combined if _fits_beside_name(combined, node, inside) else status_word
-    if status_word in UNLABELLED_ROLES or not _fits_beside_name(tr_term(status_word), node, inside):
-        return
+def _status_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: bool) -> list[Span]:
+    """Return the node's condition and how it serves its customers or, if both don't fit, the more important one."""
+    palette, word = canvas.palette, _status_word(node)
+    is_role = word == node.role and not node.place
+    wordings = [tr_term(word), tr_term(_SHORT_STATUS_WORDS.get(word, word))]
+    if node.resync and word == _resync_label(node.resync):
+        wordings.append(f"{node.resync.percent}%")
+    if word == "slow" and _operator_flag(node):
+        wordings.insert(0, f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}")
+    text = "" if word in UNLABELLED_ROLES or (is_role and not with_role) else first_that_fits(max_width, *wordings)
     role_colour = palette.text if node.leads else palette.muted
-    canvas.put_right(
-        inside.right - 1,
-        inside.y,
-        Span(tr_term(status_word), role_colour if status_word == node.role else colour),
-        bg=background,
-    )
+    condition = Span(text, role_colour if word == node.role else node_colour(canvas, node))
+    problem = Span("")
+    if node.status not in HEALTHY_STATUSES:
+        colour = palette.wrong if node.status.is_incorrect else palette.unanswered
+        problem = Span(first_that_fits(max_width, tr(f"display.status-{node.status}")), colour, bold=True)
+    if text and problem.text and spans_width([condition, problem]) < max_width:
+        return [condition, Span(" "), problem]
+    return [span for span in ((problem, condition) if is_role else (condition, problem)) if span.text][:1]
 
 
-def _shorten_status(status_word: str, node: NodeView, inside: Rect) -> str:
-    if status_word in _SHORT_STATUS_WORDS and not _fits_beside_name(tr_term(status_word), node, inside):
-        return _SHORT_STATUS_WORDS[status_word]
-    return status_word
-
-
-def _fits_beside_name(status_word: str, node: NodeView, inside: Rect) -> bool:
-    return text_width(f"{node_glyph(node)} {node.name}{status_word}") < inside.width
-
-
-def _status_word(node: NodeView, *, small: bool) -> str:
+def _status_word(node: NodeView) -> str:
     """Return the word beside the node's name.
 
     In order of priority: the age of stale information, recovery progress, the node's state, an operator flag, a
-    hardware fault, the queue length, the position in a chain, the count of unreplicated updates, and the role.
+    hardware fault, the position in a chain, and the role.
     """
     if node.seen_us_ago:
         return tr("screens.ago", since=f"{node.seen_us_ago // 1_000_000}s")
@@ -231,10 +197,8 @@ def _status_word(node: NodeView, *, small: bool) -> str:
         hardware_fault = "clock"
     else:
         hardware_fault = ""
-    queue = f"q{node.waiting}" if small and node.waiting and node.role in UNLABELLED_ROLES else ""
     position = chain_position(node) if node.place and node.role == "middle" else ""
-    unreplicated = tr("screens.owed", untold=node.untold) if node.untold >= NORMAL_LAG_ENTRIES else ""
-    return flag or hardware_fault or queue or position or unreplicated or node.role
+    return flag or hardware_fault or position or node.role
 
 
 def _operator_flag(node: NodeView) -> str:
@@ -245,62 +209,6 @@ def _operator_flag(node: NodeView) -> str:
 
 def _resync_label(resync: ResyncProgress) -> str:
     return tr("screens.resync-chip-waits") if resync.waits else tr("screens.resync-chip", percent=resync.percent)
-
-
-def _draw_replica_row(canvas: Canvas, inside: Rect, node: NodeView, background: str) -> None:
-    palette = canvas.palette
-    if node.state == "down":
-        return  # the contents of a crashed node are unknown
-    epoch = f"{node.epoch_letter}{node.epoch}" if node.epoch_letter else ""
-    epoch_colour = palette.unanswered if node.role == "candidate" else palette.muted
-    end = canvas.put(inside.x, inside.y + 1, clip(epoch, inside.width), epoch_colour, background)
-    max_width = inside.right - end - 1
-    canvas.put_right(inside.right - 1, inside.y + 1, *_replica_spans(canvas, node, max_width), bg=background)
-
-
-def _replica_spans(canvas: Canvas, node: NodeView, max_width: int) -> list[Span]:
-    palette = canvas.palette
-    if node.meter:
-        return [Span(clip(node.meter, max_width), palette.data, bold=True)]
-    if node.newest is None:
-        return []
-    if node.holds:  # omit the lag: beside an amount, a count of entries would be read as money
-        held = node.holds if text_width(node.holds) <= max_width else node.holds_figure
-        if node.forked:
-            colour = palette.wrong
-        elif node.lag < -NORMAL_LAG_ENTRIES:
-            colour = palette.unanswered
-        else:
-            colour = palette.data
-        return [Span(clip(held, max_width), colour, bold=True)]
-    newest = Span(f"#{node.newest}", palette.wrong if node.forked else palette.data, bold=True)
-    lag = Span(f" {node.lag:+d}" if node.lag else "", palette.wrong if node.forked else palette.unanswered)
-    if text_width(newest.text) + text_width(lag.text) <= max_width:
-        return [newest, lag]
-    return [newest] if text_width(newest.text) <= max_width else []
-
-
-def _draw_load_row(canvas: Canvas, inside: Rect, node: NodeView, peak_load: int, background: str) -> None:
-    palette = canvas.palette
-    y = inside.y + 2
-    rate = f"{node.per_second}/s"
-    queue = f"q{node.waiting} " if node.waiting else ""
-    width = min(8, inside.width - text_width(rate) - 1 - text_width(queue))
-    status_word = _shorten_status(_status_word(node, small=False), node, inside)
-    flag = _shorten_status(_operator_flag(node), node, inside)
-    # Show the operator's flag here if it did not fit beside the name, or if "slow" took its place there.
-    if flag and (
-        status_word == "slow" or (status_word == flag and not _fits_beside_name(tr_term(status_word), node, inside))
-    ):
-        canvas.put(inside.x, y, tr_term(flag), node_colour(canvas, node), background)
-        if width < text_width(tr_term(flag)):
-            return
-    elif width > 0:
-        bars = sparkline(node.load, peak_load, width)
-        canvas.put(inside.x, y, bars, node_colour(canvas, node) if node.leads else palette.dim, background)
-    canvas.put_right(
-        inside.right - 1, y, Span(queue, palette.unanswered, True), Span(rate, palette.muted), bg=background
-    )
 
 
 def _draw_target_key(canvas: Canvas, rect: Rect, inside: Rect, target: TargetHint) -> None:
@@ -318,7 +226,7 @@ def _draw_consequence_row(canvas: Canvas, rect: Rect, inside: Rect, target: Targ
 def _draw_consequence_beside_name(
     canvas: Canvas, inside: Rect, node: NodeView, target: TargetHint, background: str
 ) -> None:
-    """Replace the chip's status with the move's consequence: its only other row has the data to decide on."""
+    """Replace the chip's status with the move's consequence: its other rows have the data to decide on."""
     x = inside.x + 2 + text_width(node.name)
     if x + 1 < inside.right:
         canvas.fill(x, inside.y, inside.right - x, 1, background)

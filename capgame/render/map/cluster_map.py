@@ -11,7 +11,7 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.map.chips import draw_chips
 from capgame.render.map.customers import draw_customers
 from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
-from capgame.render.map.layout import CHIP_WIDTH, DATA_CHIP_WIDTH, MapLayout, compute_layout
+from capgame.render.map.layout import MapLayout, compute_layout
 from capgame.render.map.links import draw_chain_arrows, draw_links, message_glyphs
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
@@ -33,7 +33,7 @@ class CachedMap:
 
     def __init__(self, canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         self.wall_progress = state.wall_progress
-        self.wrong_mark_progress = state.wrong_mark_progress
+        self._merge = state.merge
         self._layout = map_layout(canvas.width, canvas.height, view)
         titles = _draw_background(canvas, view, state, self._layout)
         self._background = canvas.copy()
@@ -43,11 +43,7 @@ class CachedMap:
 
     def is_current(self, state: RenderState) -> bool:
         """Return whether the cached picture is still valid: no animation other than messages has advanced."""
-        return (
-            state.wall_progress == self.wall_progress
-            and state.wrong_mark_progress == self.wrong_mark_progress
-            and not state.wrong_mark_progress
-        )
+        return state.wall_progress == self.wall_progress and state.merge == self._merge
 
     def overlay(self, x: int, y: int, part: Canvas) -> None:
         """Paste `part` over the map. It also hides the messages under it."""
@@ -115,7 +111,7 @@ def _draw_foreground(canvas: Canvas, view: ShiftView, state: RenderState, layout
 def map_layout(width: int, height: int, view: ShiftView) -> MapLayout:
     """Return the positions of a view's regions and nodes on a map of this size."""
     topology = tuple((region.name, region.nodes) for region in view.regions)
-    return compute_layout(width, height, topology, CHIP_WIDTH if view.display is None else DATA_CHIP_WIDTH)
+    return compute_layout(width, height, topology)
 
 
 def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, target: TargetHint | None) -> Rect:

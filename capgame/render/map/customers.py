@@ -14,6 +14,7 @@ from capgame.render.indicators import allocate_cells
 from capgame.render.map.layout import MapLayout
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
+from capgame.views.copy_picture import CustomerView
 from capgame.views.shift.view import GroupView, ShiftView
 
 OutcomeCounts = tuple[int, int, int, int, int, int]
@@ -42,7 +43,8 @@ def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: 
             canvas.put(
                 rect.x - 1, rect.y, f" {target.key} ", canvas.palette.background, canvas.palette.you, bold=True
             )  # fmt: skip
-        _draw_rising_wrong_mark(canvas, rect, group, state)
+        if view.customer is not None and view.customer.group == group.name:
+            _draw_customer(canvas, rect, view.customer, layout)
 
 
 def draw_outcome_bar(canvas: Canvas, x: int, y: int, width: int, counts: OutcomeCounts) -> None:
@@ -180,9 +182,11 @@ def _join_counts(canvas: Canvas, counts: tuple[_Count, ...], gap: str) -> list[S
     return spans
 
 
-def _draw_rising_wrong_mark(canvas: Canvas, rect: Rect, group: GroupView, state: RenderState) -> None:
-    """Animate a `≠` rising above the bar's wrong segment after a new wrong answer."""
-    progress = state.wrong_mark_progress.get(group.name)
-    if progress is not None and group.wrong:
-        x = rect.right - 1 - allocate_cells(outcome_counts(group), rect.width)[-1] // 2
-        canvas.put(x, rect.y - 1 - round(progress), "≠", canvas.palette.wrong, bold=True)
+def _draw_customer(canvas: Canvas, rect: Rect, customer: CustomerView, layout: MapLayout) -> None:
+    """Draw the customer above the group or, if a chip is there, over its bar, whose counts remain."""
+    is_taken = any(chip.y < rect.y <= chip.bottom and rect.x <= chip.x < rect.right for chip in layout.chips.values())
+    area = rect._replace(y=rect.y + 1) if is_taken else Rect(rect.x + 1, rect.y - 1, rect.width - 2, 1)
+    if text := first_that_fits(area.width - 3, *customer.texts):
+        colour = canvas.palette.wrong if customer.is_wrong else canvas.palette.unanswered
+        x = canvas.put(area.x, area.y, "▸", colour, canvas.palette.area, bold=True)
+        canvas.put(x, area.y, f" {text} ", colour, canvas.palette.area, bold=True)

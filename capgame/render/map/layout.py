@@ -2,9 +2,10 @@
 
 Rules:
 1. Regions form one or two columns with a gutter between them, in which partition walls are drawn.
-2. Chips are five rows high. On a map under 18 rows, or in a crowded region, they are two rows or one.
-3. In a column of chips, every second one is offset, so that no link is hidden behind a chip.
-4. A region at least 56 columns wide arranges its nodes on an ellipse instead.
+2. All chips have one height, the one that gives the most crowded region the largest pictures. Their pictures can then
+   be compared cell by cell.
+3. In a column of chips, every second one is offset, so that no link is hidden behind a chip. A wide region with more
+   than two nodes arranges them in a ring instead, and a low one side by side.
 
 A layout depends only on size and topology, and is cached.
 """
@@ -14,17 +15,50 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import combinations
+from typing import NamedTuple
 
 from capgame.render.canvas import Rect
 
 RegionNodes = tuple[tuple[str, tuple[str, ...]], ...]  # regions in order, each with its nodes
 
-CHIP_WIDTH = 17
-DATA_CHIP_WIDTH = 21
-_LEFT_COLUMN_END, _RIGHT_COLUMN_START = 0.44, 0.60  # fractions of the width; the gutter lies between
-_MIN_ELLIPSE_WIDTH = 56
+FRAMED_CHIP_HEIGHT = 9  # a lower chip has no rows to spare for edges
+_MAX_CHIP_HEIGHT, _MAX_LOW_CHIP_HEIGHT = 14, 4
+_MIN_CHIP_WIDTH = 12
+_GRID_CHIP_WIDTH, _GRID_CHIP_HEIGHT = 19, 5  # for less, the titles and the customers become compact
+_STATUS_CHIP_WIDTH = 23  # holds a name and any status; a chip gets this much even if others are narrower
+_GUTTER_SHARE, _MAX_GUTTER_WIDTH = 0.15, 22
+_MIN_RING_WIDTH = 56
 _ROWS_FOR_TALL_CHIPS = 18
-_ROWS_WITHOUT_EDGE = 5  # the customers' bar then covers the region's lower edge, so that a chip keeps its second row
+_ROWS_WITHOUT_EDGE = (5, 6, 7)  # the customers' bar then covers the region's lower edge, which gives the chips a row
+
+
+class _Arrangement(NamedTuple):
+    """A way to place a region's chips. `points` run from 0 to 1 across the room that a chip has in `area`."""
+
+    area: Rect
+    points: list[tuple[float, float]]
+    gap: tuple[int, int]  # two chips must be this many columns or this many rows apart
+    from_below: bool = False  # whether routes must reach the chips from below
+
+    def widest(self, height: int) -> int:
+        """Return the greatest width that chips of this height can have; 0 if they don't fit."""
+        if height > self.area.height:
+            return 0
+        rows = [(x, round(y * (self.area.height - height))) for x, y in self.points]
+        beside = (abs(a[0] - b[0]) for a, b in combinations(rows, 2) if abs(a[1] - b[1]) < height + self.gap[1])
+        widths = (int((apart * self.area.width - self.gap[0]) / (1 + apart)) for apart in beside)
+        return max(0, min(widths, default=self.area.width))
+
+    def place(self, width: int, height: int) -> list[Rect]:
+        left, top, columns, rows = self.area
+        count = len(self.points)
+        margin = max(0, rows - count * (height + self.gap[1])) // (count + 1)  # spare rows go around the chips too
+        top, rows = top + margin, rows - 2 * margin
+        return [
+            Rect(left + round(x * (columns - width)), top + round(y * (rows - height)), width, height)
+            for x, y in self.points
+        ]
 
 
 @dataclass(frozen=True, slots=True, eq=False)  # compared by identity, so that it can be a cache key
@@ -49,19 +83,33 @@ class MapLayout:
 
 
 @lru_cache(64)
-def compute_layout(width: int, height: int, topology: RegionNodes, chip_width: int = CHIP_WIDTH) -> MapLayout:
-    compact = height < _ROWS_FOR_TALL_CHIPS
+def compute_layout(width: int, height: int, topology: RegionNodes) -> MapLayout:
+    if height >= _ROWS_FOR_TALL_CHIPS:
+        roomy = _lay_out(width, height, topology, compact=False)
+        if all(chip.height >= _GRID_CHIP_HEIGHT and chip.width >= _GRID_CHIP_WIDTH for chip in roomy.chips.values()):
+            return roomy
+    return _lay_out(width, height, topology, compact=True)
+
+
+def _lay_out(width: int, height: int, topology: RegionNodes, *, compact: bool) -> MapLayout:
     columns = _regions_by_column(len(topology))
     rects = _region_rects(width, height, columns)
+    if len(topology) == 3 and height >= _ROWS_FOR_TALL_CHIPS:
+        rects[1], rects[2] = _share_rows(rects[1], rects[2], len(topology[1][1]), len(topology[2][1]), compact)
     regions = {name: rects[index] for index, (name, _) in enumerate(topology)}
     left = frozenset(topology[index][0] for index in columns[0]) if topology else frozenset()
     chips: dict[str, Rect] = {}
     from_below: set[str] = set()
-    for name, nodes in topology:
-        rect = regions[name]
-        chip_rects, below = _chip_rects(rect, len(nodes), compact, name in left, chip_width)
-        chips.update(zip(nodes, chip_rects, strict=True))
-        from_below.update(nodes if below else ())
+    options = {
+        name: _arrangements(regions[name], len(nodes), compact, name in left) for name, nodes in topology if nodes
+    }
+    common_width, chip_height = _chip_size(list(options.values()), is_low=height < _ROWS_FOR_TALL_CHIPS)
+    for name, nodes in (region for region in topology if region[1]):
+        choices = options[name]
+        chosen = next((own for own in choices if own.widest(chip_height) >= common_width), choices[-1])
+        chip_width = max(common_width, min(_STATUS_CHIP_WIDTH, chosen.widest(chip_height)))
+        chips.update(zip(nodes, chosen.place(chip_width, chip_height), strict=True))
+        from_below.update(nodes if chosen.from_below else ())
     return MapLayout(
         width=width,
         height=height,
@@ -72,8 +120,14 @@ def compute_layout(width: int, height: int, topology: RegionNodes, chip_width: i
         region_of={node: name for name, nodes in topology for node in nodes},
         left_regions=left,
         routed_from_below=frozenset(from_below),
-        gutter_x=(round(width * _LEFT_COLUMN_END) + round(width * _RIGHT_COLUMN_START)) // 2,
+        gutter_x=width // 2,
     )
+
+
+def chip_inside(chip: Rect) -> Rect:
+    """Return the rectangle for a chip's contents."""
+    edge = int(chip.height >= FRAMED_CHIP_HEIGHT)
+    return Rect(chip.x + 1 + edge, chip.y + edge, chip.width - 2 - 2 * edge, chip.height - 2 * edge)
 
 
 def min_map_height(topology: RegionNodes) -> int:
@@ -95,8 +149,8 @@ def _regions_by_column(count: int) -> list[list[int]]:
 
 def _region_rects(width: int, height: int, columns: list[list[int]]) -> dict[int, Rect]:
     rects: dict[int, Rect] = {}
-    left_end = round(width * _LEFT_COLUMN_END)
-    right_start = round(width * _RIGHT_COLUMN_START)
+    half_gutter = min(_MAX_GUTTER_WIDTH, round(width * _GUTTER_SHARE)) // 2
+    left_end, right_start = width // 2 - half_gutter, width // 2 + half_gutter
     spans = [(0, width)] if len(columns) == 1 else [(0, left_end), (right_start, width - right_start)]
     for (x, span), members in zip(spans, columns, strict=True):
         y = 0
@@ -107,92 +161,69 @@ def _region_rects(width: int, height: int, columns: list[list[int]]) -> dict[int
     return rects
 
 
+def _share_rows(upper: Rect, lower: Rect, upper_nodes: int, lower_nodes: int, compact: bool) -> tuple[Rect, Rect]:
+    """Divide the rows of two stacked regions in proportion to their nodes."""
+    fixed = 3 if compact else 6  # the title and the customers, less the gap that the last chip doesn't need
+    rows, weights = upper.height + lower.height - 2 * fixed, [min(2, max(1, n)) for n in (upper_nodes, lower_nodes)]
+    shift = fixed + round(rows * weights[0] / sum(weights)) - upper.height
+    return upper._replace(height=upper.height + shift), lower._replace(y=lower.y + shift, height=lower.height - shift)
+
+
 def _customers_rect(rect: Rect, compact: bool) -> Rect:
     height = 2 if compact else 3
-    edge = 0 if compact and rect.height == _ROWS_WITHOUT_EDGE else 1
+    edge = 0 if compact and rect.height in _ROWS_WITHOUT_EDGE else 1
     return Rect(rect.x + 2, rect.bottom - height - edge, rect.width - 4, height)
 
 
-def _chip_rects(
-    rect: Rect, count: int, compact: bool, in_left_column: bool, chip_width: int
-) -> tuple[list[Rect], bool]:
-    """Return the rectangles of a region's chips, and whether routes must reach them from below."""
+def _arrangements(rect: Rect, count: int, compact: bool, in_left_column: bool) -> list[_Arrangement]:
+    """Return the ways to place a region's chips, the clearest first."""
     top = rect.y + (1 if compact else 2)
-    max_height = _customers_rect(rect, compact).y - (0 if compact else 1) - top
-    if rect.width >= _MIN_ELLIPSE_WIDTH:
-        ring = _ellipse_rects(rect, count, top, max_height, 2 if compact else 5, chip_width)
-        if _are_disjoint(ring):
-            return ring, False
-    columns, chip_height = _choose_grid(count, rect.width, max_height, compact)
-    if columns == 1:
-        return _zigzag_rects(rect, count, top, max_height, chip_height, in_left_column, chip_width), False
-    return _grid_rects(rect, count, columns, top, max_height, chip_height, chip_width), True
-
-
-def _choose_grid(count: int, width: int, max_height: int, compact: bool) -> tuple[int, int]:
-    """Return (columns, chip height) for the most preferred arrangement that fits."""
-    preferred = [(1, 2), (2, 2), (3, 2)] if compact else [(1, 5), (1, 4), (2, 5), (2, 4), (1, 2), (2, 2), (3, 2)]
-    for columns, chip_height in preferred:
-        wide_enough = columns == 1 or (width - 3) // columns >= 12
-        if wide_enough and math.ceil(count / columns) * chip_height <= max_height:
-            return columns, chip_height
-    return (1, 1) if count <= max_height else (2, 1)
-
-
-def _zigzag_rects(
-    rect: Rect, count: int, top: int, max_height: int, chip_height: int, in_left_column: bool, chip_width: int
-) -> list[Rect]:
-    inside = rect.width - 7
-    width = min(chip_width, inside)
-    gap = max(0, min(3, (max_height - count * chip_height) // (count + 1)))
-    start = top + max(0, (max_height - count * chip_height - gap * (count - 1)) // 2)
-    chips = []
-    for index in range(count):
-        offset = (inside - width) // 2 if count == 1 else (inside - width) * (index % 2)
-        x = rect.x + 5 + offset if in_left_column else rect.x + 2 + inside - width - offset
-        chips.append(Rect(x, start + index * (chip_height + gap), width, chip_height))
-    return chips
-
-
-def _grid_rects(
-    rect: Rect, count: int, columns: int, top: int, max_height: int, chip_height: int, chip_width: int
-) -> list[Rect]:
-    width = min(chip_width + 2, (rect.width - 4 - (columns - 1)) // columns)
-    lines = math.ceil(count / columns)
-    gap = max(0, min(2, (max_height - lines * chip_height) // (lines + 1)))
-    x = rect.x + 2
-    return [
-        Rect(
-            x + (index % columns) * (width + 1),
-            top + gap + (index // columns) * (chip_height + gap),
-            width,
-            chip_height,
-        )
-        for index in range(count)
-    ]
-
-
-def _ellipse_rects(rect: Rect, count: int, top: int, max_height: int, chip_height: int, chip_width: int) -> list[Rect]:
-    radius_x = (rect.width - chip_width - 12) / 2
-    radius_y = (max_height - chip_height) / 2
-    centre_x, centre_y = rect.x + rect.width / 2 + 2, top + max_height / 2
-    start_angle = -math.pi / 2 if count == 3 else math.pi
+    height = _customers_rect(rect, compact).y - (0 if compact else 1) - top
+    beside_route = Rect(rect.x + (5 if in_left_column else 2), top, rect.width - 7, height)
     if count == 1:
-        radius_x = radius_y = 0
+        return [_Arrangement(beside_route, [(0.5, 0.5)], (0, 0))]
+    zigzag = [(float((index % 2 == 1) == in_left_column), index / (count - 1)) for index in range(count)]
+    column = _Arrangement(beside_route, zigzag, (rect.width, 1))
+    if rect.width >= _MIN_RING_WIDTH and count > 2:
+        inset = beside_route._replace(width=beside_route.width - 2)
+        clear = _Arrangement(inset, _ring_points(count), (8, 1))
+        least_height = 2
+    else:
+        clear, least_height = column, 3
+    if clear.widest(least_height) >= _GRID_CHIP_WIDTH:
+        return [clear]
+    whole = Rect(rect.x + 2, top, rect.width - 4, height)
+    grids = [
+        _Arrangement(whole, _grid_points(count, columns), (1, int(height >= 3 * math.ceil(count / columns))), True)
+        for columns in range(2, min(count, 3) + 1)
+    ]
+    return [clear, column._replace(gap=(rect.width, int(height >= 3 * count))), *grids]
+
+
+def _chip_size(regions: list[list[_Arrangement]], *, is_low: bool) -> tuple[int, int]:
+    """Return the size with the most room inside that every region can hold, within pleasant proportions."""
+    sizes = []
+    for height in range(1, (_MAX_LOW_CHIP_HEIGHT if is_low else _MAX_CHIP_HEIGHT) + 1):
+        widths = (max(own.widest(height) for own in arrangements) for arrangements in regions)
+        width = min([max(34, 4 * height + 6), *widths])
+        if width >= _MIN_CHIP_WIDTH or height == 1:
+            sizes.append(Rect(0, 0, width or _MIN_CHIP_WIDTH, height))
+    # The margin favours a width that holds words, and the rest a second row.
+    best = max(sizes, key=lambda size: (size.height > 1, (size.width - 8) * chip_inside(size).height))
+    return best.width, best.height
+
+
+def _ring_points(count: int) -> list[tuple[float, float]]:
+    """Return points on a circle, starting at the top, stretched to touch all four sides."""
+    angles = [2 * math.pi * index / count for index in range(count)]
+    widest, lowest = max(map(math.sin, angles)), 1 - min(map(math.cos, angles))
     return [
-        Rect(
-            round(centre_x + radius_x * math.cos(start_angle + 2 * math.pi * index / count) - chip_width / 2),
-            round(centre_y + radius_y * math.sin(start_angle + 2 * math.pi * index / count) - chip_height / 2),
-            chip_width,
-            chip_height,
-        )
-        for index in range(count)
+        (round(0.5 + math.sin(angle) / widest / 2, 6), round((1 - math.cos(angle)) / lowest, 6)) for angle in angles
     ]
 
 
-def _are_disjoint(chips: list[Rect]) -> bool:
-    return not any(
-        chip.x <= other.right and other.x <= chip.right and chip.y < other.bottom and other.y < chip.bottom
-        for index, chip in enumerate(chips)
-        for other in chips[:index]
-    )
+def _grid_points(count: int, columns: int) -> list[tuple[float, float]]:
+    last_row = (count - 1) // columns
+    return [
+        (index % columns / (columns - 1), index // columns / last_row if last_row else 0.5) for index in range(count)
+    ]

@@ -66,10 +66,11 @@ def route_corners(layout: MapLayout, region: str, node: str) -> list[_Cell]:
     row = chip.y + (chip.height // 2 if chip.height >= 4 else 0)
     if region == node_region:
         column = chip.x + chip.width // 2
-        if node in layout.routed_from_below or _passes_behind_other_chip(layout, node, row, column):
+        side_is_blocked, below_is_blocked = _blocked_approaches(layout, node, row, column)
+        if node in layout.routed_from_below or (side_is_blocked and not below_is_blocked):
             # If the chip touches the clients' rows, the arrow goes inside their text.
             return [(column, max(clients.y - 1, chip.bottom)), (column, chip.bottom)]
-        if region in layout.left_regions:
+        if (region in layout.left_regions) != side_is_blocked:
             return [(clients.x, clients.y - 1), (clients.x, row), (chip.x - 1, row)]
         return [(clients.right - 1, clients.y - 1), (clients.right - 1, row), (chip.right, row)]
     starts_right = region in layout.left_regions  # the gutter is to the right of the clients
@@ -81,14 +82,14 @@ def route_corners(layout: MapLayout, region: str, node: str) -> list[_Cell]:
     return [start, (edge, clients.y), (edge, row), (chip.right if ends_right else chip.x - 1, row)]
 
 
-def _passes_behind_other_chip(layout: MapLayout, node: str, row: int, column: int) -> bool:
-    """Return whether a route from the side would seem to come out of another chip, while one from below is clear."""
+def _blocked_approaches(layout: MapLayout, node: str, row: int, column: int) -> tuple[bool, bool]:
+    """Return whether a route from the outer side, and one from below, would seem to come out of another chip."""
     node_region = layout.region_of[node]
     chip = layout.chips[node]
     others = [other for name, other in layout.chips.items() if name != node and layout.region_of[name] == node_region]
     beside = [other for other in others if other.y <= row < other.bottom]
     blocked = any(other.x < chip.x if node_region in layout.left_regions else other.x > chip.x for other in beside)
-    return blocked and not any(other.x <= column < other.right and other.y > chip.y for other in others)
+    return blocked, any(other.x <= column < other.right and other.y > chip.y for other in others)
 
 
 def _draw_pipes(canvas: Canvas, layout: MapLayout, routes: list[list[_Cell]], fg: str, glyphs: dict[str, str]) -> None:

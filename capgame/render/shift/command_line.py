@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Span
+from capgame.render.copies.drawing import legend_spans
 from capgame.render.state import RenderState
-from capgame.render.text import clip, first_that_fits, last_cells, text_width
+from capgame.render.text import clip, last_cells, text_width
 from capgame.views.shift.view import ShiftView
 
 
@@ -13,7 +14,7 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
     """Draw one row, such as `: route eu n1        costs ◆   takes 0.5 s`."""
     palette = canvas.palette
     line = state.command
-    if not (line.text or line.completion or line.open or line.note) and (view.is_simple or not view.verbs):
+    if not (line.text or line.completion or line.open or line.note) and (view.is_simple or not view.verbs or view.now):
         _draw_legend(canvas, view, state)
         return
     max_width = max(0, canvas.width - 4)
@@ -34,11 +35,11 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
 
 def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Replace an idle command line with a legend for the replicas' data, and the knobs if there is no side panel."""
-    if view.display is None:
-        return
     right = canvas.width
-    if state.side_panel_hidden and view.shown_knobs and not view.is_playground:  # its title row has them
+    if (
+        view.display and state.side_panel_hidden and view.shown_knobs and not view.is_playground
+    ):  # its title row has them
         knobs = join_names([f"{knob.name} {knob.value}" for knob in view.shown_knobs], "")
         text = clip(tr("display.knobs", knobs=knobs), canvas.width - 2)
         right = canvas.put_right(canvas.width - 2, 0, Span(text, canvas.palette.text))
-    canvas.put(1, 0, first_that_fits(right - 3, *view.display.legends), canvas.palette.muted)
+    canvas.put_spans(1, 0, *legend_spans(canvas, view.copies, right - 3))

@@ -1,18 +1,19 @@
 // The map of a shift: regions, machines, the roads of customers, walls where the network is cut, messages on their way.
 
-const CHIP = { width: 148, height: 66 };
+const CHIP = { width: 198, height: 112 };
+const CELL = { width: 7.5, height: 16 }; // of a replica's picture
 const PAD = 26; // of a region: the lanes of roads run in it
-const FOOT = 62; // customers
+const FOOT = 80; // customers
 const ROLES = { primary: "♛", leader: "♛", candidate: "◇", witness: "△", holder: "◐", head: "◂", tail: "▸", resource: "▣" };
 const STATES = { down: "✕", paused: "‖", fenced: "⊘", frozen: "□", slow: "≈" };
 const USUAL = ["follower", "backup", "middle", "holder", "replica", "owner"];
 
 // Where things stand, by the width that there is: regions side by side, or one above the other on a phone.
 function places(width, regions, groups, least) {
-  const beside = width >= 300 * regions.length - 60;
+  const beside = width >= 350 * regions.length - 60;
   const gap = 54;
   const has = new Set(groups.map((group) => group.region));
-  const shares = regions.map(([, nodes]) => 1 + 0.3 * Math.max(0, nodes.length - 1));
+  const shares = regions.map(([, nodes]) => 1 + 0.15 * Math.max(0, nodes.length - 1));
   const whole = shares.reduce((sum, share) => sum + share, 0);
   const room = width - gap * (regions.length - 1);
   const found = { width, beside, gap, regions: {}, nodes: {}, groups: {}, gutters: [] };
@@ -33,7 +34,7 @@ function places(width, regions, groups, least) {
     stand(i).at.forEach(([across, down], place) => {
       found.nodes[nodes[place]] = { x: x + (right ?? across), y: y + 32 + (inside - CHIP.height) * (low ?? down), region: name, ...CHIP };
     });
-    found.groups[name] = { x: x + PAD, y: y + rect.height - FOOT + 4, width: rect.width - 2 * PAD };
+    found.groups[name] = { x: x + PAD, y: y + rect.height - FOOT + 22, width: rect.width - 2 * PAD };
     if (i + 1 < regions.length) {
       const next = regions[i + 1][0];
       found.gutters.push(beside ? { one: name, other: next, at: x + rect.width + gap / 2 } : { one: name, other: next, at: y + rect.height + gap / 2 });
@@ -53,7 +54,7 @@ function spots(count, width, shift) {
     return { at: Array.from({ length: count }, (_, i) => [left + shift + i * apart, i % 2]), height: CHIP.height + 34 };
   }
   if (count <= 1) return { at: [[left + room / 2, 0.5]], height: 150 };
-  if (count === 2) return { at: [[left, 0.08], [left + room, 0.92]], height: room > CHIP.width ? 170 : 180 };
+  if (count === 2) return { at: [[left, 0.08], [left + room, 0.92]], height: 2.5 * CHIP.height };
   if (room < CHIP.width + 16 || count > 8) {
     const at = Array.from({ length: count }, (_, i) => [left + (i % 2 ? room : 0), i / (count - 1)]);
     return { at, height: count * (CHIP.height + 14) };
@@ -63,7 +64,7 @@ function spots(count, width, shift) {
     return [left + (room * (1 + Math.cos(angle))) / 2, (1 + Math.sin(angle)) / 2];
   });
   const lowest = Math.max(...at.map(([, down]) => down));
-  return { at: at.map(([across, down]) => [across, down / lowest]), height: count === 3 ? 176 : 230 };
+  return { at: at.map(([across, down]) => [across, down / lowest]), height: (count === 3 ? 2.4 : 3.8) * CHIP.height };
 }
 
 const centre = (chip) => [chip.x + chip.width / 2, chip.y + chip.height / 2];
@@ -78,6 +79,7 @@ function drawMap(where, film, frame) {
     frame.cuts.map((cut) => drawCut(where, cut)),
     frame.nodes.map((node) => drawChip(where, node, frame)),
     frame.groups.map((group) => drawCustomers(where, group)),
+    frame.customer && drawCustomer(where, frame.customer),
     frame.seats.map((seat) => drawSeat(where, seat)),
   ];
 }
@@ -170,20 +172,27 @@ function drawChip(where, node, frame) {
   const ground = gone ? "area" : ["paused", "frozen", "fenced"].includes(node.state) ? "chip_silent"
     : node.leads ? (node.forked ? "chip_loses" : "chip_leads") : node.role === "candidate" ? "chip_campaigns" : "chip";
   const word = node.state !== "ok" ? node.state : USUAL.includes(node.role) ? "" : node.role;
-  const lag = node.lag > 0 ? `+${node.lag}` : node.lag < -5 ? `−${-node.lag}` : "";
-  const newest = node.holds || node.meter || (node.newest == null ? "" : `#${node.newest}`);
-  const busiest = Math.max(1, ...frame.nodes.flatMap((each) => each.load));
   const x = at.x, y = at.y, right = x + at.width - 9;
-  const name = clip(node.name, word ? 8 : 14);
+  const name = clip(node.name, word ? 12 : 20);
   return s("g", { "data-tip": chipTip(node), tabindex: 0, id: `node-${node.name}`, role: "img", "aria-label": chipTip(node) },
     s("rect", { x, y, width: at.width, height: at.height, rx: 7, fill: `var(--${ground})`, stroke: gone ? `var(--${hue})` : "none", "stroke-dasharray": "4 4" }),
     s("text", { x: x + 9, y: y + 20, fill: `var(--${hue})`, "font-weight": 700 }, glyph, s("tspan", { dx: 6, fill: "var(--text)" }, name)),
     s("text", { x: right, y: y + 20, "text-anchor": "end", fill: ill || node.leads ? `var(--${hue})` : "var(--data)" }, clip(term(word), 9)),
-    s("text", { x: x + 9, y: y + 38, fill: "var(--muted)" }, node.epoch ? `${node.epoch_letter}${node.epoch}` : ""),
-    s("text", { x: right, y: y + 38, "text-anchor": "end", fill: "var(--data)" }, clip(newest, 13),
-      lag && s("tspan", { dx: 5, fill: node.lag > 0 ? "var(--wrong)" : "var(--unanswered)" }, lag)),
-    node.load.map((count, i) => s("rect", { x: x + 9 + i * 7, y: y + 58 - (14 * count) / busiest, width: 6, height: 1 + (14 * count) / busiest, fill: count ? `var(--${node.leads ? hue : "link"})` : "var(--faint)" })),
-    s("text", { x: right, y: y + 58, "text-anchor": "end", fill: "var(--muted)" }, `${node.per_second}/s`));
+    frame.copies[node.name] && drawCopy(x, y + 28, frame.copies[node.name]));
+}
+
+// The rows that the game draws below a replica's name. Each run is stretched to its cells, whatever the font.
+function drawCopy(left, top, rows) {
+  const runs = rows.flatMap((row, i) => {
+    let next = left + 9;
+    return row.flatMap(([text, count, colour, ground]) => {
+      const x = next, y = top + 2 + i * CELL.height, width = count * CELL.width;
+      next += width;
+      return [ground !== "chip" && s("rect", { x, y, width, height: CELL.height, fill: `var(--${ground})` }),
+        s("text", { x, y: y + 12, textLength: width, lengthAdjust: "spacingAndGlyphs", fill: `var(--${colour})` }, text.replaceAll(" ", "\u00a0"))];
+    });
+  });
+  return s("g", { class: "copy" }, s("rect", { x: left + 2, y: top, width: CHIP.width - 4, height: CHIP.height - 30, rx: 5, fill: "var(--chip)" }), runs.filter(Boolean));
 }
 
 function chipTip(node) {
@@ -238,6 +247,11 @@ function drawCustomers(where, group) {
       const fate = met[i][0];
       return s("tspan", { fill: `var(--${hues[fate] ?? fate})`, dx: i ? 10 : 0 }, word);
     })));
+}
+
+function drawCustomer(where, [, group, texts, wrong]) {
+  const at = where.groups[group], text = at && texts.find((each) => 8 * (cells(each) + 2) <= at.width);
+  return text && s("text", { x: at.x, y: at.y - 4, "font-weight": 700, fill: `var(--${wrong ? "wrong" : "unanswered"})` }, `▸ ${text}`);
 }
 
 // From the customers' side up a lane of their region, and into the machine that they ask.

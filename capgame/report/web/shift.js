@@ -85,7 +85,7 @@ function showFrame(place) {
   $("sentence").textContent = sentence;
   showPager();
   showProof();
-  showCopies(frame);
+  showLegend(frame);
   showKnobs(frame);
   tell();
 }
@@ -134,28 +134,8 @@ function proofBars({ proof }) {
   }));
 }
 
-// The ends of all logs, aligned: equal position and term is an equal entry, so a fork is two patterns after one stem.
-function showCopies({ nodes, fork }) {
-  const holders = nodes.filter((node) => node.tail.length && !node.own_count);
-  $("copies").parentElement.hidden = !holders.length;
-  if (!holders.length) return;
-  const ends = holders.map((node) => node.tail_from + node.tail.length), last = Math.max(...ends), WINDOW = 48;
-  const first = Math.max(0, Math.min(last - WINDOW, fork ? fork.position - 8 : last)), wide = 262 / Math.max(WINDOW, last - first);
-  const stays = fork && holders.find((node) => node.name === fork.stays);
-  $("copies").setAttribute("viewBox", `0 0 330 ${holders.length * 19 + 2}`);
-  $("copies").replaceChildren(...holders.flatMap((node, row) => {
-    const y = row * 19, runs = [];
-    for (let at = Math.max(first, node.tail_from); at < node.tail_from + node.tail.length; at++) {
-      const term = node.tail[at - node.tail_from], same = !stays || stays.tail[at - stays.tail_from] === term;
-      const hue = fork && at >= fork.position ? (same ? "ok_fill" : "wrong") : at < node.committed ? "link" : "ok_fill";
-      if (runs.at(-1)?.hue === hue) runs.at(-1).until = at + 1;
-      else runs.push({ hue, from: at, until: at + 1 });
-    }
-    const tip = say("browser.log", { name: node.name, entries: node.tail_from + node.tail.length, committed: node.committed });
-    return [s("g", { "data-tip": tip }, s("text", { x: 0, y: y + 13, "font-weight": 700 }, clip(node.name, 8)),
-      s("rect", { x: 64, y: y + 2, width: 264, height: 14, fill: "var(--area)" }),
-      runs.map(({ hue, from, until }) => s("rect", { x: 64 + (from - first) * wide, y: y + 2, width: (until - from) * wide, height: 14, fill: hue === "wrong" ? "url(#wrong)" : `var(--${hue})` })))];
-  }));
+function showLegend({ legend }) {
+  $("marks").replaceChildren(...legend.map(([text, colour]) => h("span", { class: colour }, text)));
 }
 
 // What the operator may turn, as it stands now; and what the level is about: money, seats, locks.

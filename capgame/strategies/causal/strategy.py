@@ -21,6 +21,7 @@ from capgame.strategies.causal.sessions import SessionHandler
 from capgame.strategies.causal.store import CausalStore, StorageServer
 from capgame.strategies.gossip import GossipStrategy
 from capgame.strategies.gossip.gossiper import GOSSIP_PROBES
+from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.strategies.gossip.log import DeltaLog
 from capgame.strategies.gossip.messages import GossipAck
 from capgame.strategies.knob import FailureMode
@@ -31,10 +32,17 @@ from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import Feed, Lock, Register, SequentialSpec, State
 
 
+class CausalInspector(GossipInspector):
+    def stores(self, name: str, key: str) -> bool | None:
+        node = self.component(name, Causal)
+        return None if node is None else node.placement.here(key) == name
+
+
 class Causal(GossipStrategy):
     """A node that owns some of its region's keys and handles client sessions."""
 
     id = "causal"
+    inspector_class = CausalInspector
     cluster_keys = ("shards",)
     title = "Causal+"
     paper = "Lloyd, Freedman, Kaminsky & Andersen 2011 (COPS); Kulkarni et al. 2014"

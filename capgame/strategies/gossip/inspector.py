@@ -12,6 +12,7 @@ from capgame.values.crdt import PNCounter
 
 class GossipInspector(ReplicaInspector):
     merges_updates = True
+    shows_all_data = True
 
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         gossiper = self.component(name, Gossiper)

@@ -64,6 +64,7 @@ WRITE_BACK = Switch(
 
 class MajorityInspector(ReplicaInspector):
     can_stay_forked = False
+    shows_all_data = True
 
     def sum_versions(self, name: str, key: str) -> list[Version] | None:
         node = self.component(name, Majority)

@@ -8,15 +8,22 @@ from functools import cached_property
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.quorum.conflict import visible_dot
 from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, R
+from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.store import VersionStore
 from capgame.values.sequential import Feed, Register
 from capgame.values.vector import Dot, covers_dot
 
 
 class QuorumInspector(ReplicaInspector):
+    shows_all_data = True
+
     @property
     def can_stay_forked(self) -> bool:
         return not (ANTI_ENTROPY_EVERY.of(self.cluster.knobs) or READ_REPAIR.of(self.cluster.knobs))
+
+    def stores(self, name: str, key: str) -> bool | None:
+        placement = getattr(self.cluster.machines[name].node, "placement", None)
+        return name in placement.homes(key) if isinstance(placement, RingPlacement) and placement.is_partial else None
 
     def sibling_count(self, name: str) -> int:
         store = self.component(name, VersionStore)

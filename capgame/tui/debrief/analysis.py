@@ -19,6 +19,7 @@ from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compa
 from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.mistake import Mistake, clean_ups, describe_mistake, find_mistake, list_changes, plays_to_try
+from capgame.views.debrief.outcome import Outcome, measure_outcome
 from capgame.views.debrief.plays import PlayPoint, known_plays, measure_play, play_point, plays_on_night
 from capgame.views.debrief.summary import summarize_result
 from capgame.views.debrief.theorem import explain_by_theorem
@@ -88,6 +89,7 @@ class DebriefAnalysis:
             opponent_name=opponent.name if opponent else "",
             earlier=tuple(run for run in earlier if run.position and level.debrief.frontier),
         )
+        self.outcomes: dict[RunChoices, Outcome | None] = {}  # None while it is played, or if it crashed
         # Every whole run of this night so far. The what-if adds its points.
         self.measured: dict[RunChoices, PlayPoint | None] = {yours.choices: yours} if result.stopped_us is None else {}
 
@@ -117,6 +119,13 @@ class DebriefAnalysis:
         self._view = replace(self._view, reveals_plays=True, has_frontier=True)
         self.measured.update(self._changed_plays)
         return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
+
+    async def load_outcome(self, choices: RunChoices) -> None:
+        if choices not in self.outcomes:
+            self.outcomes[choices] = None
+            self.outcomes[choices] = await self._worker.run_on_level(
+                measure_outcome, self.level, choices, self._product
+            )
 
     async def load_trade_off(self, on_update: Callable[[], None]) -> None:
         """Fill in the first page, one run at a time. A night's frontier takes the place of the theorem."""
@@ -185,6 +194,7 @@ class DebriefAnalysis:
 
     def retranslate(self) -> None:
         self._summary = None
+        self.outcomes.clear()
         self.report = self._build_report()
 
     def _build_report(self) -> DebriefView:

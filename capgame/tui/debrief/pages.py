@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from enum import Enum
 from functools import partial
 
@@ -10,19 +11,21 @@ from textual.app import ComposeResult
 from textual.containers import Horizontal, Vertical
 from textual.widgets import Digits
 
+from capgame.game.headless import RunChoices
 from capgame.i18n import join_sentences, tr
 from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.availability import draw_availability_bar, format_availability_bounds
-from capgame.render.charts.ledger import draw_ledger
 from capgame.render.debrief import details, trade_off
 from capgame.render.debrief.causes import cause_row, unserved_note, wrong_answers_note
 from capgame.render.debrief.lanes import draw_lanes
+from capgame.render.debrief.outcome import draw_outcome
 from capgame.render.debrief.summary import describe_events, lesson_text, summary_text
 from capgame.render.flow import StyledText, join_styled
 from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.text_list import TextList
+from capgame.views.debrief.outcome import Outcome
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView
@@ -44,22 +47,33 @@ class PageState:
     selected_cause: int = 0
     hints_shown: int = 0
     is_tall: bool = True  # otherwise only the selected cause is explained
+    outcomes: Mapping[RunChoices, Outcome | None] = field(default_factory=dict)
+
+    @property
+    def pictured_plays(self) -> tuple[PlayPoint, ...]:
+        """The player's run, and the selected play or else the first with another strategy."""
+        view = self.trade_off
+        if view.yours.result.stopped_us is not None:
+            return ()
+        others = (play for play in view.rows if play.name != view.yours.name and not view.pending)
+        other = self.selected_play or next(others, None)
+        return (view.yours, other) if other else (view.yours,)
 
 
 class TradeOffPage:
-    """The diagnosis, the result, the decision with most to gain, the other plays of the night, and the lesson."""
+    """The outcome as a picture, the diagnosis, the decision with most to gain, other plays, and the lesson."""
 
     def __init__(self) -> None:
         self._headline, self._lanes = Text(id="headline"), Drawing(lambda _: None, id="lanes")
-        self._ledger = Drawing(lambda _: None, id="ledger")
+        self._pictures = Drawing(lambda _: None, id="own-picture"), Drawing(lambda _: None, id="other-picture")
         self._outcome, self._mistake = Text(id="outcome"), Text(id="mistake")
         self._chart, self._head, self._table = Drawing(lambda _: None, id="runs"), Text(id="head"), TextList("plays")
         self._hidden, self._theorem, self._lesson = Text(id="hidden"), Text(id="theorem"), Text(id="lesson")
 
     def compose(self) -> ComposeResult:
+        yield Horizontal(*self._pictures, id="pictures")
         yield self._headline
         yield self._outcome
-        yield self._ledger
         yield self._mistake
         yield Horizontal(self._chart, Vertical(self._head, self._table, self._hidden, id="table"), id="trade-off")
         yield self._lanes
@@ -73,9 +87,7 @@ class TradeOffPage:
         self._headline.set_class(view.distinction is not None, "distinction")
         self._lanes.update(partial(draw_lanes, report=report, lanes=view.lanes(selected)))
         self._lanes.display = bool(view.lanes(selected))
-        if report.ledger:
-            self._ledger.update(partial(draw_ledger, bar=report.ledger))
-        self._ledger.display = report.ledger is not None
+        self._show_pictures(state)
         self._outcome.update(trade_off.outcome_text(report, view))
         self._mistake.update(
             Span(tr("balance.working"), "muted") if view.pending else view.mistake or view.brief_advice
@@ -92,6 +104,15 @@ class TradeOffPage:
         self._theorem.update(join_sentences(events, view.theorem))
         self._lesson.update(report.lesson.with_rule)
         self._lesson.display = bool(report.lesson.with_rule) and view.reveals_plays and report.is_finished
+
+    def _show_pictures(self, state: PageState) -> None:
+        plays = state.pictured_plays
+        for drawing in self._pictures:
+            drawing.display = bool(plays)
+            drawing.update(lambda _: None)
+        for drawing, play in zip(self._pictures, plays, strict=False):
+            title = tr("copies.yours", offer=play.name) if play is plays[0] else play.name
+            drawing.update(partial(draw_outcome, title=title, outcome=state.outcomes.get(play.choices)))
 
 
 class SummaryPage:

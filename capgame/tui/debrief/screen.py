@@ -157,7 +157,9 @@ class DebriefScreen(WidgetScreen):
     def _load(self) -> None:
         async def load() -> None:
             if DebriefPage.TRADE_OFF in self._pages:
+                await self._load_outcomes()
                 await self._findings.load_trade_off(self._update)
+                await self._load_outcomes()
             if self._what_if is not None and (row := self._findings.mistake_row) is not None:
                 self._what_if.suggest(row)
             await self._findings.load_summary()
@@ -165,10 +167,23 @@ class DebriefScreen(WidgetScreen):
 
         self.run_worker(load(), exit_on_error=False)
 
+    async def _load_outcomes(self) -> None:
+        for play in self._page_state.pictured_plays:
+            await self._findings.load_outcome(play.choices)
+            self._update()
+
     @property
     def _page_state(self) -> PageState:
         view = self._findings.trade_off
-        return PageState(self.report, view, self._selected_play, self._selected_cause, self._hints_shown, self.is_tall)
+        return PageState(
+            self.report,
+            view,
+            self._selected_play,
+            self._selected_cause,
+            self._hints_shown,
+            self.is_tall,
+            self._findings.outcomes,
+        )
 
     def layout_changed(self) -> None:
         self._update()
@@ -320,7 +335,7 @@ class DebriefScreen(WidgetScreen):
             what_if.start_from(selected.choices)
         self._selected_play = None  # new points may push it off the list
         self._what_if = WhatIfScreen(what_if, self._findings.measured, self._play_on)
-        self.app.push_screen(self._what_if, lambda _: self._update())
+        self.app.push_screen(self._what_if, lambda _: self._select_play(0))
 
     def action_watch(self) -> None:
         if self._selected_play is not None:
@@ -378,6 +393,7 @@ class DebriefScreen(WidgetScreen):
         rows = self._findings.trade_off.rows
         self._selected_play = rows[row % len(rows)] if row % len(rows) else None
         self._update()
+        self.run_worker(self._load_outcomes(), exit_on_error=False)
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
         if isinstance(self._shown, DetailsPage) and event.option_list.id == "causes":

@@ -54,7 +54,7 @@ class LiveView:
     def __init__(self, projector: Projector, session: Session, *, watched: bool, new: Container[str] = ()) -> None:
         self._projector, self._watched, self._new = projector, watched, new
         self._is_exact = self.just_projected = False
-        self.shows_everything = False  # in a level with `show`, at the player's request
+        self.shows_everything = False  # at the player's request
         self.race = Race()
         self._view_cache = ShiftViewCache()
         self._hold, self._held_product = HeadlineHold(), ""
@@ -121,8 +121,8 @@ class LiveView:
 
     def _build_view(self, session: Session) -> ShiftView:
         view = self._view_with_forecast(session)
-        if self.shows_everything and view.display is not None:
-            view = replace(view, display=view.display._replace(everything=True))
+        if self.shows_everything:
+            view = replace(view, shows_everything=True)
         if not self._watched:
             verbs = tuple(verb._replace(new=verb.verb in self._new) for verb in view.verbs)
             tunable = [knob.name for knob in view.knobs if knob.live]

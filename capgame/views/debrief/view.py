@@ -36,7 +36,6 @@ from capgame.views.debrief.ending import (
     weakest_product,
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
-from capgame.views.ledger import LedgerBar, final_ledger_bar
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
 from capgame.views.wording.correctness import CorrectnessUsage, describe_free_harm
 from capgame.views.wording.cuts import FaultStart, timeline_labels
@@ -145,7 +144,6 @@ class DebriefView:
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
     diagnosis: str = ""  # the largest avoidable harm
-    ledger: LedgerBar | None = None
 
     @property
     def causes(self) -> tuple[CauseView, ...]:
@@ -232,7 +230,6 @@ def debrief_view(
         other_causes=max(0, len(level.causes) - 1),
         free_harm=describe_free_harm(result),
         rewound=went_back,
-        ledger=final_ledger_bar(result, level),
         diagnosis=diagnosis.text if diagnosis else "",
     )
 

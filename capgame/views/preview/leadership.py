@@ -7,7 +7,7 @@ from itertools import pairwise
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_term
 from capgame.moves import VERBS, MoveKind
 from capgame.values.units import format_duration
-from capgame.views.preview.common import format_groups, format_holdings, lag_tag
+from capgame.views.preview.common import format_groups, lag_tag
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.view import NodeView
@@ -175,9 +175,7 @@ def preview_replace(known: KnownState, args: MoveArgs) -> MovePreview:
 def _holdings_tag(node: NodeView) -> str:
     if node.newest is None:
         return tr("preview.tag-down") if node.state == "down" else tr("preview.tag-no-data")
-    if node.data is not None:  # the map already shows what it has
-        return lag_tag(node)
-    return lag_tag(node) or tr("preview.tag-has", stock=format_holdings(node))
+    return lag_tag(node)  # the map already shows what it has
 
 
 def _role_tag(known: KnownState, node: NodeView) -> str:

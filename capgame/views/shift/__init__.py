@@ -5,7 +5,7 @@
   conceal. `traffic`, `timeline` and `pager` derive parts of it.
 - `nodes`, `cluster_map`, `budgets`, `controls`: the node chips, the map, the budgets, and the verbs and knobs.
 - `workload_state`, `load`: what nodes hold, and what keeps them busy.
-- `replica_data`, `budget_usage`: the additions for levels with a `show` key.
+- `replica_status`, `customer`, `budget_usage`: how requests fare at a replica, for one customer and in a budget.
 - `headline`: the rules for the one message to read now. `causes` finds its cause, and `hold` keeps it readable.
 - `quiet`: when a shift may be fast-forwarded.
 - `latency`, `losses`, `resyncs`: explanations for headlines and previews.

@@ -9,9 +9,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.session import Session
-from capgame.i18n import current_language, join_sentences, tr, tr_prose
+from capgame.i18n import current_language, tr, tr_prose
 from capgame.levels.campaign import position_label
-from capgame.levels.sections.display import DisplaySpec
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
@@ -24,21 +23,22 @@ from capgame.views.shift.budgets import (
 )
 from capgame.views.shift.cluster_map import flight_views
 from capgame.views.shift.controls import changed_knob_views, knob_views, shown_knob_views, verb_views
-from capgame.views.shift.headline import choose_headline
+from capgame.views.shift.copies.pictures import copy_pictures, reported_pictures
+from capgame.views.shift.copies.sight import Sight
+from capgame.views.shift.customer import harmed_customer
+from capgame.views.shift.headline import choose_headline, qualify_calm
 from capgame.views.shift.losses import describe_projected_losses
 from capgame.views.shift.observe import observe
-from capgame.views.shift.replica_data import (
-    describe_disagreement,
-    describe_exhausted_shares,
-    describe_overbooking,
-    with_replica_data,
-)
+from capgame.views.shift.replica_status import replica_statuses
 from capgame.views.shift.view import AttentionView, DisplayOptions, MoveMark, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import describe_stranded_stock
 
 
-def build_shift_view(session: Session, projected: ProjectionLookup = no_projection) -> ShiftView:
+def build_shift_view(
+    session: Session, projected: ProjectionLookup = no_projection, *, pictures: bool = True
+) -> ShiftView:
+    """Without `pictures` the replicas' data is not read, which suits a program that draws nothing."""
     level = session.level
     now = session.now
     visibility = VisibilityFilter(session)
@@ -97,25 +97,28 @@ def build_shift_view(session: Session, projected: ProjectionLookup = no_projecti
         ledger=ledger,
         assumed_recovery=describe_assumed_recovery(status.recovery) if stars else "",
         forecast=forecast_view(level, now),
+        display=DisplayOptions(frozenset(level.show.details), shown_knob_views(session)) if level.show else None,
     )
-    return view if level.show is None else _apply_show_options(view, level.show, session, status)
+    return _with_pictures(view, session, visibility) if pictures else view
 
 
-def _apply_show_options(full: ShiftView, show: DisplaySpec, session: Session, status: BudgetStatus) -> ShiftView:
-    """Add what the level's `show` key asks for: data on the replicas."""
-    nodes, legends = with_replica_data(session, full.nodes)
-    overbooked = None if all(status.tallies[session.shown].contracts.values()) else describe_overbooking(session)
-    headline = full.headline
-    if remark := overbooked or describe_disagreement(session, nodes) or describe_exhausted_shares(session, nodes):
-        sentence = join_sentences(headline.sentence, remark.text)
-        headline = headline._replace(sentence=sentence, claims=(*headline.claims, *remark.claims))
-    return replace(
-        full,
-        nodes=nodes,
-        broken=join_sentences(overbooked.text, full.broken) if overbooked else full.broken,
-        headline=headline,
-        display=DisplayOptions(frozenset(show.details), shown_knob_views(session), legends),
+def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilter) -> ShiftView:
+    groups = [group.name for group in view.groups if not group.out_of_sight]
+    if not visibility.shows_protocol:
+        return replace(
+            view, copies=reported_pictures(view.nodes), customer=harmed_customer(session.service, groups, None)
+        )
+    sight, statuses = Sight(session, view.nodes), replica_statuses(session.service)
+    statuses = {name: status for name, status in statuses.items() if name in sight.nodes}
+    view = replace(
+        view,
+        nodes=tuple(
+            replace(node, status=statuses[node.name]) if node.name in statuses else node for node in view.nodes
+        ),
+        copies=copy_pictures(sight),
+        customer=harmed_customer(session.service, groups, sight),
     )
+    return replace(view, headline=qualify_calm(view)) if view.headline.mood == "calm" else view
 
 
 def _describe_risk(session: Session, status: BudgetStatus, *, has_bar: bool) -> str:

@@ -24,6 +24,7 @@ from capgame.views.claims import (
     Routed,
     WrongAnswers,
 )
+from capgame.views.copy_picture import HARM_MARKS, Mark
 from capgame.views.shift.causes import (
     describe_node,
     explain_failures,
@@ -34,7 +35,7 @@ from capgame.views.shift.causes import (
 )
 from capgame.views.shift.resyncs import describe_resyncs
 from capgame.views.shift.state import RUNNING_STATES, ObservedState, Statement, Traffic
-from capgame.views.shift.view import Headline, NodeView
+from capgame.views.shift.view import Headline, NodeView, ShiftView
 from capgame.views.wording.regions import describe_error, group_name
 
 Rule = Callable[[ObservedState], Headline | None]
@@ -54,6 +55,15 @@ _NOTHING = Statement("", ())
 
 def choose_headline(state: ObservedState) -> Headline:
     return next(headline for rule in RULES if (headline := rule(state)) is not None)
+
+
+def qualify_calm(view: ShiftView) -> Headline:
+    """Return the view's calm headline with a tag that its pictures don't contradict."""
+    if view.differing_pairs:
+        return view.headline._replace(tag=tr("copies.tag-apart"))
+    if any(count.mark in (*HARM_MARKS, Mark.MISSING) for picture in view.copies for count in picture.counts):
+        return view.headline._replace(tag=tr("headline.tag-answered"))
+    return view.headline
 
 
 def two_leaders(state: ObservedState) -> Headline | None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from itertools import combinations
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
@@ -19,6 +20,7 @@ from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
+from capgame.views.copy_picture import CopyPicture, CustomerView
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 
@@ -78,14 +80,6 @@ class ReplicaStatus(StrEnum):
         return self in (ReplicaStatus.STALE, ReplicaStatus.WRONG)
 
 
-class ReplicaData(NamedTuple):
-    """A replica's copy of the key that the map displays."""
-
-    text: str  # "$104", "3 seats left"
-    status: ReplicaStatus
-    differs: bool = False  # from a replica that it can't hear, or from any while its answers are wrong
-
-
 @dataclass(frozen=True, slots=True)
 class NodeView:
     """One replica, as shown on its chip. `role` comes from the strategy and `state` from the machine."""
@@ -122,7 +116,7 @@ class NodeView:
     waiting: int = 0  # operations queued or in progress
     seen_us_ago: int = 0  # time since the node was last seen; 0 while it is in sight
     age_us: int = 0  # age of these figures, if they come from the monitor
-    data: ReplicaData | None = None  # in a level with `show`
+    status: ReplicaStatus = ReplicaStatus.IDLE  # set only in a view with pictures
     links_known: bool = True  # whether `hears` can be trusted
     clock_known: bool = True
 
@@ -380,8 +374,6 @@ class DisplayOptions(NamedTuple):
 
     details: frozenset[str]  # values of `ScreenDetail`
     knobs: tuple[KnobView, ...]  # those that the offer sets or the player may change
-    legends: tuple[str, ...]  # what the replicas display, longest wording first
-    everything: bool = False  # the player has asked for all details
 
 
 class RegionView(NamedTuple):
@@ -434,13 +426,23 @@ class ShiftView:
     unseen: bool = False  # an active fault has not been discovered yet
     things: WorkloadPanel | None = None  # the panel about the workload's objects, such as locks or siblings
     third_star: tuple[int, int] | None = None  # the lowest and highest threshold, if it depends on the cause
-    display: DisplayOptions | None = None  # None: the full screen, without data
+    display: DisplayOptions | None = None  # None: the full screen
     model: str = ""  # the consistency model that judges the answers
     changed_knobs: tuple[KnobView, ...] = ()  # in the playground: those that differ from their defaults
     aftermath: str = ""  # what a partition has left for `reconcile` or `refund` to put right
     forecast: ForecastView | None = None
     ledger: LedgerBar | None = None  # in a level with recovery
     assumed_recovery: str = ""  # "if you replay", if the score and the stars depend on that
+    copies: tuple[CopyPicture, ...] = ()  # empty in a view that is not for drawing
+    customer: CustomerView | None = None
+    shows_everything: bool = False  # the player has asked for all details
+
+    def copy_at(self, node: str) -> CopyPicture | None:
+        return next((picture for picture in self.copies if picture.node == node), None)
+
+    @property
+    def differing_pairs(self) -> list[tuple[str, str]]:
+        return [(a.node, b.node) for a, b in combinations(self.copies, 2) if a.differs_from(b)]
 
     @property
     def claims(self) -> tuple[Claim, ...]:
@@ -459,16 +461,23 @@ class ShiftView:
     @property
     def is_simple(self) -> bool:
         """Whether the screen shows only the details that the level lists."""
-        return self.display is not None and not self.display.everything
+        return self.display is not None and not self.shows_everything
 
     def shows(self, detail: ScreenDetail) -> bool:
-        if self.display is None or self.display.everything or detail in self.display.details:
+        """Without `show`, log indexes need a request, and terms appear only while the nodes disagree on them."""
+        if self.shows_everything:
+            return True
+        if self.display is None and detail is ScreenDetail.TERMS:
+            return len({node.epoch for node in self.nodes if node.epoch_letter and node.epoch}) > 1
+        if self.display is None:
+            return detail is not ScreenDetail.LOG
+        if detail in self.display.details:
             return True
         return detail is ScreenDetail.ATTENTION and not all(verb.affordable for verb in self.verbs)
 
     @property
     def shown_knobs(self) -> tuple[KnobView, ...]:
-        if self.display is None or self.display.everything:
+        if self.display is None or self.shows_everything:
             return self.knobs
         return self.display.knobs if self.shows(ScreenDetail.KNOBS) else ()
 

@@ -6,6 +6,8 @@ show the same price for the same version, and a newer price is always a higher o
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from capgame.game.service import Service
 from capgame.i18n import join_names, tr
 from capgame.values.sequential import POST, SET_ACL, State
@@ -14,11 +16,12 @@ from capgame.values.units import format_clock
 FIRST_PRICE = 100  # the price shown for an unwritten register
 FULL_STOCK = 999
 CART_ITEMS = ("tea", "jam", "milk", "eggs", "rice", "soap", "figs", "oil", "salt", "nuts", "peas", "ham", "corn")
+WRITE_COUNTS = {"order": "copies.orders", "payment": "ledger.payments", "scan": "copies.scans"}
 MAX_ITEMS_NAMED = 2  # a cart's newest items are named, and the rest are counted
 
 
 def value_subject(service: Service) -> str:
-    """Return what the values stand for (`price`, `cart`, ...), or an empty string if they aren't displayed."""
+    """Return what the values stand for (`price`, `cart`, ...) in a level with `show`; else an empty string."""
     show = service.level.show
     if show is None:
         return ""
@@ -27,7 +30,7 @@ def value_subject(service: Service) -> str:
 
 def format_value(service: Service, value: State) -> str:
     """Format one key's state, or what a read of it returned. For a feed that is the pair of post and friend list."""
-    match value_subject(service):
+    match _subject(service):
         case "price" | "bid" as subject:
             return tr(f"display.value-{subject}", amount=displayed_number(service, value)[1])
         case "stock":
@@ -43,10 +46,9 @@ def format_value(service: Service, value: State) -> str:
         case "post":
             return format_feed(service, *value)
         case "cart":
-            return _format_cart(value)
+            return _format_cart(service, value)
         case "seats" if limit := service.workload.reader.limit:
-            left = limit.size - len(value)
-            return tr("display.value-seats", count=left) if left >= 0 else tr("display.value-oversold", seats=-left)
+            return describe_total(service, limit.size - len(value))
     return str(value)
 
 
@@ -74,11 +76,43 @@ def format_feed(service: Service, post: int | None, friends: int | None) -> str:
     return tr("display.nothing-yet") if friends is None else tr("display.value-list-only", friends=written_at(friends))
 
 
-def _format_cart(items: tuple[int, ...]) -> str:
+def stored_keys(service: Service) -> list[str]:
+    """Return the keys under which replicas store the data; none if every write has a key of its own."""
+    workload = service.workload
+    names = (f"{workload.letter}{index}" for index in range(workload.demand.parameters[workload.words.keys] or 0))
+    return [key for name in names for key in workload.sequential.keys(workload.final, name, None)]
+
+
+def describe_total(service: Service, amount: int) -> str:
+    """Describe what is left of a stock, or else the size of all keys together."""
+    if _subject(service) == "seats":
+        return tr("display.value-seats", count=amount) if amount >= 0 else tr("display.value-oversold", seats=-amount)
+    if service.workload.reader.is_sum:
+        return format_value(service, amount)
+    if service.workload.reader.limit:
+        return tr("workloads.tickets-free", amount=amount)
+    return tr("copies.items", count=amount)
+
+
+def count_writes(service: Service, count: int) -> str:
+    subject = _subject(service)
+    return tr(WRITE_COUNTS.get(subject, "ledger.writes"), count=count)
+
+
+def item_names(service: Service, items: Sequence[State], prefix: str = "") -> tuple[str, ...]:
+    if not items or _subject(service) != "cart":
+        return tuple(f"{prefix}{item}" for item in items)
+    names = [prefix + tr(f"display.item-{name}") for name in CART_ITEMS]
+    return tuple(names[item % len(names)] for item in items)
+
+
+def _subject(service: Service) -> str:
+    return value_subject(service) or service.workload.words.subject
+
+
+def _format_cart(service: Service, items: tuple[int, ...]) -> str:
     if not items:
         return tr("display.empty-cart")
-    named = join_names(
-        [tr(f"display.item-{CART_ITEMS[item % len(CART_ITEMS)]}") for item in items[-MAX_ITEMS_NAMED:]], ""
-    )
+    named = join_names(item_names(service, items[-MAX_ITEMS_NAMED:]), "")
     more = len(items) - MAX_ITEMS_NAMED
     return f"{named} +{more}" if more > 0 else named

@@ -3,12 +3,22 @@
 from __future__ import annotations
 
 from capgame.values.sequential import SequentialSpec
-from capgame.workloads.copies.reader import CopyReader, Gaps, Limit, LockReader, UpdateReport
+from capgame.workloads.copies.reader import CopyReader, Gaps, Limit, LockReader, PictureKind, UpdateReport
 from capgame.workloads.copies.registers import FeedReader, RegisterReader
 from capgame.workloads.copies.sets import CartReader, SetReader, TicketsReader
 from capgame.workloads.copies.sums import BankReader, CounterReader, SumReader
 
-__all__ = ["CopyReader", "Gaps", "Limit", "RegisterReader", "SetReader", "SumReader", "UpdateReport", "reader_for"]
+__all__ = [
+    "CopyReader",
+    "Gaps",
+    "Limit",
+    "PictureKind",
+    "RegisterReader",
+    "SetReader",
+    "SumReader",
+    "UpdateReport",
+    "reader_for",
+]
 
 READERS = (RegisterReader, FeedReader, CounterReader, BankReader, CartReader, TicketsReader, LockReader)
 

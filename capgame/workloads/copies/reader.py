@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from dataclasses import replace
+from enum import Enum
 from typing import ClassVar, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -51,6 +52,16 @@ class Limit(NamedTuple):
     frees: str
 
 
+class PictureKind(Enum):
+    """How the map draws a copy."""
+
+    VALUE = "value"  # the first key's value, as text
+    AMOUNT = "amount"  # the sum of the keys' levels, up to their capacity if they have one
+    ITEMS = "items"  # the same, with the elements by name
+    KEYS = "keys"  # a cell for each key
+    LOCKS = "locks"
+
+
 class CopyReader:
     """Reads one data type. The defaults assume nothing, so only what the workload's checker finds is charged."""
 
@@ -62,6 +73,8 @@ class CopyReader:
     only_grows: ClassVar[bool] = False
     stores_argument: ClassVar[bool] = False  # a key's whole value is the argument of its last update
     replays_safely: ClassVar[bool] = False  # replaying an old update never undoes a newer one
+    picture: ClassVar[PictureKind] = PictureKind.VALUE
+    direction: ClassVar[int] = 1  # -1 if a key's level rises as its value falls
 
     def __init__(self, spec: SequentialSpec) -> None:
         self.spec = spec
@@ -69,6 +82,19 @@ class CopyReader:
     @property
     def limit(self) -> Limit | None:
         return None
+
+    @property
+    def capacity(self) -> int | None:
+        """The level that a key must not exceed, if there is one."""
+        return self.limit.size if self.limit else None
+
+    def level(self, value: State) -> int:
+        """Return how full a key is: the seats sold, the money spent, the likes counted."""
+        return 0
+
+    def amount(self, update: Operation, key: str) -> int:
+        """Return what the update adds to the key's value, or to its size; negative for a debit or a removal."""
+        return 0
 
     def updates(self, operations: Iterable[Operation]) -> list[Operation]:
         """Return the operations whose effect must last, whatever their outcome."""
@@ -168,6 +194,7 @@ class LockReader(CopyReader):
     """Locks expire by design, so they have no updates to keep."""
 
     data_type = Lock
+    picture = PictureKind.LOCKS
 
     def updates(self, operations: Iterable[Operation]) -> list[Operation]:
         return []

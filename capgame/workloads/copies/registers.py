@@ -13,7 +13,7 @@ from capgame.checkers.registers.durability import COVERS_NOTHING, covers_until, 
 from capgame.checkers.registers.feeds import feed_history_as_registers, final_feeds_as_registers
 from capgame.history.operation import Operation
 from capgame.values.sequential import FEED_READ, READ, Feed, Register, State
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
+from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, PictureKind, UpdateReport, UpdatesByKey
 
 # (replica, origin) -> the invocation of the origin's newest write that the replica was seen with
 Sightings = Mapping[tuple[str | None, str | None], int]
@@ -24,6 +24,7 @@ class RegisterReader(CopyReader):
     shows_updates = True
     overwrites = True
     stores_argument = True
+    picture = PictureKind.KEYS
 
     def updates_by_key(self, operations: Iterable[Operation]) -> UpdatesByKey:
         return group_by_key(self.updates(operations))

@@ -13,7 +13,7 @@ from capgame.checkers.final_state import FinalState
 from capgame.checkers.online import OnlineChecker, replay_anomalies
 from capgame.history.operation import Operation
 from capgame.values.sequential import CANCEL, CART_ADD, READ_OPERATIONS, REMOVE, RESERVE, Cart, State, Tickets
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, Limit, UpdateReport, UpdatesByKey
+from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, Limit, PictureKind, UpdateReport, UpdatesByKey
 
 
 class SetReader(CopyReader):
@@ -22,6 +22,13 @@ class SetReader(CopyReader):
     add: ClassVar[str]
     remove: ClassVar[str] = ""
     shows_updates = True
+    picture = PictureKind.ITEMS
+
+    def level(self, value: State) -> int:
+        return len(value)
+
+    def amount(self, update: Operation, key: str) -> int:
+        return 1 if update.f == self.add else -1
 
     def differ(self, values: Iterable[State]) -> bool:
         return len(set(map(frozenset, set(values)))) > 1
@@ -95,6 +102,7 @@ class TicketsReader(SetReader):
     add, remove = RESERVE, CANCEL
     losses = {RESERVE: AnomalyKind.LOST_SEAT, CANCEL: AnomalyKind.RESURRECTED_ITEM}
     replays_safely = True
+    picture = PictureKind.AMOUNT
     spec: Tickets
 
     @property

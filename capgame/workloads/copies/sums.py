@@ -19,7 +19,7 @@ from capgame.checkers.online import OnlineChecker
 from capgame.checkers.value_types import is_number
 from capgame.history.operation import INFO, Operation
 from capgame.values.sequential import ADD, DEPOSIT, READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, State
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, UpdateReport, UpdatesByKey
+from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, PictureKind, UpdateReport, UpdatesByKey
 
 PostingsByKey = dict[str, list[Posting]]
 GuessedGap = tuple[str, str, int]  # a key, a node, and the id of an update that it seems to lack
@@ -30,9 +30,12 @@ class SumReader(CopyReader):
 
     is_sum = True
     replays_safely = True
+    picture = PictureKind.AMOUNT
+
+    def level(self, value: State) -> int:
+        return self.direction * int(value - self.spec.initial)
 
     def amount(self, update: Operation, key: str) -> int:
-        """Return what the update adds to the key; negative for a debit."""
         amount: int = update.value
         return amount
 
@@ -171,6 +174,11 @@ class CounterReader(SumReader):
 class BankReader(SumReader):
     data_type = Bank
     losses = {DEPOSIT: AnomalyKind.MONEY_LOST, WITHDRAW: AnomalyKind.MONEY_MADE}
+    direction = -1
+
+    @property
+    def capacity(self) -> int:
+        return int(self.spec.initial)
 
     def amount(self, update: Operation, key: str) -> int:
         amount: int = update.value[1] if update.f == TRANSFER else update.value

@@ -1,0 +1,138 @@
+"""Paints a copy's grid, its counts and the legend. Each mark has a shape of its own, in ASCII too."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import groupby
+
+from capgame.i18n import tr
+from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.copies.cells import Cell, Grid, fit_picture
+from capgame.render.digits import DIGIT_ROWS, large_digits
+from capgame.render.glyphs import RenderMode
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark
+
+MARK_STYLES = {  # the glyph, and the name of a colour in the palette
+    Mark.OVER: ("┃", "wrong"),
+    Mark.LOST: ("✕", "wrong"),
+    Mark.RETURNED: ("!", "wrong"),
+    Mark.LEAKED: ("!", "wrong"),
+    Mark.DIVERGED: ("?", "wrong"),
+    Mark.WAITING: ("⊘", "unanswered"),
+    Mark.MISSING: ("○", "unanswered"),
+    Mark.AHEAD: ("●", "ok"),
+    Mark.REPLAYED: ("◆", "you"),
+    Mark.REFUNDED: ("↶", "you"),
+    Mark.SHARED: ("■", "muted"),
+    Mark.AMOUNT: ("▅", "muted"),
+    Mark.SHARE: ("░", "ok"),
+    Mark.FREE: ("·", "link"),
+    Mark.ABSENT: (" ", "muted"),
+}
+MIN_PICTURE_WIDTH = 6
+
+
+def draw_picture(
+    canvas: Canvas,
+    rect: Rect,
+    picture: CopyPicture,
+    names: int = 0,
+    before: CopyPicture | None = None,
+    progress: float = 1.0,
+) -> None:
+    """During a merge, only the first `progress` of the cells that have changed since `before` are new."""
+    if rect.width < MIN_PICTURE_WIDTH or rect.height < 1 or not (picture.parts or picture.beyond):
+        return
+    if picture.large and _draw_large(canvas, rect, before if before and before.large and progress < 0.5 else picture):
+        return
+    grid = fit_picture(picture, rect.width, rect.height, names)
+    if before is not None and before.parts:
+        grid = _blend(fit_picture(before, rect.width, rect.height, names), grid, progress)
+    for row in range(grid.rows):
+        cells, y = grid.cells[row :: grid.rows], rect.y + row
+        x = _draw_cells(canvas, rect.x, y, cells[: grid.limit_column], grid.cell_width)
+        if grid.limit_column is not None:
+            x = canvas.put(x, y, MARK_STYLES[Mark.OVER][0], canvas.palette.text)
+            _draw_cells(canvas, x, y, cells[grid.limit_column :], 1)
+
+
+def count_spans(canvas: Canvas, counts: Sequence[Count], max_width: int) -> list[Span]:
+    """Return the counts with as many of their words as fit, or else only the most important counts."""
+    for shown in range(len(counts), 0, -1):
+        least = 1 if shown > 1 and counts[0].mark in HARM_MARKS else 0
+        for worded in range(shown, least - 1, -1):
+            if worded < shown and counts[shown - 1].mark is Mark.FREE:
+                break  # its mark alone says nothing
+            spans = [_count_span(canvas, own, is_figure=index >= worded) for index, own in enumerate(counts[:shown])]
+            spans[0] = spans[0]._replace(text=spans[0].text.lstrip())
+            if spans_width(spans) <= max_width:
+                return spans
+    return []
+
+
+def legend_spans(canvas: Canvas, pictures: Sequence[CopyPicture], max_width: int) -> list[Span]:
+    """Explain the marks that are on the map, or as many of the important ones as fit."""
+    parts = [part for picture in pictures for part in (*picture.parts, *(picture.beyond or ())) if part.size]
+    present = {part.mark for part in parts} - {Mark.ABSENT}
+    if any(picture.beyond is not None for picture in pictures):
+        present.add(Mark.OVER)
+    spans: list[Span] = []
+    for mark in (mark for mark in Mark if mark in present):
+        glyph, colour = MARK_STYLES[mark]
+        entry = [Span(glyph, getattr(canvas.palette, "text" if mark is Mark.OVER else colour))]
+        entry.append(Span(" " + tr(f"copies.legend-{mark}") + "  ", canvas.palette.muted))
+        if spans_width([*entry, *spans]) - 2 <= max_width:
+            spans = entry + spans
+    return spans
+
+
+def _count_span(canvas: Canvas, count: Count, *, is_figure: bool) -> Span:
+    mark, text = count.mark, count.figure if is_figure else count.label
+    glyph, colour = MARK_STYLES[mark]
+    if mark in (Mark.FREE, Mark.OVER) and not is_figure:
+        glyph = ""  # the words say it better
+    fg = getattr(canvas.palette, "text" if mark is Mark.FREE else colour)
+    return Span(f" {glyph} {text}", fg, mark in HARM_MARKS)
+
+
+def _draw_cells(canvas: Canvas, x: int, y: int, cells: Sequence[Cell], cell_width: int) -> int:
+    palette = canvas.palette
+    for cell, run in groupby(cells):
+        glyph, colour = MARK_STYLES[cell.mark]
+        fg, bg = getattr(palette, colour), None
+        if cell.mark in (Mark.RETURNED, Mark.LEAKED):
+            fg, bg = palette.background, palette.wrong
+        elif cell.is_over:
+            fg, bg = palette.wrong, palette.wrong_band
+        elif cell.mark is Mark.WAITING:
+            bg = palette.unanswered_band
+        repeats = len(list(run))
+        if cell_width == 1:
+            x = canvas.put(x, y, glyph * repeats, fg, bg)
+            continue
+        for _ in range(repeats):
+            canvas.put(x, y, f"{glyph} {cell.name}" if cell.name else glyph * (cell_width - 1), fg, bg)
+            x += cell_width
+    return x
+
+
+def _draw_large(canvas: Canvas, rect: Rect, picture: CopyPicture) -> bool:
+    """Draw a single key's number, if it fits. ASCII has no half blocks."""
+    if canvas.mode is RenderMode.ASCII and rect.height < DIGIT_ROWS:
+        return False
+    rows = large_digits(picture.large, rect.width, rect.height)
+    mark = picture.parts[0].mark
+    colour = getattr(canvas.palette, "data" if mark is Mark.SHARED else MARK_STYLES[mark][1])
+    for y, row in enumerate(rows, rect.y + (rect.height - len(rows)) // 2):
+        canvas.put(rect.x + (rect.width - len(row)) // 2, y, row, colour)
+    return bool(rows)
+
+
+def _blend(old: Grid, new: Grid, progress: float) -> Grid:
+    if (old.rows, old.cell_width) != (new.rows, new.cell_width):
+        return old if progress < 0.5 else new
+    cells = [*new.cells, *[Cell(Mark.ABSENT)] * (len(old.cells) - len(new.cells))]
+    changed = [index for index, cell in enumerate(old.cells) if cell != cells[index]]
+    for index in changed[int(progress * len(changed)) :]:
+        cells[index] = old.cells[index]
+    return new._replace(cells=tuple(cells))

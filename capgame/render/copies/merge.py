@@ -1,0 +1,77 @@
+"""Notices when copies meet, and spreads that change over a time in which it can be seen.
+
+A merge takes a few round trips, which is less than a frame. So the picture from just before is kept, and turns into the
+present one cell by cell. Only views are compared, so nothing hidden can start a merge. This module reads no clock.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from capgame.values.units import SECOND_US
+from capgame.views.copy_picture import CopyPicture, Mark
+from capgame.views.shift.view import ShiftView
+
+SWEEP_S = 1.5
+EVENT_S = 2.5  # the result stays for a moment before the clock speeds up again
+MIN_APART_US = SECOND_US  # the end of a briefer difference is no event
+
+
+class MergeFrame(NamedTuple):
+    before: tuple[CopyPicture, ...]
+    progress: float
+
+
+class MergeAnimation:
+    def __init__(self) -> None:
+        self._previous: ShiftView | None = None
+        self._apart_since: dict[tuple[str, str], int] = {}
+        self._before: tuple[CopyPicture, ...] = ()
+        self._now_s = self._started_s = self._ends_s = 0.0
+
+    @property
+    def is_active(self) -> bool:
+        return self._now_s < self._ends_s
+
+    def skip(self) -> None:
+        self._ends_s, self._before = 0.0, ()
+
+    def frame(self, view: ShiftView, real_s: float) -> MergeFrame | None:
+        """Call this with every view that is drawn."""
+        previous, self._previous, self._now_s = self._previous, view, real_s
+        if not self.is_active:
+            self.skip()
+        if previous is None or view.now < previous.now or view.product != previous.product:
+            self.skip()
+            self._apart_since = dict.fromkeys(view.differing_pairs, view.now - MIN_APART_US)
+        elif view.copies is not previous.copies:
+            self._compare(previous, view)
+        return MergeFrame(self._before, min(1.0, (real_s - self._started_s) / SWEEP_S)) if self._before else None
+
+    def _compare(self, old: ShiftView, new: ShiftView) -> None:
+        apart = [pair for pair, since in self._apart_since.items() if new.now - since >= MIN_APART_US]
+        apart = [pair for pair in apart if all(map(new.copy_at, pair))]
+        self._apart_since = {pair: self._apart_since.get(pair, new.now) for pair in new.differing_pairs}
+        has_merged = any(pair not in self._apart_since for pair in apart) or _has_news(old, new)
+        if has_merged or any(_are_linked(new, *pair) and not _are_linked(old, *pair) for pair in apart):
+            self._ends_s = self._now_s + EVENT_S
+        if has_merged and (not self._before or self._now_s - self._started_s >= SWEEP_S):
+            self._before, self._started_s = old.copies, self._now_s
+
+
+def _are_linked(view: ShiftView, first: str, second: str) -> bool:
+    hears = {node.name: node.hears for node in view.nodes}
+    return first in hears[second] and second in hears[first]
+
+
+def _has_news(old: ShiftView, new: ShiftView) -> bool:
+    """Return whether a replica is back with its copy, updates were discarded or recovered, or the first were lost."""
+
+    def most(view: ShiftView, mark: Mark) -> int:
+        return max((picture.number(mark) for picture in view.copies), default=0)
+
+    if old.copies and len(new.copies) > len(old.copies) and not new.fog:
+        return True
+    if most(new, Mark.LOST) and not most(old, Mark.LOST):
+        return True
+    return any(most(new, mark) > most(old, mark) for mark in (Mark.WAITING, Mark.REPLAYED, Mark.REFUNDED))

@@ -1,0 +1,205 @@
+"""Pictures of data that adds up over all keys: a stock with a limit, a count, or a collection of items.
+
+What the replicas share is worked out from their values, never from the history, which knows of hidden updates too.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from itertools import pairwise
+from typing import NamedTuple
+
+from capgame.game.holdings import KeyCopies
+from capgame.game.service import Service
+from capgame.i18n import tr
+from capgame.views.copy_picture import CopyPicture, Mark, Part, Scale
+from capgame.views.shift.copies.counts import count_parts, format_amount, make_count
+from capgame.views.shift.copies.sight import GRACE_US, Sight, Standing, UpdatesByStanding
+from capgame.views.wording.values import describe_total, item_names, stored_keys
+from capgame.workloads.copies.reader import PictureKind
+
+NAMED_ITEMS = 80  # of each part; more than the largest chip has room for
+
+
+class Block(NamedTuple):
+    standing: Standing
+    size: int
+    names: tuple[str, ...] = ()
+    removes: bool = False
+
+    @property
+    def takes_room(self) -> bool:
+        """Whether these updates are in some copy, and so use up stock."""
+        return bool(self.standing.holders) and self.standing.mark is not Mark.REFUNDED and not self.removes
+
+    def part_at(self, node: str) -> Part:
+        return Part(self.standing.mark_at(node), self.size, self.names)
+
+
+class Totals(NamedTuple):
+    """Of all copies together. One key may be over its limit while another has room."""
+
+    used: int
+    free: int = 0
+    over: int = 0
+
+
+def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
+    service, reader = sight.service, sight.service.workload.reader
+    untouched = KeyCopies(dict.fromkeys(sight.nodes, reader.spec.initial))
+    copies = {key: sight.tracker.copies.get(key, untouched) for key in stored_keys(service)}
+    levels: dict[str, list[int]] = {}
+    for own in copies.values():
+        for node, value in own.values.items():
+            levels.setdefault(node, []).append(reader.level(value))
+    if not all(own.is_known for own in copies.values()):
+        yield from _value_pictures(sight, levels)
+        return
+    totals = add_up(service, (_joint_level(service, own) for own in copies.values() if own.values))
+    blocks = find_blocks(service, sight.groups)
+    names = _shared_names(sight, copies.values()) if reader.picture is PictureKind.ITEMS else ()
+    shares = {node: sum(held) for node in levels if (held := sight.probe.inspector.shares(node)) is not None}
+    is_apart = any(block.takes_room and block.standing.lacking for block in blocks)
+    for node, own_levels in levels.items():
+        picture = compose(service, node, totals, blocks, names, shares)
+        if is_apart and totals.free and not sight.hidden:
+            left = make_count(Mark.FREE, totals.free, money=service.workload.words.money)
+            left = left._replace(label=tr("copies.left-in-all", figure=left.figure)) if shares else left
+            picture = picture._replace(counts=(*picture.counts, left))
+        view = sight.nodes[node]
+        values = (view.holds, view.holds_figure) if node in shares else describe_levels(service, own_levels)
+        yield picture._replace(values=values)
+
+
+def add_up(service: Service, levels: Iterable[int]) -> Totals:
+    capacity, levels = service.workload.reader.capacity, list(levels)
+    if capacity is None:
+        return Totals(sum(levels))
+    over = sum(max(0, level - capacity) for level in levels)
+    return Totals(sum(levels), capacity * len(levels) - sum(levels) + over, over)
+
+
+def describe_levels(service: Service, levels: Sequence[int]) -> tuple[str, str]:
+    totals = add_up(service, levels)
+    amount = totals.used if service.workload.reader.capacity is None else totals.free - totals.over
+    return describe_total(service, amount), format_amount(amount, money=service.workload.words.money)
+
+
+def find_blocks(service: Service, groups: UpdatesByStanding) -> list[Block]:
+    """Size each group of updates. Those that free room, such as deposits, count like those that take it."""
+    reader, operations = service.workload.reader, service.judge.history.operations
+    blocks = []
+    for standing, by_key in groups.items():
+        if reader.is_sum:
+            amounts = {op_id: reader.amount(operations[op_id - 1], key) for key, ids in by_key.items() for op_id in ids}
+            blocks.append(Block(standing, sum(map(abs, amounts.values()))))
+        elif reader.picture is PictureKind.ITEMS:
+            blocks += _item_blocks(service, standing, set[int]().union(*by_key.values()))
+        else:
+            blocks.append(Block(standing, sum(map(len, by_key.values()))))
+    return [block for block in blocks if block.size]
+
+
+def compose(
+    service: Service,
+    node: str,
+    totals: Totals,
+    blocks: Sequence[Block],
+    shared_names: tuple[str, ...] = (),
+    shares: Mapping[str, int] | None = None,
+) -> CopyPicture:
+    """Put what all have first, then the other updates in use, then those that are in no copy, and the free room."""
+    reader, money = service.workload.reader, service.workload.words.money
+    used = [block.part_at(node) for block in blocks if block.takes_room]
+    unplaced = [block.part_at(node) for block in blocks if not block.takes_room]
+    returned = [part for part in unplaced if part.mark is Mark.RETURNED]
+    used.insert(0, Part(Mark.SHARED, max(0, totals.used - _size(used) - _size(returned)), shared_names))
+    if reader.capacity is None:
+        parts = (*used, *unplaced)
+        return CopyPicture(node, (), Scale.GROWING, parts, counts=count_parts(parts, money=money))
+    inside, over = _split(used, _size(used) - totals.over)
+    fitting, outside = _split(unplaced, totals.free)
+    room = totals.free - _size(fitting)
+    owned = (Part(Mark.SHARE if name == node else Mark.FREE, max(0, share)) for name, share in (shares or {}).items())
+    free, _ = _split([*owned, Part(Mark.FREE, room)], room)
+    parts, beyond = (*inside, *fitting, *free), (*(part._replace(is_over=True) for part in over), *outside)
+    return CopyPicture(node, (), Scale.WHOLE, parts, beyond, count_parts((*parts, *beyond), money=money))
+
+
+def _joint_level(service: Service, copies: KeyCopies) -> int:
+    """Return the level of a key that had the updates of all its copies."""
+    reader, operations = service.workload.reader, service.judge.history.operations
+    levels = {node: reader.level(value) for node, value in copies.values.items()}
+    for key, ids, holders, lacking in copies.gaps:
+        if holders:
+            rise = reader.direction * sum(reader.amount(operations[op_id - 1], key) for op_id in ids)
+            levels |= {node: levels[node] + rise for node in lacking}
+    return min(levels.values())  # they now differ only in updates that are not acknowledged
+
+
+def _item_blocks(service: Service, standing: Standing, ids: Set[int]) -> Iterator[Block]:
+    reader, operations = service.workload.reader, service.judge.history.operations
+    removals = {op_id for op_id in ids if reader.amount(operations[op_id - 1], "") < 0}
+
+    def names(own: Set[int], prefix: str = "") -> tuple[str, ...]:
+        return item_names(service, [operations[op_id - 1].value for op_id in sorted(own)[:NAMED_ITEMS]], prefix)
+
+    yield Block(standing, len(ids) - len(removals), names(ids - removals))
+    if standing.mark is Mark.LOST:
+        yield Block(standing._replace(mark=Mark.RETURNED), len(removals), names(removals))
+    else:
+        yield Block(standing, len(removals), names(removals, "−"), removes=True)
+
+
+def _shared_names(sight: Sight, copies: Iterable[KeyCopies]) -> tuple[str, ...]:
+    """Name the oldest items that every copy has, so that the names stay in place."""
+    operations = sight.service.judge.history.operations
+    items = set().union(*(set.intersection(*map(set, own.values.values())) for own in copies if own.values))
+    for by_key in sight.groups.values():
+        items.difference_update(operations[op_id - 1].value for ids in by_key.values() for op_id in ids)
+    return item_names(sight.service, sorted(items)[:NAMED_ITEMS])
+
+
+def _value_pictures(sight: Sight, levels: Mapping[str, Sequence[int]]) -> Iterator[CopyPicture]:
+    """Draw each copy's own total on a common scale. Which updates it has is unknown, so nothing is marked."""
+    service, capacity = sight.service, sight.service.workload.reader.capacity
+    totals = _without_lag(sight, {node: max(0, sum(own)) for node, own in levels.items()})
+    limit = max(totals.values()) if capacity is None else capacity * max(map(len, levels.values()))
+    steps = list(pairwise(sorted({0, limit, *totals.values()})))
+    for node, total in totals.items():
+        parts, rest = _split(
+            [Part(Mark.AMOUNT if high <= total else Mark.FREE, high - low) for low, high in steps], limit
+        )
+        picture = CopyPicture(node, describe_levels(service, levels[node]), parts=tuple(parts))
+        beyond = tuple(part._replace(is_over=part.mark is Mark.AMOUNT) for part in rest)
+        yield picture if capacity is None else picture._replace(scale=Scale.WHOLE, beyond=beyond)
+
+
+def _without_lag(sight: Sight, totals: Mapping[str, int]) -> dict[str, int]:
+    """Level the totals of connected replicas that are no further apart than the latest updates explain."""
+    service = sight.service
+    operations = service.judge.history.operations
+    recent = [operations[op_id - 1] for op_id in sight.tracker.acknowledged_since(service.timeline.now - GRACE_US)]
+    updates = (op for op in (*recent, *sight.tracker.pending) if op.asked not in sight.hidden)
+    slack = sum(abs(service.workload.reader.amount(op, op.key)) for op in updates)
+    return {
+        node: max(other for peer in (node, *sight.nodes[node].hears) if (other := totals.get(peer, 0)) <= total + slack)
+        for node, total in totals.items()
+    }
+
+
+def _size(parts: Iterable[Part]) -> int:
+    return sum(part.size for part in parts)
+
+
+def _split(parts: Iterable[Part], size: int) -> tuple[list[Part], list[Part]]:
+    """Return the first `size` units and the rest, without empty parts."""
+    first, rest = [], []
+    for part in parts:
+        taken = max(0, min(size, part.size))
+        size -= taken
+        if taken:
+            first.append(part._replace(size=taken))
+        if taken < part.size:
+            rest.append(part._replace(size=part.size - taken))
+    return first, rest

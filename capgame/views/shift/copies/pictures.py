@@ -1,0 +1,58 @@
+"""Chooses the picture for a workload, and falls back on what a monitor reports."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from capgame.i18n import tr
+from capgame.views.copy_picture import CopyPicture, Mark, Part
+from capgame.views.shift.copies.amounts import amount_pictures
+from capgame.views.shift.copies.counts import count_parts
+from capgame.views.shift.copies.locks import lock_pictures
+from capgame.views.shift.copies.registers import key_pictures, write_pictures
+from capgame.views.shift.copies.sight import Sight
+from capgame.views.shift.view import NodeView
+from capgame.views.wording.values import format_value, stored_keys
+from capgame.workloads.copies.reader import PictureKind
+
+NORMAL_LAG_ENTRIES = 5  # this many may simply be in flight
+
+
+def copy_pictures(sight: Sight) -> tuple[CopyPicture, ...]:
+    """Return a picture for each replica in sight."""
+    if not sight.probe.shows_copies:
+        return reported_pictures(list(sight.nodes.values()))
+    if not stored_keys(sight.service):
+        return tuple(write_pictures(sight))
+    return tuple(_BUILDERS[sight.service.workload.reader.picture](sight))
+
+
+def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:
+    """Return only how much each node says it has: in fog, or under a strategy that shows no copies."""
+    longest = max((node.newest or 0 for node in nodes), default=0)
+    pictures = []
+    for node in nodes:
+        if node.holds and node.age_us:  # its share, as the monitor saw it
+            pictures.append(CopyPicture(node.name, (node.holds, node.holds_figure)))
+        elif node.newest is not None and node.role != "resource":
+            missing = -node.lag if -node.lag > NORMAL_LAG_ENTRIES else 0
+            gap = longest - node.newest
+            parts = Part(Mark.AMOUNT, node.newest), Part(Mark.MISSING if missing else Mark.ABSENT, gap)
+            values = tr("ledger.updates", count=node.newest), f"{node.newest:,}"
+            pictures.append(CopyPicture(node.name, values, parts=parts, counts=count_parts(parts)))
+    return tuple(pictures)
+
+
+def _plain_values(sight: Sight) -> Iterator[CopyPicture]:
+    for node in sight.nodes:
+        if (value := sight.probe.value(node, stored_keys(sight.service)[0])) is not None:
+            yield CopyPicture(node, (format_value(sight.service, value),))
+
+
+_BUILDERS: dict[PictureKind, Callable[[Sight], Iterable[CopyPicture]]] = {
+    PictureKind.VALUE: _plain_values,
+    PictureKind.AMOUNT: amount_pictures,
+    PictureKind.ITEMS: amount_pictures,
+    PictureKind.KEYS: key_pictures,
+    PictureKind.LOCKS: lock_pictures,
+}

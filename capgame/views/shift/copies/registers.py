@@ -1,0 +1,113 @@
+"""Pictures of registers: a cell for each key or, where every write has its own key, for each recent write."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import takewhile
+
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.game.holdings import KeyCopies
+from capgame.game.scoring.meters import GROUP_WINDOW_US
+from capgame.i18n import tr
+from capgame.values.sequential import POST, State
+from capgame.values.units import format_clock
+from capgame.views.copy_picture import CopyPicture, Count, Mark, Part, Scale
+from capgame.views.shift.copies.counts import count_parts
+from capgame.views.shift.copies.sight import Sight, Standing
+from capgame.views.wording.values import count_writes, displayed_number, format_value, stored_keys
+
+NAMED_KEYS = 80  # more than the largest chip has room for
+
+
+def write_pictures(sight: Sight) -> Iterator[CopyPicture]:
+    """With shards, the shared part stands for the writes that have reached all of their own replicas."""
+    sizes = {standing: len(by_key) for standing, by_key in sight.groups.items()}
+    unheld = [gap.lacking for gap in sight.gaps if not gap.holders]
+    written = {nodes: count for nodes, count in sight.tracker.written.items() if nodes}
+    shared = sum(written.values()) - len(unheld) - sum(size for standing, size in sizes.items() if standing.holders)
+    for node in sight.nodes:
+        parts = Part(Mark.SHARED, shared), *(Part(standing.mark_at(node), size) for standing, size in sizes.items())
+        held = sum(count for nodes, count in written.items() if node in nodes)
+        held -= sum(node in gap.lacking for gap in sight.gaps)
+        values = count_writes(sight.service, held), f"{held:,}"
+        yield CopyPicture(node, values, Scale.RECENT, parts, counts=count_parts(parts))
+
+
+def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
+    service = sight.service
+    copies = {key: sight.tracker.copies.get(key) or _untouched(sight, key) for key in stored_keys(service)}
+    standings: dict[str, list[Standing]] = {}
+    for standing, by_key in sight.groups.items():
+        for key in by_key if standing.lacking else ():
+            standings.setdefault(key, []).append(standing)
+    leaks = _recent_leaks(sight)
+    marks = [_marks(sight, own, standings.get(key, []), leaks.get(key, set())) for key, own in copies.items()]
+    differing = sorted({row for row in marks if not {*row} <= {Mark.SHARED, Mark.ABSENT}})
+    groups = {row: number for number, row in enumerate(differing, 1)}
+    scale = Scale.KEYS if service.workload.reader.stores_argument else Scale.NAMED_KEYS
+    is_named = len(copies) <= NAMED_KEYS or scale is Scale.NAMED_KEYS
+    names = [_names(sight, key, own) if is_named else {} for key, own in copies.items()]
+    for column, node in enumerate(sight.nodes):
+        parts = tuple(
+            Part(row[column], 1, name.get(node, ()), groups.get(row, 0)) for row, name in zip(marks, names, strict=True)
+        )
+        stored = sum(part.mark is not Mark.ABSENT for part in parts)
+        current = sum(part.mark in (Mark.SHARED, Mark.AHEAD, Mark.LEAKED) for part in parts)
+        values = tr("copies.current", current=current, total=stored), f"{current}/{stored}"
+        picture = CopyPicture(node, values, scale, parts, counts=count_parts(parts))
+        if len(copies) == stored == 1:
+            value = next(iter(copies.values())).values[node]
+            large = str(displayed_number(service, value)[1]) if type(value) is int else ""
+            picture = picture._replace(
+                values=(format_value(service, value), *parts[0].names),
+                large=large,
+                counts=tuple(map(_without_number, picture.counts)),
+            )
+        yield picture
+
+
+def _without_number(count: Count) -> Count:
+    labels = {Mark.MISSING: tr("copies.outdated"), Mark.AHEAD: tr("copies.newest")}
+    return count._replace(figure="", label=labels.get(count.mark, count.label))
+
+
+def _untouched(sight: Sight, key: str) -> KeyCopies:
+    initial = sight.service.workload.sequential.initial
+    return KeyCopies({node: initial for node in sight.nodes if sight.probe.stores(node, key)})
+
+
+def _marks(sight: Sight, copies: KeyCopies, standings: list[Standing], leakers: set[str]) -> tuple[Mark, ...]:
+    """Return each replica's mark for a key. That of the worst of its gaps wins, which is the last."""
+    marks = dict.fromkeys(copies.values, Mark.AHEAD if standings else Mark.SHARED)
+    for standing in standings:
+        marks |= dict.fromkeys(standing.lacking, standing.mark)
+    if leakers:
+        marks |= {node: Mark.LEAKED for node in marks if sight.nodes[node].region in leakers}
+    return tuple([marks.get(node, Mark.ABSENT) for node in sight.nodes])
+
+
+def _names(sight: Sight, key: str, copies: KeyCopies) -> dict[str, tuple[str, ...]]:
+    names = {value: (_name(sight, key, value),) for value in dict.fromkeys(copies.values.values())}
+    return {node: names[value] for node, value in copies.values.items()}
+
+
+def _name(sight: Sight, key: str, value: State) -> str:
+    """Return `$104` for a register, and `post 0:12` for a part of a feed."""
+    if sight.service.workload.reader.stores_argument:
+        return "{}{}".format(*displayed_number(sight.service, value)) if type(value) is int else str(value)
+    write = sight.tracker.indexes[key].writer(value) if key in sight.tracker.indexes else None
+    if write is None:
+        return "–"
+    return tr("copies.post" if write.f == POST else "copies.list", at=format_clock(write.at, tenths=False))
+
+
+def _recent_leaks(sight: Sight) -> dict[str, set[str]]:
+    """Return, by the key of a post, the regions that have just shown it to somebody who must not see it."""
+    service, leaks = sight.service, dict[str, set[str]]()
+    since_us = service.timeline.now - GROUP_WINDOW_US
+    for charge in takewhile(lambda charge: charge.anomaly.at > since_us, reversed(service.judge.charges)):
+        read = service.judge.history.operations[charge.anomaly.operations[0] - 1]
+        if charge.anomaly.kind is AnomalyKind.LEAK and read.asked in sight.nodes and not sight.hidden:
+            key = service.workload.sequential.keys(read.f, read.key, None)[0]
+            leaks.setdefault(key, set()).add(sight.nodes[read.asked].region)
+    return leaks

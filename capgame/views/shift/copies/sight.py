@@ -1,0 +1,136 @@
+"""What the player may see of the replicas' records.
+
+1. Only the running replicas in sight are read. While any other is out of sight, an update that none of them holds is
+   left out, because its gap would reveal it.
+2. For a second after its acknowledgement, an update counts as held by a replica that hears one of its holders. Without
+   that, a healthy cluster would flicker.
+3. An update is lost only if it can be nowhere else: not on a stopped disk, nor in a hint.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence, Set
+from typing import NamedTuple
+
+from capgame.checkers.events import took_effect
+from capgame.game.holdings import Gap, Nodes
+from capgame.game.recovery import can_replay
+from capgame.game.replica_reports import ReplicaProbe, may_hold_more
+from capgame.game.session import Session
+from capgame.values.units import SECOND_US
+from capgame.views.copy_picture import Mark
+from capgame.views.shift.view import NodeView
+
+GRACE_US = SECOND_US
+
+
+class Standing(NamedTuple):
+    """Where some updates are. `mark` is what the `lacking` replicas draw."""
+
+    mark: Mark
+    holders: Nodes = frozenset()
+    lacking: Nodes = frozenset()
+
+    def mark_at(self, node: str) -> Mark:
+        if node in self.holders:
+            return Mark.AHEAD if self.lacking else self.mark
+        return self.mark if node in self.lacking else Mark.ABSENT
+
+    @property
+    def position(self) -> tuple[object, ...]:
+        """Sorts what all have first, then each side's own, and last what nobody has."""
+        return bool(self.lacking), -len(self.holders), -_RANKS[self.mark], sorted(self.holders), sorted(self.lacking)
+
+
+_RANKS = {mark: rank for rank, mark in enumerate(Mark)}
+UpdatesByStanding = Mapping[Standing, Mapping[str, Set[int]]]  # then by key
+
+
+class Sight:
+    """The shown product's copies at one instant. `nodes` have been through the `VisibilityFilter`."""
+
+    def __init__(self, session: Session, nodes: Sequence[NodeView]) -> None:
+        self._session = session
+        self.service = service = session.service
+        self.probe = ReplicaProbe(service)
+        self.nodes = {node.name: node for node in nodes if node.name in self.probe.nodes and not node.seen_us_ago}
+        self.hidden = {node.name for node in nodes if node.seen_us_ago and node.name in service.cluster.copies}
+        self.everybody = frozenset(self.nodes)
+        self.tracker = service.holdings
+        self.tracker.update(self.probe, list(self.nodes))
+        self.gaps = [gap for key in self.tracker.unsettled for gap in self.tracker.copies[key].gaps]
+        for name in self.nodes if self.gaps else ():
+            if logged := self.probe.inspector.logged_updates(name):
+                self.gaps = list(_with_logged(self.gaps, name, logged))
+        self._recent = self.tracker.acknowledged_since(session.now - GRACE_US)
+        groups: dict[Standing, dict[str, Set[int]]] = {}
+        for standing, key, ids in (*self._held_by_some(), *self._held_by_none(), *self._recovered()):
+            if ids:
+                by_key = groups.setdefault(standing, {})
+                by_key[key] = by_key[key] | ids if key in by_key else ids
+        self.groups: UpdatesByStanding = dict(sorted(groups.items(), key=lambda item: item[0].position))
+
+    def _held_by_some(self) -> Iterator[tuple[Standing, str, Set[int]]]:
+        hides_writes = self.hidden and self.service.workload.reader.overwrites
+        for gap in self.gaps:
+            key, ids, holders, lacking = gap
+            if not holders:
+                continue
+            if hides_writes:
+                ids = self._seen_writes(gap)
+            if recent := ids & self._recent:
+                ids = ids - recent
+                parted = frozenset(name for name in lacking if holders.isdisjoint(self.nodes[name].hears))
+                if parted:
+                    yield Standing(Mark.MISSING, holders | lacking - parted, parted), key, recent
+            yield Standing(Mark.MISSING, holders, lacking), key, ids
+
+    def _seen_writes(self, gap: Gap) -> Set[int]:
+        """A newer value stands for all earlier writes, including those that only a hidden replica ever had."""
+        operations, index = self.service.judge.history.operations, self.tracker.indexes[gap.key]
+        shown = {op.id for op in map(index.writer, self.tracker.copies[gap.key].values.values()) if op}
+        return {op_id for op_id in gap.ids if op_id in shown or operations[op_id - 1].node not in self.hidden}
+
+    def _held_by_none(self) -> Iterator[tuple[Standing, str, Set[int]]]:
+        gaps = [] if self.hidden else [gap for gap in self.gaps if not gap.holders]
+        if not gaps:
+            return
+        probe = self.probe
+        waiting = set(probe.recovery().discarded) if can_replay(self._session) else set()
+        is_reported = probe.inspector.shows_all_data or all(
+            probe.applied(name, gaps[0].key) is not None for name in self.nodes
+        )
+        is_certain = is_reported and not may_hold_more(self.service)
+        for key, ids, holders, lacking in gaps:
+            rest = ids - waiting
+            lost = rest if is_certain else set()
+            yield Standing(Mark.WAITING, holders, lacking), key, ids & waiting
+            yield Standing(Mark.LOST, holders, lacking), key, lost
+            yield Standing(Mark.MISSING, holders, lacking), key, rest - lost - self._recent
+
+    def _recovered(self) -> Iterator[tuple[Standing, str, Set[int]]]:
+        """Yield the replays and refunds that have reached every replica."""
+        cluster, judge = self.service.cluster, self.service.judge
+        replayed = cluster.evidence.operation_ids(cluster.recovery.replayed)
+        if not replayed and not judge.ticket_refunds:
+            return
+        unspread = set[int]().union(*(gap.ids for gap in self.gaps))
+        refunds = judge.ticket_refunds.keys() - unspread
+        replayed -= {*unspread, *refunds, *map(judge.ticket_refunds.__getitem__, refunds)}
+        for mark, ids in ((Mark.REPLAYED, replayed), (Mark.REFUNDED, refunds)):
+            by_key: dict[str, set[int]] = {}
+            for op in filter(took_effect, (judge.history.operations[op_id - 1] for op_id in sorted(ids))):
+                by_key.setdefault(cluster.sequential.keys(op.f, op.key, op.value)[0], set()).add(op.id)
+            yield from ((Standing(mark, self.everybody), key, own) for key, own in by_key.items())
+
+
+def _with_logged(gaps: Sequence[Gap], node: str, logged: Set[int]) -> Iterator[Gap]:
+    """A replica also holds what it has in its log and has yet to apply."""
+    for gap in gaps:
+        if node not in gap.lacking or logged.isdisjoint(gap.ids):
+            yield gap
+            continue
+        if rest := gap.ids - logged:
+            yield gap._replace(ids=rest)
+        if len(gap.lacking) > 1:
+            yield Gap(gap.key, gap.ids & logged, gap.holders | {node}, gap.lacking - {node})
