@@ -211,12 +211,26 @@ def test_moves_that_the_strategy_lacks_are_not_offered() -> None:
 
 @pytest.mark.parametrize(
     ("cuts", "off"),
-    [(("b | c",), []), (("b | c", "a | c"), ["c"]), (("c | a b",), ["c"]), (("a | b | c",), ["b", "c"])],
+    [
+        (("b | c",), []),
+        (("b | c", "a | c"), ["c"]),
+        (("c | a b",), ["c"]),
+        (("a | b | c",), ["a", "b", "c"]),
+        (("a | b c", "b | c"), ["a", "b", "c"]),
+    ],
 )
 def test_region_is_cut_off_only_when_no_link_to_it_is_left(cuts: tuple[str, ...], off: list[str]) -> None:
     faults = ", ".join(f"{{at: 1s, cut: {cut}}}" for cut in cuts)
     session = run_until(load_text(ZONES % ("raft: {leader: n1}", "register, reads: 50%", faults)), S + 1)
     assert [region.name for region in build_shift_view(session).regions if region.cut_off] == off
+
+
+@pytest.mark.parametrize(("nodes", "off"), [("n3 n4", ["a", "b", "c"]), ("n3 n4 n5", ["a", "b"])])
+def test_of_three_sides_only_a_majority_is_not_cut_off(nodes: str, off: list[str]) -> None:
+    text = ZONES % ("raft: {leader: n1}", "register, reads: 50%", "{at: 1s, cut: a | b | c}")
+    regions = build_shift_view(run_until(load_text(text.replace("n3", nodes)), S + 1)).regions
+    assert [region.name for region in regions if region.cut_off] == off
+    assert not any(region.customers_connected for region in regions)
 
 
 def test_lost_counter_adds_are_those_of_the_wiped_node() -> None:

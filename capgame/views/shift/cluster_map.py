@@ -20,7 +20,10 @@ FLIGHT_LINGER_US = 300_000  # messages stay in the view this long after arriving
 
 
 def region_views(session: Session, visibility: VisibilityFilter) -> tuple[RegionView, ...]:
-    """Return the regions. One is cut off if it cannot reach the main side, even through another region."""
+    """Return the regions. One is cut off if it cannot reach the main side, even through another region.
+
+    Of three or more sides, only a majority is a main side. Without one, each is cut off from all the others.
+    """
     walls = [
         (active.began, active.shape.sides)
         for active in filter(visibility.shows_fault, session.nemesis.active)
@@ -38,13 +41,17 @@ def region_views(session: Session, visibility: VisibilityFilter) -> tuple[Region
     labelled = {name for began, sides in walls for name in {*chain(*sides)} - {*_main_side(session, sides, began)}}
     main = _main_side(session, [part for part in parts if not {*part} <= labelled] or parts, walls[0][0])
     main_nodes = tuple(node for name in main for node in regions[name])
-    claims = {
-        name: CutOff(nodes, main_nodes, session.now) for name, nodes in regions.items() if nodes and name not in main
-    }
+    all_nodes = tuple(chain(*regions.values()))
+    has_main = len(parts) <= 2 or 2 * len(main_nodes) > len(all_nodes)
+    claims: dict[str, CutOff] = {}
+    for part in parts:
+        inside = {node for name in part for node in regions[name]}
+        if others := tuple(node for node in (main_nodes if has_main else all_nodes) if node not in inside):
+            claims |= {name: CutOff(regions[name], others, session.now) for name in part}
     connected = [
         name
-        for name in claims
-        if name in session.clients and any(session.service.is_connected(name, node) for node in main_nodes)
+        for name, claim in claims.items()
+        if name in session.clients and any(session.service.is_connected(name, node) for node in claim.others)
     ]
     return tuple(
         RegionView(name, nodes, name in claims, (claims[name],) if name in claims else (), name in connected)
