@@ -14,6 +14,7 @@ from rich.cells import cell_len
 from capgame.i18n import current_language, tr, tr_prose, tr_term
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.levels.loader import load_text
 from capgame.levels.sections.offers import Offer
 from capgame.render.glyphs import RenderMode
 from capgame.tui.messages import OpenLevel
@@ -77,12 +78,34 @@ async def test_the_smallest_screen_opens_on_the_whole_story_and_shows_each_selec
             assert unspaced(tr_prose(level.story)) in unspaced(player.text), level.id
             cards = player.app.screen.plan.chooser.products[0].cards
             has_forecast = bool(player.app.screen.query(".-forecast"))  # it takes the room of the cards' details
-            assert has_forecast or player.page_text.count(tr("chooser.in-a-partition")) == len(cards), level.id
+            summary = tr("chooser.in-a-partition" if cards[0].expects_partition else "chooser.when-healthy")
+            assert has_forecast or player.page_text.count(summary) == len(cards), level.id
             for card in cards:
                 await player.press(card.key)
                 assert f"[{card.name}]" in player.text, level.id
-                last_fact = tr("chooser.in-a-partition") if has_forecast else card.card.description.systems
+                last_fact = summary if has_forecast else card.card.description.systems
                 assert unspaced(last_fact) in unspaced(player.text).replace("▌", ""), level.id
+
+
+def test_without_a_partition_the_cards_open_on_latency_and_staleness():
+    text = briefing_text(find_level("nothing-is-broken"), size=SMALLEST)
+    assert tr("chooser.in-a-partition") not in text
+    assert text.count(" ms, writes ") == 2
+    assert "reads can lag" in text
+
+
+@pytest.mark.parametrize(
+    ("script", "count"),
+    [
+        ("faults: [{at: 5s, crash: n3}]", 0),
+        ("faults: [{at: 5s, cut: us | eu}]", 2),
+        ("faults: [{at: 5s, crash: n3, unseen: 5s}]", 2),
+        ("causes: {a: {was: A}, b: {was: B}}\nfaults: [{at: 5s, crash: n3, if: a}, {at: 5s, crash: n2, if: b}]", 2),
+    ],
+)
+def test_the_cards_rule_out_a_partition_only_if_no_fault_is_hidden(script, count):
+    level = load_text(f"{find_level('nothing-is-broken').source}\n{script}\n")
+    assert briefing_text(level, size=SMALLEST).count(tr("chooser.in-a-partition")) == count
 
 
 def test_on_the_smallest_screen_detail_belongs_to_the_selected_card():

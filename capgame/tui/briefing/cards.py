@@ -26,7 +26,7 @@ class CardDetail(IntEnum):
     """How much of a card is shown. Each includes those before it."""
 
     NAME = 0
-    PARTITION = 1
+    SUMMARY = 1
     COMPARISON = 2
     ALL = 3
 
@@ -66,11 +66,15 @@ class StrategyCard(Text):
 def _rows(offer: OfferCard, detail: CardDetail) -> Iterator[tuple[CardDetail, str, StyledText]]:
     """Yield a card's rows: from which detail on each is shown, its label and its text. Empty ones are left out."""
     description = offer.card.description
-    mechanism = description.healthy if detail is CardDetail.ALL else description.latency_note
-    yield CardDetail.PARTITION, tr("chooser.in-a-partition"), description.partition
-    yield CardDetail.COMPARISON, tr("chooser.when-healthy"), join_sentences(offer.card.latency, mechanism)
+    if offer.expects_partition:
+        mechanism = description.healthy if detail is CardDetail.ALL else description.latency_note
+        yield CardDetail.SUMMARY, tr("chooser.in-a-partition"), description.partition
+        yield CardDetail.COMPARISON, tr("chooser.when-healthy"), join_sentences(offer.card.latency, mechanism)
+    else:
+        yield CardDetail.SUMMARY, tr("chooser.when-healthy"), join_sentences(offer.card.latency, description.healthy)
+        yield CardDetail.ALL, tr("chooser.in-a-partition"), description.partition
     yield CardDetail.COMPARISON, tr("chooser.real-systems"), description.systems
-    yield CardDetail.PARTITION, tr("chooser.settings"), offer.differences
+    yield CardDetail.SUMMARY, tr("chooser.settings"), offer.differences
 
 
 def _name(offer: OfferCard) -> StyledText:

@@ -51,7 +51,7 @@ class ChoicePage(Group):
         self._forecast.update(partial(draw_forecast, forecast=view.forecast))
         self._forecast.display = has_forecast = forecast_height(view.forecast) > 0
         self.set_class(has_forecast, "-forecast")
-        selected = CardDetail.PARTITION if has_forecast and not is_tall else CardDetail.ALL
+        selected = CardDetail.SUMMARY if has_forecast and not is_tall else CardDetail.ALL
         others = _unselected_detail(product, is_tall=is_tall, has_forecast=has_forecast)
         for card, offer in zip(self._cards, product.cards, strict=True):
             detail = selected if offer.selected else others
@@ -90,9 +90,9 @@ def _promises(product: ProductChoice) -> StyledText:
 
 def _unselected_detail(product: ProductChoice, *, is_tall: bool, has_forecast: bool) -> CardDetail:
     if has_forecast:  # it must stay in sight while the player chooses
-        return CardDetail.PARTITION if is_tall else CardDetail.NAME
+        return CardDetail.SUMMARY if is_tall else CardDetail.NAME
     if is_tall:
         return CardDetail.COMPARISON
     if product.selected is None or len(product.cards) <= UNFOLDED_CARDS_MAX:
-        return CardDetail.PARTITION
+        return CardDetail.SUMMARY
     return CardDetail.NAME

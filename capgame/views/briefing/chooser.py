@@ -52,9 +52,10 @@ class OfferCard:
     key: str  # "1"
     name: str  # the name of the product's offer
     card: StrategyCard
-    differences: str  # the knobs that distinguish it from offers that behave the same in a partition
+    differences: str  # the knobs that distinguish it from offers whose summary is the same
     selected: bool
     no_known_win: bool  # only set after the player has lost with it
+    expects_partition: bool  # if not, the card's summary is its behaviour on a healthy network
 
     @property
     def strategy(self) -> str:
@@ -157,16 +158,20 @@ def _product_choice(
     settings = {name: config_for_product(level, {**picks, product: name}, product, experience) for name in names}
     cards = {name: strategy_card(config) for name, config in settings.items()}
     lost = [offer_names_by_product(offer)[product] for offer in level.offers if offer.name in experience.lost_with]
+    expects_partition = _expects_partition(level)
+    summaries = {
+        name: card.description.partition if expects_partition else card.description.healthy
+        for name, card in cards.items()
+    }
     shown = []
     for key, offer in enumerate(display_order(config.offer for config in settings.values()), 1):
         name = offer.name
         same_strategy = (other for other in settings.values() if other.strategy is settings[name].strategy)
-        lookalikes = [
-            other for other in same_strategy if _card_summary(cards[other.offer.name]) == _card_summary(cards[name])
-        ]
+        lookalikes = [other for other in same_strategy if summaries[other.offer.name] == summaries[name]]
         no_known_win = name in lost and _has_no_known_win(level, product, name)
         differences = _describe_knob_differences(settings[name], lookalikes)
-        shown.append(OfferCard(str(key), name, cards[name], differences, picks.get(product) == name, no_known_win))
+        selected = picks.get(product) == name
+        shown.append(OfferCard(str(key), name, cards[name], differences, selected, no_known_win, expects_partition))
     config = next(iter(settings.values()))
     promised = contract_view(config.level, config.share_ppm)
     return ProductChoice(
@@ -215,9 +220,11 @@ def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
     return tr(message_id, points=rules.budget, prices=join_names([*prices, *free], ""))
 
 
-def _card_summary(card: StrategyCard) -> str:
-    """Return the part of a card that is shown even on a small screen."""
-    return card.description.partition
+def _expects_partition(level: Level) -> bool:
+    """Return whether the player has to allow for a partition. Ruling one out would be a clue to a hidden fault."""
+    if level.is_attack or level.cluster.fog:
+        return True
+    return any(fault.cuts_links or fault.unseen_us or level.causes for fault in level.faults)
 
 
 def _has_no_known_win(level: Level, product: str, name: str) -> bool:
