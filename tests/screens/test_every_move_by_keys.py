@@ -265,3 +265,15 @@ async def test_small_screen_shows_the_response_to_a_move(tmp_path: Path) -> None
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True, size=(80, 24)) as player:
         await player.press("enter", "z", "2", "enter")
         assert quote("evidence.accepted-standing", move="freeze n2") in player.text, player.text
+
+
+async def test_a_clicked_node_is_the_target_of_the_next_move(tmp_path: Path) -> None:
+    async with playing(tmp_path, level=find_level("just-looking"), offer="crdt", skip_home=True) as player:
+        await player.press("enter", "space")
+        await player.until_it_stops()
+        player.shift.handle_click(("node", "n3"), 1)
+        await player.look()
+        await player.click("stop writes")
+        await player.frames(5)
+        await player.press("enter")
+        assert [record.move.text for record in player.shift.live.session.operator.records] == ["freeze n3"]

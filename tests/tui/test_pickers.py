@@ -19,10 +19,10 @@ from capgame.views.shift.view import Headline, KeySuggestion
 S = 1_000_000
 
 
-def begin(level_id, offer, second, verb, moves=()):
+def begin(level_id, offer, second, verb, moves=(), focused_node=""):
     session = run_until(find_level(level_id), round(second * S), offer=offer, moves=moves)
     state, view = input_state(session), build_shift_view(session)
-    state.begin_move(verb, view)
+    state.begin_move(verb, view, focused_node)
     return state, view
 
 
@@ -48,6 +48,27 @@ def test_a_move_needs_each_of_its_arguments_and_then_one_enter(level, offer, ver
     assert state.draft.args == ()
     assert press(state, *keys.split()) is None
     assert press(state, "enter").text == move
+
+
+@pytest.mark.parametrize(
+    ("level", "offer", "verb", "keys", "move"),
+    [
+        ("just-looking", "crdt", "freeze", "enter", "freeze n3"),
+        ("just-looking", "crdt", "freeze", "1 enter", "freeze n1"),
+        ("just-looking", "raft", "reads", "enter s enter", "reads n3 stale"),
+        ("two-out-of-three", "majority", "route", "a enter", "route asia n3"),
+        ("home-crowd", "escrow", "rebalance", "1 enter 9 enter", "rebalance n1 n3 9"),
+    ],
+)
+def test_the_focused_node_is_marked_where_it_is_a_candidate(level, offer, verb, keys, move):
+    state, _ = begin(level, offer, 7, verb, focused_node="n3")
+    assert press(state, *keys.split()).text == move
+
+
+def test_the_focused_node_does_not_join_a_list_of_other_nodes():
+    state, _ = begin("go-on-without-me", "chain", 7, "reconfigure", focused_node="n3")
+    press(state, "1", "2")
+    assert state.selected == {"n1", "n2"}
 
 
 def test_an_only_candidate_is_marked():

@@ -131,9 +131,10 @@ class InputState:
     def _preview_or_none(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
         return self.preview(verb, args) if args and not self.problem(Move(verb, args)) else None
 
-    def begin_move(self, name: str, view: ShiftView) -> None:
+    def begin_move(self, name: str, view: ShiftView, focused_node: str = "") -> None:
         """Start picking a verb's arguments, if there are any to pick from."""
         draft = begin_draft(name, self.legal_moves, node_flags(view))
+        draft = replace(draft, focused_node=focused_node).mark_focused_node()
         # Don't ask which knob if there is one, nor for a key on a screen that never names any.
         is_settled = draft.argument is MoveArgument.KNOB or (draft.argument is MoveArgument.KEY and view.is_simple)
         if is_settled and len(draft.candidates) == 1:

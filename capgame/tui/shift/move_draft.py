@@ -2,8 +2,8 @@
 
 Rules:
 1. Nodes are picked by digit, `home` by 0, and other candidates by the first free letter of their name.
-2. Nothing is marked at first, unless there is only one candidate. Arrows and Tab move the mark and Enter accepts it, so
-   no particular keyboard layout is needed.
+2. Nothing is marked at first, except an only candidate or the node that has the focus. Arrows and Tab move the mark and
+   Enter accepts it, so no particular keyboard layout is needed.
 3. Only Enter makes a move. The key of the last argument, or a click, marks it, so that its preview can be read first.
 4. A verb and its inverse share a key: on a frozen node, `z` thaws.
 5. Where any number or word is allowed, it can be typed, and the candidates are only examples.
@@ -40,6 +40,7 @@ class MoveDraft:
     ended: bool = False  # its list of nodes was given whole
     flags: Mapping[str, Sequence[str]] = field(default_factory=dict)  # by node name
     reserved: str = ""  # keys that no candidate gets
+    focused_node: str = ""  # highlighted on the map when the move began
 
     @property
     def is_complete(self) -> bool:
@@ -136,7 +137,7 @@ class MoveDraft:
     def choose(self, name: str) -> MoveDraft:
         """Add an argument and go on to the next."""
         verb = VERBS[self.move_with(name).verb]
-        return replace(self, verb=verb, args=(*self.args, name), marked=None, hovered="", typed="")
+        return replace(self, verb=verb, args=(*self.args, name), marked=None, hovered="", typed="").mark_focused_node()
 
     def select(self, name: str) -> MoveDraft:
         """Choose a candidate, or only mark it if it would complete the move."""
@@ -167,6 +168,10 @@ class MoveDraft:
     def mark(self, name: str) -> MoveDraft:
         """Mark `name` if it is a candidate."""
         return replace(self, marked=self.candidates.index(name), typed="") if name in self.candidates else self
+
+    def mark_focused_node(self) -> MoveDraft:
+        """Mark the focused node, unless the move already names it or Enter would end a list without it."""
+        return self if self.may_end or self.focused_node in self.args else self.mark(self.focused_node)
 
     def candidate_for_key(self, key: str) -> str | None:
         return next((name for name, shortcut in self.shortcuts.items() if key and shortcut == key), None)

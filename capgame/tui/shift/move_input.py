@@ -44,10 +44,11 @@ class MoveInput:
         trials: TrialRunner,
         *,
         holds_clock: Callable[[], bool],
+        focused_node: Callable[[], str],
         on_change: Callable[[], None],
     ) -> None:
         self._attempt, self._live_view, self._trials = attempt, live_view, trials
-        self._holds_clock, self._on_change = holds_clock, on_change
+        self._holds_clock, self._focused_node, self._on_change = holds_clock, focused_node, on_change
         self._note_us = 0  # how long the note has been shown
         self._note_while_paused = False
         self._prompt_us = 0  # how long the prompt has been shown
@@ -102,7 +103,7 @@ class MoveInput:
             return
         live.session.show_service_for(name)
         self._on_change()  # the candidates depend on the product now shown
-        self.state.begin_move(_affordable_verb(name, view), self._live_view.view)
+        self.state.begin_move(_affordable_verb(name, view), self._live_view.view, self._focused_node())
         await self._continue_with(None)
 
     async def press(self, key: str, character: str) -> bool:

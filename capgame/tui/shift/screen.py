@@ -204,6 +204,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self._live_view,
             TrialRunner(self.game.keeper),
             holds_clock=lambda: options.stop_while_typing,
+            focused_node=lambda: self._state.focused_node,
             on_change=self.repaint,
         )
         self.renderer = ShiftRenderer(
