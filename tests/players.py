@@ -262,7 +262,8 @@ CONSOLE_OPEN = replace(FIRST_CUT, moves=replace(FIRST_CUT.moves, from_page=False
 @asynccontextmanager
 async def playing(
     folder: Path, *, size: tuple[int, int] = (120, 40), won: bool = False, options: PlayerOptions | None = None,
-    level: Level | None = None, projected: bool = False, home: bool = False, chosen: bool = True, **more: Any,
+    level: Level | None = None, projected: bool = False, home: bool = False, chosen: bool = True,
+    notifications: bool = False, **more: Any,
 ) -> AsyncIterator[Player]:  # fmt: skip
     """Open the game on a shift of `level` (The First Cut by default), or on the home screen with `won` or `home`.
 
@@ -288,7 +289,7 @@ async def playing(
     app.analysis.adopt(SHARED_POOL)
     if not projected:
         app.projector.stop()
-    async with app.run_test(size=size) as pilot:
+    async with app.run_test(size=size, notifications=notifications) as pilot:
         await pilot.pause()
         while isinstance(app.screen, SplashScreen):
             await pilot.pause(0.05)

@@ -83,16 +83,23 @@ def draw_pair(canvas: Canvas, layout: PairLayout, frame: PairFrame) -> None:
 
 
 def draw_caption(
-    canvas: Canvas, layout: PairLayout, heading: str, sentence: str, actions: Sequence[tuple[str, str]]
+    canvas: Canvas,
+    layout: PairLayout,
+    heading: str,
+    sentence: str,
+    actions: Sequence[tuple[str, str]],
+    marked: int | None = None,
 ) -> None:
-    """Draw the text under the picture. `actions` are (key, label) pairs."""
+    """Draw the text under the picture. `actions` are (key, label) pairs, and `marked` is an index into them."""
     palette = canvas.palette
     page = Rect(0, 0, canvas.width, canvas.height)
     put_centred(canvas, page, layout.text_y, Span(heading, palette.you, bold=True))
     lines = _wrap_balanced(sentence, canvas.height - layout.text_y - 3)
     for y, line in enumerate(lines, layout.text_y + 1):
         put_centred(canvas, page, y, Span(line, palette.text, bold=True))
-    buttons = [span for key, label in actions for span in (Span("    "), *_button_spans(canvas, key, label))]
+    buttons: list[Span] = []
+    for index, (key, label) in enumerate(actions):
+        buttons += Span("    "), *_button_spans(canvas, key, label, is_marked=index == marked)
     put_centred(canvas, page, max(layout.actions_y, layout.text_y + 1 + len(lines)), *buttons[1:])
 
 
@@ -228,12 +235,14 @@ def _wrap_balanced(sentence: str, max_lines: int) -> list[str]:
     return next((lines for lines in wrappings if len(lines) == len(widest)), widest)
 
 
-def _button_spans(canvas: Canvas, key: str, label: str) -> tuple[Span, Span]:
+def _button_spans(canvas: Canvas, key: str, label: str, *, is_marked: bool) -> tuple[Span, Span]:
     palette = canvas.palette
     key_label = canvas.key_labels.get(key, key)
     return (
         Span(f" {key_label} ", palette.background, True, palette.you, ("key", key_label)),
-        Span(f" {label} ", palette.text, False, palette.you_band, ("key", key_label)),
+        Span(
+            f"[{label}]" if is_marked else f" {label} ", palette.text, is_marked, palette.you_band, ("key", key_label)
+        ),
     )
 
 

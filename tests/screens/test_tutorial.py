@@ -111,6 +111,27 @@ async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tm
     assert not is_first_launch(Progress(tmp_path))
 
 
+@pytest.mark.parametrize(("keys", "option"), [("right", 0), ("tab down", 1), ("up", 1), ("right right left", 0)])
+async def test_arrows_and_tab_mark_an_option_and_enter_takes_it(tmp_path, keys, option):
+    async with playing(tmp_path, size=(80, 24), tutorial=None) as player:
+        await player.press(*"wrcwr", *keys.split())
+        tutorial = player.app.screen.tutorial
+        assert f"[{tutorial.step.actions[option].label}]" in player.text
+        await player.press("enter")
+        assert tutorial.step.sentence == choose(option)[CHOICE + 1].sentence
+
+
+@pytest.mark.parametrize("key", ["x", "w", "enter"])
+async def test_the_notice_for_a_wrong_key_covers_nothing(tmp_path, key):
+    async with playing(tmp_path, size=(80, 24), tutorial=None, notifications=True) as player:
+        await player.press(*"wrcwr")
+        await player.frames(4, real_us=1_000_000)
+        rows = player.text.splitlines()
+        await player.press(key)
+        await player.until(lambda: any(toast.region for toast in player.app.screen.query("Toast")))
+        assert [rows[y].strip() for y in player.app.screen.query_one("Toast").region.line_range] == [""]
+
+
 async def test_tutorial_is_played_and_skipped_by_mouse_and_repeated_from_home(tmp_path):
     async with playing(tmp_path, tutorial=None) as player:
         await player.click("Write $10")

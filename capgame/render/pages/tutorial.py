@@ -32,6 +32,7 @@ class TutorialView:
     number: int
     count: int
     action_text: str = ""
+    marked: int | None = None  # an index into the step's actions
 
 
 def draw_tutorial(size: tuple[int, int], view: TutorialView, state: RenderState) -> Canvas:
@@ -47,7 +48,7 @@ def draw_tutorial(size: tuple[int, int], view: TutorialView, state: RenderState)
             draw_note(canvas, layout, view.action_text)
         else:
             actions = [(action.key, action.label) for action in step.actions]
-            draw_caption(canvas, layout, step.heading, step.sentence, actions)
+            draw_caption(canvas, layout, step.heading, step.sentence, actions, view.marked)
 
     return draw_page(size, tr("tutorial.title"), state, draw)
 
