@@ -53,10 +53,10 @@ def _ledger(captured: CapturedRun) -> str:
     bar = final_ledger_bar(captured.result, captured.level)
     if bar is None:
         return ""
-    total, x, parts = captured.result.ledger.acknowledged, 0, []
+    x, parts = 0, []
     for part in bar.segments:
         fill, title = f"var(--{STATE_STYLES[part.state][1]})", _element("title", part.label)
         parts.append(f'<rect x="{x}" width="{part.count}" height="1" fill="{fill}">{title}</rect>')
         x += part.count
-    picture = f'<svg class="ledger" viewBox="0 0 {total} 1" preserveAspectRatio="none" aria-hidden="true">'
+    picture = f'<svg class="ledger" viewBox="0 0 {x} 1" preserveAspectRatio="none" aria-hidden="true">'
     return _section(tr("ledger.heading"), f"{picture}{''.join(parts)}</svg>{_element('p', bar.text)}")

@@ -13,6 +13,7 @@ from capgame.values.sequential import READ_OPERATIONS
 from capgame.workloads import WORKLOADS
 
 STATE_MESSAGES = {  # in the bar's order
+    UpdateState.CANCELLED: "ledger.cancelled",
     UpdateState.SAFE: "ledger.safe",
     UpdateState.KEPT: "ledger.kept",
     UpdateState.REPLAYED: "ledger.replayed",
@@ -43,9 +44,15 @@ class LedgerBar:
 
 
 def ledger_bar(totals: LedgerTotals | LiveTotals, level: Level) -> LedgerBar:
-    counts = {state: getattr(totals, state, 0) for state in STATE_MESSAGES}
+    """Count sales where there are seats: as updates, a cancelled ticket would be two kept ones."""
+    if totals.sales is None:
+        counts = {state: getattr(totals, state, 0) for state in STATE_MESSAGES}
+        title = tr(_noun_message(level), count=totals.acknowledged)
+    else:
+        counts = {state: totals.sales.get(state, 0) for state in STATE_MESSAGES}
+        title = tr("ledger.sales", count=sum(counts.values()))
     segments = (LedgerSegment(state, n, _label(state, n, exact=totals.exact)) for state, n in counts.items() if n)
-    return LedgerBar(tr(_noun_message(level), count=totals.acknowledged), tuple(segments))
+    return LedgerBar(title, tuple(segments))
 
 
 def final_ledger_bar(result: RunResult, level: Level) -> LedgerBar | None:

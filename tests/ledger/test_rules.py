@@ -219,6 +219,20 @@ def test_the_newest_acknowledged_sales_beyond_the_seats_are_lost(seats, expected
     assert fates(close(Tickets(seats), text, (1, 2, 3, 4))) == "kept kept kept"
 
 
+@pytest.mark.parametrize(
+    ("mark", "final", "sales"),
+    [
+        ("", (2, 3), {"kept": 2, "cancelled": 1}),
+        ("", (1, 2, 3), {"kept": 2, "lost": 1}),
+        (" ?", (2, 3), {"kept": 2, "cancelled": 1}),
+        (" ?", (1, 2, 3), {"kept": 3}),
+    ],
+)
+def test_a_sale_and_its_cancellation_count_as_one_sale(mark, final, sales):
+    text = f"n1 reserve 1, n1 reserve 2, n1 reserve 3, n1 cancel 1{mark}"
+    assert close(Tickets(5), text, final).totals.sales == sales
+
+
 def test_unacknowledged_tickets_of_different_copies_do_not_add_up():
     text = "n1 reserve 1, n1 reserve 2 ?, n2 reserve 3"
     ledger = close(Tickets(2), text, (1, 2), (1, 3), applied=[{1, 2}, {1, 3}], followers={"n1"}, counts_seats=True)

@@ -12,6 +12,7 @@ from capgame.game.headless import ScriptRunner, build_move_script
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.results.projection import project_run
 from capgame.game.session import Session
+from capgame.levels.catalogue import find_level
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
@@ -85,6 +86,15 @@ def test_updates_that_are_gone_are_no_longer_at_risk():
     level = case_level("bank-net", allow=(", reconcile]", "]"))
     assert view_at(level, 10, PROMOTE).at_risk.startswith("At risk")
     assert view_at(level, 16, PROMOTE).at_risk.startswith("Lost: 108 ")
+
+
+@pytest.mark.slow
+def test_the_bar_counts_the_tickets_in_the_hall_and_json_counts_updates():
+    arguments = "run", "volunteers-wanted", "--play", "reference"
+    assert "618 sales: 182 cancelled, 320 kept, 115 refunded, 1 lost" in run_command(*arguments).stdout
+    ledger = json.loads(run_command(*arguments, "--json").stdout)["ledger"]
+    assert (ledger["acknowledged"], ledger["kept"], "sales" in ledger) == (800, 320 + 2 * 182, False)
+    assert " cancelled, 320 safe, " in view_at(find_level("volunteers-wanted"), 39).ledger.text
 
 
 def test_a_refund_is_no_wrong_answer():

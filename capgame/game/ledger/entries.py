@@ -11,6 +11,10 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.final_state import FinalValues
 from capgame.game.ledger.seats import Booking
 from capgame.history.operation import OK, Operation
+from capgame.values.wire import UNSTORED
+from capgame.workloads.copies.reader import Limit, UpdatesByKey
+
+SaleCounts = Mapping[str, int]  # by the value of an `UpdateState`; see `count_sales`
 
 
 class UpdateState(StrEnum):
@@ -24,6 +28,10 @@ class UpdateState(StrEnum):
     COMPENSATED = "compensated"
     LOST = "lost"
     DIVERGED = "diverged"
+    CANCELLED = "cancelled"  # only in `SaleCounts`
+
+
+INTACT_STATES = UpdateState.SAFE, UpdateState.KEPT, UpdateState.REPLAYED
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +58,7 @@ class LedgerTotals:
     replayable: int = 0  # of the lost: those that a replay at the end would have saved
     refundable: int = 0  # of the lost: the sales for which there was no seat
     exact: bool = True  # if not, `lost` and `diverged` are estimates
+    sales: SaleCounts | None = field(default=None, compare=False, repr=False, metadata=UNSTORED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +73,7 @@ class LiveTotals:
     compensated: int = 0
     lost: int = 0
     exact: bool = True
+    sales: SaleCounts | None = field(default=None, compare=False, repr=False, metadata=UNSTORED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,11 +88,12 @@ class Ledger:
     exact: bool = True
     finals: FinalValues = field(default_factory=dict)  # of the judged replicas
     bookings: Mapping[str, Booking] = field(default_factory=dict)  # by key, if keys have a limit
+    sales: SaleCounts | None = None
 
     @property
     def totals(self) -> LedgerTotals:
         counts = _count(self.fates) | {"replayable": len(self.replayable), "refundable": len(self.refundable)}
-        return LedgerTotals(**counts, exact=self.exact)
+        return LedgerTotals(**counts, exact=self.exact, sales=self.sales)
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,10 +101,11 @@ class LiveLedger:
     states: Mapping[int, UpdateState]
     exact: bool
     bookings: Mapping[str, Booking]  # by key, if keys have a limit
+    sales: SaleCounts | None = None
 
     @property
     def totals(self) -> LiveTotals:
-        return LiveTotals(**_count(self.states), exact=self.exact)
+        return LiveTotals(**_count(self.states), exact=self.exact, sales=self.sales)
 
 
 def enter_updates(
@@ -116,6 +128,27 @@ def enter_updates(
         if states.pop(refund, None) is not None:
             states[sale] = harmed.get(refund, UpdateState.COMPENSATED)
     return states
+
+
+def count_sales(
+    limit: Limit | None, updates: UpdatesByKey, states: Mapping[int, UpdateState], bookings: Mapping[str, Booking]
+) -> SaleCounts | None:
+    """Count each ticket once, so that the intact ones are those in the hall. Return None if keys have no limit.
+
+    Like a refund, a cancellation is not counted itself: its sale is cancelled, or shares the harm that came to it.
+    """
+    if limit is None:
+        return None
+    counts = Counter[str]()
+    for key, operations in updates.items():
+        sales = {op.value: states[op.id] for op in operations if op.f == limit.takes and op.id in states}
+        for cancel in (op for op in operations if op.f == limit.frees and sales.get(op.value) in INTACT_STATES):
+            if cancel.id in states:
+                sales[cancel.value] = UpdateState.CANCELLED if states[cancel.id] in INTACT_STATES else states[cancel.id]
+            elif key in bookings and cancel.value not in bookings[key].tickets:  # it took effect without an answer
+                sales[cancel.value] = UpdateState.CANCELLED
+        counts.update(state.value for state in sales.values())
+    return dict(counts)
 
 
 def _count(states: Mapping[int, UpdateState]) -> dict[str, int]:

@@ -16,7 +16,7 @@ from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState, FinalValues, is_disagreement
 from capgame.game.ledger.divergence import divergences, stranded_updates, unreadable_updates
-from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, enter_updates
+from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.seats import find_bookings, unseated_anomalies
 from capgame.game.ledger.sides import Sides, find_sides
@@ -53,8 +53,9 @@ def close_ledger(
     waiting = {op_id for op_id in report.discarded if harmed.get(op_id) is UpdateState.LOST}
     replays = [run.operations[op_id - 1] for op_id in report.discarded]
     declined = [op for op in _declined_replays(reader.spec, values, replays) if op.id in waiting]
+    fates = enter_updates(reader.updates(run.operations), UpdateState.KEPT, states, report.replayed, refunds)
     return Ledger(
-        fates=enter_updates(reader.updates(run.operations), UpdateState.KEPT, states, report.replayed, refunds),
+        fates=fates,
         anomalies=(*anomalies, *unseated_anomalies(counted, run.at)),
         missing=tuple(harmed),
         replayable=waiting - {op.id for op in declined},
@@ -62,6 +63,7 @@ def close_ledger(
         exact=_is_exact(reader, records),
         finals=ending.finals,
         bookings=bookings,
+        sales=count_sales(reader.limit, records.updates, fates, bookings),
     )
 
 

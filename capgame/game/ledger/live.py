@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType
 
-from capgame.game.ledger.entries import NO_REPORT, LiveLedger, StrategyReport, UpdateState, enter_updates
+from capgame.game.ledger.entries import NO_REPORT, LiveLedger, StrategyReport, UpdateState, count_sales, enter_updates
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.ledger.seats import Booking, find_bookings
 from capgame.history.operation import Operation
@@ -47,7 +47,8 @@ def live_ledger(
     harmed |= {op_id: UpdateState.WAITING for op_id in report.discarded if op_id in harmed}
     states = enter_updates(reader.updates(operations), UpdateState.SAFE, harmed, report.replayed, refunds)
     exact = not states or (is_known and all(records.copies.values.values()))
-    return LiveLedger(states, exact, find_bookings(reader.limit, records.updates, records.copies.values))
+    bookings = find_bookings(reader.limit, records.updates, records.copies.values)
+    return LiveLedger(states, exact, bookings, count_sales(reader.limit, records.updates, states, bookings))
 
 
 def _missing(records: ClusterRecords, nodes: Collection[str], state: UpdateState) -> dict[int, UpdateState]:

@@ -6,7 +6,7 @@ selling beyond the seats is then not charged, unless the level also prices or fo
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Set
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
@@ -22,9 +22,13 @@ class Booking(NamedTuple):
     """One event's tickets. There is only one hall, so a sale on any replica counts."""
 
     seats: int
-    sold: int
+    tickets: Set[int]
     free: Mapping[str, int]  # the seats left according to each replica; negative if it knows of too many tickets
     unseated: Sequence[Operation]  # seats have no identity, so these are the newest acknowledged sales
+
+    @property
+    def sold(self) -> int:
+        return len(self.tickets)
 
 
 def allows_overbooking(prices: Container[str], contracts: Container[str]) -> bool:
@@ -62,4 +66,4 @@ def _booking(limit: Limit, updates: Sequence[Operation], lists: Mapping[str, Sta
     if len(tickets) > limit.size:
         sales = [op for op in reversed(updates) if op.f == limit.takes and op.value in tickets]
         unseated = sorted(sales, key=lambda op: not took_effect(op))[: len(tickets) - limit.size]
-    return Booking(limit.size, len(tickets), {node: limit.size - len(held) for node, held in lists.items()}, unseated)
+    return Booking(limit.size, tickets, {node: limit.size - len(held) for node, held in lists.items()}, unseated)

@@ -10,6 +10,7 @@ from capgame.views.ledger import LedgerBar, LedgerSegment
 
 # The glyph, and the name of a colour in the palette. The glyphs tell the parts apart without colour.
 STATE_STYLES = {
+    UpdateState.CANCELLED: ("·", "muted"),
     UpdateState.SAFE: ("█", "ok"),
     UpdateState.KEPT: ("█", "ok"),
     UpdateState.REPLAYED: ("▓", "you"),
