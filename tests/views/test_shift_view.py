@@ -233,6 +233,12 @@ def test_of_three_sides_only_a_majority_is_not_cut_off(nodes: str, off: list[str
     assert not any(region.customers_connected for region in regions)
 
 
+@pytest.mark.parametrize(("mended", "off"), [("east", "west"), ("west", "east")])
+def test_regions_joined_by_a_mended_cable_are_no_longer_cut_off(mended: str, off: str) -> None:
+    session = run_until(find_level("any-port"), 24 * S, offer="escrow", moves=[f"11s mend bank {mended}"])
+    assert [region.name for region in build_shift_view(session).regions if region.cut_off] == [off]
+
+
 def test_lost_counter_adds_are_those_of_the_wiped_node() -> None:
     """n2 is wiped with adds that only it knew. The sum alone would suggest the latest adds, which others took."""
     faults = "{at: 1s, cut: n2 | *}, {at: 3s, crash: n2, disk: wipe}"

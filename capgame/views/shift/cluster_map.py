@@ -25,21 +25,29 @@ def region_views(session: Session, visibility: VisibilityFilter) -> tuple[Region
     Of three or more sides, only a majority is a main side. Without one, each is cut off from all the others.
     """
     walls = [
-        (active.began, active.shape.sides)
+        (active, active.shape.sides)
         for active in filter(visibility.shows_fault, session.nemesis.active)
         if active.blocked_links and active.shape is not None and active.shape.kind == "regions"
     ]
     regions = {region.name: region.nodes for region in session.level.cluster.regions}
     if not walls:
         return tuple(RegionView(name, nodes, False) for name, nodes in regions.items())
-    apart = {pair for _, sides in walls for side, peer in permutations(sides, 2) for pair in product(side, peer)}
+    blocked = {link for active, _ in walls for link in active.blocked_links}  # a cut's shape ignores `mend`
+    apart = {
+        (name, peer) for name, peer in permutations(regions, 2) if {*product(regions[name], regions[peer])} <= blocked
+    }
     parts: list[tuple[str, ...]] = []
     for name in (name for name, nodes in regions.items() if nodes):
         near = [part for part in parts if any((name, peer) not in apart for peer in part)]
         parts = [*(part for part in parts if part not in near), (*chain(*near), name)]
     # Where several cuts overlap, prefer a part that none of their labels calls cut off.
-    labelled = {name for began, sides in walls for name in {*chain(*sides)} - {*_main_side(session, sides, began)}}
-    main = _main_side(session, [part for part in parts if not {*part} <= labelled] or parts, walls[0][0])
+    labelled = {
+        name
+        for active, sides in walls
+        if len(sides) == 2
+        for name in {*chain(*sides)} - {*_main_side(session, sides, active.began)}
+    }
+    main = _main_side(session, [part for part in parts if not {*part} <= labelled] or parts, walls[0][0].began)
     main_nodes = tuple(node for name in main for node in regions[name])
     all_nodes = tuple(chain(*regions.values()))
     has_main = len(parts) <= 2 or 2 * len(main_nodes) > len(all_nodes)
