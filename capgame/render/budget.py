@@ -1,7 +1,7 @@
 """The gauge of an error budget, as every mode shows it.
 
     UPTIME 98.7% ██████████████╱╱╱──────────        UPTIME ██████╱╱───   26 of 60 used
-    26 of 60 failed requests used  gone in 9s
+    26 of 60 failed requests used
 
 The bar has what is left, then what may still be recovered, then what is used. The words always count what is used.
 """
@@ -10,12 +10,12 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import WHOLE_PPM
 
 BUDGET_COLOURS = "unanswered", "wrong"  # of uptime and of correctness
-_ONE_ROW_TEXT_WIDTH = 17  # always reserved, so that the bar's length is constant
+_BORROWED_CELLS = 3  # from the bar, before "promise kept; 34/299" becomes "34/299"
 
 
 class Gauge(NamedTuple):
@@ -24,20 +24,25 @@ class Gauge(NamedTuple):
     texts: tuple[str, ...]  # wordings of what is used, longest first
     at_risk_ppm: int = 0  # already subtracted from `left_ppm`
     figure: Span = Span("")  # beside the name
-    note: Span = Span("")  # at the end of the second row; unless it is bold, it gives way to the counts' unit
     rival_ppm: int | None = None  # what another run had left
     flashes: bool = False
     is_urgent: bool = False
+    text_width: int = 17  # reserved in a single row, so that the bar's length is constant
 
 
 def draw_budgets(canvas: Canvas, area: Rect, uptime: Gauge, correctness: Gauge) -> int:
     """Draw both gauges side by side, in one row or two. Return the number of rows."""
+    halves = gauge_areas(area, uptime, correctness)
+    for half, gauge, colour in zip(halves, (uptime, correctness), BUDGET_COLOURS, strict=True):
+        draw_budget(canvas, half, gauge, colour)
+    return min(2, area.height)
+
+
+def gauge_areas(area: Rect, uptime: Gauge, correctness: Gauge) -> tuple[Rect, Rect]:
     half = area.width // 2 + 1
     if area.height == 1:  # both bars get the same length
         half -= (text_width(correctness.name) - text_width(uptime.name)) // 2
-    draw_budget(canvas, area._replace(width=half - 2), uptime, BUDGET_COLOURS[0])
-    draw_budget(canvas, area._replace(x=area.x + half, width=area.width - half), correctness, BUDGET_COLOURS[1])
-    return min(2, area.height)
+    return area._replace(width=half - 2), area._replace(x=area.x + half, width=area.width - half)
 
 
 def draw_budget(canvas: Canvas, area: Rect, gauge: Gauge, colour_name: str) -> None:
@@ -46,17 +51,17 @@ def draw_budget(canvas: Canvas, area: Rect, gauge: Gauge, colour_name: str) -> N
     bar_x, bar_end = canvas.put_spans(area.x, area.y, *head), area.right
     is_alarming = gauge.is_urgent or gauge.left_ppm + gauge.at_risk_ppm < 0
     if area.height == 1:
-        reserved = min(_ONE_ROW_TEXT_WIDTH, (area.right - bar_x) * 3 // 5)
-        text = first_that_fits(reserved, *gauge.texts) or gauge.texts[-1]
+        reserved = min(gauge.text_width, (area.right - bar_x) * 2 // 3)
+        text = (
+            first_that_fits(reserved, *gauge.texts[:-1])
+            or first_that_fits(reserved + _BORROWED_CELLS, *gauge.texts[-2:])
+            or clip(gauge.texts[-1], area.right - bar_x)
+        )
         bar_end -= max(reserved, text_width(text)) + 1
         x, y = bar_end + 1, area.y
     else:
-        room = area.width - spans_width([gauge.note]) - 2
-        text = gauge.note.text and first_that_fits(room, *gauge.texts[: None if gauge.note.bold else 2])
         x, y = area.x, area.y + 1
-        if text:
-            canvas.put_right(area.right - 1, y, gauge.note)
-        text = text or first_that_fits(area.width, *gauge.texts) or clip(gauge.texts[-1], area.width)
+        text = first_that_fits(area.width, *gauge.texts) or clip(gauge.texts[-1], area.width)
     canvas.put(x, y, text, colour if is_alarming else palette.text, bold=is_alarming)
     if bar_end > bar_x:
         _draw_bar(canvas, bar_x, area.y, bar_end - bar_x, gauge, colour)

@@ -28,14 +28,13 @@ def test_key_hints_are_packed_tighter_before_one_is_dropped():
         assert footer.text() == expected
 
 
-@pytest.mark.parametrize("width", range(110, 180, 7))
-def test_used_budget_is_shown_beside_the_promise(width):
+@pytest.mark.parametrize("width", range(80, 180, 7))
+def test_both_budgets_share_a_row_with_the_countdown_and_the_delay(width):
     view = first_cut()
-    budget = replace(view.truth, value_ppm=999_000, left_ppm=980_000)
-    canvas = Canvas(width, 4, DARK_PALETTE)
-    draw_top_bar(canvas, replace(view, truth=budget), RenderState())
-    promised = re.escape(tr("screens.promised", share="99.5%"))
-    assert re.search(rf"CORRECTNESS 99\.9% [█─]+\n.* 0 of 13 .* {promised}", canvas.text())
+    canvas = Canvas(width, 2, DARK_PALETTE)
+    draw_top_bar(canvas, replace(view, truth=replace(view.truth, as_of=19_000_000)), RenderState())
+    gone, as_of = tr("screens.gone-in", seconds=4), tr("screens.as-of", as_of="0:19")
+    assert re.search(rf"UPTIME [█─]+ 34.+80.* {gone} +CORRECTNESS █+ 0.+13.* {as_of}", canvas.text())
 
 
 def test_correctness_label_and_figures_fit_the_compact_top_bar():
@@ -43,4 +42,4 @@ def test_correctness_label_and_figures_fit_the_compact_top_bar():
     budget = replace(view.truth, left_ppm=-400_000, at_risk_ppm=900_000, as_of=19_000_000)
     canvas = Canvas(80, 2, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=budget), RenderState())
-    assert re.search(rf"CORRECTNESS 0:19 .*{re.escape(risk_text(budget))}", canvas.text())
+    assert re.search(rf"CORRECTNESS .*{re.escape(risk_text(budget))} 0:19", canvas.text())

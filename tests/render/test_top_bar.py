@@ -10,9 +10,10 @@ import pytest
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas
-from capgame.render.shift.top_bar import draw_top_bar
+from capgame.render.shift.screen import draw_shift
+from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.rewind.race import OLD_RUN_NAME, RivalSample, ScoreSample
-from capgame.views.shift.view import BudgetView, ShiftView
+from capgame.views.shift.view import BudgetView, DisplayOptions, ShiftView
 from tests.render.shift_views import first_cut, look, missed, two_products
 
 
@@ -33,14 +34,13 @@ def worst(view: ShiftView) -> ShiftView:
     return replace(view, uptime=soon, truth=replace(soon, name="TRUTH"), score=1_000, stars=3, if_saved=1_000)
 
 
-@pytest.mark.parametrize("height", [2, 4])
 @pytest.mark.parametrize("view", [first_cut, two_products])
-def test_no_text_overlaps_at_any_width(view: Callable[[], ShiftView], height: int) -> None:
+def test_no_text_overlaps_at_any_width(view: Callable[[], ShiftView]) -> None:
     shown = worst(view())
     beside = RivalSample(OLD_RUN_NAME, ScoreSample(shown.now, 100_000, 100_000, 0))
     for width in range(80, 221, 7):
         for how in (replace(look(), paused=True, pause_reason="EU IS REFUSED"), replace(look(), rival=beside)):
-            canvas = Careful(width, height + bool(shown.products), how.palette)
+            canvas = Careful(width, top_bar_height(shown), how.palette)
             draw_top_bar(canvas, shown, how)
 
 
@@ -74,17 +74,26 @@ def test_required_score_is_still_shown_when_the_star_is_decided(score: int, star
     assert f"{shown} {tr('screens.third-star', score=970)}" in title_row(view, 120)
 
 
-@pytest.mark.parametrize("at_risk", ["", "At risk: 3 writes could be lost"])
-def test_stale_risk_line_shows_its_time_until_it_is_updated(at_risk: str) -> None:
-    def last_row(at: int | None) -> str:
-        canvas = Canvas(120, 4, look().palette)
-        draw_top_bar(
-            canvas, replace(first_cut(), at_risk=at_risk), replace(look(), projection_pending=True, projected_at=at)
-        )
-        return "".join(canvas.text().splitlines()[3:]).strip()
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+def test_stale_risk_line_shows_its_time_until_it_is_updated(size: tuple[int, int]) -> None:
+    def command_row(at_risk: str, at: int | None) -> str:
+        state = replace(look(), projection_pending=True, projected_at=at)
+        return draw_shift(size, replace(first_cut(), at_risk=at_risk), state).text().splitlines()[-2]
 
-    assert last_row(25_100_000) == (at_risk and f"{at_risk} (as of 0:25.1)")
-    assert last_row(None) == (at_risk or tr("screens.projecting"))
+    at_risk = "At risk: 3 writes could be lost"
+    assert command_row(at_risk, 25_100_000).endswith(f"{at_risk} (as of 0:25.1)")
+    assert command_row(at_risk, None).endswith(at_risk)
+    assert "as of" not in command_row("", 25_100_000)
+
+
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+@pytest.mark.parametrize("everything", [False, True])
+def test_working_takes_a_row_only_on_request(size: tuple[int, int], everything: bool) -> None:
+    view = replace(first_cut(), display=DisplayOptions(frozenset(), (), (), everything))
+    usage = view.uptime.usage._replace(working="307 is 50% of 615 requests (promised: 50%)")
+    view = replace(view, uptime=replace(view.uptime, usage=usage))
+    assert ("307 is 50% of 615 requests" in draw_shift(size, view, look()).text()) == everything
+    assert top_bar_height(view) == 2 + everything
 
 
 @pytest.mark.parametrize(("stars", "shown"), [(2, "★★☆"), (3, "★★★")])

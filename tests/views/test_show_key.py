@@ -1,6 +1,7 @@
 """A level with `show`: replicas display their data, budgets are counts, and only the listed details are drawn."""
 
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -92,7 +93,7 @@ def test_a_detail_is_drawn_only_if_the_level_lists_it(detail, pattern):
 
 def test_a_level_without_the_key_has_the_full_screen():
     text = screen(run(prices(SHOW, ""), "strong", 1.5))
-    assert all(word in text for word in ("t1", "ATTENTION", "PAGER", "COPIES", "KNOBS", "KIWI", "promised"))
+    assert all(word in text for word in ("t1", "ATTENTION", "PAGER", "COPIES", "KNOBS", "KIWI", "so far"))
     assert "$" not in text
 
 
@@ -157,14 +158,15 @@ def test_the_uptime_budget_can_be_recomputed():
     offered = sum(map(len, session.service.arrivals.values()))
     missed, allowed = session.judge.meters.totals().missed, offered * 40 // 100
     assert missed > 0
-    text = screen(session)
+    view = build_shift_view(session)
+    text = draw_shift((200, 40), replace(view, display=view.display._replace(everything=True)), RenderState()).text()
     assert f"{missed} of {allowed} allowed failed requests used" in text
     assert f"{allowed} is 40% of {offered} requests" in text
 
 
 def test_wrong_answers_are_counted_where_each_costs_one():
     session = run(prices(), "eventual", 6)
-    assert re.search(rf"\b{len(session.judge.charges)} of \d+ allowed wrong answers used", screen(session, (80, 24)))
+    assert re.search(rf"\b{len(session.judge.charges)} of \d+ allowed wrong answers used", screen(session, (200, 24)))
 
 
 def test_priced_answers_are_added_up():
@@ -178,8 +180,10 @@ def test_priced_answers_are_added_up():
 def test_a_contract_is_shown_in_place_of_an_allowance():
     tickets = "register, keys: 1, reads: 70%", "tickets, seats: 80, reserve: 100%"
     level = prices(*tickets, "40%}", "40%, contracts: [no-oversell]}", SHOW, "show: {}")
-    assert "promise kept so far: no oversell" in screen(run(level, "eventual", 1), (80, 24))
-    assert "promise broken: no oversell" in screen(run(level, "eventual", 9), (80, 24))
+    assert "promise kept so far: no oversell" in screen(run(level, "eventual", 1))
+    broken = run(level, "eventual", 9)
+    assert "promise broken: no oversell" in screen(broken)
+    assert "promise broken" in screen(broken, (80, 24))
 
 
 @pytest.mark.parametrize("show", [SHOW, ""])

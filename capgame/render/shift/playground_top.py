@@ -5,8 +5,9 @@ from __future__ import annotations
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.indicators import star_spans
+from capgame.render.screen import WIDE_COLUMNS
 from capgame.render.state import RenderState
-from capgame.render.text import clip, first_that_fits, text_width
+from capgame.render.text import clip
 from capgame.values.units import format_clock
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.models import model_in_brief
@@ -37,12 +38,14 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
     canvas.put(x, 0, f"{clip(setting, max_width)} ▾", palette.you, palette.panel, bold=True, meta=target)
 
 
-def draw_model(canvas: Canvas, x: int, y: int, view: ShiftView, *, with_counts: bool) -> None:
-    """Draw the consistency model from `x` to the right edge, and `with_counts` what is used of its budget."""
+def draw_model(canvas: Canvas, x: int, y: int, view: ShiftView) -> None:
+    """Draw the harm done and the consistency model that counts it, from `x` or as far to the left as they need."""
     palette, key = canvas.palette, canvas.key_labels.get(MODEL_KEY, MODEL_KEY)
-    room, brief = canvas.width - x - text_width(key) - 6, model_in_brief(view.model)
-    label = first_that_fits(0 if with_counts else room, tr("playground.model-named", brief=brief, model=view.model))
-    chip = Span(f" {key} ", palette.background, True, palette.you, ("key", key))
-    end = canvas.put_spans(x, y, chip, Span(f" {label or clip(brief, room)} ▾ ", palette.you, meta=("key", key)))
-    if with_counts:  # the shortest wording ("3/34") would be read as a share of all answers
-        canvas.put(end, y, first_that_fits(canvas.width - end - 1, *view.truth.usage.texts[:-1]), palette.text)
+    brief = model_in_brief(view.model)
+    label = tr("playground.model-named", brief=brief, model=view.model) if canvas.width >= WIDE_COLUMNS else brief
+    spans = [
+        Span(f" {key} ", palette.background, True, palette.you, ("key", key)),
+        Span(f" {label} ▾  ", palette.you, meta=("key", key)),
+        Span(view.truth.usage.harm, palette.text, bold=True),
+    ]
+    canvas.put_spans(max(1, min(x, canvas.width - 1 - spans_width(spans))), y, *spans)

@@ -1,7 +1,7 @@
 """Lay out and draw the whole shift screen.
 
 The two breakpoints are independent. Under 100 columns, a drawer over the map replaces the side panel. Under 32 rows,
-the top bar, the headline and the timeline become compact. The headline, both budgets, walls, clients, the playhead and
+the timeline and the move bar become compact. The headline, both budgets, walls, clients, the playhead and
 the attention are always visible. Below 80x24 a notice is shown instead.
 """
 
@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
+from capgame.i18n import punctuate, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.timeline import draw_timeline
@@ -20,8 +21,9 @@ from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline, reserved_headline_height
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
-from capgame.render.shift.top_bar import draw_top_bar
-from capgame.render.state import RenderState
+from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
+from capgame.render.state import CommandLineState, RenderState
+from capgame.values.units import format_clock
 from capgame.views.shift.view import ShiftView
 
 MIN_MAP_HEIGHT = 8  # in fewer rows, chips overlap the clients
@@ -52,9 +54,7 @@ def has_side_panel(width: int, view: ShiftView) -> bool:
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     tall = height >= TALL_ROWS
     wide = width >= WIDE_COLUMNS
-    top_rows, min_headline_rows, timeline_rows = (4, 2, 5) if tall else (2, 2, 3)
-    if view.display is not None:
-        top_rows += 1  # a row for the budgets' counts
+    top_rows, min_headline_rows, timeline_rows = top_bar_height(view), 2, 5 if tall else 3
     if view.display is not None and not view.is_playground:
         min_headline_rows += 1  # enough for most alerts and prompts, so that the map stays where it is
         if not tall and len(view.regions) > 2 and not view.forecast:  # stacked regions need the axis's row
@@ -62,8 +62,6 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     if view.forecast:  # a row for each crowd, as far as the map can spare them
         crowd_count = len(view.forecast.crowds)
         timeline_rows += min(2, max(0, crowd_count - 2)) if tall else crowd_count > 1
-    top_rows += bool(view.products)  # a row for the products
-    top_rows += view.ledger is not None and (tall or view.display is None)  # otherwise the budgets give up a row
     has_side = has_side_panel(width, view)
     full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
@@ -103,12 +101,23 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     )
 
 
+def with_risk_note(view: ShiftView, state: RenderState) -> RenderState:
+    """Let an idle command row say what is at risk, and as of when if a newer projection is pending."""
+    if not view.at_risk or state.command.note or state.command.open:
+        return state
+    note = view.at_risk
+    if state.projection_pending and state.projected_at is not None:
+        note = punctuate("{} ({})", note, tr("screens.as-of", as_of=format_clock(state.projected_at)))
+    return replace(state, command=CommandLineState(note=note, short_note=view.at_risk))
+
+
 def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Canvas:
     width, height = size
     canvas = state.canvas(width, height)
     if is_too_small(width, height):
         draw_too_small_notice(canvas)
         return canvas
+    state = with_risk_note(view, state)
     parts = shift_layout(width, height, view, state)
     state = replace(state, side_panel_hidden=parts.side is None)
     for rect, draw in (

@@ -1,67 +1,51 @@
-"""The top bar: a title row, the two error budgets and, in a level with recovery, the ledger.
+"""The top bar: a title row, a row for both error budgets and, in a level with recovery, the ledger.
 
-While the current projection is being computed, the previous figures stay, with their time, and the score is dimmed.
+While the current projection is being computed, the previous figures stay, and the score is dimmed.
 """
 
 from __future__ import annotations
 
-from capgame.i18n import punctuate, tr, tr_around, tr_lazy
+from itertools import count
+
+from capgame.i18n import punctuate, tr, tr_around
 from capgame.levels.sections.display import ScreenDetail
-from capgame.render.budget import BUDGET_COLOURS, Gauge, draw_budgets
+from capgame.render.budget import Gauge, draw_budgets, gauge_areas
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.ledger import draw_ledger
 from capgame.render.indicators import format_percent
 from capgame.render.shift.playground_top import draw_model, draw_playground_title
 from capgame.render.state import RenderState
-from capgame.render.text import clip, first_that_fits, text_width
-from capgame.values.units import WHOLE_PPM, format_clock, format_share
+from capgame.render.text import clip, first_that_fits, text_width, wrap_whole_sentences
+from capgame.values.units import WHOLE_PPM, format_clock
 from capgame.views.shift.view import BudgetView, ProductView, ShiftView
 
-PROJECTING_TEXT = tr_lazy("screens.projecting")
 _MIN_STRATEGY_WIDTH = 8  # a shorter fragment of the name would be meaningless
 _INITIAL_SCORE = 1_000
 _COUNTDOWN_FROM_US = 15_000_000  # show "gone in 9s" when the budget will run out this soon
+_COUNTS_WIDTH = 50  # fits the longest wording of the counts, and a countdown
+_NARROW_COUNTS_WIDTH = 26  # at 80 columns, more would leave no bar
+
+
+def top_bar_height(view: ShiftView) -> int:
+    return 2 + sum((_shows_working(view), _shows_model(view), view.ledger is not None, bool(view.products)))
 
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
-    """Draw the title row and both budgets, on one row or two as the canvas's height allows."""
     (draw_playground_title if view.is_playground else _draw_title_row)(canvas, view, state)
-    rows = canvas.height
-    if view.products:
-        rows -= 1
-        _draw_products_row(canvas, rows, view, state)
+    area, gauges = Rect(1, 1, canvas.width - 2, 1), (_gauge(view, state, 0), _gauge(view, state, 1))
+    draw_budgets(canvas, area, *gauges)
+    rows = count(2)
+    if _shows_working(view):
+        y = next(rows)
+        for half, budget in zip(gauge_areas(area, *gauges), (view.uptime, view.truth), strict=True):
+            lines = wrap_whole_sentences(budget.usage.working, half.width, 1, clauses=True) or [budget.usage.working]
+            canvas.put(half.x, y, clip(lines[0], half.width), canvas.palette.muted)
+    if _shows_model(view):
+        draw_model(canvas, gauge_areas(area, *gauges)[1].x, next(rows), view)
     if view.ledger is not None:
-        rows -= 1
-        draw_ledger(canvas, view.ledger, 1, rows)
-    uptime, correctness = (_gauge(view, state, index, is_compact=rows < 3) for index in range(2))
-    right_x = 1 + canvas.width // 2
-    if view.is_playground and view.model and rows < 4:  # the model takes the place of the counts
-        correctness = correctness._replace(texts=("",))
-    draw_budgets(canvas, Rect(1, 1, canvas.width - 2, rows - 1), uptime, correctness)
-    if view.is_playground and view.model:
-        draw_model(canvas, right_x, 3 if rows >= 4 else 2, view, with_counts=rows < 4)
-    elif view.display is not None and rows >= 4:
-        for x, budget in ((1, view.uptime), (right_x, view.truth)):
-            canvas.put(x, 3, first_that_fits(right_x - 3, budget.usage.working), canvas.palette.muted)
-    if rows >= 4 and state.projection_pending:
-        last = last_known_risk(view.at_risk, state.projected_at, canvas.width - 2)
-        canvas.put_right(
-            canvas.width - 2, rows - 1, Span(last, canvas.palette.wrong if view.at_risk else canvas.palette.muted)
-        )
-    elif rows >= 4 and view.at_risk:
-        canvas.put_right(canvas.width - 2, rows - 1, Span(punctuate("{}.", view.at_risk), canvas.palette.wrong))
-
-
-def last_known_risk(at_risk: str, at: int | None, max_width: int) -> str:
-    """Describe what was at risk at time `at`, while a newer projection is pending."""
-    if at is None:
-        return at_risk or str(PROJECTING_TEXT)
-    if not at_risk:
-        return ""
-    return (
-        first_that_fits(max_width, punctuate("{} ({})", at_risk, tr("screens.as-of", as_of=format_clock(at))))
-        or at_risk
-    )
+        draw_ledger(canvas, view.ledger, 1, next(rows))
+    if view.products:
+        _draw_products_row(canvas, next(rows), view, state)
 
 
 def risk_text(budget: BudgetView) -> str:
@@ -69,34 +53,41 @@ def risk_text(budget: BudgetView) -> str:
     return tr("screens.budget-at-risk", times=budget.times) if budget.left_ppm < 0 and not budget.spent else ""
 
 
-def _gauge(view: ShiftView, state: RenderState, index: int, *, is_compact: bool) -> Gauge:
-    """Return the gauge of uptime (0) or correctness (1). A level that limits its details has only the counts."""
+def _shows_working(view: ShiftView) -> bool:
+    return view.display is not None and view.display.everything
+
+
+def _shows_model(view: ShiftView) -> bool:
+    return view.is_playground and bool(view.model)
+
+
+def _gauge(view: ShiftView, state: RenderState, index: int) -> Gauge:
+    """Return the gauge of uptime (0) or correctness (1)."""
     budget, palette = (view.uptime, view.truth)[index], state.palette
     left_ppm, at_risk_ppm = (-1, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
     flashes = bool(index and state.wrong_mark_progress)
-    gauge = Gauge(budget.name, left_ppm, budget.usage.texts, at_risk_ppm, flashes=flashes)
+    gauge = Gauge(budget.name, left_ppm, budget.usage.texts, at_risk_ppm, flashes=flashes, text_width=_COUNTS_WIDTH)
     # With several products, the other run may have shown a different one, so only scores are compared.
     if state.rival is not None and not view.products and view.shows(ScreenDetail.SCORE):
         sample = state.rival.sample
         gauge = gauge._replace(rival_ppm=sample.truth_left_ppm if index else sample.uptime_left_ppm)
-    share = Span(f"{format_percent(budget.value_ppm):<5}", palette.text, bold=True)
     if view.is_playground:
-        return gauge._replace(figure=share._replace(text=budget.usage.harm or share.text))
-    as_of = "" if budget.as_of is None else format_clock(budget.as_of, tenths=False)
-    risk = risk_text(budget) if view.display is None else ""
-    warning = risk or _countdown_text(budget)
-    if is_compact:
-        texts = (risk,) if risk else gauge.texts
-        return gauge._replace(figure=Span(as_of, palette.unanswered), texts=texts, is_urgent=bool(warning))
-    if view.display is not None:
-        return gauge
-    if as_of:
-        share = Span(f"{share.text} {tr('screens.as-of', as_of=as_of)}", palette.unanswered)
-    if warning:
-        return gauge._replace(figure=share, note=Span(warning, getattr(palette, BUDGET_COLOURS[index]), bold=True))
-    return gauge._replace(
-        figure=share, note=Span(tr("screens.promised", share=format_share(budget.slo_ppm)), palette.muted)
-    )
+        share = "" if budget.usage.harm else f"{format_percent(budget.value_ppm):<5}"  # the harm is beside the model
+        return gauge._replace(figure=Span(share, palette.text, bold=True))
+    warning = (risk_text(budget) if view.display is None else "") or _countdown_text(budget)
+    return gauge._replace(texts=_annotated_counts(budget, warning), is_urgent=bool(warning))
+
+
+def _annotated_counts(budget: BudgetView, warning: str) -> tuple[str, ...]:
+    """Return the wordings of the counts, longest first, each with the warning and the time of delayed figures."""
+    texts = budget.usage.texts
+    if warning and not budget.usage.broken:
+        texts = (*(f"{text}  {warning}" for text in texts), warning)
+    if budget.as_of is None:
+        return texts
+    time = format_clock(budget.as_of, tenths=False)
+    dated = tuple(f"{text} {tr('screens.as-of', as_of=time)}" for text in texts)
+    return dated if text_width(dated[-1]) <= _NARROW_COUNTS_WIDTH else (*dated, f"{texts[-1]} {time}")
 
 
 def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None:

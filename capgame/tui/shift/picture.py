@@ -21,9 +21,9 @@ from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice
 from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar
-from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout
+from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout, with_risk_note
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
-from capgame.render.shift.top_bar import draw_top_bar, last_known_risk
+from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import CommandLineState, RenderState
 from capgame.render.text import first_sentences, pad
 from capgame.tui.compat.common import begin_direct_update
@@ -61,7 +61,6 @@ _PAINTERS: dict[str, Callable[[Canvas, ShiftView, RenderState], None]] = {
     "action_bar": draw_action_bar, "moves": draw_move_bar, "command": draw_command_line,
 }  # fmt: skip
 MIN_INPUT_WIDTH = 24  # in cells
-NOTE_PADDING = 6  # cells of the command row that a note cannot use
 
 
 @dataclass(slots=True)
@@ -108,7 +107,8 @@ class ShiftPicture:
         if is_too_small(width, height):
             self._show_too_small(appearance)
             return
-        view, render_state = live_view.view, self._render_state(live_view, live, move_input, state, appearance)
+        view = live_view.view
+        render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
         render_state = self._motion.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
         if state.stepping:
             render_state = replace(render_state, dots=None)
@@ -166,9 +166,7 @@ class ShiftPicture:
     def _render_state(
         self, live_view: LiveView, live: LiveRun, move_input: MoveInput, state: ShiftScreenState, appearance: Appearance
     ) -> RenderState:
-        view, input_state, at_risk = live_view.view, move_input.state, live_view.view.at_risk
-        if at_risk and live_view.is_stale:
-            at_risk = last_known_risk(at_risk, live_view.projected_at, self.size[0] - NOTE_PADDING)
+        view, input_state = live_view.view, move_input.state
         folded = not has_side_panel(self.size[0], view)
         return RenderState(
             palette=appearance.palette,
@@ -192,7 +190,7 @@ class ShiftPicture:
             targets=input_state.targets,
             selected=input_state.selected,
             route_preview=input_state.preview_link,
-            command=_command_row(move_input, view, state.tip or ("" if self.size[1] >= TALL_ROWS else at_risk)),
+            command=_command_row(move_input, view, state.tip),
             side_panel_hidden=folded,
             drawer=state.drawer if folded else "",
             keys=self._footer(view, live, input_state, state),
