@@ -98,6 +98,8 @@ class RenderState:
     projected_at: int | None = None  # virtual time of that projection; None if there is none yet
     pause_reason: str = ""  # set if the game paused itself
     headline: Headline | None = None  # coaching text or a question; overrides the view's headline
+    headline_is_prompt: bool = False  # it answers the player's input, so it is not cut to two lines
+    offers_more: bool = False  # a key shows the rest of a headline that is cut
     focus: str = ""  # name of the focused node
     targets: Mapping[str, TargetHint] = field(default_factory=dict)  # keyed by node, group or region
     selected: frozenset[str] = frozenset()  # the targets of the move being entered

@@ -138,12 +138,14 @@ def test_rising_wrong_answer_mark_does_not_cover_customer_text(size: tuple[int, 
 
 def test_headline_text_has_priority_over_key_suggestions() -> None:
     """Its last words give the remedy, and `space` is in the footer anyway."""
-    says = "3 of 9 a second are wrong: n3 cannot hear n1, the primary. Its customers can still reach us."
+    says = (
+        "3 of 9 a second are wrong: n3 cannot hear n1, the primary. Its customers can still reach us on the internet."
+    )
     keys = (KeySuggestion("r", "route eu"), KeySuggestion("space", "go on"))
     canvas = look().canvas(80, 2)
     draw_headline(canvas, first_cut(), replace(look(), headline=Headline("EU READS THE PAST", "trouble", says, keys)))
     row = " ".join(canvas.text().split("\n")[1].split())
-    assert row == "primary. Its customers can still reach us. r route eu"
+    assert row == "Its customers can still reach us on the internet. r route eu"
 
 
 def test_cuts_and_forks_are_visible_without_colour() -> None:
@@ -323,5 +325,5 @@ def test_too_small_terminal_shows_the_required_size() -> None:
 def test_long_headline_does_not_cover_the_map():
     page = Headline("PAGE", "trouble", "Somebody has a great deal to say tonight. " * 6)
     parts = shift_layout(80, 24, first_cut(), replace(look(), headline=page))
-    assert parts.headline.height == 4
+    assert parts.headline.height == 3
     assert parts.map.y == parts.headline.bottom

@@ -111,7 +111,7 @@ def test_a_narrow_headline_wraps_its_keys():
     _, view = begin("home-crowd", "escrow", 1, "rebalance")
     keys = tuple(KeySuggestion(key, f"profiles.knob-{key}: now semi") for key in "abcde")
     headline = Headline("TUNE", "you", "Which knob?", keys)
-    canvas = RenderState().canvas(80, headline_height(headline, 80))
+    canvas = RenderState().canvas(80, headline_height(view, RenderState(headline=headline), 80))
     draw_headline(canvas, view, RenderState(headline=headline))
     assert [row.count("now semi") for row in canvas.text().splitlines()] == [0, 2, 2, 1]
 

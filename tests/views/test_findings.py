@@ -38,11 +38,22 @@ def read_out(session: Session) -> RenderState:
 def test_each_finding_starts_a_row_and_the_map_moves_down():
     session = probed("n1 n4", TAPE)
     look, seen = read_out(session), build_shift_view(session)
-    rows = [QuotableText(row[11:]) for row in draw_shift((80, 24), seen, look).text().splitlines()]
+    rows = [QuotableText(row[1:]) for row in draw_shift((80, 24), seen, look).text().splitlines()]
     assert any(row.startswith(quote("console.seen-running", node="n4")) for row in rows)
     parts = shift_layout(80, 24, seen, look)
     assert parts.headline.height > 2
     assert parts.map.y == parts.headline.bottom
+
+
+def test_findings_that_arrive_with_a_page_stay_whole():
+    session = probed("n1 n4", TAPE)
+    message = "Smoke. " * 30 + "\n\nn4 is fine."
+    run: Any = SimpleNamespace(pause_reason=SimpleNamespace(kind="page", message=message), session=session)
+    view = build_shift_view(session)
+    assert (
+        "n4 is fine."
+        in draw_shift((80, 24), view, RenderState(headline=_paused_headline(view, run, brief=True))).text()
+    )
 
 
 def test_many_findings_leave_the_map_its_minimum_height():

@@ -19,7 +19,7 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import draw_night, force_cause, seeds_with_cause
 from capgame.levels.paging import may_hide_fault, page_times
-from capgame.render.shift.screen import draw_shift
+from capgame.render.shift.headline import draw_headline
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.tui.engine.autopause import AutoPause
@@ -213,11 +213,13 @@ pages: [{at: 1s, say: Long before.}, {at: 5s, say: Just before.}, {at: 7s, say: 
 
 def test_resume_key_hint_is_the_last_to_be_dropped_for_a_long_page() -> None:
     session = run_until(small("{at: 1s, cut: n2 | n3, unseen: 4s}", WRITES), 2 * S)
-    run: Any = SimpleNamespace(pause_reason=SimpleNamespace(kind="page", message="Smoke. " * 17), session=session)
+    run: Any = SimpleNamespace(pause_reason=SimpleNamespace(kind="page", message="Smoke. " * 18), session=session)
     seen = build_shift_view(session)
     headline = _paused_headline(seen, run, brief=True)
     assert len(headline.suggestions) == 2
-    banner = draw_shift((80, 24), seen, RenderState(headline=headline)).text().splitlines()[3]
+    canvas = RenderState().canvas(80, 2)
+    draw_headline(canvas, seen, RenderState(headline=headline))
+    banner = canvas.text()
     assert tr("keys.resume") in banner
     assert "probe" not in banner
 

@@ -18,7 +18,7 @@ from capgame.render.map.cluster_map import draw_map, map_layout
 from capgame.render.map.layout import min_map_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
-from capgame.render.shift.headline import draw_headline, reserved_headline_height
+from capgame.render.shift.headline import MAX_TEXT_ROWS, draw_headline, headline_height
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
@@ -54,9 +54,10 @@ def has_side_panel(width: int, view: ShiftView) -> bool:
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     tall = height >= TALL_ROWS
     wide = width >= WIDE_COLUMNS
-    top_rows, min_headline_rows, timeline_rows = top_bar_height(view), 2, 5 if tall else 3
-    if view.display is not None and not view.is_playground:
-        min_headline_rows += 1  # enough for most alerts and prompts, so that the map stays where it is
+    top_rows, timeline_rows = top_bar_height(view), 5 if tall else 3
+    min_headline_rows = MAX_TEXT_ROWS
+    if not view.is_playground:
+        min_headline_rows += 1  # for an alert's keys, so that the map stays where it is
         if not tall and len(view.regions) > 2 and not view.forecast:  # stacked regions need the axis's row
             timeline_rows -= 1
     if view.forecast:  # a row for each crowd, as far as the map can spare them
@@ -66,11 +67,8 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
     move_rows = 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
-    headline_rows = reserved_headline_height(view, state, width, min_headline_rows)
-    # The map makes room for a pager alert, but must not move while the player is picking a target.
-    map_top = top_rows + (
-        headline_rows if state.headline is not None and state.headline.mood == "trouble" else min_headline_rows
-    )
+    headline_rows = max(min_headline_rows, headline_height(view, state, width))
+    map_top = top_rows + min_headline_rows  # a longer prompt covers the map, which must not move while picking on it
     action_rows = int(bool(state.actions))
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
     makes_room = state.headline is not None and state.headline.makes_room

@@ -38,6 +38,7 @@ PREPARE_DELAY_S = 0.25  # after this long on one moment, prepare to resume from 
 EXACT_VIEW_DELAY_S = 0.7  # after this long, fetch exact figures; doing so delays the next view
 MAX_PLAYBACK_STEP_S = 0.5  # longest step between two views during playback
 PREPARE_SLICE_S = 0.03  # preparation time per frame
+_MORE_KEY = "exclamation_mark"
 _HINTS_WHILE_PLAYING = frozenset({"past.on", "past.take_over", "past.close", "past.help"})
 
 
@@ -74,6 +75,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
             Binding(str(n), f"product({n})", tr_lazy("keyhelp.product"), show=False, id=f"past.product{n}")
             for n in range(1, 10)
         ),
+        Binding(_MORE_KEY, "more", tr_lazy("keyhelp.more"), show=False, id="past.more"),
         Binding("tab", "messages", tr_lazy("keys.messages"), id="past.messages"),
         Binding("enter", "take_over", tr_lazy("keys.play-on-from-here"), id="past.take_over"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="past.help"),
@@ -92,6 +94,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         self._played_at: float | None = None  # real time of the last playback step; None when stopped
         self.verified = False  # a replay whose claimed result was confirmed
         self._keeper_lost = False
+        self._expanded: Headline | None = None  # shown whole until the next key
         self._moved_at = 0.0  # so that preparation starts at once
         self._moment_changed = asyncio.Event()
 
@@ -166,9 +169,24 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         render_state = replace(
             self.render_state(self.footer_keys()),
             paused=not playing, pause_reason=status, latest_view=self._final_view, playhead=self.moment.at,
-            headline=LOST_HEADLINE if self.view.headline.hopeless else None,
+            headline=self._expanded or _headline(self.view), offers_more=True,
         )  # fmt: skip
         return draw_shift(size, self.view, render_state)
+
+    def action_more(self) -> None:
+        """Stop the playback and show the whole headline."""
+        if self.view is not None:
+            self._played_at = None
+            self._expanded = _headline(self.view)._replace(makes_room=True)
+            self.repaint()
+
+    def _collapse_headline(self) -> bool:
+        """Return whether it was expanded."""
+        if self._expanded is None:
+            return False
+        self._expanded = None
+        self.repaint()
+        return True
 
     def action_play(self) -> None:
         """Start or stop real-time playback. At the end of the run it restarts from the beginning."""
@@ -181,6 +199,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
 
     def go_to(self, moment: Moment) -> None:
         self._played_at = None
+        self._collapse_headline()
         if moment != self.moment:
             self.moment, self._moved_at = moment, time.perf_counter()
             self._moment_changed.set()
@@ -211,6 +230,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
     def action_product(self, number: int) -> None:
         """Show another product, whose views must be fetched again."""
         if self.view is not None and number <= len(self.view.products):
+            self._collapse_headline()
             self._past_views.shown, self._final_view = number - 1, None
             self._moment_changed.set()
 
@@ -235,7 +255,9 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
     async def on_key(self, event: events.Key) -> None:
         """Resume from this moment when a verb's key or `:` is pressed, and start that move."""
         key = self.resolve_key(event.key)
-        if self.uses_key(key) and key not in self.active_bindings:
+        if self._collapse_headline() and key in ("escape", _MORE_KEY):
+            event.stop().prevent_default()
+        elif self.uses_key(key) and key not in self.active_bindings:
             event.stop()
             event.prevent_default()
             self.action_take_over(event.key)
@@ -260,6 +282,10 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
 
     def on_mouse_scroll_down(self) -> None:
         self.action_second(1)
+
+
+def _headline(view: ShiftView) -> Headline:
+    return LOST_HEADLINE if view.headline.hopeless else view.headline
 
 
 async def _times_or_empty(fetch: Callable[[], Awaitable[tuple[int, ...]]]) -> tuple[int, ...]:

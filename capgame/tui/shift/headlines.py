@@ -9,7 +9,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
 from capgame.game.session import Session
-from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy, tr_prose
+from capgame.i18n import as_sentence, join_sentences, tr, tr_around, tr_lazy, tr_prose
 from capgame.levels.paging import may_hide_fault
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS, Move
@@ -19,7 +19,7 @@ from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.headline import suggestions_fit
 from capgame.render.shift.replica_logs import ROLES_WITHOUT_DATA
 from capgame.render.shift.screen import has_side_panel
-from capgame.render.text import text_width
+from capgame.render.text import first_sentences, text_width
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import describe_loss
@@ -30,7 +30,7 @@ from capgame.values.units import format_clock, format_seconds
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
-from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
+from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 BACK_SUGGESTION, HINT_SUGGESTION = (
     KeySuggestion("←", tr_lazy("keys.go-back")),
@@ -91,14 +91,21 @@ def choose_headline(
     return add_move_suggestions(stopped, view, run, width) if offers_moves and stopped.mood == "trouble" else stopped
 
 
+def has_prompt(input_state: InputState) -> bool:
+    """Return whether the headline is about what the player is entering."""
+    if input_state.mode is InputMode.TYPING:
+        return input_state.refused or input_state.typed_move is not None or input_state.typed_draft is not None
+    return input_state.mode is not InputMode.IDLE
+
+
 def _opening_headline(view: ShiftView, width: int, new_details: Container[str], *, coach: bool) -> Headline:
     side_panel = has_side_panel(width, view)
     if view.display is not None:
-        return introduction_headline(view, view.display.details, side_panel=side_panel)
+        return introduction_headline(view, view.display.details, side_panel=side_panel)._replace(makes_room=False)
     if coach:
         return _coach_headline(view)
     if any(detail in new_details for detail in ScreenDetail):
-        return introduction_headline(view, new_details, side_panel=side_panel)
+        return introduction_headline(view, new_details, side_panel=side_panel)._replace(makes_room=False)
     return view.headline._replace(suggestions=(KeySuggestion("space", tr("game.start-clock")),))
 
 
@@ -157,6 +164,7 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
             "trouble",
             reason.message + addition,
             suggestions,
+            makes_room=PARAGRAPH_BREAK in reason.message,  # a probe's findings arrived with the page
         )
     if reason is not None and reason.kind == "aftermath":
         return Headline(tr("aftermath.tag"), "trouble", reason.message, suggestions)
@@ -283,6 +291,20 @@ def loss_headline(view: ShiftView) -> Headline:
         debrief, watch = KeySuggestion("↵", tr("whatif.to-debrief")), KeySuggestion("space", tr("game.watch-on"))
         suggestions = (debrief, BACK_SUGGESTION, watch)
     return Headline(describe_loss(view).upper(), "trouble", outlook, suggestions)
+
+
+def loss_alert(view: ShiftView) -> Headline:
+    """Return the loss's headline with its cause. A final loss begins with the broken promise and the outlook."""
+    headline = loss_headline(view)
+    cause = view.broken or (view.headline.sentence if view.headline.urgent else "")
+    if view.savable:
+        if not cause and view.display is not None and view.at_risk:
+            cause = as_sentence(view.at_risk)
+        return headline._replace(sentence=join_sentences(cause, headline.sentence))
+    opening, _ = tr_around("scene.promised", "contract", contract="")
+    promise = first_sentences(cause[cause.index(opening) :]) if opening in cause else ""
+    evidence = map(str.strip, cause.split(promise)) if promise else (cause,)
+    return headline._replace(sentence=join_sentences(promise, headline.sentence, *evidence))
 
 
 @dataclass(slots=True)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
-from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy
+from capgame.i18n import tr, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.actions import HINT
 from capgame.render.animation import Animator
@@ -19,13 +19,13 @@ from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import CachedMap
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
 from capgame.render.shift.command_line import draw_command_line
-from capgame.render.shift.headline import draw_headline
+from capgame.render.shift.headline import draw_headline, headline_text, suggestions_fit
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar
 from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout, with_risk_note
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import CommandLineState, RenderState
-from capgame.render.text import first_sentences, pad
+from capgame.render.text import pad
 from capgame.tui.compat.common import begin_direct_update
 from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun
@@ -45,7 +45,13 @@ from capgame.tui.shift.footer_keys import (
     picking_keys,
     simple_keys,
 )
-from capgame.tui.shift.headlines import add_move_suggestions, choose_headline, loss_headline, recalled_page_headline
+from capgame.tui.shift.headlines import (
+    add_move_suggestions,
+    choose_headline,
+    has_prompt,
+    loss_alert,
+    recalled_page_headline,
+)
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.tui.shift.move_input import MoveInput
@@ -53,7 +59,7 @@ from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.views.shift.decisions import may_skip, no_decision_left, timing_matters
-from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
+from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 PART_NAMES = ("top", "map", "side", "headline", "timeline", "action_bar", "moves", "command", "keys", "small")
 _PAINTERS: dict[str, Callable[[Canvas, ShiftView, RenderState], None]] = {
@@ -116,6 +122,8 @@ class ShiftPicture:
         if everything or tag_moved or self._layout is None:
             self._layout = shift_layout(width, height, view, render_state)
             self._position_parts(self._layout)
+            is_cut = headline_text(view, render_state, width).is_cut
+            state.cut_headline = (render_state.headline or view.headline) if is_cut else None
         layout = self._layout
         update = begin_direct_update(self.parts["map"])
         self.parts["map"].show(self._draw_map(layout, view, render_state, everything=everything), update)
@@ -179,8 +187,10 @@ class ShiftPicture:
             projected_at=live_view.projected_at,
             rival=live_view.race.rival_at(view.now),
             headline=_with_ignored_pause(
-                _headline_override(view, live, input_state, state, self.size), live, input_state
+                _headline_override(view, live, input_state, state, self.size), live, input_state, self.size[0]
             ),
+            headline_is_prompt=has_prompt(input_state) or (state.banner is not None and state.banner.mood == "you"),
+            offers_more=input_state.mode is InputMode.IDLE and not state.settling,
             focus=state.focused_node,
             script=state.script,
             actions=state.actions,
@@ -263,21 +273,15 @@ def _headline_override(
 ) -> Headline | None:
     """Return the headline that replaces the shift's own, if any. Move input takes priority over other banners."""
     width, brief = size[0], size[1] < TALL_ROWS
+    if state.expanded_headline is not None:
+        return state.expanded_headline
     if state.recalled_page:
         return recalled_page_headline(live.session, state.recalled_page)
     if input_state.mode is InputMode.IDLE and not state.settling:
         if state.banner is not None:
             return state.banner
         if live.paused and live.pause_reason is not None and live.pause_reason.kind == "loss" and describe_loss(view):
-            banner, broken = (
-                loss_headline(view),
-                view.broken or (view.headline.sentence if view.headline.urgent else ""),
-            )
-            if not broken and view.display is not None and view.savable and view.at_risk:
-                broken = as_sentence(view.at_risk)
-            banner = banner._replace(
-                sentence=join_sentences(first_sentences(broken) if brief else broken, banner.sentence)
-            )
+            banner = loss_alert(view)
             return add_move_suggestions(banner, view, live, width) if view.is_simple and view.savable else banner
         if state.fast_forwarding and live.running and not live.skipping:
             return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
@@ -294,11 +298,15 @@ def _headline_override(
     )  # fmt: skip
 
 
-def _with_ignored_pause(banner: Headline | None, live: LiveRun, input_state: InputState) -> Headline | None:
-    """Say why the pause key did nothing in the banner, which is where the player is looking."""
+def _with_ignored_pause(banner: Headline | None, live: LiveRun, input_state: InputState, width: int) -> Headline | None:
+    """Say why the pause key did nothing among the banner's keys, which is where the player is looking."""
     if banner is None or not live.ignored_pause or input_state.mode is not InputMode.IDLE:
         return banner
-    return banner._replace(sentence=banner.sentence + PARAGRAPH_BREAK + tr("game.already-paused"), makes_room=True)
+    others = (suggestion for suggestion in banner.suggestions if suggestion.key != "space")
+    suggestions = (KeySuggestion("space", tr("game.already-paused")), *others)
+    while len(suggestions) > 1 and not suggestions_fit(suggestions, width):
+        suggestions = suggestions[:-1]
+    return banner._replace(suggestions=suggestions, offers_moves=True)
 
 
 def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> CommandLineState:

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from capgame.game.session import Session
 from capgame.render.state import PlannedFault
 from capgame.tui.preferences.keys import KeyHints
+from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import Headline, ShiftView
 
 INSPECT_DRAWER, PAGER_DRAWER = "inspect", "pager"
@@ -33,7 +35,33 @@ class ShiftScreenState:
     # Written by the screen:
     settling: bool = False
     banner: Headline | None = None  # replaces the headline until the clock resumes
+    # Written by `ShiftPicture`:
+    cut_headline: Headline | None = None  # the headline on screen, if only its beginning is
+    # Written by `read_more` and `stop_reading`:
+    expanded_headline: Headline | None = None  # a copy, because pausing may replace the headline
     recalled_page: int = 0  # the number, from 1, of a page that is being read again
+
+    @property
+    def can_read_more(self) -> bool:
+        return self.offers_help or self.cut_headline is not None or self.expanded_headline is not None
+
+    def read_more(self, session: Session) -> bool:
+        """Show all of a cut headline, or else go one page back. Return False if there is nothing to read."""
+        if self.cut_headline is not None:
+            self.expanded_headline, self.cut_headline = self.cut_headline._replace(makes_room=True), None
+            return True
+        pages = session.pages_between(-1, session.now) if self.offers_help else ()
+        expanded, self.expanded_headline = self.expanded_headline, None
+        self.recalled_page = self.recalled_page - 1 if self.recalled_page > 1 else len(pages)
+        if expanded and pages and all(line in expanded.sentence for line in read_page(session, pages[-1])):
+            self.recalled_page -= 1  # the headline was the latest page
+        return bool(expanded or pages)
+
+    def stop_reading(self) -> bool:
+        """Return to the usual headline. Return whether another was shown."""
+        was_reading = bool(self.expanded_headline or self.recalled_page)
+        self.expanded_headline, self.recalled_page = None, 0
+        return was_reading
 
     def change_focus(self, at: str, view: ShiftView) -> None:
         """Focus the "next" or "previous" node, or toggle the "node" inspector or the "pager"."""

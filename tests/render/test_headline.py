@@ -1,0 +1,90 @@
+"""A headline that the player did not ask for takes two lines, and leaves the map where it is."""
+
+from types import SimpleNamespace
+
+import pytest
+from every_verb import run_until
+from sampling import level_names, sample_cases
+
+from capgame.i18n import tr, tr_term, using_language
+from capgame.levels.catalogue import find_level
+from capgame.render.shift.headline import headline_text
+from capgame.render.shift.screen import draw_shift, shift_layout
+from capgame.render.state import RenderState
+from capgame.tui.engine.autopause import AutoPause
+from capgame.tui.preferences.options import PlayerOptions
+from capgame.tui.shift.headlines import _opening_headline, _paused_headline, add_move_suggestions, loss_alert
+from capgame.values.units import SECOND_US
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import Headline
+from tests.render.shift_views import first_cut
+
+LANGUAGES = ("en", "zh_CN")
+FIRST_LINE = "a" * 70 + "."  # fills the row beside "PAGE"
+
+
+def fit(sentence, **state):
+    return headline_text(first_cut(), RenderState(headline=Headline("PAGE", "trouble", sentence), **state), 80)
+
+
+def without_spaces(text):
+    return "".join(text.split())
+
+
+def assert_fits(view, headline, size):
+    state = RenderState(headline=headline, offers_more=True)
+    layout, text = shift_layout(*size, view, state), headline_text(view, state, size[0])
+    assert layout.map == shift_layout(*size, view, RenderState()).map
+    assert layout.headline.bottom == layout.map.y
+    assert len(text.lines) <= 2
+    rows = without_spaces("".join(draw_shift(size, view, state).text().splitlines()[layout.headline.y :][:2]))
+    assert all(without_spaces(line) in rows for line in text.lines)
+    is_whole = without_spaces("".join(text.lines)) == without_spaces((headline or view.headline).sentence)
+    assert is_whole != rows.endswith("!" + tr("game.more"))
+
+
+def test_the_second_line_uses_the_full_width_and_one_more_cell_drops_the_sentence():
+    second = "b" * 75 + " c."
+    assert fit(f"{FIRST_LINE} {second}") == ([FIRST_LINE, second], False)
+    assert fit(f"{FIRST_LINE} b{second}") == ([FIRST_LINE, ""], True)
+
+
+def test_a_single_long_sentence_is_cut_after_a_word():
+    assert fit("word " * 50).lines[1].endswith(" word …")
+
+
+def test_short_paragraphs_run_together_before_any_is_dropped():
+    assert fit("One.\n\nTwo.\nThree.") == (["One. Two. Three."], False)
+
+
+def test_a_prompt_stays_whole():
+    assert " ".join(fit("Sure. " * 50, headline_is_prompt=True).lines).count("Sure.") == 50
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", sample_cases(level_names(), 8))
+def test_headlines_of_shipped_levels_take_two_lines_and_do_not_move_the_map(name):
+    level = find_level(name)
+    start = run_until(level, 0)
+    paged = run_until(level, start.pages[0].at if start.pages else 10 * SECOND_US)
+    for language in LANGUAGES:
+        with using_language(language):
+            opening, view = build_shift_view(start), build_shift_view(paged)
+            run = SimpleNamespace(session=paged, pause_reason=AutoPause(PlayerOptions()).check_page(paged))
+            for size in ((80, 24), (120, 40)):
+                assert_fits(opening, _opening_headline(opening, size[0], (), coach=False), size)
+                page = add_move_suggestions(_paused_headline(view, run, brief=False), view, run, size[0])
+                for headline in (None, page, loss_alert(view)):
+                    assert_fits(view, headline, size)
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_a_loss_alert_begins_with_the_promise_and_the_outlook(language):
+    with using_language(language):
+        view = build_shift_view(run_until(find_level("sold-out"), 18 * SECOND_US, offer="crdt"))
+        alert = loss_alert(view)
+        shown = "".join(headline_text(view, RenderState(headline=alert), 80).lines)
+        expected = tr("scene.promised", contract=tr_term("no oversell")) + tr("game.cannot-win")
+        assert without_spaces(shown).startswith(without_spaces(expected))
+        assert sorted(without_spaces(alert.sentence)) == sorted(without_spaces(view.broken + tr("game.cannot-win")))
+        assert_fits(view, alert, (80, 24))
