@@ -176,7 +176,7 @@ async def test_the_clock_does_not_stop_for_the_failures_of_the_winning_move(tmp_
 async def test_pages_can_be_read_again_while_a_move_is_entered(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "payday", "crdt")
-        await player.press("exclamation_mark")
+        await player.press("full_stop", "exclamation_mark")
         assert tr("display.no-page-yet") in player.text
         shift = await begin(player, "payday", "escrow")
         while shift.live.session.now < 25 * S:

@@ -120,5 +120,6 @@ async def test_on_call_introduces_the_log_and_counts_budgets_as_the_main_campaig
     async with playing(tmp_path, size=SMALL, home=True) as player:
         await player.app.switch_screen(ShiftScreen(find_level("first-cut")))
         await player.look()
+        await player.press("exclamation_mark")
         assert quote("display.about-log") in player.text
         assert quote("screens.used-of-allowed", used=0) in player.text

@@ -301,19 +301,16 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Give the key to the open prompt, if there is one, before the bindings."""
         self.playback.cancel_fast_forward()
         input_state, key = self.move_input.state, self.resolve_key(event.key)
-        self._hide_recalled_page(key)
+        if key != _RECALL_KEY and self._stop_reading() and key == "escape":
+            event.stop().prevent_default()
+            return
         if input_state.mode is InputMode.TYPING and self.focused is None:  # a click beside the line took its focus
             self.set_focus(self.move_input.line)
             self.move_input.line.post_message(event.copy())
             event.stop().prevent_default()
             return
         if input_state.mode is InputMode.LEAVING:
-            await self.action_back()
-            if key == _CONFIRM_LEAVE_KEY and not self.view.now:
-                self._end(GoHome())
-            elif key == _CONFIRM_LEAVE_KEY:
-                self._state.settling = True
-                self.repaint()
+            await self._answer_leave_prompt(key)
             if key not in _MOVE_KEYS or key == _CONFIRM_LEAVE_KEY:
                 event.stop()
                 event.prevent_default()
@@ -331,6 +328,14 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 event.prevent_default()
                 return
         await super().on_key(event)
+
+    async def _answer_leave_prompt(self, key: str) -> None:
+        await self.action_back()
+        if key == _CONFIRM_LEAVE_KEY and not self.view.now:
+            self._end(GoHome())
+        elif key == _CONFIRM_LEAVE_KEY:
+            self._state.settling = True
+            self.repaint()
 
     def resolve_key(self, key: str) -> str:
         """Ignore rebindings while an argument is being picked, because candidates show their literal keys."""
@@ -359,7 +364,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         required = (_REQUIRED_ABILITIES.get(parameter, RunAbility.NONE) for parameter in parameters)
         if not starts_clock and any(ability not in self.live.abilities for ability in required):
             return False
-        if action == "recall_page" or parameters == ("skip",):
+        if action == "recall_page":
+            return self._state.can_read_more
+        if parameters == ("skip",):
             return self._state.offers_help
         if action == "details":
             return self.view.display is not None
@@ -426,22 +433,23 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self.repaint()
 
     def action_recall_page(self) -> None:
-        """Pause and show the latest page again, until the next key. Each further press goes one page back."""
-        session = self.live.session
-        count = len(session.pages_between(-1, session.now))
-        if count:
-            if not self.live.paused:
-                self.attempt.set_running(False)
-            shown = self._state.recalled_page
-            self._state.recalled_page = shown - 1 if shown > 1 else count
-        else:
+        """Pause and show all of a cut headline, or else the latest page. Each further press goes one page back."""
+        if not self._state.read_more(self.live.session):
             self.move_input.set_note(tr("display.no-page-yet"), refused=True)
+        elif not self.live.paused:
+            self.attempt.set_running(False)
         self.repaint()
 
-    def _hide_recalled_page(self, key: str = "") -> None:
-        if self._state.recalled_page and key != _RECALL_KEY:
-            self._state.recalled_page = 0
+    def on_click(self, event: events.Click) -> None:
+        """Textual calls the base class's handler as well, which passes a clicked key hint to `on_key`."""
+        target = click_target(event.style)
+        if target is None or target[0] != "key":
+            self._stop_reading()
+
+    def _stop_reading(self) -> bool:
+        if was_reading := self._state.stop_reading():
             self.repaint()
+        return was_reading
 
     def action_hint(self) -> None:
         """Pause and show the next hint as the headline."""
@@ -489,7 +497,6 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         """Pick a move's verb or argument, focus a node (a double click inspects it), or look back at a second."""
 
         async def click() -> None:
-            self._hide_recalled_page()
             if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
                 return
             is_past = target[0] == "second" and int(target[1]) * SECOND_US < self.view.now
