@@ -67,9 +67,10 @@ class HoldingsTracker:
             self.unsettled = dict.fromkeys(self.indexes)
         probe.inspector.trace_versions = self._trace_versions
         keys = list(self.unsettled)
-        for key, *states in zip(keys, *(probe.states(name, keys) for name in names), strict=True):
-            if self._states.get(key) != tuple(states) or (reader.is_sum and self.copies[key].gaps):
-                self._states[key] = tuple(states)
+        rows = zip(*(probe.states(name, keys) for name in names), strict=True) if names else [()] * len(keys)
+        for key, states in zip(keys, rows, strict=True):
+            if self._states.get(key) != states or (reader.is_sum and self._has_other_report(probe, key)):
+                self._states[key] = states
                 self._read(probe, names, key)
 
     def acknowledged_since(self, since_us: int) -> set[int]:
@@ -98,10 +99,22 @@ class HoldingsTracker:
             self._states.pop(key, None)
             yield self.indexes[key]
 
+    def _has_other_report(self, probe: ReplicaProbe, key: str) -> bool:
+        """A sum can gain or lose updates that cancel out."""
+        copies = self.copies[key]
+        for name in copies.values if copies.gaps else ():
+            applied = probe.applied(name, key) or frozenset()
+            for gap in copies.gaps:
+                if not (gap.ids <= applied if name in gap.holders else applied.isdisjoint(gap.ids)):
+                    return True
+        return not copies.is_known
+
     def _read(self, probe: ReplicaProbe, names: Sequence[str], key: str) -> None:
         index = self.indexes[key]
         stores = [name for name in names if probe.stores(name, key)]
         values = {name: value for name in stores if (value := probe.value(name, key)) is not None}
+        if (values or probe.inspector.shows_all_data) and not probe.inspector.polls_copies:
+            values = dict.fromkeys(stores, index.reader.spec.initial) | values
         if index.reader.is_sum:
             found = {name: index.gaps(value, probe.applied(name, key)) for name, value in values.items()}
         else:

@@ -54,7 +54,7 @@ class ReplicaProbe:
             states = list(map(self.nodes[name].copy_of, keys))
         except Exception:
             return [self.value(name, key) for key in keys]
-        if all(isinstance(state, (int, tuple)) for state in states):
+        if all(issubclass(kind, (int, tuple)) for kind in set(map(type, states))):
             return states
         return [self.value(name, key) for key in keys]  # a mutable state would change after it was read
 

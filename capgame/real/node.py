@@ -18,6 +18,7 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.handlers import on
 from capgame.sim.machine import Machine
 from capgame.sim.requests import Read, Refused, Reply, Request, Write
+from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.primary_backup.messages import FORWARD_TIMEOUT_US
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
@@ -35,6 +36,10 @@ class Servers(Protocol):
     def submit(self, node: ServerNode, request: Request, local: bool, on_reply: Callable[[Reply], None]) -> None: ...
 
     def appoint(self, verb: str, node: ServerNode) -> None: ...
+
+
+class ServerInspector(ReplicaInspector):
+    polls_copies = True
 
 
 class ServerNode(Strategy):
@@ -103,6 +108,7 @@ def real_strategy(simulated: type[Strategy], servers: Servers, backend: Backend)
     overrides: dict[str, Any] = {
         "verbs": tuple(verb for verb in simulated.verbs if verb in backend.verbs),
         "knobs": {name: backend.narrow(knob) for name, knob in simulated.knobs.items()},
+        "inspector_class": ServerInspector,
         "staff": staticmethod(lambda machine, cluster, boot: ServerNode(machine, cluster, boot, servers)),
         "operate": staticmethod(operate),
         "moot": staticmethod(_noop_reason),

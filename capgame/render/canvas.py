@@ -108,7 +108,8 @@ class Canvas:
         text = str(text)
         cells = text if text.isascii() and text.isprintable() else split_cells(text)
         end = x + len(cells)
-        left, right = max(x, 0), min(end, self.width)
+        left = x if x > 0 else 0
+        right = end if end < self.width else self.width
         if left >= right or not 0 <= y < self.height:
             return end
         count = right - left
@@ -161,9 +162,13 @@ class Canvas:
         self.fill(x + 1, y + 1, width - 2, height - 2, colour)
         self.put(x, y, "▗" + "▄" * (width - 2) + "▖", colour)
         self.put(x, y + height - 1, "▝" + "▀" * (width - 2) + "▘", colour)
-        for row in range(y + 1, y + height - 1):
-            self.put(x, row, "▐", colour)
-            self.put(x + width - 1, row, "▌", colour)
+        self._put_column(x, y + 1, height - 2, "▐", colour)
+        self._put_column(x + width - 1, y + 1, height - 2, "▌", colour)
+
+    def _put_column(self, x: int, y: int, height: int, glyph: str, fg: str) -> None:
+        for row in range(max(y, 0), min(y + height, self.height)) if 0 <= x < self.width else ():
+            _overwrite_cells(self._chars[row], x, glyph, 0, 1)
+            self._fg[row][x], self._attr[row][x] = fg, 0
 
     def box(self, x: int, y: int, width: int, height: int, fg: str) -> None:
         """Draw a rounded outline, leaving the inside unchanged."""
@@ -171,9 +176,8 @@ class Canvas:
             return
         self.put(x, y, "╭" + "─" * (width - 2) + "╮", fg)
         self.put(x, y + height - 1, "╰" + "─" * (width - 2) + "╯", fg)
-        for row in range(y + 1, y + height - 1):
-            self.put(x, row, "│", fg)
-            self.put(x + width - 1, row, "│", fg)
+        self._put_column(x, y + 1, height - 2, "│", fg)
+        self._put_column(x + width - 1, y + 1, height - 2, "│", fg)
 
     def heading(self, x: int, y: int, width: int, title: str, note: str = "") -> None:
         """Draw a section heading, `TITLE ──────── note`. The note is omitted if it does not fit."""

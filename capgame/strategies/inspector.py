@@ -32,6 +32,7 @@ class ReplicaInspector:
 
     merges_updates = False  # whether replicas that meet keep the updates of both
     shows_all_data = False  # whether an update that is in no copy, log, hint or stopped disk is nowhere else either
+    polls_copies = False  # whether None from `copy_of` means "not read yet" rather than "never arrived"
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster

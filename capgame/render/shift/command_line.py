@@ -30,7 +30,9 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
     if line.note and end + 2 < canvas.width - 1:
         max_width = canvas.width - end - 3
         note = clip(line.short_note if line.short_note and text_width(line.note) > max_width else line.note, max_width)
-        canvas.put_right(canvas.width - 2, 0, Span(note, palette.unanswered if line.refused else palette.muted))
+        x = canvas.put_right(canvas.width - 2, 0, Span(note, palette.unanswered if line.refused else palette.muted))
+        if not (line.text or line.completion or line.open):
+            canvas.put_spans(1, 0, *legend_spans(canvas, view.copies, x - 4))
 
 
 def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:

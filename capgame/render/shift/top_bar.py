@@ -27,7 +27,7 @@ _NARROW_COUNTS_WIDTH = 26  # at 80 columns, more would leave no bar
 
 
 def top_bar_height(view: ShiftView) -> int:
-    return 2 + sum((_shows_working(view), _shows_model(view), view.ledger is not None, bool(view.products)))
+    return 2 + sum((view.shows_everything, _shows_model(view), view.ledger is not None, bool(view.products)))
 
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -35,7 +35,7 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     area, gauges = Rect(1, 1, canvas.width - 2, 1), (_gauge(view, state, 0), _gauge(view, state, 1))
     draw_budgets(canvas, area, *gauges)
     rows = count(2)
-    if _shows_working(view):
+    if view.shows_everything:
         y = next(rows)
         for half, budget in zip(gauge_areas(area, *gauges), (view.uptime, view.truth), strict=True):
             lines = wrap_whole_sentences(budget.usage.working, half.width, 1, clauses=True) or [budget.usage.working]
@@ -51,10 +51,6 @@ def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
 def risk_text(budget: BudgetView) -> str:
     """Return "AT RISK 1.4× budget" if it is overspent only by losses that can still be undone."""
     return tr("screens.budget-at-risk", times=budget.times) if budget.left_ppm < 0 and not budget.spent else ""
-
-
-def _shows_working(view: ShiftView) -> bool:
-    return view.display is not None and view.display.everything
 
 
 def _shows_model(view: ShiftView) -> bool:

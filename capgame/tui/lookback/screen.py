@@ -18,6 +18,7 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.render.actions import STEP
 from capgame.render.canvas import Canvas, ClickTarget
+from capgame.render.copies.merge import MergeAnimation
 from capgame.render.footer import draw_key_hints
 from capgame.render.shift.screen import draw_shift
 from capgame.rewind.past import Moment, MomentKind, moments_of_kind
@@ -94,6 +95,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         self._played_at: float | None = None  # real time of the last playback step; None when stopped
         self.verified = False  # a replay whose claimed result was confirmed
         self._keeper_lost = False
+        self._merge = MergeAnimation()
         self._expanded: Headline | None = None  # shown whole until the next key
         self._moved_at = 0.0  # so that preparation starts at once
         self._moment_changed = asyncio.Event()
@@ -164,12 +166,16 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         loading_label = tr("game.going-to", at=format_clock(self.moment.at)) if self.view.now != self.moment.at else ""
         status = UNAVAILABLE_TEXT if self._keeper_lost else loading_label or tr("game.looking-back")
         playing = self._played_at is not None and not self._keeper_lost
+        merge = self._merge.frame(self.view, self.view.now / SECOND_US)  # it plays at normal speed
         if playing:
             status = tr("site.verified-replay") if self.verified else tr("site.replay")
+        if not playing or self.game.appearance.reduced_motion:
+            merge = None
+            self._merge.skip()
         render_state = replace(
             self.render_state(self.footer_keys()),
             paused=not playing, pause_reason=status, latest_view=self._final_view, playhead=self.moment.at,
-            headline=self._expanded or _headline(self.view), offers_more=True,
+            headline=self._expanded or _headline(self.view), offers_more=True, merge=merge,
         )  # fmt: skip
         return draw_shift(size, self.view, render_state)
 

@@ -9,7 +9,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass
 
 from capgame.game.session import Session
-from capgame.i18n import as_sentence, join_sentences, tr, tr_around, tr_lazy, tr_prose
+from capgame.i18n import as_sentence, join_sentences, tr, tr_lazy, tr_prose
 from capgame.levels.paging import may_hide_fault
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS, Move
@@ -101,11 +101,11 @@ def has_prompt(input_state: InputState) -> bool:
 def _opening_headline(view: ShiftView, width: int, new_details: Container[str], *, coach: bool) -> Headline:
     side_panel = has_side_panel(width, view)
     if view.display is not None:
-        return introduction_headline(view, view.display.details, side_panel=side_panel)._replace(makes_room=False)
+        return introduction_headline(view, view.display.details, side_panel=side_panel)
     if coach:
         return _coach_headline(view)
     if any(detail in new_details for detail in ScreenDetail):
-        return introduction_headline(view, new_details, side_panel=side_panel)._replace(makes_room=False)
+        return introduction_headline(view, new_details, side_panel=side_panel)
     return view.headline._replace(suggestions=(KeySuggestion("space", tr("game.start-clock")),))
 
 
@@ -301,10 +301,8 @@ def loss_alert(view: ShiftView) -> Headline:
         if not cause and view.display is not None and view.at_risk:
             cause = as_sentence(view.at_risk)
         return headline._replace(sentence=join_sentences(cause, headline.sentence))
-    opening, _ = tr_around("scene.promised", "contract", contract="")
-    promise = first_sentences(cause[cause.index(opening) :]) if opening in cause else ""
-    evidence = map(str.strip, cause.split(promise)) if promise else (cause,)
-    return headline._replace(sentence=join_sentences(promise, headline.sentence, *evidence))
+    promise = first_sentences(cause)
+    return headline._replace(sentence=join_sentences(promise, headline.sentence, cause.removeprefix(promise).strip()))
 
 
 @dataclass(slots=True)

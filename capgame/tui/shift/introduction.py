@@ -21,11 +21,13 @@ def introduction_headline(view: ShiftView, details: Container[str], *, side_pane
     elif view.products:
         lines.insert(0, tr("display.about-products"))
     start = KeySuggestion("space", tr("game.start-clock"))
-    return Headline(tr("display.ready"), "you", PARAGRAPH_BREAK.join((task, *lines)), (start,), makes_room=True)
+    return Headline(tr("display.ready"), "you", PARAGRAPH_BREAK.join((task, *lines)), (start,))
 
 
 def _is_detail_visible(view: ShiftView, detail: ScreenDetail, *, side_panel: bool) -> bool:
     """Return whether the detail is visible with this strategy and screen size."""
+    if not view.shows(detail):
+        return False
     match detail:
         case ScreenDetail.TERMS:
             return any(node.epoch_letter for node in view.nodes)

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field, replace
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.actions import HINT
-from capgame.render.animation import Animator
 from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.timeline import draw_timeline
 from capgame.render.footer import draw_key_hints
@@ -75,7 +74,6 @@ class ShiftPicture:
     draw_top: Callable[[Canvas, ShiftView, RenderState], None] = draw_top_bar  # replaced during a week's night
     size: tuple[int, int] = (0, 0)
     real_us: int = 0  # total real time elapsed
-    _motion: Animator = field(default_factory=Animator)
     _static_map: CachedMap | None = None  # the last map painted, without messages
     _tag_share: float = 0.0  # the headline tag's slide-in progress at the last paint
     _placed: tuple[Rect | None, ...] = ()
@@ -115,7 +113,7 @@ class ShiftPicture:
             return
         view = live_view.view
         render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
-        render_state = self._motion.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
+        render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
         if state.stepping:
             render_state = replace(render_state, dots=None)
         tag_moved, self._tag_share = self._tag_share != render_state.tag_progress, render_state.tag_progress

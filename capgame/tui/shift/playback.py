@@ -3,7 +3,7 @@
 The speed is remembered between shifts, but a shift never starts faster than 1×, or its first seconds would be missed.
 After the first page, quiet stretches are fast-forwarded until a key is pressed. Once no decision is left, the rest of
 the shift is, until the player slows it down. While a probe's result is on screen, which lasts a few seconds, the speed
-is limited to 1×.
+is limited to 1×. So it is while copies merge, until a key is pressed.
 """
 
 from __future__ import annotations
@@ -157,23 +157,33 @@ class PlaybackControls:
         self._set_speed()
         return ""
 
-    def update_fast_forward(self) -> None:
+    def update_speed(self, *, may_hurry: bool) -> None:
+        if may_hurry:
+            self._update_fast_forward()
+        self._set_speed()
+
+    def _update_fast_forward(self) -> None:
         """Fast-forward while the night is quiet, or no decision is left."""
         session = self._attempt.live.session
         self._only_watching = self._state.offers_help and no_decision_left(session)
-        calm = self._is_calm(session) and not has_active_probe(session)
+        calm = self._is_calm(session) and not self._has_something_to_see
         self._fast_forward_cancelled = self._fast_forward_cancelled and calm
         self._state.fast_forwarding = calm and not self._fast_forward_cancelled
-        self._set_speed()
 
     def _is_calm(self, session: Session) -> bool:
         is_urgent = self._live_view.view.headline.urgent
         return not is_urgent and is_quiet(session, decision_window_us=self.decision_window_us)
 
-    def cancel_fast_forward(self) -> None:
+    def on_any_key(self) -> None:
+        """End a merge's animation, or a fast-forward."""
+        self._state.animator.merge.skip()
         if self._state.fast_forwarding:
             self._state.fast_forwarding, self._fast_forward_cancelled = False, True
             self._set_speed()
+
+    @property
+    def _has_something_to_see(self) -> bool:
+        return self._state.animator.merge.is_active or has_active_probe(self._attempt.live.session)
 
     @property
     def _hurries(self) -> bool:
@@ -188,7 +198,7 @@ class PlaybackControls:
         name, factor = SPEEDS[self._speed_index]
         if automatic := self._automatic_speed():
             name, factor = f"▸▸ {automatic:g}×", automatic
-        if factor > 1 and has_active_probe(live.session) and not live.skipping:
+        if factor > 1 and self._has_something_to_see and not live.skipping:
             name, factor = SPEEDS[NORMAL_SPEED_INDEX]
         live.speed, self._state.speed_name = factor, name
 

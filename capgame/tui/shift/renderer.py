@@ -77,7 +77,8 @@ class ShiftRenderer:
         self.picture.real_us += real_us
         may_change = self._live_view.poll(live, real_us)
         state_changed = due or self._live_view.just_projected or live.running != was_running
-        scope = self._scheduler.frame(real_us, moving=was_running, state_changed=state_changed, may_change=may_change)
+        moving = was_running or self._state.animator.merge.is_active  # the clock often stops at a merge
+        scope = self._scheduler.frame(real_us, moving=moving, state_changed=state_changed, may_change=may_change)
         if scope is not RepaintScope.NOTHING:
             self._show(everything=scope is RepaintScope.ALL)
         return scope

@@ -269,8 +269,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         is_due = self.live.session.now == due or self.live.skipping  # a skip covers seconds in each frame
         scope = self.renderer.frame(real_us, was_running=was_running, due=is_due)
         if scope is RepaintScope.ALL:
-            if not self._manual_clock:
-                self.playback.update_fast_forward()
+            self.playback.update_speed(may_hurry=not self._manual_clock)
             split = self.view.headline.tag if self.view.headline.urgent else ""
             if self.attempt.check_loss_and_split(self._live_view.current_loss(self.live.session), split):
                 self.repaint()
@@ -299,7 +298,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     async def on_key(self, event: events.Key) -> None:
         """Give the key to the open prompt, if there is one, before the bindings."""
-        self.playback.cancel_fast_forward()
+        self.playback.on_any_key()
         input_state, key = self.move_input.state, self.resolve_key(event.key)
         if key != _RECALL_KEY and self._stop_reading() and key == "escape":
             event.stop().prevent_default()
@@ -368,8 +367,6 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             return self._state.can_read_more
         if parameters == ("skip",):
             return self._state.offers_help
-        if action == "details":
-            return self.view.display is not None
         if action == "product":
             return len(self.view.products) > 1
         return action != "move" or not parameters or self.move_input.has_verb(str(parameters[0]))

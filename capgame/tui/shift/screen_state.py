@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from capgame.game.session import Session
+from capgame.render.animation import Animator
 from capgame.render.state import PlannedFault
 from capgame.tui.preferences.keys import KeyHints
 from capgame.views.shift.pager import read_page
@@ -36,6 +37,7 @@ class ShiftScreenState:
     settling: bool = False
     banner: Headline | None = None  # replaces the headline until the clock resumes
     # Written by `ShiftPicture`:
+    animator: Animator = field(default_factory=Animator)
     cut_headline: Headline | None = None  # the headline on screen, if only its beginning is
     # Written by `read_more` and `stop_reading`:
     expanded_headline: Headline | None = None  # a copy, because pausing may replace the headline

@@ -240,7 +240,7 @@ class KeySuggestion(NamedTuple):
     label: str  # "route eu"
 
 
-PARAGRAPH_BREAK = "\n\n"  # in a headline: the text after it starts a new row and is never cut short
+PARAGRAPH_BREAK = "\n\n"  # in a headline: the text after it starts a new row
 
 
 class Headline(NamedTuple):

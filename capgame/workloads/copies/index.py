@@ -12,7 +12,7 @@ from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.registers.durability import stored_value
 from capgame.history.operation import Operation
 from capgame.values.sequential import State
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, UpdateReport
+from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps
 from capgame.workloads.copies.sets import SetReader
 
 
@@ -132,17 +132,16 @@ class SumIndex(UpdateIndex):
             del self._irregular[update.id]
 
     def gaps(self, value: State, applied: Set[int] | None) -> Gaps | None:
-        """Return None for a report that the value contradicts."""
+        """Return None for a report that the value contradicts, as in `SumReader.contradicts`."""
         if applied is None:
             return None
         missing = self._ids - applied
-        rest = value - self.total + sum(map(self._amounts.__getitem__, missing))
-        if rest != self.reader.spec.initial:
-            irregular = [op for op in self._irregular.values() if op.id in applied]
-            rest += sum(self._amounts.get(op.id, 0) for op in irregular)
-            if self.reader.contradicts(self.key, irregular, {"": rest}, {"": UpdateReport(applied)}):
-                return None
-        return Gaps(missing)
+        surplus = value - self.reader.spec.initial - self.total + sum(map(self._amounts.__getitem__, missing))
+        for op in map(self._irregular.__getitem__, self._irregular.keys() & applied if surplus else ()):
+            optional = self.reader.amount(op, self.key) * (op.attempts - (op.id in self._ids))
+            if optional * surplus > 0:
+                surplus = 0 if abs(optional) >= abs(surplus) else surplus - optional
+        return None if surplus else Gaps(missing)
 
 
 def create_index(reader: CopyReader, key: str) -> UpdateIndex:
