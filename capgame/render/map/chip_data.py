@@ -23,6 +23,7 @@ from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark
 from capgame.views.shift.view import NodeView, ShiftView
 
 ROWS_WITH_COUNTS = 3  # below the name
+_WIDE_CHIP = 26  # has room to spell out a term
 
 
 class PictureOptions(NamedTuple):
@@ -64,7 +65,7 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
     counts = picture.counts if picture else ()
     has_counts_row = rect.height >= ROWS_WITH_COUNTS and not (picture and picture.large)
     top, bottom = rect.y, rect.bottom
-    details = _detail_spans(canvas, node, view)
+    details = _detail_spans(canvas, node, view, is_wide=rect.width >= _WIDE_CHIP)
     if not is_value_beside_name(rect, picture, view):
         reserved = min(spans_width(details), rect.width // 2) if view.shows_everything else 0
         if picture and counts and not has_counts_row and not reserved:
@@ -92,14 +93,17 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
         draw_picture(canvas, area, picture, options.name_width, before, merge.progress)
 
 
-def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView) -> list[Span]:
+def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool) -> list[Span]:
     """Return the details in order of importance."""
     palette, spans = canvas.palette, []
     if node.waiting and view.shows(ScreenDetail.LOAD):
         spans.append(Span(f" q{node.waiting}", palette.unanswered, bold=True))
     if node.epoch_letter and view.shows(ScreenDetail.TERMS):
         colour = palette.unanswered if node.role == "candidate" else palette.muted
-        spans.append(Span(f" {node.epoch_letter}{node.epoch}", colour))
+        word = tr_term("term" if node.epoch_letter == "t" else "epoch") + " "
+        spans.append(
+            Span(f" {word if is_wide and not view.shows_everything else node.epoch_letter}{node.epoch}", colour)
+        )
     if node.newest is not None and not node.own_count and view.shows(ScreenDetail.LOG):
         colour = palette.unanswered if node.lag else palette.data
         lag = f" {node.lag:+d}" if node.lag else ""

@@ -218,7 +218,7 @@ def _free_cell_on_link(layout: MapLayout, a: str, b: str, labels: Sequence[Rect]
     x1, y1 = layout.centre(b)
     positions = [
         (int(x0 + (x1 - x0) * progress) // 2, int(y0 + (y1 - y0) * progress) // 4)
-        for progress in (0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74)
+        for progress in (0.5 + side * step / 50 for step in range(20) for side in (-1, 1))
     ]
     taken = [*layout.chips.values(), *layout.customers.values(), *labels]
     return next(
