@@ -206,7 +206,7 @@ def _chip_size(regions: list[list[_Arrangement]], *, is_low: bool) -> tuple[int,
     for height in range(1, (_MAX_LOW_CHIP_HEIGHT if is_low else _MAX_CHIP_HEIGHT) + 1):
         widths = (max(own.widest(height) for own in arrangements) for arrangements in regions)
         width = min([max(34, 4 * height + 6), *widths])
-        if width >= _MIN_CHIP_WIDTH or height == 1:
+        if width >= max(_MIN_CHIP_WIDTH, 3 * height) or height == 1:
             sizes.append(Rect(0, 0, width or _MIN_CHIP_WIDTH, height))
     # The margin favours a width that holds words, and the rest a second row.
     best = max(sizes, key=lambda size: (size.height > 1, (size.width - 8) * chip_inside(size).height))
@@ -214,12 +214,11 @@ def _chip_size(regions: list[list[_Arrangement]], *, is_low: bool) -> tuple[int,
 
 
 def _ring_points(count: int) -> list[tuple[float, float]]:
-    """Return points on a circle, starting at the top, stretched to touch all four sides."""
+    """Return points on a circle, starting at the top, pushed towards the sides because chips are wide."""
     angles = [2 * math.pi * index / count for index in range(count)]
     widest, lowest = max(map(math.sin, angles)), 1 - min(map(math.cos, angles))
-    return [
-        (round(0.5 + math.sin(angle) / widest / 2, 6), round((1 - math.cos(angle)) / lowest, 6)) for angle in angles
-    ]
+    points = ((round(math.sin(angle) / widest, 6), round((1 - math.cos(angle)) / lowest, 6)) for angle in angles)
+    return [(0.5 + math.copysign(math.sqrt(abs(x)), x) / 2, y) for x, y in points]
 
 
 def _grid_points(count: int, columns: int) -> list[tuple[float, float]]:
