@@ -1,6 +1,7 @@
-"""Make the README's animation from a replay: `python .github/pictures/animate.py [REPLAY] [--out FILE]`.
+"""Make the README's animation: `python .github/pictures/animate.py [REPLAY] [--out FILE]`.
 
-The replay is simulated again and verified, and each frame is the game's own shift screen. The result is one looping
+By default it is the first level's night under Raft and under a CRDT, one above the other. A replay is simulated again and
+verified instead. Each frame is the game's own shift screen. The result is one looping
 SVG. Most of a screen stays the same from frame to frame, so each shape is written once for every stretch of frames in
 which it is visible. With `--what-if`, the frames step along the dial of Overbooked instead.
 """
@@ -17,7 +18,7 @@ from itertools import groupby
 from pathlib import Path
 
 from capgame.errors import CapgameError
-from capgame.game.headless import RunChoices
+from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.records.replay_file import BYTES_MAX
@@ -37,12 +38,27 @@ from capgame.views.debrief.plays import measure_play
 from capgame.views.debrief.what_if import WhatIf
 
 FOLDER = Path(__file__).parent
-REPLAY = FOLDER.parents[1] / "saves" / "reference" / "two-out-of-three.capreplay"
 SIZE = (100, 28)
 FRAME_S = 0.125  # frames are recorded four times a second, so this is twice the game's speed
+PANE_SIZE, PANE_ROWS = (80, 24), 19  # of each strategy's screen, and how much of the upper one is shown
 FRAMES_PER_STOP = 6
 COLOURS = DARK_THEME["foreground"], DARK_THEME["background"]
 BACKGROUND = re.compile(r'<rect [^>]* fill="#\w+"/>')  # of a run of cells; must be drawn under the glyphs
+
+
+def draw_both_strategies() -> list[str]:
+    level, films = find_level("sold-out"), []
+    for offer in ("raft", "crdt"):
+        recorder = FrameRecorder(level)
+        run = run_level(level, strategy=offer, hooks=recorder.hooks, begun=recorder.on_session_start)
+        films.append([canvas for _, canvas in draw_frames(recorder.finish(run.result), PANE_SIZE)])
+    frames = []
+    for upper, lower in zip(*films, strict=True):
+        canvas = upper.blank(upper.width, PANE_ROWS + lower.height - 1)
+        canvas.paste(0, 0, upper)
+        canvas.paste(0, PANE_ROWS, lower)
+        frames.append(canvas_to_svg(canvas, *COLOURS))
+    return frames
 
 
 def draw_replay(replay_path: str) -> list[str]:
@@ -112,13 +128,16 @@ def animated_group(shapes: Sequence[str], visible: set[int], frame_count: int) -
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("replay", nargs="?", default=str(REPLAY))
+    parser.add_argument("replay", nargs="?")
     parser.add_argument("--out", type=Path)
     parser.add_argument("--what-if", action="store_true")
     options = parser.parse_args()
     try:
         with tempfile.TemporaryDirectory() as saves:
-            frames = asyncio.run(draw_dial(Path(saves))) if options.what_if else draw_replay(options.replay)
+            if options.what_if:
+                frames = asyncio.run(draw_dial(Path(saves)))
+            else:
+                frames = draw_replay(options.replay) if options.replay else draw_both_strategies()
     except CapgameError as error:
         parser.exit(error.exit_code, f"{error}\n")
     out = options.out or FOLDER / ("what-if.svg" if options.what_if else "play.svg")

@@ -30,6 +30,7 @@ class Mark(StrEnum):
     ABSENT = "absent"  # not stored here
 
 
+REMOVAL_SIGN = "−"  # before the name of an item, if the update removes it
 HARM_MARKS = (Mark.OVER, Mark.LOST, Mark.RETURNED, Mark.LEAKED, Mark.WAITING)
 
 

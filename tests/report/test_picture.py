@@ -86,12 +86,13 @@ def visible_texts(element: ElementTree.Element, share: float) -> set[str]:
 
 
 @pytest.mark.slow
-def test_animation_script_draws_the_partition_of_its_replay() -> None:
+def test_animation_script_draws_the_partition_and_the_oversell() -> None:
     script = runpy.run_path(str(ANIMATE))
-    animation = ElementTree.fromstring(script["combine_frames"](script["draw_replay"](str(script["REPLAY"]))))
-    before, during = ("".join(visible_texts(animation, share)) for share in (0.05, 0.4))
+    animation = ElementTree.fromstring(script["combine_frames"](script["draw_both_strategies"]()))
+    before, during = ("".join(visible_texts(animation, share)) for share in (0.05, 0.6))
     assert "cutoff" not in before
     assert "cutoff" in during
+    assert "oversold" in during
 
 
 def test_svg_is_well_formed_and_self_contained() -> None:

@@ -51,7 +51,10 @@ def fit_picture(picture: CopyPicture, width: int, rows: int, names: int = 0) -> 
         return Grid(_named_cells(parts, columns * rows), rows, (width + 1) // columns)
     if picture.scale is Scale.RECENT:
         rest = sum(part.size for part in parts[1:])
-        parts = (parts[0]._replace(size=min(parts[0].size, max(room - rest, rest))), *parts[1:])
+        parts = (
+            parts[0]._replace(size=min(parts[0].size, room - rest if 4 * rest <= 3 * room else 4 * rest)),
+            *parts[1:],
+        )
         room = min(room, parts[0].size + rest)
     elif picture.scale is Scale.GROWING:
         total = sum(part.size for part in parts)
@@ -98,11 +101,11 @@ def _differing_first(parts: Sequence[Part]) -> tuple[Part, ...]:
 
 
 def _named_cells(parts: Sequence[Part], room: int) -> tuple[Cell, ...]:
-    """Name the items that differ first, the harmed ones before the others. The shared ones get what is left."""
+    """Name the items that differ first, the harmed ones before the others. The shared ones get the rest, or a fifth."""
     shared, *others = parts
     others.sort(key=lambda part: part.mark not in HARM_MARKS)
     wanted = tuple(len(part.names) for part in others)
-    sizes = allocate_cells(wanted, min(room, sum(wanted)))
+    sizes = allocate_cells(wanted, min(max(len(others), room - min(room // 5, len(shared.names))), sum(wanted)))
     cells = [Cell(part.mark, name) for part, size in zip(others, sizes, strict=True) for name in part.names[:size]]
     return (*cells, *(Cell(shared.mark, name) for name in shared.names[: room - len(cells)]))
 

@@ -10,7 +10,8 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import Cell, Grid, fit_picture
 from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.glyphs import RenderMode
-from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark
+from capgame.render.screen import WIDE_COLUMNS
+from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark
 
 MARK_STYLES = {  # the glyph, and the name of a colour in the palette
     Mark.OVER: ("┃", "wrong"),
@@ -72,7 +73,13 @@ def count_spans(canvas: Canvas, counts: Sequence[Count], max_width: int) -> list
 
 def legend_spans(canvas: Canvas, pictures: Sequence[CopyPicture], max_width: int) -> list[Span]:
     """Explain the marks that are on the map, or as many of the important ones as fit."""
-    parts = [part for picture in pictures for part in (*picture.parts, *(picture.beyond or ())) if part.size]
+    parts = [
+        part
+        for picture in pictures
+        if not picture.large
+        for part in (*picture.parts, *(picture.beyond or ()))
+        if part.size
+    ]
     present = {part.mark for part in parts} - {Mark.ABSENT}
     if any(picture.beyond is not None for picture in pictures):
         present.add(Mark.OVER)
@@ -83,6 +90,9 @@ def legend_spans(canvas: Canvas, pictures: Sequence[CopyPicture], max_width: int
         entry.append(Span(" " + tr(f"copies.legend-{mark}") + "  ", canvas.palette.muted))
         if spans_width([*entry, *spans]) - 2 <= max_width:
             spans = entry + spans
+    removal = Span(f"{REMOVAL_SIGN} {tr('copies.legend-removal')}", canvas.palette.muted)
+    if canvas.width >= WIDE_COLUMNS and any(part.names and part.names[0][0] == REMOVAL_SIGN for part in parts):
+        spans += [removal] * (spans_width([*spans, removal]) <= max_width)
     return spans
 
 

@@ -72,7 +72,7 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
             room = rect.width - text_width(picture.values[-1]) - 1
             reserved = spans_width(count_spans(canvas, counts[:1], room)) + 1 if counts[0].mark in HARM_MARKS else 0
         end = canvas.put_spans(rect.x, top, value_span(canvas, node, picture, rect.width - reserved, before))
-        beside = _spans_that_fit(details, rect.right - end)
+        beside = spans_that_fit(details, rect.right - end)
         details = details[len(beside) :]
         if not has_counts_row:
             is_harmed = bool(counts) and counts[0].mark in HARM_MARKS and not view.shows_everything
@@ -87,14 +87,14 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
         bottom -= 1
         reserved = spans_width(details) if view.shows_everything else 0
         end = canvas.put_spans(rect.x, bottom, *count_spans(canvas, counts, rect.width - reserved))
-        canvas.put_right(rect.right - 1, bottom, *_spans_that_fit(details, rect.right - end))
+        canvas.put_right(rect.right - 1, bottom, *spans_that_fit(details, rect.right - end))
     if picture is not None:
         area = Rect(rect.x, top, options.width, bottom - top)
         draw_picture(canvas, area, picture, options.name_width, before, merge.progress)
 
 
-def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool) -> list[Span]:
-    """Return the details in order of importance."""
+def urgent_details(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool = False) -> list[Span]:
+    """Return the queue and the term, for which even the smallest chip makes room."""
     palette, spans = canvas.palette, []
     if node.waiting and view.shows(ScreenDetail.LOAD):
         spans.append(Span(f" q{node.waiting}", palette.unanswered, bold=True))
@@ -104,6 +104,12 @@ def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: b
         spans.append(
             Span(f" {word if is_wide and not view.shows_everything else node.epoch_letter}{node.epoch}", colour)
         )
+    return spans
+
+
+def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool) -> list[Span]:
+    """Return the details in order of importance."""
+    palette, spans = canvas.palette, urgent_details(canvas, node, view, is_wide=is_wide)
     if node.newest is not None and not node.own_count and view.shows(ScreenDetail.LOG):
         colour = palette.unanswered if node.lag else palette.data
         lag = f" {node.lag:+d}" if node.lag else ""
@@ -117,7 +123,7 @@ def _detail_spans(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: b
     return spans
 
 
-def _spans_that_fit(spans: list[Span], max_width: int) -> list[Span]:
+def spans_that_fit(spans: list[Span], max_width: int) -> list[Span]:
     while spans and spans_width(spans) > max_width:
         spans = spans[:-1]
     return spans

@@ -15,6 +15,8 @@ from capgame.render.map.chip_data import (
     chain_position,
     draw_data_rows,
     is_value_beside_name,
+    spans_that_fit,
+    urgent_details,
     value_span,
 )
 from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
@@ -109,9 +111,13 @@ def _draw_chip(
     room = inside.right - x
     if is_value_beside_name(below, picture, view):
         least = text_width(picture.values[-1]) + 1 if picture else 0
-        status = _status_spans(canvas, node, room if below.height else room - least, with_role=False)
+        details = spans_that_fit(urgent_details(canvas, node, view), room - least)
+        is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
+        reserved = (0 if below.height else least) + is_well * spans_width(details)
+        status = _status_spans(canvas, node, room - reserved, with_role=False)
+        status += spans_that_fit(details, room - spans_width(status))
         if (room := room - spans_width(status) - bool(status)) >= least - 1:
-            canvas.put_spans(x, inside.y, value_span(canvas, node, picture, room))
+            canvas.put_spans(x, inside.y, value_span(canvas, node, picture, room)._replace(bold=False))
     else:
         status = _status_spans(canvas, node, room, with_role=True)
     canvas.put_right(inside.right - 1, inside.y, *status)

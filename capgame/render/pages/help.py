@@ -39,6 +39,18 @@ LEGEND = (
         ),
     ),
     HelpSection(
+        tr_lazy("copies.heading"),
+        (
+            HelpEntry("■", tr_lazy("copies.help-shared"), "muted"),
+            HelpEntry("●", tr_lazy("copies.help-ahead"), "ok"),
+            HelpEntry("○", tr_lazy("copies.help-missing"), "unanswered"),
+            HelpEntry("⊘ ◆ ↶", tr_lazy("copies.help-recovery"), "you"),
+            HelpEntry("✕ !", tr_lazy("copies.help-harm"), "wrong"),
+            HelpEntry("· ░ ┃", tr_lazy("copies.help-stock"), "data"),
+            HelpEntry("▅", tr_lazy("copies.help-amount"), "muted"),
+        ),
+    ),
+    HelpSection(
         tr_lazy("help.between"),
         (
             HelpEntry("╱╲ ≈≈≈", tr_lazy("help.cut"), "fault"),

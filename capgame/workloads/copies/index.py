@@ -25,6 +25,7 @@ class UpdateIndex:
         self.acknowledged: list[Operation] = []  # in order of completion
         self.undecided = 0  # how many updates are pending or of unknown outcome
         self.total = 0  # the sum of the acknowledged updates' amounts
+        self.doubtful: set[int] = set()  # those of a set that an unacknowledged update may have undone
 
     def invoke(self, update: Operation) -> None:
         self.updates.append(update)
@@ -82,7 +83,6 @@ class SetIndex(UpdateIndex):
         # By element, the id of its last acknowledged update:
         self._added: dict[State, int] = {}
         self._removed: dict[State, int] = {}
-        self._excusable: set[int] = set()  # of those, the ones that another update may have undone
 
     def invoke(self, update: Operation) -> None:
         super().invoke(update)
@@ -97,7 +97,7 @@ class SetIndex(UpdateIndex):
         unshown = set(map(self._added.__getitem__, set(self._added).difference(value)))
         if self._removed:
             unshown.update(map(self._removed.__getitem__, self._removed.keys() & value))
-        return Gaps(unshown - self._excusable, unshown & self._excusable)
+        return Gaps(unshown - self.doubtful, unshown & self.doubtful)
 
     def _reconsider(self, element: State) -> None:
         updates = self._by_element[element]
@@ -107,9 +107,9 @@ class SetIndex(UpdateIndex):
         is_add = last.f == self.reader.add
         (self._removed if is_add else self._added).pop(element, None)
         (self._added if is_add else self._removed)[element] = last.id
-        self._excusable.discard(last.id)
+        self.doubtful.discard(last.id)
         if len(updates) > 1 and not self.reader.gaps(self.key, updates, () if is_add else (element,), None).missing:
-            self._excusable.add(last.id)
+            self.doubtful.add(last.id)
 
 
 class SumIndex(UpdateIndex):

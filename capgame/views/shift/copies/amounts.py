@@ -12,7 +12,7 @@ from typing import NamedTuple
 from capgame.game.holdings import KeyCopies
 from capgame.game.service import Service
 from capgame.i18n import tr
-from capgame.views.copy_picture import CopyPicture, Mark, Part, Scale
+from capgame.views.copy_picture import REMOVAL_SIGN, CopyPicture, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts, format_amount, make_count
 from capgame.views.shift.copies.sight import GRACE_US, Sight, Standing, UpdatesByStanding
 from capgame.views.wording.values import describe_total, item_names, stored_keys
@@ -62,7 +62,7 @@ def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
     is_apart = any(block.takes_room and block.standing.lacking for block in blocks)
     for node, own_levels in levels.items():
         picture = compose(service, node, totals, blocks, names, shares)
-        if is_apart and totals.free and not sight.hidden:
+        if is_apart and totals.free and not (totals.over or sight.hidden):
             left = make_count(Mark.FREE, totals.free, money=service.workload.words.money)
             left = left._replace(label=tr("copies.left-in-all", figure=left.figure)) if shares else left
             picture = picture._replace(counts=(*picture.counts, left))
@@ -132,7 +132,8 @@ def _joint_level(service: Service, copies: KeyCopies) -> int:
     levels = {node: reader.level(value) for node, value in copies.values.items()}
     for key, ids, holders, lacking in copies.gaps:
         if holders:
-            rise = reader.direction * sum(reader.amount(operations[op_id - 1], key) for op_id in ids)
+            certain = ids - service.holdings.indexes[key].doubtful  # or a seat that is resold would count twice
+            rise = reader.direction * sum(reader.amount(operations[op_id - 1], key) for op_id in certain)
             levels |= {node: levels[node] + rise for node in lacking}
     return min(levels.values())  # they now differ only in updates that are not acknowledged
 
@@ -148,7 +149,7 @@ def _item_blocks(service: Service, standing: Standing, ids: Set[int]) -> Iterato
     if standing.mark is Mark.LOST:
         yield Block(standing._replace(mark=Mark.RETURNED), len(removals), names(removals))
     else:
-        yield Block(standing, len(removals), names(removals, "−"), removes=True)
+        yield Block(standing, len(removals), names(removals, REMOVAL_SIGN), removes=True)
 
 
 def _shared_names(sight: Sight, copies: Iterable[KeyCopies]) -> tuple[str, ...]:

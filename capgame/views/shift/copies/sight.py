@@ -3,7 +3,7 @@
 1. Only the running replicas in sight are read. While any other is out of sight, an update that none of them holds is
    left out, because its gap would reveal it.
 2. For a second after its acknowledgement, an update counts as held by a replica that hears one of its holders. Without
-   that, a healthy cluster would flicker.
+   that, a healthy cluster would flicker. So does an element whose removal is not acknowledged yet.
 3. An update is lost only if it can be nowhere else: not on a stopped disk, nor in a hint.
 """
 
@@ -78,7 +78,7 @@ class Sight:
                 continue
             if hides_writes:
                 ids = self._seen_writes(gap)
-            if recent := ids & self._recent:
+            if recent := ids & self._recent | ids & self.tracker.indexes[key].doubtful:
                 ids = ids - recent
                 parted = frozenset(name for name in lacking if holders.isdisjoint(self.nodes[name].hears))
                 if parted:

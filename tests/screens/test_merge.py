@@ -1,0 +1,38 @@
+"""A merge slows the clock until a key is pressed, and the debrief opens with the outcome's picture."""
+
+from __future__ import annotations
+
+import pytest
+from players import playing
+
+from capgame.levels.catalogue import find_level
+from capgame.tui.messages import StartShift
+
+FRAME_US = 100_000
+
+
+async def run_to_merge(player):
+    """Return the speed just before the heal."""
+    player.app.screen.post_message(StartShift("crdt"))
+    await player.settle()
+    speed, was_cut = 0, False
+    while not was_cut or player.shift.view.cuts:
+        if player.shift.live.paused:
+            player.shift.attempt.set_running(True)
+        speed, was_cut = player.shift.live.speed, bool(player.shift.view.cuts)
+        await player.frames(1, FRAME_US)
+    await player.frames(3, FRAME_US)
+    return speed
+
+
+@pytest.mark.parametrize("key", ["", "g"])
+async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
+    async with playing(tmp_path, level=find_level("the-like-button"), skip_home=True, size=(80, 24)) as player:
+        assert await run_to_merge(player) > 1
+        assert (player.shift.live.speed, player.shift.view.differing_pairs) == (1, [])
+        assert "○○" in player.text
+        if key:
+            await player.press(key, key)
+        await player.frames(3 if key else 30, FRAME_US)
+        assert "○○" not in player.text
+        assert player.shift.live.speed > 1
