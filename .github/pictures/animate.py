@@ -1,9 +1,9 @@
 """Make the README's animation: `python .github/pictures/animate.py [REPLAY] [--out FILE]`.
 
-By default it is the first level's night under Raft and under a CRDT, one above the other. A replay is simulated again and
-verified instead. Each frame is the game's own shift screen. The result is one looping
-SVG. Most of a screen stays the same from frame to frame, so each shape is written once for every stretch of frames in
-which it is visible. With `--what-if`, the frames step along the dial of Overbooked instead.
+By default it is the first level's night under Raft, above the same under a CRDT. A replay is simulated again and
+verified instead. Each frame is the game's own shift screen. The result is one looping SVG. Most of a screen stays the
+same from frame to frame, so each shape is written once for every stretch of frames in which it is visible. With
+`--what-if`, the frames step along the dial of Overbooked.
 """
 
 from __future__ import annotations

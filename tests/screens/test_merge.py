@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 from players import playing
 
+import capgame
+from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
 from capgame.tui.messages import StartShift
 
@@ -14,7 +16,7 @@ FRAME_US = 100_000
 async def run_to_merge(player):
     """Return the speed just before the heal."""
     player.app.screen.post_message(StartShift("crdt"))
-    await player.settle()
+    await player.look()
     speed, was_cut = 0, False
     while not was_cut or player.shift.view.cuts:
         if player.shift.live.paused:
@@ -36,3 +38,15 @@ async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
         await player.frames(3 if key else 30, FRAME_US)
         assert "○○" not in player.text
         assert player.shift.live.speed > 1
+
+
+@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+async def test_the_debrief_opens_with_both_strategies_outcomes(tmp_path, size):
+    level = find_level("sold-out")
+    oversold = capgame.run(level, strategy="crdt").counts["oversold"]
+    async with playing(tmp_path, level=level, skip_home=True, size=size) as player:
+        await player.end_with(run_level(level, strategy="raft").result)
+        await player.until(lambda: f"{oversold} oversold" in player.text)
+        title, cells, *_ = [line for line in player.text.splitlines()[1:] if line.strip()]
+        assert title.split() == f"You: raft 0 seats left crdt {oversold} oversold".split()
+        assert (cells.count("■┃ "), cells.count("■┃■")) == (1, 1)
