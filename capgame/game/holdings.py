@@ -127,7 +127,7 @@ class HoldingsTracker:
             self._count(key, frozenset(values))
         # Only a key with one write can settle: a delayed write with a later timestamp may undo any other.
         is_final = index.reader.overwrites and len(index.updates) == 1 and not index.undecided
-        if is_final and len(values) == len(stores) > 0 and not copies.gaps:
+        if is_final and is_known and len(values) == len(stores) > 0 and not copies.gaps:
             del self.unsettled[key]
 
     def _count(self, key: str, nodes: Nodes) -> None:

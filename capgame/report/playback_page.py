@@ -85,7 +85,7 @@ def _product_data(service: Service, views: Sequence[ShiftView], result: RunResul
 
 
 def _frame_data(view: ShiftView) -> dict[str, Any]:
-    legend = legend_spans(Canvas(0, 0, NAMED_PALETTE), view.copies, LEGEND_WIDTH)
+    legend = legend_spans(Canvas(0, 0, NAMED_PALETTE), view, LEGEND_WIDTH)
     return {
         **{name: as_json(getattr(view, name)) for name in PER_FRAME_FIELDS},
         "copies": {node.name: _copy_data(view, node) for node in view.nodes if node.state != "down"},

@@ -8,7 +8,9 @@ from players import playing
 import capgame
 from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level
+from capgame.render.glyphs import RenderMode
 from capgame.tui.messages import StartShift
+from capgame.tui.preferences.options import PlayerOptions
 
 FRAME_US = 100_000
 
@@ -18,7 +20,9 @@ async def run_to_merge(player):
     player.app.screen.post_message(StartShift("crdt"))
     await player.look()
     speed, was_cut = 0, False
-    while not was_cut or player.shift.view.cuts:
+    for _ in range(400):
+        if was_cut and not player.shift.view.cuts:
+            break
         if player.shift.live.paused:
             player.shift.attempt.set_running(True)
         speed, was_cut = player.shift.live.speed, bool(player.shift.view.cuts)
@@ -29,7 +33,10 @@ async def run_to_merge(player):
 
 @pytest.mark.parametrize("key", ["", "g"])
 async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
-    async with playing(tmp_path, level=find_level("the-like-button"), skip_home=True, size=(80, 24)) as player:
+    options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=False, kernel="stepped", prepares_rewind=False)
+    async with playing(
+        tmp_path, level=find_level("the-like-button"), options=options, skip_home=True, size=(80, 24)
+    ) as player:
         assert await run_to_merge(player) > 1
         assert (player.shift.live.speed, player.shift.view.differing_pairs) == (1, [])
         assert "○○" in player.text

@@ -8,6 +8,7 @@ import capgame
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text
+from capgame.strategies.crdt import Crdt
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.views.copy_picture import HARM_MARKS, Mark
 from capgame.views.debrief.outcome import measure_outcome
@@ -42,6 +43,8 @@ WORKLOADS = {
     "price": "{kind: register, keys: 1, write: 40%, read: 60%}",
     "prices": "{kind: register, keys: 12, write: 70%, read: 30%}",
     "orders": "{kind: register, keys: fresh, write: 70%, read: 30%}",
+    "many keys": "{kind: register, keys: 250, write: 100%}",
+    "transfers": "{kind: bank, accounts: 3, opening: 200, transfer: 100%}",
     "carts": "{kind: cart, carts: 3, add: 60%, remove: 20%, view: 20%}",
     "feeds": "{kind: feed, users: 3, post: 30%, set-acl: 30%, read: 40%}",
 }
@@ -235,6 +238,27 @@ def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     assert numbers(crdt.picture) == {Mark.OVER: capgame.run(level, strategy="crdt").counts["oversold"]}
     assert (crdt.unserved, raft.picture.counts) == (0, ())
     assert raft.unserved == capgame.run(level, strategy="raft").uptime.spent
+
+
+def test_an_overdraft_that_was_covered_later_stays_in_the_outcome():
+    level = find_level("payday")
+    outcome = measure_outcome(level, RunChoices("crdt", level.seed), "")
+    assert not outcome.picture.counts
+    assert outcome.wrong >= capgame.run(level, strategy="crdt").counts["overdraft"] > 0
+
+
+def test_transfers_do_not_fill_the_stock():
+    picture = view_at(start("transfers", "raft: {leader: n1}"), 5).copy_at("n3")
+    assert [part.mark for part in picture.parts] == [Mark.FREE, Mark.MISSING]
+
+
+@pytest.mark.parametrize("copy", [lambda *_: None, lambda *_: (3, 4), lambda *_: 1 / 0], ids=["none", "pair", "raises"])
+@pytest.mark.parametrize("data", ["price", "orders"])
+def test_an_unusable_copy_invents_no_gap(monkeypatch, data, copy):
+    monkeypatch.setattr(Crdt, "copy_of", copy)
+    monkeypatch.setattr(GossipInspector, "shows_all_data", False)
+    view = view_at(start(data, "crdt: {gossip: 20ms}", faults="", show="values: [price]"), 5)
+    assert [(picture.parts[0].mark, picture.counts) for picture in view.copies] == 3 * [(Mark.AMOUNT, ())]
 
 
 def test_a_scripted_run_and_its_observations_read_no_copies():

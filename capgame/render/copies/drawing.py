@@ -12,6 +12,7 @@ from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.glyphs import RenderMode
 from capgame.render.screen import WIDE_COLUMNS
 from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark
+from capgame.views.shift.view import ShiftView
 
 MARK_STYLES = {  # the glyph, and the name of a colour in the palette
     Mark.OVER: ("┃", "wrong"),
@@ -71,8 +72,9 @@ def count_spans(canvas: Canvas, counts: Sequence[Count], max_width: int) -> list
     return []
 
 
-def legend_spans(canvas: Canvas, pictures: Sequence[CopyPicture], max_width: int) -> list[Span]:
+def legend_spans(canvas: Canvas, view: ShiftView, max_width: int) -> list[Span]:
     """Explain the marks that are on the map, or as many of the important ones as fit."""
+    pictures, sees_all = view.copies, not any(node.seen_us_ago for node in view.nodes)
     parts = [
         part
         for picture in pictures
@@ -87,7 +89,8 @@ def legend_spans(canvas: Canvas, pictures: Sequence[CopyPicture], max_width: int
     for mark in (mark for mark in Mark if mark in present):
         glyph, colour = MARK_STYLES[mark]
         entry = [Span(glyph, getattr(canvas.palette, "text" if mark is Mark.OVER else colour))]
-        entry.append(Span(" " + tr(f"copies.legend-{mark}") + "  ", canvas.palette.muted))
+        label = tr("copies.legend-in-sight" if mark is Mark.SHARED and not sees_all else f"copies.legend-{mark}")
+        entry.append(Span(f" {label}  ", canvas.palette.muted))
         if spans_width([*entry, *spans]) - 2 <= max_width:
             spans = entry + spans
     removal = Span(f"{REMOVAL_SIGN} {tr('copies.legend-removal')}", canvas.palette.muted)

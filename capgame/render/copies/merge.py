@@ -26,6 +26,7 @@ class MergeAnimation:
     def __init__(self) -> None:
         self._previous: ShiftView | None = None
         self._apart_since: dict[tuple[str, str], int] = {}
+        self._parted: set[tuple[str, str]] = set()  # of those pairs, the ones that a fault has kept apart
         self._before: tuple[CopyPicture, ...] = ()
         self._now_s = self._started_s = self._ends_s = 0.0
 
@@ -44,6 +45,7 @@ class MergeAnimation:
         if previous is None or view.now < previous.now or view.product != previous.product:
             self.skip()
             self._apart_since = dict.fromkeys(view.differing_pairs, view.now - MIN_APART_US)
+            self._parted = set()
         elif view.copies is not previous.copies:
             self._compare(previous, view)
         return MergeFrame(self._before, min(1.0, (real_s - self._started_s) / SWEEP_S)) if self._before else None
@@ -51,12 +53,25 @@ class MergeAnimation:
     def _compare(self, old: ShiftView, new: ShiftView) -> None:
         apart = [pair for pair, since in self._apart_since.items() if new.now - since >= MIN_APART_US]
         apart = [pair for pair in apart if all(map(new.copy_at, pair))]
-        self._apart_since = {pair: self._apart_since.get(pair, new.now) for pair in new.differing_pairs}
-        has_merged = any(pair not in self._apart_since for pair in apart) or _has_news(old, new)
+        self._apart_since = {  # a replica that was down has been behind for longer than it has shown that
+            pair: self._apart_since.get(pair, new.now - MIN_APART_US * (not all(map(old.copy_at, pair))))
+            for pair in new.differing_pairs
+        }
+        parted = self._parted | {pair for pair in apart if not _are_linked(old, *pair)}
+        self._parted = parted & self._apart_since.keys()
+        merged = {*apart} - self._apart_since.keys()
+        # One round of slow gossip between two of many replicas is routine.
+        has_merged = bool(merged & parted if self._apart_since else merged) or _has_news(old, new)
         if has_merged or any(_are_linked(new, *pair) and not _are_linked(old, *pair) for pair in apart):
             self._ends_s = self._now_s + EVENT_S
+        if self.is_active and not self._before:  # the first messages over a healed link may bring only a part
+            has_merged = has_merged or 4 * _gaps(new) < 3 * _gaps(old)
         if has_merged and (not self._before or self._now_s - self._started_s >= SWEEP_S):
-            self._before, self._started_s = old.copies, self._now_s
+            self._before, self._started_s, self._ends_s = old.copies, self._now_s, self._now_s + EVENT_S
+
+
+def _gaps(view: ShiftView) -> int:
+    return sum(picture.number(Mark.MISSING) for picture in view.copies)
 
 
 def _are_linked(view: ShiftView, first: str, second: str) -> bool:
@@ -65,12 +80,12 @@ def _are_linked(view: ShiftView, first: str, second: str) -> bool:
 
 
 def _has_news(old: ShiftView, new: ShiftView) -> bool:
-    """Return whether a replica is back with its copy, updates were discarded or recovered, or the first were lost."""
+    """Return whether a hidden side is back, updates were discarded or recovered, or the first were lost."""
 
     def most(view: ShiftView, mark: Mark) -> int:
         return max((picture.number(mark) for picture in view.copies), default=0)
 
-    if old.copies and len(new.copies) > len(old.copies) and not new.fog:
+    if len(new.cuts) < len(old.cuts) and any(node.seen_us_ago and new.copy_at(node.name) for node in old.nodes):
         return True
     if most(new, Mark.LOST) and not most(old, Mark.LOST):
         return True

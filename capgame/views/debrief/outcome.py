@@ -30,6 +30,7 @@ class Outcome(NamedTuple):
     picture: CopyPicture
     served: int  # in time, whether or not correctly
     unserved: int
+    wrong: int  # all charges, also for harm that left no trace in the data
 
 
 def measure_outcome(level: Level, choices: RunChoices, product: str) -> Outcome:
@@ -38,7 +39,8 @@ def measure_outcome(level: Level, choices: RunChoices, product: str) -> Outcome:
     service = next(service for service in run.judged.services if service.name == product)
     rows = next((own for own in run.result.products if own.name == product), run.result).timeline
     served = sum(row.in_time for row in rows)
-    return Outcome(final_picture(service), served, sum(row.offered for row in rows) - served)
+    wrong = sum(bool(charge.price) for charge in service.judge.charges)
+    return Outcome(final_picture(service), served, sum(row.offered for row in rows) - served, wrong)
 
 
 def final_picture(service: Service) -> CopyPicture:

@@ -22,8 +22,8 @@ from capgame.values.units import SECOND_US, format_ms
 from capgame.views.copy_picture import CustomerView, Mark
 from capgame.views.shift.copies.amounts import describe_levels
 from capgame.views.shift.copies.sight import Sight
-from capgame.views.wording.anomalies import anomaly_name
-from capgame.views.wording.values import displayed_number, format_value, item_names, stored_keys
+from capgame.views.wording.anomalies import anomaly_name, uses_fresh_keys
+from capgame.views.wording.values import displayed_number, format_value, item_names
 from capgame.workloads.copies.reader import PictureKind
 
 TURN_US = 3 * SECOND_US
@@ -56,7 +56,7 @@ def harmed_customer(service: Service, groups: Collection[str], sight: Sight | No
     ongoing = {(item.rank, item.op.group) for item in recent}
     candidates = (item for item in incidents if (item.rank, item.op.group) in ongoing)
     incident = min(candidates, key=lambda item: (item.rank, item.at, item.op.id), default=None)
-    if sight is not None and (incident is None or incident.rank == 1) and (update := _lost_update(sight)):
+    if sight is not None and incident is None and (update := _lost_update(sight)):
         return _view(service, update, (_describe_loss(service, update),), is_wrong=True)
     if incident is None:
         return None
@@ -112,7 +112,8 @@ def _describe_loss(service: Service, update: Operation) -> str:
     if reader.picture is PictureKind.ITEMS:
         is_add = reader.amount(update, update.key) > 0
         return tr("copies.item-gone" if is_add else "copies.item-back", item=item_names(service, [update.value])[0])
-    what = format_value(service, stored_value(update)) if reader.stores_argument else service.workload.noun(update.f)
+    has_value = reader.stores_argument or reader.only_grows
+    what = format_value(service, stored_value(update)) if has_value else service.workload.noun(update.f)
     return tr("copies.gone", what=what)
 
 
@@ -134,14 +135,17 @@ def _describe_stale_read(service: Service, read: Operation) -> Iterator[str]:
     if reader.picture is PictureKind.AMOUNT:
         seen, true = reader.level(read.value), reader.direction * index.total_before(read.called)
         for wording in describe_levels(service, [seen]) if seen != true else ():
-            yield tr("copies.saw", seen=wording, true=describe_levels(service, [true])[1])
+            text = tr("copies.saw", seen=wording, true=describe_levels(service, [true])[1])
+            # The replicas show the total of all keys.
+            yield punctuate("{} ({})", text, read.key) if len(service.holdings.indexes) > 1 else text
     elif reader.stores_argument and type(read.value) is int:
         write = next((op for op in reversed(index.acknowledged) if (op.returned or 0) < read.called), None)
         if write is None or stored_value(write) == read.value:
             return
-        if not stored_keys(service):
+        if uses_fresh_keys(service):
             yield tr("copies.not-found", what=format_value(service, stored_value(write)))
             return
         old, new = ("{}{}".format(*displayed_number(service, value)) for value in (read.value, stored_value(write)))
-        yield tr("copies.saw", seen=format_value(service, read.value), true=new)
+        if old in (named := format_value(service, read.value)):
+            yield tr("copies.saw", seen=named, true=new)
         yield tr("copies.saw", seen=old, true=new)

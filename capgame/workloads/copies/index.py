@@ -65,8 +65,10 @@ class RegisterIndex(UpdateIndex):
     def writer(self, value: State) -> Operation | None:
         return self.updates[self._positions[value]] if value in self._positions else None
 
-    def gaps(self, value: State, applied: Set[int] | None) -> Gaps:
+    def gaps(self, value: State, applied: Set[int] | None) -> Gaps | None:
         position = self._positions.get(value, -1)
+        if position < 0 and value != self.reader.spec.initial:
+            return None
         later = {op.id for op in self.updates[position + 1 :] if took_effect(op)}
         if not later:
             return NO_GAPS

@@ -5,7 +5,7 @@ What the replicas share is worked out from their values, never from the history,
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -15,7 +15,7 @@ from capgame.i18n import tr
 from capgame.views.copy_picture import REMOVAL_SIGN, CopyPicture, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts, format_amount, make_count
 from capgame.views.shift.copies.sight import GRACE_US, Sight, Standing, UpdatesByStanding
-from capgame.views.wording.values import describe_total, item_names, stored_keys
+from capgame.views.wording.values import describe_total, item_names
 from capgame.workloads.copies.reader import PictureKind
 
 NAMED_ITEMS = 80  # of each part; more than the largest chip has room for
@@ -32,6 +32,10 @@ class Block(NamedTuple):
         """Whether these updates are in some copy, and so use up stock."""
         return bool(self.standing.holders) and self.standing.mark is not Mark.REFUNDED and not self.removes
 
+    @property
+    def frees_room(self) -> bool:
+        return bool(self.standing.holders) and self.standing.mark is not Mark.REFUNDED and self.removes
+
     def part_at(self, node: str) -> Part:
         return Part(self.standing.mark_at(node), self.size, self.names)
 
@@ -47,22 +51,23 @@ class Totals(NamedTuple):
 def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
     service, reader = sight.service, sight.service.workload.reader
     untouched = KeyCopies(dict.fromkeys(sight.nodes, reader.spec.initial))
-    copies = {key: sight.tracker.copies.get(key, untouched) for key in stored_keys(service)}
+    copies = {key: sight.tracker.copies.get(key, untouched) for key in sight.keys}
     levels: dict[str, list[int]] = {}
     for own in copies.values():
         for node, value in own.values.items():
             levels.setdefault(node, []).append(reader.level(value))
     if not all(own.is_known for own in copies.values()):
-        yield from _value_pictures(sight, levels)
+        is_sharded = len({frozenset(own.values) for own in copies.values()}) > 1  # then totals can't be compared
+        for picture in _value_pictures(sight, levels):
+            yield picture._replace(parts=(), beyond=None) if is_sharded else picture
         return
     totals = add_up(service, (_joint_level(service, own) for own in copies.values() if own.values))
     blocks = find_blocks(service, sight.groups)
     names = _shared_names(sight, copies.values()) if reader.picture is PictureKind.ITEMS else ()
     shares = {node: sum(held) for node in levels if (held := sight.probe.inspector.shares(node)) is not None}
-    is_apart = any(block.takes_room and block.standing.lacking for block in blocks)
     for node, own_levels in levels.items():
         picture = compose(service, node, totals, blocks, names, shares)
-        if is_apart and totals.free and not (totals.over or sight.hidden):
+        if (shares or picture.number(Mark.MISSING)) and totals.free and not (totals.over or sight.hidden):
             left = make_count(Mark.FREE, totals.free, money=service.workload.words.money)
             left = left._replace(label=tr("copies.left-in-all", figure=left.figure)) if shares else left
             picture = picture._replace(counts=(*picture.counts, left))
@@ -82,22 +87,25 @@ def add_up(service: Service, levels: Iterable[int]) -> Totals:
 def describe_levels(service: Service, levels: Sequence[int]) -> tuple[str, str]:
     totals = add_up(service, levels)
     amount = totals.used if service.workload.reader.capacity is None else totals.free - totals.over
+    if service.workload.reader.limit and totals.over:  # another event's free seats are no help
+        amount = -totals.over
     return describe_total(service, amount), format_amount(amount, money=service.workload.words.money)
 
 
 def find_blocks(service: Service, groups: UpdatesByStanding) -> list[Block]:
-    """Size each group of updates. Those that free room, such as deposits, count like those that take it."""
+    """Size each group of updates, separating those that take room from cancellations, deposits and transfers."""
     reader, operations = service.workload.reader, service.judge.history.operations
     blocks = []
     for standing, by_key in groups.items():
-        if reader.is_sum:
-            amounts = {op_id: reader.amount(operations[op_id - 1], key) for key, ids in by_key.items() for op_id in ids}
-            blocks.append(Block(standing, sum(map(abs, amounts.values()))))
-        elif reader.picture is PictureKind.ITEMS:
-            blocks += _item_blocks(service, standing, set[int]().union(*by_key.values()))
-        else:
-            blocks.append(Block(standing, sum(map(len, by_key.values()))))
-    return [block for block in blocks if block.size]
+        rises: dict[int, int] = {}
+        for key, ids in by_key.items():
+            own = {op_id: reader.direction * reader.amount(operations[op_id - 1], key) for op_id in ids}
+            rises |= own | {op_id: -abs(own[op_id]) for op_id in own.keys() & rises.keys()}
+        for removes in (False, True):
+            if chosen := [op_id for op_id, rise in rises.items() if rise and (rise < 0) == removes]:
+                block = Block(standing, abs(sum(map(rises.__getitem__, chosen))), removes=removes)
+                blocks.append(_with_names(service, block, chosen) if reader.picture is PictureKind.ITEMS else block)
+    return blocks
 
 
 def compose(
@@ -108,7 +116,7 @@ def compose(
     shared_names: tuple[str, ...] = (),
     shares: Mapping[str, int] | None = None,
 ) -> CopyPicture:
-    """Put what all have first, then the other updates in use, then those that are in no copy, and the free room."""
+    """Put what all have first, then the other updates in use, those in no copy, the free room, and what freed it."""
     reader, money = service.workload.reader, service.workload.words.money
     used = [block.part_at(node) for block in blocks if block.takes_room]
     unplaced = [block.part_at(node) for block in blocks if not block.takes_room]
@@ -118,11 +126,17 @@ def compose(
         parts = (*used, *unplaced)
         return CopyPicture(node, (), Scale.GROWING, parts, counts=count_parts(parts, money=money))
     inside, over = _split(used, _size(used) - totals.over)
-    fitting, outside = _split(unplaced, totals.free)
+    refunded = [part for part in unplaced if part.mark is Mark.REFUNDED]
+    freeing = [block.part_at(node) for block in blocks if block.frees_room]
+    fitting, outside = _split((block.part_at(node) for block in blocks if not block.standing.holders), totals.free)
     room = totals.free - _size(fitting)
+    room = max(room - _size(freeing), min(1, room))
     owned = (Part(Mark.SHARE if name == node else Mark.FREE, max(0, share)) for name, share in (shares or {}).items())
     free, _ = _split([*owned, Part(Mark.FREE, room)], room)
-    parts, beyond = (*inside, *fitting, *free), (*(part._replace(is_over=True) for part in over), *outside)
+    parts, beyond = (
+        (*inside, *fitting, *free, *freeing),
+        (*(part._replace(is_over=True) for part in over), *outside, *refunded),
+    )
     return CopyPicture(node, (), Scale.WHOLE, parts, beyond, count_parts((*parts, *beyond), money=money))
 
 
@@ -138,18 +152,11 @@ def _joint_level(service: Service, copies: KeyCopies) -> int:
     return min(levels.values())  # they now differ only in updates that are not acknowledged
 
 
-def _item_blocks(service: Service, standing: Standing, ids: Set[int]) -> Iterator[Block]:
-    reader, operations = service.workload.reader, service.judge.history.operations
-    removals = {op_id for op_id in ids if reader.amount(operations[op_id - 1], "") < 0}
-
-    def names(own: Set[int], prefix: str = "") -> tuple[str, ...]:
-        return item_names(service, [operations[op_id - 1].value for op_id in sorted(own)[:NAMED_ITEMS]], prefix)
-
-    yield Block(standing, len(ids) - len(removals), names(ids - removals))
-    if standing.mark is Mark.LOST:
-        yield Block(standing._replace(mark=Mark.RETURNED), len(removals), names(removals))
-    else:
-        yield Block(standing, len(removals), names(removals, REMOVAL_SIGN), removes=True)
+def _with_names(service: Service, block: Block, ids: Sequence[int]) -> Block:
+    items = [service.judge.history.operations[op_id - 1].value for op_id in sorted(ids)[:NAMED_ITEMS]]
+    if block.removes and block.standing.mark is Mark.LOST:
+        return Block(block.standing._replace(mark=Mark.RETURNED), block.size, item_names(service, items))
+    return block._replace(names=item_names(service, items, REMOVAL_SIGN * block.removes))
 
 
 def _shared_names(sight: Sight, copies: Iterable[KeyCopies]) -> tuple[str, ...]:

@@ -15,14 +15,17 @@ from capgame.views.shift.view import NodeView
 from capgame.views.wording.values import format_value, stored_keys
 from capgame.workloads.copies.reader import PictureKind
 
+MAX_KEY_CELLS = 200  # of more keys, only those that were written are drawn
 NORMAL_LAG_ENTRIES = 5  # this many may simply be in flight
 
 
 def copy_pictures(sight: Sight) -> tuple[CopyPicture, ...]:
     """Return a picture for each replica in sight."""
-    if not sight.probe.shows_copies:
+    if not sight.is_readable:
         return reported_pictures(list(sight.nodes.values()))
-    if not stored_keys(sight.service):
+    workload = sight.service.workload
+    count = workload.demand.parameters[workload.words.keys]
+    if count is None or (count > MAX_KEY_CELLS and workload.reader.picture is PictureKind.KEYS):
         return tuple(write_pictures(sight))
     return tuple(_BUILDERS[sight.service.workload.reader.picture](sight))
 
@@ -38,7 +41,12 @@ def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:
             missing = -node.lag if -node.lag > NORMAL_LAG_ENTRIES else 0
             gap = longest - node.newest
             parts = Part(Mark.AMOUNT, node.newest), Part(Mark.MISSING if missing else Mark.ABSENT, gap)
-            values = tr("ledger.updates", count=node.newest), f"{node.newest:,}"
+            text = (
+                tr("ledger.updates", count=node.newest)
+                if node.epoch_letter
+                else tr("display.value-version", number=node.newest)
+            )
+            values = text, f"{node.newest:,}"
             pictures.append(CopyPicture(node.name, values, parts=parts, counts=count_parts(parts)))
     return tuple(pictures)
 

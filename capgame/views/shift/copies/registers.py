@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from itertools import takewhile
 
@@ -14,28 +15,35 @@ from capgame.values.units import format_clock
 from capgame.views.copy_picture import CopyPicture, Count, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Sight, Standing
-from capgame.views.wording.values import count_writes, displayed_number, format_value, stored_keys
+from capgame.views.wording.anomalies import uses_fresh_keys
+from capgame.views.wording.values import count_writes, displayed_number, format_value
 
 NAMED_KEYS = 80  # more than the largest chip has room for
 
 
 def write_pictures(sight: Sight) -> Iterator[CopyPicture]:
     """With shards, the shared part stands for the writes that have reached all of their own replicas."""
-    sizes = {standing: len(by_key) for standing, by_key in sight.groups.items()}
-    unheld = [gap.lacking for gap in sight.gaps if not gap.holders]
+    worst = {key: standing for standing, by_key in sight.groups.items() for key in by_key}
+    counts = Counter(worst.values())
+    sizes = {standing: counts[standing] for standing in sight.groups if standing in counts}
+    unheld = {gap.key for gap in sight.gaps if not gap.holders}
+    if sight.hidden:  # a hidden write must not take away a key that is here with an older value
+        unheld = {key for key in unheld if not any(sight.tracker.copies[key].values.values())}
+    gaps = [gap for gap in sight.gaps if gap.holders or gap.key in unheld]
     written = {nodes: count for nodes, count in sight.tracker.written.items() if nodes}
-    shared = sum(written.values()) - len(unheld) - sum(size for standing, size in sizes.items() if standing.holders)
+    shared = sum(written.values()) - len(unheld.union(worst))
     for node in sight.nodes:
         parts = Part(Mark.SHARED, shared), *(Part(standing.mark_at(node), size) for standing, size in sizes.items())
         held = sum(count for nodes, count in written.items() if node in nodes)
-        held -= sum(node in gap.lacking for gap in sight.gaps)
-        values = count_writes(sight.service, held), f"{held:,}"
+        held -= len({gap.key for gap in gaps if node in gap.lacking})
+        text = count_writes(sight.service, held) if uses_fresh_keys(sight.service) else tr("copies.keys", count=held)
+        values = text, f"{held:,}"
         yield CopyPicture(node, values, Scale.RECENT, parts, counts=count_parts(parts))
 
 
 def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
     service = sight.service
-    copies = {key: sight.tracker.copies.get(key) or _untouched(sight, key) for key in stored_keys(service)}
+    copies = {key: sight.tracker.copies.get(key) or _untouched(sight, key) for key in sight.keys}
     standings: dict[str, list[Standing]] = {}
     for standing, by_key in sight.groups.items():
         for key in by_key if standing.lacking else ():
@@ -54,10 +62,11 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
         stored = sum(part.mark is not Mark.ABSENT for part in parts)
         current = sum(part.mark in (Mark.SHARED, Mark.AHEAD, Mark.LEAKED) for part in parts)
         values = tr("copies.current", current=current, total=stored), f"{current}/{stored}"
+        if sight.hidden:  # what is up to date isn't known
+            values = tr("copies.keys", count=stored), str(stored)
         picture = CopyPicture(node, values, scale, parts, counts=count_parts(parts))
-        if len(copies) == stored == 1:
-            value = next(iter(copies.values())).values[node]
-            large = str(displayed_number(service, value)[1]) if type(value) is int else ""
+        if len(copies) == 1 and type(value := next(iter(copies.values())).values.get(node)) is int:
+            large = str(displayed_number(service, value)[1])
             picture = picture._replace(
                 values=(format_value(service, value), *parts[0].names),
                 large=large,

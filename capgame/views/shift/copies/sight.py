@@ -20,6 +20,7 @@ from capgame.game.session import Session
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.view import NodeView
+from capgame.views.wording.values import stored_keys
 
 GRACE_US = SECOND_US
 
@@ -69,6 +70,23 @@ class Sight:
                 by_key = groups.setdefault(standing, {})
                 by_key[key] = by_key[key] | ids if key in by_key else ids
         self.groups: UpdatesByStanding = dict(sorted(groups.items(), key=lambda item: item[0].position))
+
+    @property
+    def keys(self) -> list[str]:
+        """The workload's keys, and any others that manual requests have named."""
+        return list(dict.fromkeys((*stored_keys(self.service), *self.tracker.indexes)))
+
+    @property
+    def is_readable(self) -> bool:
+        """Whether the strategy's `copy_of` gives values of the workload's kind."""
+        tracker, probe = self.tracker, self.probe
+        if not probe.shows_copies or probe.inspector.polls_copies or probe.inspector.shows_all_data:
+            return probe.shows_copies
+        if self.service.workload.reader.overwrites and not all(
+            tracker.copies[key].is_known for key in tracker.unsettled
+        ):
+            return False
+        return {*+tracker.written} != {frozenset()}
 
     def _held_by_some(self) -> Iterator[tuple[Standing, str, Set[int]]]:
         hides_writes = self.hidden and self.service.workload.reader.overwrites
