@@ -300,8 +300,7 @@ class LiveNight:
                 lacks[name] = sum(op.f == WRITE and machine.node.copy_of(op.key) != op.value for op in confirmed)
         if lacks and self._session.primary == self.aim.primary:
             backups = join_names([tr("week.page.lacks", node=name, count=count) for name, count in lacks.items()], "")
-            may_be_down = self.fog or not orders.cluster.machines[self.aim.primary].up  # fog hides whether it is
-            note = tr("week.page.map-lag") if may_be_down and all(lacks.values()) else ""
+            note = tr("week.page.map-lag") if self.fog and all(lacks.values()) else ""  # a monitor sees no data
             self._page_facts[self._session.now] = join_sentences(tr("week.page.missing", backups=backups), note)
 
     def _schedule(self, at: int, action: Callable[[], object]) -> None:

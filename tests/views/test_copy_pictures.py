@@ -118,12 +118,13 @@ def test_the_oracle_notices_a_picture_that_hides_gaps(monkeypatch):
 
 def test_an_oversell_can_be_seen_coming_while_every_replica_has_seats_left():
     game = capgame.start("sold-out", strategy="crdt")
-    for seconds, mark, sign in ((12, Mark.FREE, -1), (17, Mark.OVER, 1)):
+    for seconds in (12, 17):
         view = view_at(game, seconds)
         sold = {op.value for op in history(game) if op.completion == "ok" and not op.no}
         us, eu = sold & {*copy_of(game, "n1", "e0"), *copy_of(game, "n2", "e0")}, sold & {*copy_of(game, "n3", "e0")}
-        expected = {Mark.AHEAD: len(eu - us), Mark.MISSING: len(us - eu), mark: sign * (len(sold) - 300)}
-        assert numbers(view.copy_at("n3")) == expected
+        expected = {Mark.AHEAD: len(eu - us), Mark.MISSING: len(us - eu)}
+        assert numbers(view.copy_at("n3")) == expected | ({Mark.OVER: len(sold) - 300} if seconds == 17 else {})
+        assert sum(part.size for part in view.copy_at("n3").parts if part.mark is Mark.FREE) == max(0, 300 - len(sold))
         assert all(picture.values[0].endswith("seats left") for picture in view.copies)
     assert view.customer.texts[0] == "a fan: paid, no seat"
 

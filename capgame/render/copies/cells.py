@@ -52,7 +52,7 @@ def fit_picture(picture: CopyPicture, width: int, rows: int, names: int = 0) -> 
     if picture.scale is Scale.RECENT:
         rest = sum(part.size for part in parts[1:])
         parts = (
-            parts[0]._replace(size=min(parts[0].size, room - rest if 4 * rest <= 3 * room else 4 * rest)),
+            parts[0]._replace(size=min(parts[0].size, max(room - rest, rest))),
             *parts[1:],
         )
         room = min(room, parts[0].size + rest)

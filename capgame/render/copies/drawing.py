@@ -144,6 +144,9 @@ def _draw_large(canvas: Canvas, rect: Rect, picture: CopyPicture) -> bool:
 def _blend(old: Grid, new: Grid, progress: float) -> Grid:
     if (old.rows, old.cell_width) != (new.rows, new.cell_width):
         return old if progress < 0.5 else new
+    if old.limit_column is not None and new.limit_column is not None:  # keep each cell on its side of the limit
+        was, now = old.limit_column * old.rows, new.limit_column * new.rows
+        old = old._replace(cells=(*old.cells[: min(was, now)], *new.cells[was:now], *old.cells[was:]))
     cells = [*new.cells, *[Cell(Mark.ABSENT)] * (len(old.cells) - len(new.cells))]
     changed = [index for index, cell in enumerate(old.cells) if cell != cells[index]]
     for index in changed[int(progress * len(changed)) :]:

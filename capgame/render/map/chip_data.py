@@ -55,14 +55,14 @@ def value_span(
         return Span(clip(node.meter or node.holds, max_width), canvas.palette.muted)
     texts = picture.values
     if before is not None and before.values[-1] != texts[-1]:
-        texts = (f"{before.values[-1]} → {texts[0]}", *texts)
+        texts = (f"{before.values[0]} → {texts[0]}", f"{before.values[-1]} → {texts[-1]}", *texts)
     return Span(first_that_fits(max_width, *texts) or clip(texts[-1], max_width), canvas.palette.text, bold=True)
 
 
 def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, options: PictureOptions) -> None:
     picture, merge = view.copy_at(node.name), options.merge or MergeFrame((), 1.0)
     before = next((old for old in merge.before if old.node == node.name), None)
-    counts = picture.counts if picture else ()
+    counts = tuple(count for count in picture.counts if count.label not in picture.values) if picture else ()
     has_counts_row = rect.height >= ROWS_WITH_COUNTS and not (picture and picture.large)
     top, bottom = rect.y, rect.bottom
     details = _detail_spans(canvas, node, view, is_wide=rect.width >= _WIDE_CHIP)

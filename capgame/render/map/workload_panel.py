@@ -1,10 +1,9 @@
-"""The workload's state: a bar per node for seats or money, or the holder of each lock."""
+"""The workload's state: shares with what is in transit, siblings, or each lock's lease."""
 
 from __future__ import annotations
 
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.text import clip, wrap_whole_sentences
-from capgame.values.units import WHOLE_PPM
 from capgame.views.shift.view import WorkloadPanel, WorkloadRow
 
 _MAX_ROWS = 8
@@ -32,14 +31,8 @@ def draw_workload_panel(canvas: Canvas, x: int, y: int, width: int, panel: Workl
 
 def _draw_row_value(canvas: Canvas, x: int, y: int, width: int, row: WorkloadRow) -> None:
     palette = canvas.palette
-    if row.share_ppm is None:
-        text = "".join(wrap_whole_sentences(row.text, width, 1, clauses=True)) or clip(row.text, width)
-        canvas.put(x, y, text, palette.wrong if row.wrong else palette.data, bold=row.wrong)
-        return
-    max_width = max(0, width - 9)
-    cells = max(row.share_ppm * max_width // WHOLE_PPM, int(row.share_ppm > 0))
-    canvas.put(x, y, "█" * cells, palette.ok_fill)
-    canvas.put_right(x + width - 1, y, Span(row.text, palette.text, bold=True))
+    text = "".join(wrap_whole_sentences(row.text, width, 1, clauses=True)) or clip(row.text, width)
+    canvas.put(x, y, text, palette.wrong if row.wrong else palette.data, bold=row.wrong)
 
 
 def draw_workload_strip(canvas: Canvas, x: int, y: int, width: int, panel: WorkloadPanel | None) -> None:

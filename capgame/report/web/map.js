@@ -2,7 +2,7 @@
 
 const CHIP = { width: 198, height: 112 };
 const CELL = { width: 7.5, height: 16 }; // of a replica's picture
-const PAD = 26; // of a region: the lanes of roads run in it
+const PAD = 18; // of a region: the lanes of roads run in it
 const FOOT = 80; // customers
 const ROLES = { primary: "♛", leader: "♛", candidate: "◇", witness: "△", holder: "◐", head: "◂", tail: "▸", resource: "▣" };
 const STATES = { down: "✕", paused: "‖", fenced: "⊘", frozen: "□", slow: "≈" };
@@ -10,10 +10,10 @@ const USUAL = ["follower", "backup", "middle", "holder", "replica", "owner"];
 
 // Where things stand, by the width that there is: regions side by side, or one above the other on a phone.
 function places(width, regions, groups, least) {
-  const beside = width >= 350 * regions.length - 60;
+  const beside = width >= 300 * regions.length - 60;
   const gap = 54;
   const has = new Set(groups.map((group) => group.region));
-  const shares = regions.map(([, nodes]) => 1 + 0.15 * Math.max(0, nodes.length - 1));
+  const shares = regions.map(([, nodes]) => 1 + (width >= 400 * regions.length ? 0.2 : 0) * Math.min(3, Math.max(0, nodes.length - 1)));
   const whole = shares.reduce((sum, share) => sum + share, 0);
   const room = width - gap * (regions.length - 1);
   const found = { width, beside, gap, regions: {}, nodes: {}, groups: {}, gutters: [] };
@@ -263,7 +263,7 @@ function drawRoad(where, group, place) {
   return group.asks.split(" ").filter((name) => where.nodes[name]).map((name) => {
     const chip = where.nodes[name], [middle, y] = centre(chip);
     const right = chip.region === group.region ? middle > region.x + region.width / 2 : chip.x > region.x;
-    const lane = right ? region.x + region.width - 13 : region.x + 13;
+    const lane = right ? region.x + region.width - 8 : region.x + 8;
     const into = lane < middle ? chip.x - 5 : chip.x + chip.width + 5;
     const away = into > lane ? 1 : -1, start = from.y + 27, up = y < start ? -1 : 1, height = y + (place % 2 ? 14 : -14);
     const path = `M${right ? from.x + from.width : from.x} ${start}H${lane - (right ? 8 : -8)}Q${lane} ${start} ${lane} ${start + 8 * up}V${height - 8 * up}Q${lane} ${height} ${lane + 8 * away} ${height}H${into}`;

@@ -51,12 +51,13 @@ class PageState:
 
     @property
     def pictured_plays(self) -> tuple[PlayPoint, ...]:
-        """The player's run, and the selected play or else the first with another strategy."""
+        """The player's run, and the play that the table marks or else the first with another strategy."""
         view = self.trade_off
         if view.yours.result.stopped_us is not None:
             return ()
         others = (play for play in view.rows if play.name != view.yours.name and not view.pending)
-        other = self.selected_play or next(others, None)
+        marked = view.compared_play(None) if view.lanes(None) and not view.pending else None
+        other = self.selected_play or marked or next(others, None)
         return (view.yours, other) if other else (view.yours,)
 
 

@@ -135,7 +135,7 @@ def _describe_stale_read(service: Service, read: Operation) -> Iterator[str]:
     if reader.picture is PictureKind.AMOUNT:
         seen, true = reader.level(read.value), reader.direction * index.total_before(read.called)
         for wording in describe_levels(service, [seen]) if seen != true else ():
-            text = tr("copies.saw", seen=wording, true=describe_levels(service, [true])[1])
+            text = tr("copies.saw", seen=wording, true=describe_levels(service, [true])[-1])
             # The replicas show the total of all keys.
             yield punctuate("{} ({})", text, read.key) if len(service.holdings.indexes) > 1 else text
     elif reader.stores_argument and type(read.value) is int:

@@ -67,9 +67,8 @@ def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
     shares = {node: sum(held) for node in levels if (held := sight.probe.inspector.shares(node)) is not None}
     for node, own_levels in levels.items():
         picture = compose(service, node, totals, blocks, names, shares)
-        if (shares or picture.number(Mark.MISSING)) and totals.free and not (totals.over or sight.hidden):
+        if shares and totals.free and not (totals.over or sight.hidden):
             left = make_count(Mark.FREE, totals.free, money=service.workload.words.money)
-            left = left._replace(label=tr("copies.left-in-all", figure=left.figure)) if shares else left
             picture = picture._replace(counts=(*picture.counts, left))
         view = sight.nodes[node]
         values = (view.holds, view.holds_figure) if node in shares else describe_levels(service, own_levels)
@@ -84,12 +83,13 @@ def add_up(service: Service, levels: Iterable[int]) -> Totals:
     return Totals(sum(levels), capacity * len(levels) - sum(levels) + over, over)
 
 
-def describe_levels(service: Service, levels: Sequence[int]) -> tuple[str, str]:
+def describe_levels(service: Service, levels: Sequence[int]) -> tuple[str, ...]:
     totals = add_up(service, levels)
     amount = totals.used if service.workload.reader.capacity is None else totals.free - totals.over
     if service.workload.reader.limit and totals.over:  # another event's free seats are no help
         amount = -totals.over
-    return describe_total(service, amount), format_amount(amount, money=service.workload.words.money)
+    brief = [tr("workloads.tickets-free", amount=amount)] if service.workload.reader.limit and amount >= 0 else []
+    return describe_total(service, amount), *brief, format_amount(amount, money=service.workload.words.money)
 
 
 def find_blocks(service: Service, groups: UpdatesByStanding) -> list[Block]:
