@@ -113,7 +113,11 @@ class Canvas:
         if left >= right or not 0 <= y < self.height:
             return end
         count = right - left
-        _overwrite_cells(self._chars[y], left, cells, left - x, right - x)
+        row = self._chars[y]
+        if count == len(cells) and row[left] and (right == self.width or row[right]):  # no wide character is split
+            row[left:right] = cells
+        else:
+            _overwrite_cells(row, left, cells, left - x, right - x)
         self._fg[y][left:right] = [fg or self.palette.text] * count
         self._attr[y][left:right] = [bold * BOLD | underline * UNDERLINE] * count
         if bg is not None:

@@ -147,8 +147,8 @@ def count_sales(
                 sales[cancel.value] = UpdateState.CANCELLED if states[cancel.id] in INTACT_STATES else states[cancel.id]
             elif key in bookings and cancel.value not in bookings[key].tickets:  # it took effect without an answer
                 sales[cancel.value] = UpdateState.CANCELLED
-        counts.update(state.value for state in sales.values())
-    return dict(counts)
+        counts.update(sales.values())
+    return {str(state): count for state, count in counts.items()}
 
 
 def _count(states: Mapping[int, UpdateState]) -> dict[str, int]:

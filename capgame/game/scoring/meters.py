@@ -13,6 +13,7 @@ import heapq
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from operator import attrgetter
 
 from capgame.compat.members import aliased
 from capgame.game.scoring.budgets import Tally, lookup_amount
@@ -158,9 +159,8 @@ class Meters:
     def totals(self) -> OperationCounts:
         """Return the sum of all rows. Its `second` is the number of rows."""
         total = OperationCounts(len(self._rows))
-        for row in self._rows:
-            for name in ("offered", "in_time", "late", "refused", "wrong", "missed", "waived"):
-                setattr(total, name, getattr(total, name) + getattr(row, name))
+        for name in ("offered", "in_time", "late", "refused", "wrong", "missed", "waived"):
+            setattr(total, name, sum(map(attrgetter(name), self._rows)))
         return total
 
     def _advance_to(self, now: int) -> None:

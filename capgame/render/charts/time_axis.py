@@ -89,7 +89,9 @@ def sum_outcomes(seconds: tuple[SecondView, ...]) -> tuple[int, int, int]:
     )
 
 
-def draw_outcome_column(canvas: Canvas, x: int, bottom: int, rows: int, counts: tuple[int, int, int]) -> None:
+def draw_outcome_column(
+    canvas: Canvas, x: int, bottom: int, rows: int, counts: tuple[int, int, int], width: int = 1
+) -> None:
     """Draw a stacked bar: served requests below, failures above.
 
     Any failure gets at least an eighth of a cell, or a whole cell in the monochrome modes.
@@ -102,10 +104,10 @@ def draw_outcome_column(canvas: Canvas, x: int, bottom: int, rows: int, counts: 
         eighths = ok_eighths - 8 * row
         y = bottom - row
         if eighths >= 8:
-            canvas.put(x, y, "█", palette.ok_fill)
+            canvas.put(x, y, "█" * width, palette.ok_fill)
         elif not canvas.mode.coloured:
-            canvas.put(x, y, failure_glyph)
+            canvas.put(x, y, failure_glyph * width)
         elif eighths <= 0:
-            canvas.put(x, y, "█", failure_colour)
+            canvas.put(x, y, "█" * width, failure_colour)
         else:
-            canvas.put(x, y, BAR_BLOCKS[eighths - 1], palette.ok_fill, failure_colour)
+            canvas.put(x, y, BAR_BLOCKS[eighths - 1] * width, palette.ok_fill, failure_colour)

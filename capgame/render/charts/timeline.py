@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import lru_cache
+from itertools import groupby
 
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, ClickTarget, Rect, Span
@@ -198,12 +199,17 @@ def draw_served_bars(canvas: Canvas, view: ShiftView, rows: int) -> None:
     columns = _column_seconds(view.duration, canvas.width)
     for row in range(1, rows + 1):
         canvas.set_click_targets(1, row, [meta for _, meta in columns])
-    for x, (seconds, _) in enumerate(columns[: now_x - 1], start=1):
-        counts = sum_outcomes(view.seconds[seconds])
+    outcomes = (sum_outcomes(view.seconds[seconds]) for seconds, _ in columns[: now_x - 1])
+    x = 1
+    # Columns without failures look alike, whatever their count, and are drawn together.
+    for counts, run in groupby(outcomes, lambda own: own if own[1] or own[2] else (min(1, own[0]), 0, 0)):
+        width = len(list(run))
         if any(counts) and canvas.mode.coloured:
-            draw_outcome_column(canvas, x, rows, rows, counts)
+            draw_outcome_column(canvas, x, rows, rows, counts, width)
         elif any(counts):
-            _draw_monochrome_column(canvas, x, rows, counts)
+            for column in range(x, x + width):
+                _draw_monochrome_column(canvas, column, rows, counts)
+        x += width
 
 
 @lru_cache(64)

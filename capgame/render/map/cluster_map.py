@@ -64,8 +64,9 @@ class CachedMap:
 
     def _is_uncovered(self, x: int, y: int) -> bool:
         """Return whether a message at this cell is visible."""
-        if any(rect.x <= x < rect.right and rect.y <= y < rect.bottom for rect in self._opaque_rects):
-            return False
+        for left, top, width, height in self._opaque_rects:
+            if 0 <= x - left < width and 0 <= y - top < height:
+                return False
         return self._canvas.same_cell(x, y, self._background)
 
 

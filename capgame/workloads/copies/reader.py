@@ -12,7 +12,7 @@ from typing import ClassVar, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import DATA_LOSS_KINDS
-from capgame.checkers.events import took_effect
+from capgame.checkers.events import group_by_key, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
@@ -101,6 +101,8 @@ class CopyReader:
         return [op for op in operations if op.f not in READ_OPERATIONS]
 
     def updates_by_key(self, operations: Iterable[Operation]) -> UpdatesByKey:
+        if type(self.spec).keys is SequentialSpec.keys:  # each operation has only its own key
+            return group_by_key(self.updates(operations))
         updates: dict[str, list[Operation]] = {}
         for op in self.updates(operations):
             for key in self.spec.keys(op.f, op.key, op.value):

@@ -26,9 +26,6 @@ class RegisterReader(CopyReader):
     stores_argument = True
     picture = PictureKind.KEYS
 
-    def updates_by_key(self, operations: Iterable[Operation]) -> UpdatesByKey:
-        return group_by_key(self.updates(operations))
-
     def value_of(self, state: State, read: str) -> State:
         return state
 

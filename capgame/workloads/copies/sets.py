@@ -11,7 +11,7 @@ from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.online import OnlineChecker, replay_anomalies
-from capgame.history.operation import Operation
+from capgame.history.operation import OK, Operation
 from capgame.values.sequential import CANCEL, CART_ADD, READ_OPERATIONS, REMOVE, RESERVE, Cart, State, Tickets
 from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, Limit, PictureKind, UpdateReport, UpdatesByKey
 
@@ -37,13 +37,17 @@ class SetReader(CopyReader):
         from capgame.checkers.sets import final_state  # imported late: a run needs only its own checker
 
         elements = set(value)
-        last = {op.value: op for op in updates if took_effect(op)}
+        last = {op.value: op for op in updates if op.completion is OK and not op.no}
         unshown = {element: op.id for element, op in last.items() if (element in elements) != (op.f == self.add)}
         if not unshown:
             return NO_GAPS
-        copy = FinalState([op for op in updates if op.value in unshown], {key: {"": value}})
+        # An add is simply missing if nobody tried to remove its element. The checker decides on the others.
+        contested = unshown.keys() & [op.value for op in updates if op.f != self.add]
+        on_unshown = [op for op in updates if op.value in unshown]
+        missing = {op.id for op in on_unshown if op.value not in contested and op.completion is OK and not op.no}
+        copy = FinalState([op for op in on_unshown if op.value in contested], {key: {"": value}})
         checks = (final_state.lost_adds, final_state.undone_removes)
-        missing = {op.id for check in checks for op in check(copy, self.add, self.remove)}
+        missing.update(op.id for check in checks if contested for op in check(copy, self.add, self.remove))
         # An update of unknown outcome, or a concurrent one, may have undone the others.
         superseded = {*unshown.values()} - missing
         if report is None:
