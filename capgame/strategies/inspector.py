@@ -157,6 +157,8 @@ class LogInspector(ReplicaInspector):
         return self.cluster.evidence.operation_ids(write.identity for _, write in entries if type(write) is Write)
 
     def _effective(self, machine: StateMachine) -> set[int]:
+        if isinstance(machine.sequential, Counter):  # it declines nothing
+            return self.cluster.evidence.operation_ids(machine.answers)
         identities = [identity for identity, answer in machine.answers.items() if not answer.no]
         return self.cluster.evidence.operation_ids(identities)
 

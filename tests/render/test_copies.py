@@ -126,7 +126,7 @@ def test_an_event_starts_from_the_last_picture_and_ends_by_itself(level, seconds
     merge = MergeAnimation()
     assert (merge.frame(first, 0), merge.frame(before, 1), merge.is_active) == (None, None, False)
     assert merge.frame(after, 2) == (before.copies, 0)
-    assert merge.frame(after, 2 + SWEEP_S / 2) == (before.copies, 0.5)
+    assert merge.frame(after, 2 + SWEEP_S / 2) == (before.copies, pytest.approx(0.5))
     assert (merge.frame(after, 2 + EVENT_S), merge.is_active) == (None, False)
 
 

@@ -12,7 +12,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import CopyPicture, Mark
 from capgame.views.shift.view import ShiftView
 
-SWEEP_S = 1.5
+SWEEP_S = 1.6  # eight views
 EVENT_S = 2.5  # the result stays for a moment before the clock speeds up again
 MIN_APART_US = SECOND_US  # the end of a briefer difference is no event
 

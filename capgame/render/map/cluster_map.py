@@ -33,7 +33,6 @@ class CachedMap:
 
     def __init__(self, canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         self.wall_progress = state.wall_progress
-        self._merge = state.merge
         self._layout = map_layout(canvas.width, canvas.height, view)
         titles = _draw_background(canvas, view, state, self._layout)
         self._background = canvas.copy()
@@ -42,8 +41,8 @@ class CachedMap:
         self._opaque_rects = (*self._layout.chips.values(), *self._layout.customers.values(), *titles)
 
     def is_current(self, state: RenderState) -> bool:
-        """Return whether the cached picture is still valid: no animation other than messages has advanced."""
-        return state.wall_progress == self.wall_progress and state.merge == self._merge
+        """Return whether the cached picture is still valid: no wall has grown. A merge advances with each view."""
+        return state.wall_progress == self.wall_progress
 
     def overlay(self, x: int, y: int, part: Canvas) -> None:
         """Paste `part` over the map. It also hides the messages under it."""

@@ -79,7 +79,7 @@ def add_up(service: Service, levels: Iterable[int]) -> Totals:
     capacity, levels = service.workload.reader.capacity, list(levels)
     if capacity is None:
         return Totals(sum(levels))
-    over = sum(max(0, level - capacity) for level in levels)
+    over = sum([level - capacity for level in levels if level > capacity])
     return Totals(sum(levels), capacity * len(levels) - sum(levels) + over, over)
 
 
@@ -148,7 +148,8 @@ def _joint_level(service: Service, copies: KeyCopies) -> int:
         if holders:
             certain = ids - service.holdings.indexes[key].doubtful  # or a seat that is resold would count twice
             rise = reader.direction * sum(reader.amount(operations[op_id - 1], key) for op_id in certain)
-            levels |= {node: levels[node] + rise for node in lacking}
+            for node in lacking:
+                levels[node] += rise
     return min(levels.values())  # they now differ only in updates that are not acknowledged
 
 
