@@ -21,6 +21,9 @@ class FixedAnalysis(DebriefAnalysis):
         super().__init__(None, FIRST_CUT, idle_result(), best=report.best, unlocked=())
         self.report = report
 
+    async def load_outcome(self, choices) -> None:
+        """Have no pictures."""
+
     async def load_trade_off(self, on_update) -> None:
         """Play nothing."""
 

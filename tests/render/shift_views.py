@@ -8,6 +8,9 @@ from itertools import combinations
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import CommandLineState, RenderState, RoutePreview, TargetHint
+from capgame.views.copy_picture import CopyPicture, CustomerView, Mark, Part, Scale
+from capgame.views.shift.copies.counts import count_parts
+from capgame.views.shift.copies.pictures import reported_pictures
 from capgame.views.shift.view import (
     AttentionView,
     BudgetUsage,
@@ -25,6 +28,7 @@ from capgame.views.shift.view import (
     PagerLine,
     ProductView,
     RegionView,
+    ReplicaStatus,
     SecondView,
     ShiftView,
     VerbView,
@@ -66,6 +70,26 @@ def both_ways(*pairs: tuple[str, str]) -> tuple[tuple[str, str], ...]:
     return tuple(link for a, b in pairs for link in ((a, b), (b, a)))
 
 
+def orders(nodes: str, shared: int, *batches: tuple[int, str]) -> tuple[CopyPicture, ...]:
+    """Return the pictures of `nodes`, which all have `shared` orders. A batch is `(orders, the nodes with them)`."""
+    pictures = []
+    for node in nodes.split():
+        others = (Part(Mark.AHEAD if node in holders.split() else Mark.MISSING, size) for size, holders in batches)
+        parts = Part(Mark.SHARED, shared), *others
+        held = sum(part.size for part in parts if part.mark is not Mark.MISSING)
+        pictures.append(
+            CopyPicture(node, (f"{held} orders", str(held)), Scale.RECENT, parts, counts=count_parts(parts))
+        )
+    return tuple(pictures)
+
+
+def cart(node: str, tea_and_jam: Mark, oil: Mark) -> CopyPicture:
+    shared = Part(Mark.SHARED, 4, ("eggs", "milk", "rice", "salt"))
+    parts = shared, Part(tea_and_jam, 2, ("tea", "jam")), Part(oil, 1, ("oil",))
+    held = sum(part.size for part in parts if part.mark is not Mark.MISSING)
+    return CopyPicture(node, (f"{held} items", str(held)), parts=parts, counts=count_parts(parts))
+
+
 ROUTE = VerbView("route", "r", 1, 500_000, True, "send customers to another node")
 
 
@@ -85,8 +109,11 @@ def first_cut() -> ShiftView:
             NodeView("n2", "us", "follower", False, 4, "t", 88, 0, per_second=18, load=QUIET, tail_from=60,
                      tail=tuple(range(60, 88)), hears=("n1",)),
             NodeView("n3", "eu", "candidate", False, 9, "t", 71, -17, per_second=12, load=QUIET, tail_from=60,
-                     tail=tuple(range(60, 71)), notes=("asks for votes, 5 times so far", "hears nobody")),
+                     tail=tuple(range(60, 71)), notes=("asks for votes, 5 times so far", "hears nobody"),
+                     status=ReplicaStatus.REFUSING),
         ),
+        copies=orders("n1 n2 n3", 71, (17, "n1 n2")),
+        customer=CustomerView(702, "eu", ("a customer: turned away", "turned away"), False),
         groups=(GroupView("us", "us", 20, "n1", False, ok=40), GroupView("eu", "eu", 10, "n3", False, refused=20)),
         cuts=(CutView("n3 | n1 n2", "regions", (("n3",), ("n1", "n2")), both_ways(("n1", "n3"), ("n2", "n3")),
                       3_400_000),),
@@ -127,8 +154,11 @@ def routed() -> ShiftView:
         score=871,
         attention=AttentionView(2, 3, 6_200_000),
         nodes=(
-            replace(n1, newest=132, tail=longer), replace(n2, newest=132, tail=longer), replace(n3, epoch=14, lag=-61),
+            replace(n1, newest=132, tail=longer), replace(n2, newest=132, tail=longer),
+            replace(n3, epoch=14, lag=-61, status=ReplicaStatus.IDLE),
         ),
+        copies=orders("n1 n2 n3", 71, (61, "n1 n2")),
+        customer=None,
         groups=(GroupView("us", "us", 20, "n1", False, ok=40), GroupView("eu", "eu", 10, "n1", True, ok=20)),
         cuts=(view.cuts[0]._replace(age_us=11_200_000),),
         flights=(flight(now, "n1", "n2", 0.5), flight(now, "n1", "n3", 0.5, lost=True)),
@@ -163,6 +193,8 @@ def fork() -> ShiftView:
             replace(other, name="n5", role="backup", leads=False, newest=418, lag=7, per_second=14, load=QUIET,
                     tail=west[:-2], hears=("n4",)),
         ),
+        copies=orders("n1 n2 n3 n4 n5", 418, (6, "n1 n2 n3"), (9, "n4 n5")),
+        customer=CustomerView(980, "west", ("a customer: saw old data", "saw old data"), True),
         groups=(
             GroupView("east", "east", 30, "n1", False, ok=58, late=2),
             GroupView("west", "west", 10, "n4", False, ok=8, refused=2, wrong=10),
@@ -226,6 +258,8 @@ def three_regions() -> ShiftView:
             replace(follower, name="n6", region="ap", newest=871, lag=-31, tail_from=860, tail=tuple(range(860, 872))),
             replace(follower, name="n7", region="ap", state="down", newest=None, lag=0, per_second=0, load=(), tail=()),
         ),
+        copies=orders("n1 n2 n3 n4 n5 n6", 860, (11, "n1 n2 n4 n5 n6"), (27, "n1 n2 n4 n5"), (1, "n1 n2 n4"),
+                      (3, "n1 n2")),
         groups=(
             GroupView("us", "us", 40, "n1 n2", False, ok=76, late=4),
             GroupView("eu", "eu", 30, "n4", False, refused=60),
@@ -271,6 +305,8 @@ def one_region() -> ShiftView:
             replace(follower, name="n4", role="candidate", epoch=9, newest=505, lag=-7, tail=tuple(range(490, 506))),
             replace(follower, name="n5", newest=480, lag=-32, tail_from=470, tail=tuple(range(470, 481))),
         ),
+        copies=orders("n1 n2 n3 n4 n5", 480, (18, "n1 n2 n3 n4"), (7, "n1 n2 n4"), (7, "n1 n2")),
+        customer=CustomerView(2490, "dc", ("a customer: turned away", "turned away"), False),
         groups=(GroupView("dc", "dc", 60, "n1", False, ok=104, late=6, refused=10),),
         cuts=(
             CutView("n5 | *", "ring", (("n5",), ("n1", "n2", "n3", "n4")), ring, 6 * S),
@@ -329,6 +365,11 @@ def two_products() -> ShiftView:
             replace(other, role="holder", epoch_letter="", meter="54 shares", flags=("drained",)),
             replace(third, role="replica", epoch_letter="", flags=("stale",), waiting=3),
         ),
+        copies=(
+            cart("n1", Mark.AHEAD, Mark.MISSING),
+            cart("n2", Mark.AHEAD, Mark.MISSING),
+            cart("n3", Mark.MISSING, Mark.AHEAD),
+        ),
         groups=(replace(view.groups[0], shed=35), *view.groups[1:]),
         verbs=tuple(VerbView(name, name[0], 1, 500_000, name != "fence", name) for name in verbs),
     )
@@ -346,6 +387,8 @@ def in_fog() -> ShiftView:
     return replace(
         view,
         nodes=tuple(nodes),
+        copies=reported_pictures(nodes),
+        customer=None,
         seats=(MonitorSiteView("east", "east", ("n4", "n5")), MonitorSiteView("cloud", "", ("n1",), acts=True)),
         groups=(replace(view.groups[0], workers=17, holding=4), *view.groups[1:]),
         uptime=replace(view.uptime, as_of=late),

@@ -28,4 +28,4 @@ from capgame.views.shift.builder import build_shift_view
 def test_chip_combines_role_state_and_flags_in_glyph_and_word(name, state, flags, glyph, word):
     nodes = build_shift_view(run_level(find_level("first-cut"), until_us=1_000_000).session).nodes
     node = replace(next(one for one in nodes if one.name == name), state=state, flags=flags)
-    assert (node_glyph(node), _status_word(node, small=False)) == (glyph, word)
+    assert (node_glyph(node), _status_word(node)) == (glyph, word)

@@ -125,15 +125,12 @@ def test_control_characters_in_names_are_not_drawn(ink: RenderMode) -> None:
 
 
 @pytest.mark.parametrize("size", [(120, 40), (80, 24)], ids=["120", "80"])
-@pytest.mark.parametrize("share", [0.0, 0.4, 0.9])
-def test_rising_wrong_answer_mark_does_not_cover_customer_text(size: tuple[int, int], share: float) -> None:
-    view = fork()
-    still = draw_shift(size, view, look(RenderMode.LINE)).text().splitlines()
-    risen = {group.name: share for group in view.groups}
-    moved = draw_shift(size, view, replace(look(RenderMode.LINE), wrong_mark_progress=risen)).text().splitlines()
-    changed = [(before, after) for before, after in zip(still, moved, strict=True) if before != after]
-    assert changed
-    assert not any("⌂" in before for before, _ in changed)
+def test_harmed_customer_does_not_cover_customer_text(size: tuple[int, int]) -> None:
+    without = draw_shift(size, replace(fork(), customer=None), look(RenderMode.LINE)).text().splitlines()
+    shown = draw_shift(size, fork(), look(RenderMode.LINE)).text().splitlines()
+    ((before, after),) = [rows for rows in zip(without, shown, strict=True) if rows[0] != rows[1]]
+    assert "saw old data" in after
+    assert "⌂" not in before
 
 
 def test_headline_text_has_priority_over_key_suggestions() -> None:
@@ -167,10 +164,12 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
         tr("screens.so-far") + " 705",
         "▸ 0:24.6 / 1:30  1×",
         tr("screens.refill-in", seconds=7),
-        "#418 +9",
-        quote("screens.who-holds"),
+        tr("copies.count-ahead", figure=9),
     ):
         assert words in page
+    detailed = QuotableText(draw_shift((120, 40), replace(fork(), shows_everything=True), look()).text())
+    assert "#418 +9" in detailed
+    assert quote("screens.who-holds") in detailed
     assert three_regions().uptime.usage.texts[1] in draw_shift((80, 24), three_regions(), look()).text()
 
 
@@ -192,7 +191,8 @@ def test_route_across_a_cut_makes_a_one_row_gap_in_the_wall() -> None:
     column = "".join(page.char(where.gutter_x, y) for y in range(25))
     assert column.count("━") == 1
     assert set(column) <= set("╱╲━ ✕CUT1.2s")
-    assert route_corners(where, "eu", "n1")[-1] == (where.chips["n1"].right, where.chips["n1"].y + 2)
+    chip = where.chips["n1"]
+    assert route_corners(where, "eu", "n1")[-1] == (chip.right, chip.y + chip.height // 2)
 
 
 @pytest.mark.parametrize(
@@ -218,7 +218,7 @@ def test_link_cuts_are_marked_on_their_links() -> None:
     """A ring round n5, crosses on n2-n3, and arrows that stop between n1 and n4."""
     page = QuotableText(draw_shift((120, 40), one_region(), look()).text())
     assert page.count("╳╳╳") == 1
-    assert page.count("▸▸╳") == 1
+    assert page.count("╳◂◂") == 1  # n4 is to the left of n1
     assert page.count(quote("screens.wall-cut")) == 1
 
 
@@ -227,7 +227,7 @@ def test_wall_height_follows_its_animation_progress() -> None:
         seen = replace(look(), wall_progress={"n3 | n1 n2": share})
         page = seen.canvas(81, 25)
         draw_map(page, replace(first_cut(), flights=()), seen)
-        return sum(page.char(40 + 2, y) in "╱╲" for y in range(25))
+        return sum(page.char(map_layout(81, 25, first_cut()).gutter_x, y) in "╱╲" for y in range(25))
 
     assert height(0.0) < height(0.5) < height(1.0)
     assert abs(2 * height(0.5) - height(1.0)) <= 3

@@ -24,7 +24,7 @@ def calm(level):
 
 
 def test_customer_box_shows_a_node_count_if_names_are_too_long():
-    screen = draw_shift((120, 40), calm("unfriend-then-post"), RenderState()).text()
+    screen = draw_shift((120, 50), calm("unfriend-then-post"), RenderState()).text()
     assert f"{tr('screens.asks')} {tr('common.nodes', count=4)}" in screen
     assert not [row for row in screen.splitlines() if tr("screens.asks") in row and "…" in row]
 

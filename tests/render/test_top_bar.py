@@ -89,7 +89,7 @@ def test_stale_risk_line_shows_its_time_until_it_is_updated(size: tuple[int, int
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 @pytest.mark.parametrize("everything", [False, True])
 def test_working_takes_a_row_only_on_request(size: tuple[int, int], everything: bool) -> None:
-    view = replace(first_cut(), display=DisplayOptions(frozenset(), (), (), everything))
+    view = replace(first_cut(), display=DisplayOptions(frozenset(), ()), shows_everything=everything)
     usage = view.uptime.usage._replace(working="307 is 50% of 615 requests (promised: 50%)")
     view = replace(view, uptime=replace(view.uptime, usage=usage))
     assert ("307 is 50% of 615 requests" in draw_shift(size, view, look()).text()) == everything

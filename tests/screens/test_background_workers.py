@@ -24,6 +24,7 @@ from capgame.game.scoring.budgets import ZERO
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.render.animation import Animator
 from capgame.rewind.keeper import KeeperRequest
 from capgame.runtime.pools.base import InlinePool
 from capgame.sim.stepped import run_stepped
@@ -123,7 +124,7 @@ async def test_projection_is_painted_at_once_while_paused(frames: int) -> None:
 
     keeper = keeper_that(lambda question: RunProjection(question.now, (ProductProjection(ZERO, Decimal(0), (), ()),)))
     seen = LiveView(Projector(keeper), session, watched=False)
-    renderer = ShiftRenderer(Mock(live=live), seen, Mock(), Mock(), PlayerOptions(), Mock(), Mock())
+    renderer = ShiftRenderer(Mock(live=live), seen, Mock(), Mock(animator=Animator()), PlayerOptions(), Mock(), Mock())
     renderer.picture = Mock(real_us=0, command_row=None)
 
     def frame() -> RepaintScope:

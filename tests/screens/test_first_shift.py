@@ -130,7 +130,7 @@ async def test_the_mouse_alone_makes_a_move(tmp_path: Path) -> None:
         assert player.shift.live.running
         await player.until_it_stops()
         await player.click("r  route ◆")
-        await player.click("10/s " + tr("screens.customers"))
+        await player.click("10/s " + tr("terms.routable"))
         assert quote("moves.route-to") in player.text
         await player.click("n1 " + verbatim(tr_term("leader")))
         assert moves(player) == []

@@ -36,7 +36,7 @@ async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None
         await player.press("plus", "plus")
         assert player.shift.live.speed == 4
         await until(player, 27)
-        assert "♛ n4  " + tr_term("primary") in player.text, player.text
+        assert "♛ n4 " + tr_term("primary") in " ".join(player.text.split()), player.text
         assert player.shift.live.speed == 1
         await until(player, 33)
         assert player.shift.live.speed == 4

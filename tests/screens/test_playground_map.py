@@ -58,7 +58,7 @@ async def test_the_playground_opens_running_with_data_and_its_model(tmp_path):
         await player.press("b")
         screen = await next_screen(player)
         assert screen.live.running
-        assert [node.data is not None for node in screen.view.nodes] == [True] * 5
+        assert [screen.view.copy_at(node.name) is not None for node in screen.view.nodes] == [True] * 5
         assert quote("playground.model-linearizable") in player.text
         assert quote("playground.welcome-tag") in player.text
 

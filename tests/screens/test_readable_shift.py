@@ -16,6 +16,7 @@ from capgame.render.state import RenderState
 from capgame.tui.engine.autopause import AutoPause
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.screen import ShiftScreen
+from capgame.views.copy_picture import Mark
 from capgame.views.shift.builder import build_shift_view
 
 S = 1_000_000
@@ -69,8 +70,8 @@ def test_a_failing_chain_still_shows_its_order():
 @pytest.mark.parametrize(
     ("level", "offer", "marked"), [("two-out-of-three", "majority", ["n3"]), ("sold-out", "crdt", ["n1", "n2", "n3"])]
 )
-def test_a_majority_is_marked_as_different_only_if_the_other_side_takes_writes(level, offer, marked):
-    assert [node.name for node in view_at(level, offer, 12).nodes if node.data.differs] == marked
+def test_a_majority_misses_updates_only_if_the_other_side_takes_writes(level, offer, marked):
+    assert [copy.node for copy in view_at(level, offer, 12).copies if copy.number(Mark.MISSING)] == marked
 
 
 @pytest.mark.parametrize(
@@ -115,11 +116,12 @@ def test_a_detail_is_unseen_until_a_played_level_has_shown_it():
 
 
 @pytest.mark.slow
-async def test_on_call_introduces_the_log_and_counts_budgets_as_the_main_campaign_does(tmp_path):
+async def test_on_call_introduces_the_score_and_counts_budgets_as_the_main_campaign_does(tmp_path):
     Progress(tmp_path).record(idle_result("sold-out", strategy="raft"))
     async with playing(tmp_path, size=SMALL, home=True) as player:
         await player.app.switch_screen(ShiftScreen(find_level("first-cut")))
         await player.look()
         await player.press("exclamation_mark")
-        assert quote("display.about-log") in player.text
+        assert quote("display.about-score") in player.text
+        assert quote("display.about-log") not in player.text  # log indexes appear only on request
         assert quote("screens.used-of-allowed", used=0) in player.text

@@ -219,7 +219,7 @@ async def test_hovering_over_a_target_previews_it(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await until(player, 14 * S)
         await player.press("r", "e")
-        for node, chip in (("n2", " 2  n2"), ("n1", " 1  n1")):
+        for node, chip in (("n2", " 2 n2"), ("n1", " 1 n1")):
             x, y = player.where(chip)
             await player.pilot.hover(offset=(x + 2, y))
             await player.pilot.pause()

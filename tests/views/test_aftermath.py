@@ -100,8 +100,8 @@ def test_the_far_side_looks_the_same_however_busy_it_is():
         night = load_text(level.source.replace("n2 n3, clients: 18/s", f"n2 n3, clients: {rate}/s"))
         view = build_shift_view(at("", 20, offer="crdt", level=night))
         far = [node for node in view.nodes if node.region == "eu"]
-        assert all(node.data is None and node.seen_us_ago == 17_000_000 for node in far)
-        assert next(node for node in view.nodes if node.name == "n1").data is not None
+        assert all(view.copy_at(node.name) is None and node.seen_us_ago == 17_000_000 for node in far)
+        assert view.copy_at("n1") is not None
         assert "cut off" in view.headline.sentence
         assert not [flight for flight in view.flights if flight.source != "n1"]
         views.append((far, view.groups[1], view.headline.sentence, view.at_risk, view.score))
@@ -119,7 +119,7 @@ def test_a_preview_says_only_that_the_far_side_is_out_of_reach():
 def test_the_far_side_stays_visible_unless_the_level_hides_it():
     level = find_level("volunteers-wanted")
     view = build_shift_view(at("", 20, offer="crdt", level=replace(level, show=replace(level.show, far_side=True))))
-    assert all(node.data for node in view.nodes)
+    assert all(view.copy_at(node.name) for node in view.nodes)
 
 
 @pytest.mark.parametrize(("moves", "pauses"), [(BOTH_SELL, True), ((), False)])

@@ -16,6 +16,7 @@ from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
 from capgame.views.briefing.plan import plan_knobs
+from capgame.views.copy_picture import Mark
 from capgame.views.preview.help import describe_knobs
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
@@ -42,7 +43,7 @@ def statuses(session, start, end):
     found = set()
     for tenth in range(start * 10, end * 10, 3):
         run_stepped(session.advance(tenth * SECOND // 10))
-        found |= {node.data.status for node in build_shift_view(session).nodes}
+        found |= {node.status for node in build_shift_view(session).nodes}
     return found
 
 
@@ -61,18 +62,18 @@ def test_a_node_that_accepts_writes_is_blamed_only_for_its_reads():
 
 
 def test_failing_node_is_shown_as_refusing_in_a_write_only_workload():
-    assert build_shift_view(run("sold-out", "raft", "KIWI", 12)).nodes[2].data.status is ReplicaStatus.REFUSING
+    assert build_shift_view(run("sold-out", "raft", "KIWI", 12)).nodes[2].status is ReplicaStatus.REFUSING
 
 
 def test_rebalance_is_suggested_only_while_shares_remain():
     session = run("home-crowd", "escrow", "TEVO4", 5, "rebalance n1 n3 213")
     assert [verb.verb for verb in moves_for_alert(build_shift_view(session))] == ["rebalance"]
-    assert tr("display.shares-used-up") not in build_shift_view(session).headline.sentence
+    assert Mark.SHARE in {part.mark for part in build_shift_view(session).copy_at("n3").parts}
     run_stepped(session.advance(30_500_000))
     seen = build_shift_view(session)
-    assert {node.data.text for node in seen.nodes} == {"0 left"}
+    assert [copy.values[0] for copy in seen.copies] == ["0 left"] * 3
     assert moves_for_alert(seen) == []
-    assert tr("display.shares-used-up") in seen.headline.sentence
+    assert not {Mark.SHARE, Mark.FREE} & {part.mark for copy in seen.copies for part in copy.parts}
 
 
 def test_at_risk_count_is_shown_beside_the_used_budget():
@@ -84,13 +85,13 @@ def test_at_risk_count_is_shown_beside_the_used_budget():
     assert f"0/6; {at_risk} at risk" in screen(seen)
 
 
-def test_an_oversell_is_explained_while_every_replica_shows_seats_left():
+def test_an_oversell_is_counted_while_every_replica_shows_seats_left():
     session = run("sold-out", "crdt", "KIWI", 16)
     seen = build_shift_view(session)
     sold = sum(op.f == "reserve" and op.in_time and not op.no for op in session.judge.history.operations)
-    assert all(node.data.text.endswith("seats left") for node in seen.nodes)
-    assert seen.broken.startswith(tr("display.overbooked", sold=sold, seats=300))
-    assert "Together" not in build_shift_view(run("sold-out", "crdt", "KIWI", 12)).headline.sentence
+    assert screen(seen).count("seats left") == 3
+    assert screen(seen).count(tr("copies.count-over", figure=sold - 300)) == 3
+    assert not any(copy.number(Mark.OVER) for copy in build_shift_view(run("sold-out", "crdt", "KIWI", 12)).copies)
 
 
 def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():
@@ -125,12 +126,11 @@ def test_a_switch_that_is_on_is_shown_and_explained():
     assert "sloppy" in dict(describe_knobs(setting))
 
 
-def test_with_a_key_for_each_write_the_banner_names_a_write_that_the_isolated_replica_lacks():
+def test_with_a_key_for_each_write_the_isolated_replica_counts_the_writes_that_it_lacks():
     session = run("man-overboard", "crdt", "WAVE", 8)
-    sentence = build_shift_view(session).headline.sentence
-    number = int(sentence.partition("n5 lacks scan #")[2].partition(",")[0])
-    key = next(op.key for op in session.judge.history.operations if (op.f, op.value) == ("write", number))
-    assert [bool(session.cluster.machines[name].node.copy_of(key)) for name in ("n1", "n5")] == [True, False]
+    keys = [op.key for op in session.judge.history.operations if op.f == "write" and op.in_time]
+    lacking = sum(not session.cluster.machines["n5"].node.copy_of(key) for key in keys)
+    assert build_shift_view(session).copy_at("n5").number(Mark.MISSING) == lacking > 0
 
 
 def test_a_region_whose_customers_are_still_connected_names_the_node_that_is_cut_off():

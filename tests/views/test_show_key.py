@@ -10,7 +10,7 @@ from golden import check_golden_with_messages
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.session import Session
-from capgame.i18n import using_language
+from capgame.i18n import tr, using_language
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.levels.loader import load_text
@@ -18,6 +18,7 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
+from capgame.views.copy_picture import Mark
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ReplicaStatus
@@ -50,8 +51,12 @@ def screen(session, size=(120, 40)):
     return draw_shift(size, build_shift_view(session), RenderState(reduced_motion=True)).text()
 
 
-def data(session):
-    return {node.name: node.data for node in build_shift_view(session).nodes}
+def statuses(session):
+    return {node.name: node.status for node in build_shift_view(session).nodes}
+
+
+def nodes_behind(session):
+    return [copy.node for copy in build_shift_view(session).copies if copy.number(Mark.MISSING)]
 
 
 def test_show_key_changes_neither_the_hash_nor_the_run():
@@ -91,45 +96,48 @@ def test_a_detail_is_drawn_only_if_the_level_lists_it(detail, pattern):
     assert not re.search(pattern, screen(run(prices(*knob), "strong", 1.5)))
 
 
-def test_a_level_without_the_key_has_the_full_screen():
-    text = screen(run(prices(SHOW, ""), "strong", 1.5))
-    assert all(word in text for word in ("t1", "ATTENTION", "PAGER", "COPIES", "KNOBS", "KIWI", "so far"))
-    assert "$" not in text
+def test_a_level_without_the_key_shows_all_but_terms_and_logs_until_asked():
+    session = run(prices(SHOW, ""), "strong", 1.5)
+    text = screen(session)
+    assert all(word in text for word in ("ATTENTION", "PAGER", "KNOBS", "KIWI", "so far"))
+    assert not any(word in text for word in ("$", "t1", "#", "COPIES"))
+    detailed = draw_shift((120, 40), replace(build_shift_view(session), shows_everything=True), RenderState()).text()
+    assert all(word in detailed for word in ("t1", "#", "COPIES"))
 
 
 def test_attention_appears_once_a_move_is_unaffordable():
     assert "ATTENTION" in screen(run(prices(), "strong", 4, "reads n3 stale"))
 
 
-def test_replicas_show_their_own_copy_and_the_banner_quotes_the_map():
+def test_replicas_show_their_own_copy_and_whether_it_is_the_newest():
     session = run(prices(), "eventual", 6)
-    shown = data(session)
-    for name, replica in shown.items():
-        assert replica.text == f"${100 + session.cluster.machines[name].node.copy_of('k0')}"
-    assert shown["n3"].differs
-    assert f"n3 shows {shown['n3'].text}; n1 shows {shown['n1'].text}." in build_shift_view(session).headline.sentence
-    assert f"{shown['n3'].text} ≠" in screen(session, (80, 24))
-    assert any(re.search(r"saw \$\d+, which was out of date", line.text) for line in build_shift_view(session).log)
+    view, text = build_shift_view(session), screen(session, (80, 24))
+    outdated, newest = "○ " + tr("copies.outdated"), "● " + tr("copies.newest")
+    for name, label in (("n1", outdated), ("n2", outdated), ("n3", newest)):
+        price = f"${100 + session.cluster.machines[name].node.copy_of('k0')}"
+        assert view.copy_at(name).values[0] == price
+        assert re.search(rf"{re.escape(price)} +{label}", text)
+    assert any(re.search(r"saw \$\d+, which was out of date", line.text) for line in view.log)
 
 
 def test_connected_replicas_are_not_marked_as_differing():
-    assert not any(replica.differs for replica in data(run(prices(), "strong", 1.9)).values())
+    assert nodes_behind(run(prices(), "strong", 1.9)) == []
 
 
 def test_only_the_replica_that_lost_its_leader_is_marked_and_it_refuses():
     session = run(prices(), "strong", 6)
-    shown = data(session)
-    assert [name for name, replica in shown.items() if replica.differs] == ["n3"]
-    assert (shown["n1"].status, shown["n3"].status) == (ReplicaStatus.ANSWERING, ReplicaStatus.REFUSING)
+    shown = statuses(session)
+    assert nodes_behind(session) == ["n3"]
+    assert (shown["n1"], shown["n3"]) == (ReplicaStatus.ANSWERING, ReplicaStatus.REFUSING)
     assert all("refusing" in screen(session, size) for size in ((80, 24), (120, 40)))
 
 
 def test_stale_reads_change_a_refusing_replica_into_a_stale_one():
-    assert data(run(prices(), "strong", 6, "reads n3 stale"))["n3"].status is ReplicaStatus.STALE
+    assert statuses(run(prices(), "strong", 6, "reads n3 stale"))["n3"] is ReplicaStatus.STALE
 
 
-def test_of_many_keys_one_that_was_written_during_the_partition_is_shown():
-    assert data(run(prices("keys: 1", "keys: 200"), "strong", 6))["n3"].differs
+def test_of_many_keys_those_written_during_the_partition_are_marked():
+    assert nodes_behind(run(prices("keys: 1", "keys: 200"), "strong", 6)) == ["n3"]
 
 
 def test_map_banner_and_timeline_agree_on_who_is_cut_off():
@@ -140,17 +148,19 @@ def test_map_banner_and_timeline_agree_on_who_is_cut_off():
 @pytest.mark.parametrize(
     ("workload", "pattern"),
     [
-        ("register, keys: fresh, reads: 20%", r"version \d+"),
+        ("register, keys: fresh, reads: 20%", r"\d+ writes"),
         ("counter, keys: 1, add: 50%, read: 50%", r"count \d+"),
-        ("cart, carts: 1, add: 100%", r"\w+, \w+ \+\d+"),
+        ("cart, carts: 1, add: 100%", r"\d+ items(, \w+)+"),
         ("tickets, seats: 90, reserve: 100%", r"\d+ seats left"),
         ("bank, accounts: 1, opening: 900, sums: 1..2, withdraw: 100%", r"\$\d+"),
-        ("feed, users: 1, read: 20%, post: 40%, set-acl: 40%", r"post 0:\d+ list 0:\d+"),
+        ("feed, users: 1, read: 20%, post: 40%, set-acl: 40%", r"2 of 2 up to date, post 0:\d+, friends 0:\d+"),
     ],
 )
 def test_every_kind_of_data_has_a_format(workload, pattern):
     level = prices("register, keys: 1, reads: 70%", workload, SHOW, "show: {}")
-    assert re.fullmatch(pattern, data(run(level, "strong", 1.9))["n1"].text)
+    copy = build_shift_view(run(level, "strong", 1.9)).copy_at("n1")
+    names = [name for part in copy.parts for name in part.names]
+    assert re.fullmatch(pattern, ", ".join([copy.values[0], *names]))
 
 
 def test_the_uptime_budget_can_be_recomputed():
@@ -159,7 +169,7 @@ def test_the_uptime_budget_can_be_recomputed():
     missed, allowed = session.judge.meters.totals().missed, offered * 40 // 100
     assert missed > 0
     view = build_shift_view(session)
-    text = draw_shift((200, 40), replace(view, display=view.display._replace(everything=True)), RenderState()).text()
+    text = draw_shift((200, 40), replace(view, shows_everything=True), RenderState()).text()
     assert f"{missed} of {allowed} allowed failed requests used" in text
     assert f"{allowed} is 40% of {offered} requests" in text
 
@@ -201,7 +211,7 @@ def test_a_main_level_shows_data_and_whole_budgets_on_the_smallest_screen(name, 
     with using_language(language):
         session = run(level, level.offers[0].name, 9)
         seen, text = build_shift_view(session), screen(session, (80, 24))
-    shown = [node.data.text for node in seen.nodes if node.data]
+    shown = [copy.values[0] for copy in seen.copies]
     assert shown
     assert all(value in text for value in shown)
     for budget in (seen.uptime, seen.truth):
