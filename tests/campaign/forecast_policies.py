@@ -3,7 +3,6 @@
 from itertools import product
 
 import capgame
-from tests.campaign.recovery_policies import chip_value
 
 GATES = {"north": "n1", "south": "n3"}
 SHORES = {"island": "n1", "coast": "n2"}
@@ -41,7 +40,7 @@ def count_and_refund(game, forecast):
         game.advance_to(at)
         game.move("repair n1")
     game.advance(2)
-    count, word, *_ = chip_value(game, "n1").split()
+    count, word, *_ = game.observe().nodes["n1"].data.text.split()
     if word == "oversold":
         game.move(f"refund {count}")
 

@@ -2,17 +2,10 @@
 
 import re
 
-from capgame.views.shift.builder import build_shift_view
 
-
-def chip_value(desk, node):
-    """Return the value on a replica's chip, which observations leave out. `desk` may also be a game."""
-    return build_shift_view(desk._simulation.session).copy_at(node).values[0]
-
-
-def number_on(desk, node):
+def number_on(seen, node):
     """Return the seats or dollars that a replica's chip shows; 0 for "sold out"."""
-    digits = re.search(r"\d[\d,]*", chip_value(desk, node))
+    digits = re.search(r"\d[\d,]*", seen.nodes[node].data.text)
     return int(digits[0].replace(",", "")) if digits else 0
 
 
@@ -31,12 +24,12 @@ class LeaveRoomForTheReplay:
     def tick(self, desk):
         seen = desk.observe()
         if seen.now <= 4:
-            self.left_at_cut = number_on(desk, "n1")
+            self.left_at_cut = number_on(seen, "n1")
         elif seen.cuts and seen.attention == 4:
             desk.move("promote n2")
         elif seen.cuts and seen.attention == 2:
-            room = number_on(desk, "n2") - 7 * (39.5 - seen.now)
-            if self.left_at_cut - number_on(desk, "n1") > room - 30:
+            room = number_on(seen, "n2") - 7 * (39.5 - seen.now)
+            if self.left_at_cut - number_on(seen, "n1") > room - 30:
                 desk.move("freeze n1")
         elif "not on the primary" in seen.headline:
             desk.move("reconcile all replay")
@@ -49,11 +42,11 @@ class AddUpTheBalances:
     def tick(self, desk):
         seen = desk.observe()
         if seen.now <= 4:
-            self.fund = number_on(desk, "n1")
+            self.fund = number_on(seen, "n1")
         elif seen.cuts and seen.attention == 5:
             desk.move("promote n2")
         elif seen.cuts and seen.attention == 3:
-            if number_on(desk, "n1") + number_on(desk, "n2") - self.fund < 1800:
+            if number_on(seen, "n1") + number_on(seen, "n2") - self.fund < 1800:
                 desk.move("freeze n1", "freeze n2")
         elif "not on the primary" in seen.headline:
             desk.move("reconcile all replay")

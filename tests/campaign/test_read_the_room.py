@@ -8,7 +8,6 @@ from sampling import soak_size
 import capgame
 from capgame.game.headless import run_level
 from capgame.levels.nights import seeds_with_cause
-from tests.campaign.recovery_policies import chip_value
 
 LEVEL = capgame.load_level("read-the-room")
 CUT_S, HEAL_S = 4, 35
@@ -24,7 +23,7 @@ class CountSeats:
         seen = desk.observe()
         if seen.attention < 2:
             return
-        left = {name: int(chip_value(desk, name).split()[0]) for name in ("n1", "n3")}
+        left = {name: int(seen.nodes[name].data.text.split()[0]) for name in ("n1", "n3")}
         if seen.now <= CUT_S:
             self.left_at_cut = left
         elif seen.pages and seen.now < HEAL_S:

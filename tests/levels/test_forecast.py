@@ -200,7 +200,7 @@ def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():
     text = draw_shift((80, 24), view, RenderState()).text()
     assert all(part in text for part in ("─0:28─", "─0:50─", "⌂ 14/s", "12–14/s"))
     assert "0:42" not in text
-    chips = "n1 675 seats left", "n2 695 seats left", "n3 695 refusing"  # a status takes the place of the unit
+    chips = "n1 675 seats left", "n2 695 seats left", "n3 695 left refusing"
     assert all(chip in " ".join(text.split()) for chip in chips)
 
 

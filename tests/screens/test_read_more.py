@@ -43,8 +43,8 @@ def test_a_page_that_was_read_in_full_is_not_recalled_next():
     session = run_until(find_level("payday"), 30_000_000, offer="escrow")
     count = len(session.pages_between(-1, session.now))
     state = ShiftScreenState(offers_help=True, cut_headline=recalled_page_headline(session, count))
-    assert state.read_more(session)
-    assert state.read_more(session)
+    assert state.read_more(session, is_paged=True)
+    assert state.read_more(session, is_paged=True)
     assert (state.expanded_headline, state.recalled_page) == (None, count - 1)
 
 

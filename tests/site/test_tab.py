@@ -100,7 +100,7 @@ def test_invalid_link_shows_an_error_over_the_usual_first_screen(visit) -> None:
         await page.shows(quote("site.link-refused"))
         await page.until(lambda: page.tab.app.screen.is_mounted and isinstance(page.tab.app.screen, HomeScreen))
         page.tab.handle_message("typed", "?")
-        await page.shows(quote("help.promises"))
+        await page.shows(quote("help.nodes"))
 
     visit(play, "#level=two-room")
 

@@ -262,7 +262,7 @@ def test_an_unusable_copy_invents_no_gap(monkeypatch, data, copy):
     assert [(picture.parts[0].mark, picture.counts) for picture in view.copies] == 3 * [(Mark.AMOUNT, ())]
 
 
-def test_a_scripted_run_and_its_observations_read_no_copies():
+def test_a_scripted_run_and_its_observations_keep_no_records():
     game = capgame.start("sold-out")
     game.advance_to("9s")
     game.observe(), game.finish()

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Set
+from copy import copy
 from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import Self
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.checkers.final_state import FinalValues
 from capgame.game.ledger.seats import Booking
 from capgame.history.operation import OK, Operation
-from capgame.values.wire import UNSTORED
 from capgame.workloads.copies.reader import Limit, UpdatesByKey
 
 SaleCounts = Mapping[str, int]  # by the value of an `UpdateState`; see `count_sales`
@@ -45,8 +46,19 @@ class StrategyReport:
 NO_REPORT = StrategyReport()
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerTotals:
+class _Totals:
+    """`sales` is for the ledger's bar. It is no field, because programs unpack the fields and JSON stores them."""
+
+    sales: SaleCounts | None = None
+
+    def with_sales(self, sales: SaleCounts | None) -> Self:
+        totals = copy(self)
+        object.__setattr__(totals, "sales", sales)
+        return totals
+
+
+@dataclass(frozen=True)
+class LedgerTotals(_Totals):
     """How the acknowledged updates ended. The five fates add up to `acknowledged`."""
 
     acknowledged: int = 0
@@ -58,11 +70,10 @@ class LedgerTotals:
     replayable: int = 0  # of the lost: those that a replay at the end would have saved
     refundable: int = 0  # of the lost: the sales for which there was no seat
     exact: bool = True  # if not, `lost` and `diverged` are estimates
-    sales: SaleCounts | None = field(default=None, compare=False, repr=False, metadata=UNSTORED)
 
 
-@dataclass(frozen=True, slots=True)
-class LiveTotals:
+@dataclass(frozen=True)
+class LiveTotals(_Totals):
     """How the acknowledged updates stand during a shift. The six states add up to `acknowledged`."""
 
     acknowledged: int = 0
@@ -73,7 +84,6 @@ class LiveTotals:
     compensated: int = 0
     lost: int = 0
     exact: bool = True
-    sales: SaleCounts | None = field(default=None, compare=False, repr=False, metadata=UNSTORED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +103,7 @@ class Ledger:
     @property
     def totals(self) -> LedgerTotals:
         counts = _count(self.fates) | {"replayable": len(self.replayable), "refundable": len(self.refundable)}
-        return LedgerTotals(**counts, exact=self.exact, sales=self.sales)
+        return LedgerTotals(**counts, exact=self.exact).with_sales(self.sales)
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +115,7 @@ class LiveLedger:
 
     @property
     def totals(self) -> LiveTotals:
-        return LiveTotals(**_count(self.states), exact=self.exact, sales=self.sales)
+        return LiveTotals(**_count(self.states), exact=self.exact).with_sales(self.sales)
 
 
 def enter_updates(

@@ -10,7 +10,6 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import Cell, Grid, fit_picture
 from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.glyphs import RenderMode
-from capgame.render.screen import WIDE_COLUMNS
 from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark
 from capgame.views.shift.view import ShiftView
 
@@ -32,6 +31,7 @@ MARK_STYLES = {  # the glyph, and the name of a colour in the palette
     Mark.ABSENT: (" ", "muted"),
 }
 MIN_PICTURE_WIDTH = 6
+_ROOM_FOR_NAMES = 90  # under a narrower legend, the chips are too small to name items
 
 
 def draw_picture(
@@ -94,7 +94,7 @@ def legend_spans(canvas: Canvas, view: ShiftView, max_width: int) -> list[Span]:
         if spans_width([*entry, *spans]) - 2 <= max_width:
             spans = entry + spans
     removal = Span(f"{REMOVAL_SIGN} {tr('copies.legend-removal')}", canvas.palette.muted)
-    if canvas.width >= WIDE_COLUMNS and any(part.names and part.names[0][0] == REMOVAL_SIGN for part in parts):
+    if max_width >= _ROOM_FOR_NAMES and any(part.names and part.names[0][0] == REMOVAL_SIGN for part in parts):
         spans += [removal] * (spans_width([*spans, removal]) <= max_width)
     return spans
 

@@ -168,7 +168,7 @@ def _status_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: 
     wordings = [tr_term(word), tr_term(_SHORT_STATUS_WORDS.get(word, word))]
     if node.resync and word == _resync_label(node.resync):
         wordings.append(f"{node.resync.percent}%")
-    if word == "slow" and _operator_flag(node):
+    if word == NodeState.SLOW and _operator_flag(node):
         wordings.insert(0, f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}")
     text = "" if word in UNLABELLED_ROLES or (is_role and not with_role) else first_that_fits(max_width, *wordings)
     role_colour = palette.text if node.leads else palette.muted

@@ -128,7 +128,10 @@ def _shorten(headline: Headline, state: RenderState, width: int) -> HeadlineText
     if len(lines) <= MAX_TEXT_ROWS:
         return HeadlineText(lines)
     room = width - 1 - _suggestions_width(_rebound((MORE_SUGGESTION,), state))
-    while text_width(unwrap(lines[1:])) > room and (shorter := first_sentences(text, text_width(text) - 1)) != text:
+    while text_width(unwrap(lines[1:])) > room:
+        shorter = first_sentences(text, text_width(text) - 1)
+        if text_width(shorter) >= text_width(text):
+            break
         text, lines = shorter, _wrap_beside_tag(shorter, headline, width)
     return HeadlineText([lines[0], "".join(wrap_document(unwrap(lines[1:]), room, 1))], is_cut=True)
 

@@ -431,7 +431,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     def action_recall_page(self) -> None:
         """Pause and show all of a cut headline, or else the latest page. Each further press goes one page back."""
-        if not self._state.read_more(self.live.session):
+        if not self._state.read_more(self.live.session, is_paged=self.live.paused_for("page")):
             self.move_input.set_note(tr("display.no-page-yet"), refused=True)
         elif not self.live.paused:
             self.attempt.set_running(False)

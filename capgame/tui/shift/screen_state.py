@@ -8,7 +8,6 @@ from capgame.game.session import Session
 from capgame.render.animation import Animator
 from capgame.render.state import PlannedFault
 from capgame.tui.preferences.keys import KeyHints
-from capgame.views.shift.pager import read_page
 from capgame.views.shift.view import Headline, ShiftView
 
 INSPECT_DRAWER, PAGER_DRAWER = "inspect", "pager"
@@ -47,7 +46,7 @@ class ShiftScreenState:
     def can_read_more(self) -> bool:
         return self.offers_help or self.cut_headline is not None or self.expanded_headline is not None
 
-    def read_more(self, session: Session) -> bool:
+    def read_more(self, session: Session, *, is_paged: bool) -> bool:
         """Show all of a cut headline, or else go one page back. Return False if there is nothing to read."""
         if self.cut_headline is not None:
             self.expanded_headline, self.cut_headline = self.cut_headline._replace(makes_room=True), None
@@ -55,7 +54,7 @@ class ShiftScreenState:
         pages = session.pages_between(-1, session.now) if self.offers_help else ()
         expanded, self.expanded_headline = self.expanded_headline, None
         self.recalled_page = self.recalled_page - 1 if self.recalled_page > 1 else len(pages)
-        if expanded and pages and all(line in expanded.sentence for line in read_page(session, pages[-1])):
+        if expanded and pages and is_paged:
             self.recalled_page -= 1  # the headline was the latest page
         return bool(expanded or pages)
 

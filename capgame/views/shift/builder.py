@@ -29,6 +29,7 @@ from capgame.views.shift.customer import harmed_customer
 from capgame.views.shift.headline import choose_headline, qualify_calm
 from capgame.views.shift.losses import describe_projected_losses
 from capgame.views.shift.observe import observe
+from capgame.views.shift.replica_data import with_replica_data
 from capgame.views.shift.replica_status import replica_statuses
 from capgame.views.shift.view import AttentionView, DisplayOptions, MoveMark, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -38,7 +39,7 @@ from capgame.views.shift.workload_state import describe_stranded_stock
 def build_shift_view(
     session: Session, projected: ProjectionLookup = no_projection, *, pictures: bool = True
 ) -> ShiftView:
-    """Without `pictures` the replicas' data is not read, which suits a program that draws nothing."""
+    """Without `pictures` at most one key of each replica is read, which suits a program that draws nothing."""
     level = session.level
     now = session.now
     visibility = VisibilityFilter(session)
@@ -99,7 +100,9 @@ def build_shift_view(
         forecast=forecast_view(level, now),
         display=DisplayOptions(frozenset(level.show.details), shown_knob_views(session)) if level.show else None,
     )
-    return _with_pictures(view, session, visibility) if pictures else view
+    if pictures:
+        return _with_pictures(view, session, visibility)
+    return replace(view, nodes=with_replica_data(session, nodes))
 
 
 def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilter) -> ShiftView:

@@ -80,6 +80,14 @@ class ReplicaStatus(StrEnum):
         return self in (ReplicaStatus.STALE, ReplicaStatus.WRONG)
 
 
+class ReplicaData(NamedTuple):
+    """A replica's copy of one key."""
+
+    text: str  # "$104", "3 seats left"
+    status: ReplicaStatus
+    differs: bool = False  # from a replica that it can't hear, or from any while its answers are wrong
+
+
 @dataclass(frozen=True, slots=True)
 class NodeView:
     """One replica, as shown on its chip. `role` comes from the strategy and `state` from the machine."""
@@ -116,9 +124,10 @@ class NodeView:
     waiting: int = 0  # operations queued or in progress
     seen_us_ago: int = 0  # time since the node was last seen; 0 while it is in sight
     age_us: int = 0  # age of these figures, if they come from the monitor
-    status: ReplicaStatus = ReplicaStatus.IDLE  # set only in a view with pictures
+    data: ReplicaData | None = None  # only in a view without pictures, of a level with `show`
     links_known: bool = True  # whether `hears` can be trusted
     clock_known: bool = True
+    status: ReplicaStatus = ReplicaStatus.IDLE  # only in a view with pictures
 
 
 class MonitorSiteView(NamedTuple):

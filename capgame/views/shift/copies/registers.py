@@ -62,7 +62,7 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
         stored = sum(part.mark is not Mark.ABSENT for part in parts)
         current = sum(part.mark in (Mark.SHARED, Mark.AHEAD, Mark.LEAKED) for part in parts)
         values = tr("copies.current", current=current, total=stored), f"{current}/{stored}"
-        if sight.hidden:  # what is up to date isn't known
+        if sight.hidden or not stored:  # what is up to date isn't known
             values = tr("copies.keys", count=stored), str(stored)
         picture = CopyPicture(node, values, scale, parts, counts=count_parts(parts))
         if len(copies) == 1 and type(value := next(iter(copies.values())).values.get(node)) is int:
