@@ -123,7 +123,7 @@ def read_live_ledger(service: ServiceState) -> LiveLedger:
     records = probe.records(_keys_in_doubt(service, probe, contenders))
     if records.contradicted:
         records = probe.records()
-    is_complete = (bool(records.copies.reports) or probe.inspector.merges_updates) and not may_hold_more(service)
+    is_complete = (bool(records.copies.reports) or probe.inspector.shows_all_data) and not may_hold_more(service)
     return live_ledger(
         service.workload.reader,
         judge.history.operations,

@@ -56,7 +56,7 @@ class Count(NamedTuple):
     mark: Mark
     number: int
     figure: str  # "$450"
-    label: str  # "$450 missing"
+    label: str  # "$450 behind"
 
 
 class CopyPicture(NamedTuple):

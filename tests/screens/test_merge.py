@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from players import playing
 
@@ -40,6 +42,7 @@ async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
         assert await run_to_merge(player) > 1
         assert (player.shift.live.speed, player.shift.view.differing_pairs) == (1, [])
         assert "○○" in player.text
+        assert "○ missing here" in player.text
         if key:
             await player.press(key, key)
         await player.frames(3 if key else 30, FRAME_US)
@@ -57,3 +60,4 @@ async def test_the_debrief_opens_with_both_strategies_outcomes(tmp_path, size):
         title, cells, *_ = [line for line in player.text.splitlines()[1:] if line.strip()]
         assert title.split() == f"You: raft 0 seats left crdt {oversold} oversold".split()
         assert (cells.count("■┃ "), cells.count("■┃■")) == (1, 1)
+        assert len({len(hall) for hall in re.findall("■+┃", cells)}) == 1

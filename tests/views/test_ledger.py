@@ -16,6 +16,7 @@ from capgame.levels.catalogue import find_level
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
 from capgame.sim.stepped import run_stepped
+from capgame.views.copy_picture import Mark
 from capgame.views.ledger import ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from tests.ledger.test_cheats import REPLAY, case_level, play, updates
@@ -95,6 +96,13 @@ def test_the_bar_counts_the_tickets_in_the_hall_and_json_counts_updates():
     ledger = json.loads(run_command(*arguments, "--json").stdout)["ledger"]
     assert (ledger["acknowledged"], ledger["kept"], "sales" in ledger) == (800, 320 + 2 * 182, False)
     assert " cancelled, 320 safe, " in view_at(find_level("volunteers-wanted"), 39).ledger.text
+
+
+def test_what_the_replicas_draw_as_lost_is_lost_in_the_ledger():
+    game = capgame.start("one-cart-two-phones", strategy="last-write")
+    game.advance_to("28s")
+    assert build_shift_view(game._session).copies[0].number(Mark.LOST) > 0
+    assert game.observe().ledger.lost > game.observe().ledger.at_risk
 
 
 def test_a_refund_is_no_wrong_answer():

@@ -4,21 +4,23 @@ from __future__ import annotations
 
 from capgame.game.ledger.entries import UpdateState
 from capgame.render.canvas import Canvas, Span, spans_width
+from capgame.render.copies.drawing import MARK_STYLES
 from capgame.render.indicators import allocate_cells
 from capgame.render.text import text_width
+from capgame.views.copy_picture import Mark
 from capgame.views.ledger import LedgerBar, LedgerSegment
 
-# The glyph, and the name of a colour in the palette. The glyphs tell the parts apart without colour.
+# The glyph, and the name of a colour in the palette. A fate has the shape that it has on the replicas.
 STATE_STYLES = {
-    UpdateState.CANCELLED: ("·", "muted"),
+    UpdateState.CANCELLED: (MARK_STYLES[Mark.FREE][0], "muted"),
     UpdateState.SAFE: ("█", "ok"),
     UpdateState.KEPT: ("█", "ok"),
-    UpdateState.REPLAYED: ("▓", "you"),
-    UpdateState.COMPENSATED: ("░", "data"),
+    UpdateState.REPLAYED: MARK_STYLES[Mark.REPLAYED],
+    UpdateState.COMPENSATED: (MARK_STYLES[Mark.REFUNDED][0], "data"),
     UpdateState.AT_RISK: ("╱", "unanswered"),
-    UpdateState.WAITING: ("╲", "unanswered"),
-    UpdateState.DIVERGED: ("≠", "wrong"),
-    UpdateState.LOST: ("╳", "wrong"),
+    UpdateState.WAITING: MARK_STYLES[Mark.WAITING],
+    UpdateState.DIVERGED: MARK_STYLES[Mark.DIVERGED],
+    UpdateState.LOST: MARK_STYLES[Mark.LOST],
 }
 MIN_BAR_WIDTH = 6
 

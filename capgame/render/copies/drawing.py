@@ -8,6 +8,7 @@ from itertools import groupby
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import Cell, Grid, fit_picture
+from capgame.render.copies.merge import MergeFrame
 from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.glyphs import RenderMode
 from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark
@@ -72,9 +73,10 @@ def count_spans(canvas: Canvas, counts: Sequence[Count], max_width: int) -> list
     return []
 
 
-def legend_spans(canvas: Canvas, view: ShiftView, max_width: int) -> list[Span]:
+def legend_spans(canvas: Canvas, view: ShiftView, max_width: int, merge: MergeFrame | None = None) -> list[Span]:
     """Explain the marks that are on the map, or as many of the important ones as fit."""
-    pictures, sees_all = view.copies, not any(node.seen_us_ago for node in view.nodes)
+    pictures = (*view.copies, *(merge.before if merge and merge.progress < 1 else ()))
+    sees_all = not any(node.seen_us_ago for node in view.nodes)
     parts = [
         part
         for picture in pictures

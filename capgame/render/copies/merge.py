@@ -51,23 +51,30 @@ class MergeAnimation:
         return MergeFrame(self._before, min(1.0, (real_s - self._started_s) / SWEEP_S)) if self._before else None
 
     def _compare(self, old: ShiftView, new: ShiftView) -> None:
+        """Slow the clock from the heal on, and start the sweep when the data arrives."""
         apart = [pair for pair, since in self._apart_since.items() if new.now - since >= MIN_APART_US]
         apart = [pair for pair in apart if all(map(new.copy_at, pair))]
-        self._apart_since = {  # a replica that was down has been behind for longer than it has shown that
-            pair: self._apart_since.get(pair, new.now - MIN_APART_US * (not all(map(old.copy_at, pair))))
-            for pair in new.differing_pairs
-        }
-        parted = self._parted | {pair for pair in apart if not _are_linked(old, *pair)}
-        self._parted = parted & self._apart_since.keys()
-        merged = {*apart} - self._apart_since.keys()
-        # One round of slow gossip between two of many replicas is routine.
-        has_merged = bool(merged & parted if self._apart_since else merged) or _has_news(old, new)
+        has_merged = self._update_pairs(apart, old, new) or _has_news(old, new)
         if has_merged or any(_are_linked(new, *pair) and not _are_linked(old, *pair) for pair in apart):
             self._ends_s = self._now_s + EVENT_S
         if self.is_active and not self._before:  # the first messages over a healed link may bring only a part
             has_merged = has_merged or 4 * _gaps(new) < 3 * _gaps(old)
         if has_merged and (not self._before or self._now_s - self._started_s >= SWEEP_S):
             self._before, self._started_s, self._ends_s = old.copies, self._now_s, self._now_s + EVENT_S
+
+    def _update_pairs(self, apart: list[tuple[str, str]], old: ShiftView, new: ShiftView) -> bool:
+        """Return whether the last of the pairs that were `apart` now agrees, or one that a fault had parted.
+
+        Any other is routine, such as one round of slow gossip between two of many replicas.
+        """
+        self._apart_since = {  # a replica that was down has been behind for longer than it has shown that
+            pair: self._apart_since.get(pair, new.now if all(map(old.copy_at, pair)) else new.now - MIN_APART_US)
+            for pair in new.differing_pairs
+        }
+        parted = self._parted | {pair for pair in apart if not _are_linked(old, *pair)}
+        self._parted = parted & self._apart_since.keys()
+        merged = {*apart} - self._apart_since.keys()
+        return bool(merged & parted if self._apart_since else merged)
 
 
 def _gaps(view: ShiftView) -> int:

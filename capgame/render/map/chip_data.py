@@ -3,7 +3,7 @@
     70 seats left          70 seats left  ○63        ■■■●●○○··┃
     ■■■■■●●●○○○···┃        ■■■■■●●●○○○···┃
     ■■■■●●●●○○····┃
-    ○63 missing ●86 ahead
+    ○ 63 behind ● 86 ahead
 
 The term, the log index and the load appear beside the value if the view enables them.
 """
@@ -19,7 +19,7 @@ from capgame.render.copies.drawing import count_spans, draw_picture
 from capgame.render.copies.merge import MergeFrame
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_seconds
-from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark
 from capgame.views.shift.view import NodeView, ShiftView
 
 ROWS_WITH_COUNTS = 3  # below the name
@@ -63,27 +63,12 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
     picture, merge = view.copy_at(node.name), options.merge or MergeFrame((), 1.0)
     before = next((old for old in merge.before if old.node == node.name), None)
     counts = tuple(count for count in picture.counts if count.label not in picture.values) if picture else ()
-    has_counts_row = rect.height >= ROWS_WITH_COUNTS and not (picture and picture.large)
     top, bottom = rect.y, rect.bottom
     details = _detail_spans(canvas, node, view, is_wide=rect.width >= _WIDE_CHIP)
     if not is_value_beside_name(rect, picture, view):
-        reserved = min(spans_width(details), rect.width // 2) if view.shows_everything else 0
-        if picture and counts and not has_counts_row and not reserved:
-            room = rect.width - text_width(picture.values[-1]) - 1
-            reserved = spans_width(count_spans(canvas, counts[:1], room)) + 1 if counts[0].mark in HARM_MARKS else 0
-        end = canvas.put_spans(rect.x, top, value_span(canvas, node, picture, rect.width - reserved, before))
-        beside = spans_that_fit(details, rect.right - end)
-        details = details[len(beside) :]
-        if not has_counts_row:
-            is_harmed = bool(counts) and counts[0].mark in HARM_MARKS and not view.shows_everything
-            beside = [] if is_harmed else beside
-            beside = count_spans(canvas, counts, rect.right - end - 1 - spans_width(beside)) + beside
-        elif counts and counts[-1].mark is Mark.FREE and not beside:
-            beside = count_spans(canvas, counts[-1:], rect.right - end - 1)
-            counts = counts[:-1] if beside else counts
-        canvas.put_right(rect.right - 1, top, *beside)
+        counts, details = _draw_value_row(canvas, rect, node, view, before, counts, details)
         top += 1
-    if has_counts_row or (view.shows_everything and details and bottom > top):
+    if _has_counts_row(rect, picture) or (view.shows_everything and details and bottom > top):
         bottom -= 1
         reserved = spans_width(details) if view.shows_everything else 0
         end = canvas.put_spans(rect.x, bottom, *count_spans(canvas, counts, rect.width - reserved))
@@ -91,6 +76,41 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
     if picture is not None:
         area = Rect(rect.x, top, options.width, bottom - top)
         draw_picture(canvas, area, picture, options.name_width, before, merge.progress)
+
+
+def _has_counts_row(rect: Rect, picture: CopyPicture | None) -> bool:
+    return rect.height >= ROWS_WITH_COUNTS and not (picture and picture.large)
+
+
+def _draw_value_row(
+    canvas: Canvas,
+    rect: Rect,
+    node: NodeView,
+    view: ShiftView,
+    before: CopyPicture | None,
+    counts: tuple[Count, ...],
+    details: list[Span],
+) -> tuple[tuple[Count, ...], list[Span]]:
+    """Draw the value and what fits beside it. Return the counts and the details that are left for the last row."""
+    picture = view.copy_at(node.name)
+    has_counts_row = _has_counts_row(rect, picture)
+    reserved, shown = 0, details
+    if view.shows_everything:
+        reserved = min(spans_width(details), rect.width // 2)
+    elif picture and counts and counts[0].mark in HARM_MARKS and not has_counts_row:  # harm comes before details
+        room = rect.width - text_width(picture.values[-1]) - 1
+        reserved, shown = spans_width(count_spans(canvas, counts[:1], room)) + 1, []
+    value = value_span(canvas, node, picture, rect.width - reserved, before)
+    room = rect.right - canvas.put_spans(rect.x, rect.y, value)
+    beside = spans_that_fit(shown, room)
+    details = details[len(beside) :]
+    if not has_counts_row:
+        beside = count_spans(canvas, counts, room - 1 - spans_width(beside)) + beside
+    elif counts and counts[-1].mark is Mark.FREE and not beside:
+        beside = count_spans(canvas, counts[-1:], room - 1)
+        counts = counts[:-1] if beside else counts
+    canvas.put_right(rect.right - 1, rect.y, *beside)
+    return counts, details
 
 
 def urgent_details(canvas: Canvas, node: NodeView, view: ShiftView, *, is_wide: bool = False) -> list[Span]:

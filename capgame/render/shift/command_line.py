@@ -32,16 +32,15 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
         note = clip(line.short_note if line.short_note and text_width(line.note) > max_width else line.note, max_width)
         x = canvas.put_right(canvas.width - 2, 0, Span(note, palette.unanswered if line.refused else palette.muted))
         if not (line.text or line.completion or line.open):
-            canvas.put_spans(1, 0, *legend_spans(canvas, view, x - 4))
+            canvas.put_spans(1, 0, *legend_spans(canvas, view, x - 4, state.merge))
 
 
 def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Replace an idle command line with a legend for the replicas' data, and the knobs if there is no side panel."""
     right = canvas.width
-    if (
-        view.display and state.side_panel_hidden and view.shown_knobs and not view.is_playground
-    ):  # its title row has them
+    # The playground has them in its title row.
+    if view.display and state.side_panel_hidden and view.shown_knobs and not view.is_playground:
         knobs = join_names([f"{knob.name} {knob.value}" for knob in view.shown_knobs], "")
         text = clip(tr("display.knobs", knobs=knobs), canvas.width - 2)
         right = canvas.put_right(canvas.width - 2, 0, Span(text, canvas.palette.text))
-    canvas.put_spans(1, 0, *legend_spans(canvas, view, right - 3))
+    canvas.put_spans(1, 0, *legend_spans(canvas, view, right - 3, state.merge))

@@ -25,7 +25,7 @@ from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.text_list import TextList
-from capgame.views.debrief.outcome import Outcome
+from capgame.views.debrief.outcome import Outcome, on_one_scale
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView
@@ -111,9 +111,10 @@ class TradeOffPage:
         for drawing in self._pictures:
             drawing.display = bool(plays)
             drawing.update(lambda _: None)
-        for drawing, play in zip(self._pictures, plays, strict=False):
+        outcomes = on_one_scale([state.outcomes.get(play.choices) for play in plays])
+        for drawing, play, outcome in zip(self._pictures, plays, outcomes, strict=False):
             title = tr("copies.yours", offer=play.name) if play is plays[0] else play.name
-            drawing.update(partial(draw_outcome, title=title, outcome=state.outcomes.get(play.choices)))
+            drawing.update(partial(draw_outcome, title=title, outcome=outcome))
 
 
 class SummaryPage:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from capgame.game.headless import RunChoices
@@ -41,6 +42,22 @@ def measure_outcome(level: Level, choices: RunChoices, product: str) -> Outcome:
     served = sum(row.in_time for row in rows)
     wrong = sum(bool(charge.price) for charge in service.judge.charges)
     return Outcome(final_picture(service), served, sum(row.offered for row in rows) - served, wrong)
+
+
+def on_one_scale(outcomes: Sequence[Outcome | None]) -> list[Outcome | None]:
+    """Give each picture room for the largest spill, so that equal stocks are drawn equally wide."""
+
+    def spill(outcome: Outcome | None) -> int:
+        return sum(part.size for part in outcome.picture.beyond or ()) if outcome else 0
+
+    def padded(outcome: Outcome | None) -> Outcome | None:
+        room = max(map(spill, outcomes)) - spill(outcome)
+        if outcome is None or outcome.picture.beyond is None or not room:
+            return outcome
+        beyond = (*outcome.picture.beyond, Part(Mark.ABSENT, room))
+        return outcome._replace(picture=outcome.picture._replace(beyond=beyond))
+
+    return [padded(outcome) for outcome in outcomes]
 
 
 def final_picture(service: Service) -> CopyPicture:
