@@ -9,8 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Sequence, Set
 from typing import NamedTuple, TypeVar
 
+from capgame.history.operation import Operation
+from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.requests import Write
+from capgame.strategies.progress import MessageKind, Tally, Timer
 from capgame.strategies.state_machine import StateMachine
 from capgame.values.log import LogEntry
 from capgame.values.sequential import Bank, Counter
@@ -32,6 +35,7 @@ class ReplicaInspector:
 
     merges_updates = False  # whether replicas that meet keep the updates of both
     shows_all_data = False  # whether an update that is in no copy, log, hint or stopped disk is nowhere else either
+    reads_from_quorum = False  # whether a read sees a write because their acknowledgements have a node in common
     polls_copies = False  # whether None from `copy_of` means "not read yet" rather than "never arrived"
 
     def __init__(self, cluster: Cluster) -> None:
@@ -49,6 +53,25 @@ class ReplicaInspector:
 
     def stores(self, name: str, key: str) -> bool | None:
         """Return whether a running node is meant to have the key, where keys are partitioned; None if unknown."""
+        return None
+
+    def message_kind(self, body: object) -> MessageKind:
+        """Return what a message between two nodes is for."""
+        return MessageKind.OTHER
+
+    def timer(self, name: str) -> Timer | None:
+        """Return a running node's election or failover timer, if it has one."""
+        return None
+
+    def votes(self, name: str) -> Tally | None:
+        """Return the votes of a candidate, or those that elected a leader."""
+        return None
+
+    def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        """Return the node that collects replies for an operation, and those that it has or had when it answered.
+
+        `messages` are the operation's own, so far. Return None if it waits for no replica.
+        """
         return None
 
     def shares(self, name: str) -> list[int] | None:

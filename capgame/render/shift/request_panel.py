@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from capgame.game.request_path import RequestHop
 from capgame.game.requests import ReplicaValue, RequestReport
@@ -15,8 +14,9 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.footer import key_hint_spans
 from capgame.render.palette import Palette
 from capgame.render.text import clip, pad, text_width, wrap
-from capgame.values.sequential import READ_OPERATIONS, LockState
+from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock
+from capgame.views.experiment.answers import format_state
 
 MIN_TWO_COLUMN_WIDTH = 70  # from this width on, the path gets its own column
 PATH_WIDTH = 35
@@ -141,15 +141,6 @@ def _replica_lines(palette: Palette, replicas: Sequence[ReplicaValue], width: in
             lines.append([])
         lines[-1] += [*spans, Span("  ")]
     return [line[:-1] for line in lines]
-
-
-def format_state(value: Any) -> str:
-    """Return what a read returns, or the state of a lock, in a few cells."""
-    if isinstance(value, LockState):
-        return tr("requests.lock-held", token=value.token) if value.worker else tr("requests.lock-free")
-    if isinstance(value, tuple):
-        return f"[{' '.join(map(str, value))}]"
-    return "?" if value is None else str(value)
 
 
 def _draw_path(canvas: Canvas, area: Rect, report: RequestReport) -> None:

@@ -1,0 +1,59 @@
+"""A level's requests, and the starts and ends of its faults, as one list of steps."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from capgame.i18n import tr
+from capgame.levels.level import Level
+from capgame.levels.sections.requests import ManualRequest, format_request_value
+from capgame.nemesis.descriptions import fault_label
+from capgame.nemesis.faults import Fault
+from capgame.values.sequential import CANCEL, RESERVE
+
+_VERBS = (
+    "read", "write", "add", "remove", "view", "post", "deposit", "withdraw", "balance", "reserve", "cancel", "list",
+    "work",
+)  # fmt: skip
+
+
+class Step(NamedTuple):
+    at: int
+    event: ManualRequest | Fault
+    position: int  # in the level's requests, or in its faults
+    ends: bool = False  # it is the end of the fault
+
+    @property
+    def label(self) -> str:
+        """`n3: write 1`, `n1 down`, `heal`."""
+        event = self.event
+        if isinstance(event, ManualRequest):
+            return tr("experiment.step-request", node=event.node, request=describe_request(event))
+        if not self.ends:
+            return fault_label(event)
+        return tr("experiment.heal") if event.cuts_links else tr("playground.would-end", faults=fault_label(event))
+
+
+def has_traffic(level: Level) -> bool:
+    return any(step.milli for region in level.cluster.regions for step in region.clients)
+
+
+def list_steps(level: Level) -> list[Step]:
+    """Return the steps within the shift, in the order in which they happen."""
+    faults = list(enumerate(level.faults))
+    steps = [
+        *(Step(fault.at + fault.for_us, fault, index, ends=True) for index, fault in faults if fault.for_us),
+        *(Step(fault.at, fault, index) for index, fault in faults),
+        *(Step(request.at, request, index) for index, request in enumerate(level.requests)),
+    ]
+    return sorted((step for step in steps if step.at < level.duration_us), key=lambda step: step.at)
+
+
+def operation_verb(operation: str) -> str:
+    return tr(f"experiment.verb-{operation}") if operation in _VERBS else operation
+
+
+def describe_request(request: ManualRequest) -> str:
+    """Return `write 7`. A ticket's number is marked, or it would be read as an amount."""
+    mark = "#" if request.operation in (RESERVE, CANCEL) else ""
+    return f"{operation_verb(request.operation)} {mark}{format_request_value(request.value)}".strip()
