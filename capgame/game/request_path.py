@@ -78,12 +78,19 @@ class RequestPath:
         """The path in short: without local calls and retransmissions, and after the answer only its replication."""
         hops: list[RequestHop] = []
         for message in sorted(self.messages, key=lambda message: message.sent_us):
-            replicates = self.messages[message] and not self._has_update(message.target, message.sent_us)
-            if message.source != message.target and (self._is_open(message) or replicates):
+            if self.is_advanced_by(message):
                 hop = self._hop(message)
                 if not any(_is_retransmission(hop, earlier) for earlier in hops):
                     hops.append(hop)
         return hops
+
+    def is_advanced_by(self, message: SentMessage) -> bool:
+        """Return whether an observed message works towards the answer, or brings the update to one more replica."""
+        if message not in self.messages or message.source == message.target:
+            return False
+        return self._is_open(message) or (
+            self.messages[message] and not self._has_update(message.target, message.sent_us)
+        )
 
     def observe(self, message: SentMessage) -> None:
         op = self._operation

@@ -10,9 +10,10 @@ go through the clients and the judge like any other operation, and count towards
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import deque
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
 from capgame.compat.members import aliased
@@ -60,6 +61,15 @@ class RequestReport:
     replicas: tuple[ReplicaValue, ...]
 
 
+class SentRequest(NamedTuple):
+    request: ManualRequest
+    operation: Operation
+    path: RequestPath
+
+
+MessageListener = Callable[[SentMessage, Sequence[RequestPath]], None]  # with the paths that the message advances
+
+
 @aliased
 class RequestSender:
     """Sends the manual requests of one product, and reports on them by their index in the level."""
@@ -71,7 +81,9 @@ class RequestSender:
         self._judge = judge
         self._clients = clients
         self._weights = parse_amounts(level.score.weights)
-        self._sent: dict[int, tuple[ManualRequest, Operation, RequestPath]] = {}
+        self.sent: dict[int, SentRequest] = {}  # in the order of sending
+        self.recent: deque[SentRequest] = deque(maxlen=MAX_TRACED_REQUESTS)
+        self._listener: MessageListener | None = None
         self._open_paths: list[RequestPath] = []
         self._tracer: MessageTracer | None = None
 
@@ -112,7 +124,16 @@ class RequestSender:
             self._open_paths = [*self._open_paths[1 - MAX_TRACED_REQUESTS :], path]
             self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
         operation = clients.send(request.node, request.operation, request.key, request.value, retry=request.retry)
-        self._sent[index] = request, operation, path
+        self.sent[index] = SentRequest(request, operation, path)
+        self.recent.append(self.sent[index])
+
+    def listen(self, listener: MessageListener) -> None:
+        """Pass on the requests' messages that are in flight, and every message from now on."""
+        self._listener = listener
+        self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
+        for path in self._open_paths:
+            for message in filter(path.is_advanced_by, path.messages):
+                listener(message, [path])
 
     def tap_links(self) -> None:
         """Go on following requests after the links' watchers were replaced."""
@@ -125,19 +146,23 @@ class RequestSender:
             self._open_paths = [path for path in self._open_paths if not path.finished]
         for path in self._open_paths:
             path.observe(message)
-        if self._tracer is not None and not self._open_paths:
+        if self._listener is not None:
+            self._listener(message, [path for path in self._open_paths if path.is_advanced_by(message)])
+        elif self._tracer is not None and not self._open_paths:
             self._tracer.stop()
             self._tracer = None
 
     def report(self, index: int) -> RequestReport | None:
         """Return None if the request has not been sent, or belongs to another product."""
-        if index not in self._sent:
+        if index not in self.sent:
             return None
-        request, operation, path = self._sent[index]
-        anomalies = (charge.anomaly for charge in self._judge.charges)
-        anomaly = next((candidate for candidate in anomalies if self._blames(candidate, operation)), None)
-        replicas = self.replicas(request.key)
+        request, operation, path = self.sent[index]
+        anomaly, replicas = self.anomaly_of(operation), self.replicas(request.key)
         return RequestReport(request, replace(operation), tuple(path.hops), self._judge.model, anomaly, replicas)
+
+    def anomaly_of(self, operation: Operation) -> Anomaly | None:
+        anomalies = (charge.anomaly for charge in self._judge.charges)
+        return next((candidate for candidate in anomalies if self._blames(candidate, operation)), None)
 
     def _blames(self, anomaly: Anomaly, operation: Operation) -> bool:
         charged = self._judge.history.operations[anomaly.operations[0] - 1]

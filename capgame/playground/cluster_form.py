@@ -37,7 +37,7 @@ FORM_DEFAULTS = {
     "strategy": "raft", "machines": "2+1", "apart": "80ms", "customers": "20/s", "workload": "register",
     "model": "", "length": "90s", "night": "KIWI",
 }  # fmt: skip
-NEW_PLAYGROUND = {"machines": "3+2"}  # a cut between the regions leaves a majority and a minority of several nodes
+NEW_PLAYGROUND = {"customers": "0/s"}
 CLUSTER_FIELDS = ("machines", "apart", "customers")
 RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"[1-9](\+[1-9]){0,3}")

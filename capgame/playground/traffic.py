@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from capgame.levels.editing.rewrite import replace_keys
-from capgame.levels.loader import load_text
 from capgame.levels.yaml.reader import read_yaml
 from capgame.levels.yaml.writer import InlineMapping
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
@@ -15,18 +14,14 @@ from capgame.playground.cluster_form import FORM_DEFAULTS
 ZERO_RATE = "0/s"
 
 
-def has_traffic(text: str) -> bool:
-    return any(step.milli for region in load_text(text, UNNAMED_LEVEL_ID).cluster.regions for step in region.clients)
-
-
 def without_traffic(text: str) -> str:
     """Set every region's rate to 0. The regions keep their clients, which then send only manual requests."""
     return _with_rates(text, dict.fromkeys(_raw_rates(text), ZERO_RATE))
 
 
-def with_traffic(text: str, earlier_texts: Iterable[str] = ()) -> str:
-    """Restore the rates of the first earlier text that has traffic. Other regions get the default rate."""
-    earlier = next(map(_raw_rates, filter(has_traffic, earlier_texts)), {})
+def with_traffic(text: str, earlier_text: str = "") -> str:
+    """Restore the rates of an earlier text with traffic. Other regions get the default rate."""
+    earlier = _raw_rates(earlier_text) if earlier_text else {}
     regions = _raw_rates(text) or _raw_cluster(text)["regions"]
     return _with_rates(text, {name: earlier.get(name, FORM_DEFAULTS["customers"]) for name in regions})
 

@@ -145,6 +145,11 @@ class Timeline(ABC):
         self.tickets = ticket = self.tickets + 1
         heappush(self.heap, (when, rank, ticket, owner, action, argument))
 
+    @property
+    def next_event_us(self) -> int:
+        """There always is one: the end of the second."""
+        return self.heap[0][0]
+
     def record(self, line: str) -> None:
         """Append a line to the trace, prefixed with the current time."""
         self.trace.lines.append(f"{self.now} {line}")

@@ -67,6 +67,7 @@ class CopyPicture(NamedTuple):
     beyond: tuple[Part, ...] | None = None  # the parts past the limit; None if there is no limit
     counts: tuple[Count, ...] = ()  # in the order of `Mark`
     large: str = ""  # a single key's number
+    name: str = ""  # that key's, if the player chose it
 
     def number(self, mark: Mark) -> int:
         return next((count.number for count in self.counts if count.mark is mark), 0)

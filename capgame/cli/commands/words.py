@@ -35,6 +35,7 @@ from capgame.i18n import (
 from capgame.levels.catalogue import load_all_editions, load_all_levels, load_all_puzzles
 from capgame.levels.index import index_levels
 from capgame.levels.level import Level
+from capgame.playground.experiments import shipped_experiments
 from capgame.render.text import clip
 from capgame.runtime import files
 
@@ -107,7 +108,7 @@ def english_entries() -> dict[str, list[polib.POEntry]]:
     """Return every English message, by domain."""
     domains = {path.stem: list(polib.pofile(str(path))) for path in sorted(i18n.CATALOGUE_FOLDER.glob("*.po"))}
     level_entries: dict[str, polib.POEntry] = {}
-    for name, level in _all_level_editions():
+    for name, level in (*_all_level_editions(), *((f"try.{level.id}", level) for level in shipped_experiments())):
         for location, text in level_texts(level):
             if line := " ".join(text.split()):
                 level_entries.setdefault(line, polib.POEntry(msgctxt=f"{name}.{location}", msgid=line))

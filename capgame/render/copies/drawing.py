@@ -46,7 +46,7 @@ def draw_picture(
     """During a merge, only the first `progress` of the cells that have changed since `before` are new."""
     if rect.width < MIN_PICTURE_WIDTH or rect.height < 1 or not (picture.parts or picture.beyond):
         return
-    if picture.large and _draw_large(canvas, rect, before if before and before.large and progress < 0.5 else picture):
+    if picture.large and draw_large(canvas, rect, before if before and before.large and progress < 0.5 else picture):
         return
     grid = fit_picture(picture, rect.width, rect.height, names)
     if before is not None and before.parts:
@@ -131,16 +131,20 @@ def _draw_cells(canvas: Canvas, x: int, y: int, cells: Sequence[Cell], cell_widt
     return x
 
 
-def _draw_large(canvas: Canvas, rect: Rect, picture: CopyPicture) -> bool:
-    """Draw a single key's number, if it fits. ASCII has no half blocks."""
+def draw_large(canvas: Canvas, rect: Rect, picture: CopyPicture) -> Rect | None:
+    """Draw a single key's number, if it fits, and return where. ASCII has no half blocks."""
     if canvas.mode is RenderMode.ASCII and rect.height < DIGIT_ROWS:
-        return False
-    rows = large_digits(picture.large, rect.width, rect.height)
+        return None
+    if not (rows := large_digits(picture.large, rect.width, rect.height)):
+        return None
+    area = Rect(
+        rect.x + (rect.width - len(rows[0])) // 2, rect.y + (rect.height - len(rows)) // 2, len(rows[0]), len(rows)
+    )
     mark = picture.parts[0].mark
     colour = getattr(canvas.palette, "data" if mark is Mark.SHARED else MARK_STYLES[mark][1])
-    for y, row in enumerate(rows, rect.y + (rect.height - len(rows)) // 2):
-        canvas.put(rect.x + (rect.width - len(row)) // 2, y, row, colour)
-    return bool(rows)
+    for y, row in enumerate(rows, area.y):
+        canvas.put(area.x, y, row, colour)
+    return area
 
 
 def _blend(old: Grid, new: Grid, progress: float) -> Grid:

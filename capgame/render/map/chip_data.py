@@ -15,7 +15,7 @@ from typing import NamedTuple
 from capgame.i18n import tr, tr_term
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
-from capgame.render.copies.drawing import count_spans, draw_picture
+from capgame.render.copies.drawing import count_spans, draw_large, draw_picture
 from capgame.render.copies.merge import MergeFrame
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import format_seconds
@@ -23,6 +23,7 @@ from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Count, Mark
 from capgame.views.shift.view import NodeView, ShiftView
 
 ROWS_WITH_COUNTS = 3  # below the name
+_COUNT_WIDTH = 9  # "○ behind" and a gap
 _WIDE_CHIP = 26  # has room to spell out a term
 
 
@@ -65,6 +66,8 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
     counts = tuple(count for count in picture.counts if count.label not in picture.values) if picture else ()
     top, bottom = rect.y, rect.bottom
     details = _detail_spans(canvas, node, view, is_wide=rect.width >= _WIDE_CHIP)
+    if picture and not details and _draw_named_value(canvas, rect, picture):
+        return
     if not is_value_beside_name(rect, picture, view):
         counts, details = _draw_value_row(canvas, rect, node, view, before, counts, details)
         top += 1
@@ -76,6 +79,18 @@ def draw_data_rows(canvas: Canvas, rect: Rect, node: NodeView, view: ShiftView, 
     if picture is not None:
         area = Rect(rect.x, top, options.width, bottom - top)
         draw_picture(canvas, area, picture, options.name_width, before, merge.progress)
+
+
+def _draw_named_value(canvas: Canvas, rect: Rect, picture: CopyPicture) -> bool:
+    """Draw a large number between its name and its count, if it has a name and all three fit."""
+    label = f"{picture.name} = "
+    area = rect._replace(x=rect.x + text_width(label), width=rect.width - text_width(label) - _COUNT_WIDTH)
+    if not (picture.name and picture.large and (digits := draw_large(canvas, area, picture))):
+        return False
+    y = rect.y + (rect.height - 1) // 2
+    canvas.put_right(digits.x - 1, y, Span(label, canvas.palette.text, bold=True))
+    canvas.put_right(rect.right - 1, y, *count_spans(canvas, picture.counts, _COUNT_WIDTH))
+    return True
 
 
 def _has_counts_row(rect: Rect, picture: CopyPicture | None) -> bool:

@@ -20,6 +20,7 @@ from capgame.render.map.chip_data import (
     value_span,
 )
 from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
+from capgame.render.map.request_rows import draw_request_rows, request_row_count
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip_middle, first_that_fits, text_width
 from capgame.views.shift.view import NodeState, NodeView, ReplicaStatus, ResyncProgress, ShiftView
@@ -106,7 +107,12 @@ def _draw_chip(
     if background != canvas.palette.area:  # the picture's colours need a neutral ground
         canvas.fill(inside.x - 1, inside.y + 1, inside.width + 2, inside.height - 1, canvas.palette.chip)
     canvas.set_click_target(rect, ("node", node.name))
-    below, picture = inside._replace(y=inside.y + 1, height=inside.height - 1), view.copy_at(node.name)
+    request_rows = 0 if state.targets else request_row_count(view.requests, inside.height)
+    if view.requests is not None and request_rows:
+        draw_request_rows(
+            canvas, inside._replace(y=inside.bottom - request_rows, height=request_rows), node.name, view.requests
+        )
+    below, picture = inside._replace(y=inside.y + 1, height=inside.height - 1 - request_rows), view.copy_at(node.name)
     x = _draw_name(canvas, inside, node, background) + 1
     room = inside.right - x
     if is_value_beside_name(below, picture, view):
@@ -131,7 +137,7 @@ def _draw_chip(
             _draw_consequence_row(canvas, rect, inside, target, background)
         else:
             _draw_consequence_beside_name(canvas, inside, node, target, background)
-    if node.name in (state.selected or {state.focus}):
+    if node.name in (state.selected or {state.focus or (view.requests.target if view.requests else "")}):
         _draw_focus(canvas, rect)
 
 

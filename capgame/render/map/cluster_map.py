@@ -13,6 +13,7 @@ from capgame.render.map.customers import draw_customers
 from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import MapLayout, compute_layout
 from capgame.render.map.links import draw_chain_arrows, draw_links, message_glyphs
+from capgame.render.map.message_labels import labelled_messages
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
@@ -56,6 +57,8 @@ class CachedMap:
             for message in message_glyphs(self._canvas, view, state, self._layout)
             if self._is_uncovered(*message[:2])
         ]
+        if view.requests is not None and not state.drawer:
+            visible += labelled_messages(self._canvas, view.requests.messages, self._layout, still=state.reduced_motion)
         canvas = self._canvas.copy({y for _, y, _ in visible})
         for x, y, glyph in visible:
             canvas.put_spans(x, y, glyph)
@@ -111,7 +114,7 @@ def _draw_foreground(canvas: Canvas, view: ShiftView, state: RenderState, layout
 def map_layout(width: int, height: int, view: ShiftView) -> MapLayout:
     """Return the positions of a view's regions and nodes on a map of this size."""
     topology = tuple((region.name, region.nodes) for region in view.regions)
-    return compute_layout(width, height, topology)
+    return compute_layout(width, height, topology, customers=not view.is_experiment)
 
 
 def _draw_region_title(canvas: Canvas, region: RegionView, layout: MapLayout, target: TargetHint | None) -> Rect:

@@ -83,7 +83,9 @@ class MapLayout:
 
 
 @lru_cache(64)
-def compute_layout(width: int, height: int, topology: RegionNodes) -> MapLayout:
+def compute_layout(width: int, height: int, topology: RegionNodes, *, customers: bool = True) -> MapLayout:
+    if not customers:
+        return _lay_out(width, height, topology, compact=True, customers=False)
     if height >= _ROWS_FOR_TALL_CHIPS:
         roomy = _lay_out(width, height, topology, compact=False)
         if all(chip.height >= _GRID_CHIP_HEIGHT and chip.width >= _GRID_CHIP_WIDTH for chip in roomy.chips.values()):
@@ -91,7 +93,7 @@ def compute_layout(width: int, height: int, topology: RegionNodes) -> MapLayout:
     return _lay_out(width, height, topology, compact=True)
 
 
-def _lay_out(width: int, height: int, topology: RegionNodes, *, compact: bool) -> MapLayout:
+def _lay_out(width: int, height: int, topology: RegionNodes, *, compact: bool, customers: bool = True) -> MapLayout:
     columns = _regions_by_column(len(topology))
     rects = _region_rects(width, height, columns)
     if len(topology) == 3 and height >= _ROWS_FOR_TALL_CHIPS:
@@ -101,9 +103,11 @@ def _lay_out(width: int, height: int, topology: RegionNodes, *, compact: bool) -
     chips: dict[str, Rect] = {}
     from_below: set[str] = set()
     options = {
-        name: _arrangements(regions[name], len(nodes), compact, name in left) for name, nodes in topology if nodes
+        name: _arrangements(regions[name], len(nodes), compact, name in left, customers)
+        for name, nodes in topology
+        if nodes
     }
-    common_width, chip_height = _chip_size(list(options.values()), is_low=height < _ROWS_FOR_TALL_CHIPS)
+    common_width, chip_height = _chip_size(list(options.values()), is_low=customers and height < _ROWS_FOR_TALL_CHIPS)
     for name, nodes in (region for region in topology if region[1]):
         choices = options[name]
         chosen = next((own for own in choices if own.widest(chip_height) >= common_width), choices[-1])
@@ -116,7 +120,7 @@ def _lay_out(width: int, height: int, topology: RegionNodes, *, compact: bool) -
         compact=compact,
         regions=regions,
         chips=chips,
-        customers={name: _customers_rect(rect, compact) for name, rect in regions.items()},
+        customers={name: _customers_rect(rect, compact) for name, rect in regions.items() if customers},
         region_of={node: name for name, nodes in topology for node in nodes},
         left_regions=left,
         routed_from_below=frozenset(from_below),
@@ -175,15 +179,19 @@ def _customers_rect(rect: Rect, compact: bool) -> Rect:
     return Rect(rect.x + 2, rect.bottom - height - edge, rect.width - 4, height)
 
 
-def _arrangements(rect: Rect, count: int, compact: bool, in_left_column: bool) -> list[_Arrangement]:
+def _arrangements(rect: Rect, count: int, compact: bool, in_left_column: bool, customers: bool) -> list[_Arrangement]:
     """Return the ways to place a region's chips, the clearest first."""
     top = rect.y + (1 if compact else 2)
     height = _customers_rect(rect, compact).y - (0 if compact else 1) - top
+    gap = 1
+    if not customers:  # their rows go to the chips, and to the labelled messages between those
+        height = rect.height - 2
+        gap = max(1, min(4, height // (4 * count)))
     beside_route = Rect(rect.x + (5 if in_left_column else 2), top, rect.width - 7, height)
     if count == 1:
         return [_Arrangement(beside_route, [(0.5, 0.5)], (0, 0))]
     zigzag = [(float((index % 2 == 1) == in_left_column), index / (count - 1)) for index in range(count)]
-    column = _Arrangement(beside_route, zigzag, (rect.width, 1))
+    column = _Arrangement(beside_route, zigzag, (rect.width, gap))
     if rect.width >= _MIN_RING_WIDTH and count > 2:
         inset = beside_route._replace(width=beside_route.width - 2)
         clear = _Arrangement(inset, _ring_points(count), (8, 1))

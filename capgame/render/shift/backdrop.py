@@ -33,7 +33,7 @@ def panel_area(size: tuple[int, int], view: ShiftView, state: RenderState, width
     if columns >= WIDE_COLUMNS:
         layout = shift_layout(columns, rows, view, state)
         top = layout.map.y if rows >= TALL_ROWS else 1
-        return Rect(columns - width, top, width, layout.timeline.y - top)
+        return Rect(columns - width, top, width, layout.map.bottom - top)
     map_rows = max(MAP_ROWS_MIN, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
     free_rows = rows - 2 - map_rows - (TIMELINE_ROWS if timeline else 0)
     height = max(PANEL_ROWS_MIN, min(PANEL_ROWS_MAX, free_rows))
@@ -43,7 +43,7 @@ def panel_area(size: tuple[int, int], view: ShiftView, state: RenderState, width
 def draw_backdrop(size: tuple[int, int], view: ShiftView, state: RenderState, panel: Rect, *, timeline: bool) -> Canvas:
     """Draw the shift around the `panel` that `panel_area` has placed."""
     columns, rows = size
-    parts: list[tuple[Rect, _Painter]]
+    parts: list[tuple[Rect | None, _Painter]]
     if panel.x:
         layout = shift_layout(columns, rows, view, state)
         parts = [
@@ -61,7 +61,7 @@ def draw_backdrop(size: tuple[int, int], view: ShiftView, state: RenderState, pa
         ]
     canvas, state = state.canvas(columns, rows), replace(state, actions=())
     for rect, draw in parts:
-        if rect.height > 0:
+        if rect is not None and rect.height > 0:
             part = state.canvas(rect.width, rect.height)
             draw(part, view, state)
             canvas.paste(rect.x, rect.y, part)

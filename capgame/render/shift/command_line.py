@@ -5,6 +5,7 @@ from __future__ import annotations
 from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Span
 from capgame.render.copies.drawing import legend_spans
+from capgame.render.shift.move_bar import action_spans
 from capgame.render.state import RenderState
 from capgame.render.text import clip, last_cells, text_width
 from capgame.views.shift.view import ShiftView
@@ -43,4 +44,11 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         knobs = join_names([f"{knob.name} {knob.value}" for knob in view.shown_knobs], "")
         text = clip(tr("display.knobs", knobs=knobs), canvas.width - 2)
         right = canvas.put_right(canvas.width - 2, 0, Span(text, canvas.palette.text))
-    canvas.put_spans(1, 0, *legend_spans(canvas, view, right - 3, state.merge))
+    requests = view.requests
+    if requests is not None and requests.next_step:
+        label = clip(tr("experiment.next", step=requests.next_step), canvas.width // 2)
+        right = canvas.put_right(canvas.width - 1, 0, *action_spans(canvas.palette, "↵", label))
+    if requests is not None and requests.caption:
+        canvas.put(1, 0, clip(requests.caption, right - 3), canvas.palette.you, bold=True)
+    else:
+        canvas.put_spans(1, 0, *legend_spans(canvas, view, right - 3, state.merge))

@@ -21,7 +21,7 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if state.no_decision_left:
         title = Span(tr("display.no-decision") + "  ", palette.you, bold=True)
         canvas.put_spans(
-            1, 0, title, *_action_spans(palette, skip_key, tr("display.skip-to-result")), bg=palette.surface
+            1, 0, title, *action_spans(palette, skip_key, tr("display.skip-to-result")), bg=palette.surface
         )
         return
     verb_layout = _layout_verbs(view, canvas.width, wide=canvas.width >= 100 and canvas.height >= 2)
@@ -39,7 +39,7 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         if y < canvas.height:
             spans = _verb_spans(palette, _simplify_verb(verb, view), with_help=verb_layout.with_help)
             end = max(end, canvas.put_spans(x, y, *spans))
-    skip = _action_spans(palette, skip_key, tr("display.skip-ahead"))
+    skip = action_spans(palette, skip_key, tr("display.skip-ahead"))
     if state.offers_skip and not state.targets and end + spans_width(skip) < canvas.width:
         canvas.put_right(canvas.width - 1, 0, *skip, bg=palette.surface)
 
@@ -173,7 +173,7 @@ def draw_action_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None
     """Draw as many of the playground's actions as fit. The last one, which leads to all others, is always drawn."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.surface)
-    chips = [_action_spans(palette, state.key_labels.get(key, key), label) for key, label in state.actions]
+    chips = [action_spans(palette, state.key_labels.get(key, key), label) for key, label in state.actions]
     while len(chips) > 1 and sum(map(spans_width, chips)) > canvas.width - 1:
         del chips[-2]
     gap = min(2, (canvas.width - 1 - sum(map(spans_width, chips))) // max(1, len(chips)))
@@ -182,6 +182,6 @@ def draw_action_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None
         x = canvas.put_spans(x, 0, *chip, bg=palette.surface) + gap
 
 
-def _action_spans(palette: Palette, key: str, label: str) -> tuple[Span, Span]:
+def action_spans(palette: Palette, key: str, label: str) -> tuple[Span, Span]:
     target = ("key", key.partition("–")[0])  # a click on a range of keys presses the first
     return Span(f" {key} ", palette.background, True, palette.you, target), Span(f" {label} ", meta=target)

@@ -9,6 +9,7 @@ from capgame.render.screen import WIDE_COLUMNS
 from capgame.render.state import RenderState
 from capgame.render.text import clip
 from capgame.values.units import format_clock
+from capgame.views.sequence.view import format_milliseconds
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.models import model_in_brief
 
@@ -26,7 +27,10 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
         Span(f" / {format_clock(view.duration, tenths=False)}  ", palette.muted),
         Span(state.pause_reason or state.speed, palette.you, bold=True),
     ]
-    if not state.scored:
+    if view.is_experiment:  # messages take milliseconds, and the shift is made longer as needed
+        speed = "" if state.speed == RenderState().speed else f"  {state.speed}"
+        right[1:] = [Span(f"{format_milliseconds(view.now)} s{speed}", palette.muted)]
+    elif not state.scored:
         right.append(Span("  " + tr("servers.stalled-tag"), palette.muted))
     elif not view.is_simple:
         right += [Span(f"  {view.score} ", palette.text, bold=True), *star_spans(canvas, view.stars)]

@@ -39,7 +39,7 @@ class ShiftLayout:
     map: Rect
     side: Rect | None
     drawer: Rect | None
-    timeline: Rect
+    timeline: Rect | None
     action_bar: Rect | None  # only in the playground
     moves: Rect | None
     command: Rect | None
@@ -48,13 +48,15 @@ class ShiftLayout:
 
 def has_side_panel(width: int, view: ShiftView) -> bool:
     """Return whether there is a side panel. Without one, the pager and the inspector open as drawers."""
-    return width >= WIDE_COLUMNS and view.shows(ScreenDetail.PAGER)
+    return width >= WIDE_COLUMNS and view.shows(ScreenDetail.PAGER) and not (view.is_experiment and view.is_simple)
 
 
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     tall = height >= TALL_ROWS
     wide = width >= WIDE_COLUMNS
     top_rows, timeline_rows = top_bar_height(view), 5 if tall else 3
+    if view.is_experiment and view.is_simple and not any(fault.selected for fault in state.script or ()):
+        timeline_rows = 0
     min_headline_rows = MAX_TEXT_ROWS
     if not view.is_playground:
         min_headline_rows += 1  # for an alert's keys, so that the map stays where it is
@@ -72,7 +74,8 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     action_rows = int(bool(state.actions))
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
     makes_room = state.headline is not None and state.headline.makes_room
-    spare_rows = timeline_rows - 1 if not tall and (state.selected or makes_room) else 0  # the map matters more
+    # The map matters more.
+    spare_rows = max(0, timeline_rows - 1) if not tall and (state.selected or makes_room) else 0
     needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
     if makes_room:
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
@@ -91,7 +94,7 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         map=area,
         side=Rect(map_width, map_top, SIDE_WIDTH, rows) if has_side else None,
         drawer=_drawer_rect(area, view, state) if state.drawer and not has_side else None,
-        timeline=Rect(0, y, width, timeline_rows),
+        timeline=Rect(0, y, width, timeline_rows) if timeline_rows else None,
         action_bar=Rect(0, y + timeline_rows, width, 1) if action_rows else None,
         moves=Rect(0, y + timeline_rows + action_rows, width, move_rows) if move_rows else None,
         command=Rect(0, y + timeline_rows + action_rows + move_rows, width, 1) if command_rows else None,

@@ -27,11 +27,15 @@ _NARROW_COUNTS_WIDTH = 26  # at 80 columns, more would leave no bar
 
 
 def top_bar_height(view: ShiftView) -> int:
+    if view.is_experiment:
+        return 1
     return 2 + sum((view.shows_everything, _shows_model(view), view.ledger is not None, bool(view.products)))
 
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     (draw_playground_title if view.is_playground else _draw_title_row)(canvas, view, state)
+    if view.is_experiment:
+        return
     area, gauges = Rect(1, 1, canvas.width - 2, 1), (_gauge(view, state, 0), _gauge(view, state, 1))
     draw_budgets(canvas, area, *gauges)
     rows = count(2)

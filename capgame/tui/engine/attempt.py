@@ -107,6 +107,7 @@ class ShiftAttempt:
             or self.live.over
             or self.live.busy
             or self.watched
+            or self.live.pacer is not None  # without traffic a replay is quick, and each step would start it over
             or RunAbility.REWIND not in self.live.abilities
         ):
             return False

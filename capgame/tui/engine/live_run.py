@@ -26,6 +26,7 @@ from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.stepping import step_to_next_event
 
 if TYPE_CHECKING:
+    from capgame.playground.pacing import Pacer
     from capgame.tui.engine.trio_guest import SessionJob, SessionTask
 
 
@@ -47,6 +48,7 @@ class LiveRun:
     def __init__(self, session: Session, autopause: AutoPause) -> None:
         self.session = session
         self.speed = 1.0
+        self.pacer: Pacer | None = None  # decides on the speed and the stops, if the level has no traffic
         self.paused = True
         self.autopause = autopause
         self.pause_reason: PauseReason | None = autopause.reason_at(session.now)  # None unless automatic
@@ -170,6 +172,9 @@ class LiveRun:
         if self.busy or not self.running:
             self._paused_us += real_us
             return
+        if self.pacer is not None:
+            await self._run_and_wait(partial(self._advance_paced, self.pacer, real_us))
+            return
         target_us = self.session.now + max(1, round(real_us * self.speed) + self._carried_us)
         target_us = min(target_us, self.session.duration, self.stop_at_us or target_us)
         until = target_us if limit_us is None else min(target_us, limit_us)
@@ -178,8 +183,12 @@ class LiveRun:
         await self._run_and_wait(lambda: self._advance(until, deadline))
 
     async def step(self) -> None:
+        await self.run(lambda: step_to_next_event(self.session))
+
+    async def run(self, job: SessionJob) -> None:
+        """Run a job that advances the session, unless the run is over or busy."""
         if self.is_open and not self.busy:
-            await self._run_and_wait(lambda: step_to_next_event(self.session))
+            await self._run_and_wait(job)
 
     async def settle(self, on_progress: Callable[[], None] = lambda: None) -> None:
         """Settle the session, calling `on_progress` a few times a second if that takes long."""
@@ -207,6 +216,10 @@ class LiveRun:
         except SimulationError as error:
             self.fail(error)
         self._idle.set()
+
+    async def _advance_paced(self, pacer: Pacer, real_us: int) -> None:
+        if await pacer.advance(real_us * self.speed):
+            self.set_running(False)
 
     async def _advance(self, until: int, deadline: float) -> None:
         """Advance to `until`, stopping early at a page or when the real-time `deadline` passes."""

@@ -6,7 +6,7 @@ are marked as stale if that takes long.
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Callable, Container
 from dataclasses import replace
 
 from capgame.game.session import Session
@@ -55,6 +55,7 @@ class LiveView:
         self._projector, self._watched, self._new = projector, watched, new
         self._is_exact = self.just_projected = False
         self.shows_everything = False  # at the player's request
+        self.decorate: Callable[[ShiftView, bool], ShiftView] = lambda view, _: view  # is told if the view is all new
         self.race = Race()
         self._view_cache = ShiftViewCache()
         self._hold, self._held_product = HeadlineHold(), ""
@@ -95,7 +96,8 @@ class LiveView:
 
     def refresh(self, session: Session, *, everything: bool) -> None:
         """Rebuild the whole view or, without `everything`, only its moving parts."""
-        self.view = self._build_view(session) if everything else advance_frame(self.view, session)
+        view = self._build_view(session) if everything else advance_frame(self.view, session)
+        self.view = self.decorate(view, everything)
         if everything:
             self._predates_move = self._projector.predates_last_move(session)
             as_of = self.view.truth.as_of  # set under fog, where the truth meter lags
@@ -111,7 +113,8 @@ class LiveView:
         if not running or self.view.product != self._held_product:
             self._hold.release()
         self._held_product = self.view.product
-        if running and self.view.now:  # the headline for 0:00 was read before the clock started
+        # The headline for 0:00 was read before the clock started.
+        if running and self.view.now and not self.view.is_experiment:
             self.view = replace(self.view, headline=self._hold.show(self.view.headline, self.view.now, real_us))
 
     def _view_with_forecast(self, session: Session) -> ShiftView:

@@ -17,9 +17,6 @@ def replaying_banner(until: int) -> Headline:
     return Headline(tr("sandbox.wait"), "you", tr("sandbox.replaying", until=format_clock(until)))
 
 
-WELCOME_BANNER = Headline(tr_lazy("playground.welcome-tag"), "you", tr_lazy("playground.welcome"))
-
-
 def draft_restored_banner(at: int) -> Headline:
     return _banner(tr("sandbox.as-it-stood"), tr("sandbox.at", at=format_clock(at)), RESUME_KEY)
 
@@ -33,11 +30,6 @@ def plays_removed_banner(lost: str) -> Headline | None:
     )
 
 
-def traffic_banner(*, on: bool) -> Headline:
-    sentence = tr("requests.traffic-on" if on else "requests.traffic-off")
-    return _banner(tr("requests.traffic"), sentence, ("R", tr_lazy("requests.key-send")), RESUME_KEY)
-
-
 def is_plays_removed_banner(banner: Headline | None) -> bool:
     return banner is not None and banner.tag is PLAYS_REMOVED_TAG
 
@@ -47,6 +39,7 @@ def night_over_banner(result: RunResult) -> Headline:
     return _banner(
         tr("sandbox.over"),
         outcome,
+        ("V", tr_lazy("playground.compare")),
         ("←", tr_lazy("keys.go-back-into-it")),
         ("ctrl+r", tr_lazy("keys.again")),
         ("ctrl+s", tr_lazy("keys.save-it-as-a-level")),

@@ -1,4 +1,4 @@
-"""What both playgrounds, simulated and real, offer on the map: clicks that cut and heal, and the menus of actions."""
+"""What both playgrounds, simulated and real, offer on the map: requests, cuts and heals, and the menus of actions."""
 
 from __future__ import annotations
 
@@ -6,42 +6,47 @@ from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
+from capgame.errors import BadInput
 from capgame.i18n import as_sentence, tr, tr_lazy
-from capgame.moves import VERBS
+from capgame.moves import VERBS, Verb
 from capgame.moves.verbs import MoveArgument
 from capgame.nemesis.kinds import FAULTS, FaultKind
 from capgame.nemesis.runner import ActiveFault
 from capgame.playground.quick_faults import (
     EndFaults,
-    FaultChange,
     change_for_click,
     describe_change,
     faults_on_node,
     faults_to_start,
     toggle_partition,
 )
+from capgame.playground.quick_requests import button_request
+from capgame.playground.step_edits import NewStep
 from capgame.render.actions import INSPECT
 from capgame.render.canvas import ClickTarget
-from capgame.render.glyphs import ENTER
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
+from capgame.tui.playground.request_keys import CUT_KEY, HEAL_KEY, TAKEN_KEYS
 from capgame.tui.preferences.keys import KeyHints, key_for_label
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.move_draft import effective_verb
 from capgame.tui.shift.screen_state import INSPECT_DRAWER
-from capgame.views.shift.view import NodeView
+from capgame.views.experiment.activity import Activity
+from capgame.views.experiment.builder import with_messages, with_requests
+from capgame.views.experiment.view import RequestsView
+from capgame.views.shift.view import NodeView, ShiftView
 
 PARTITION_KEY, ALL_ACTIONS_KEY = "H", "A"
 MORE_ACTION = (ALL_ACTIONS_KEY, tr_lazy("playground.more"))
 
 
 class MapActions:
-    """`change_faults` carries out a change. `kinds` are the faults that this playground supports."""
+    """`add_step` carries out a step, at a time of its choice. `kinds` are the faults that this playground supports."""
 
     def __init__(
-        self, backdrop: Backdrop, kinds: Collection[str], change_faults: Callable[[FaultChange], Awaitable[None]]
+        self, backdrop: Backdrop, kinds: Collection[str], add_step: Callable[[NewStep], Awaitable[None]]
     ) -> None:
-        self._backdrop, self._kinds, self._change_faults = backdrop, kinds, change_faults
+        self._backdrop, self._kinds, self._add_step = backdrop, kinds, add_step
         self._shift, self._state = backdrop.shift, backdrop.state
         self._hovered: ClickTarget | None = None
 
@@ -53,20 +58,71 @@ class MapActions:
     def _is_idle(self) -> bool:
         return self._shift.move_input.state.mode is InputMode.IDLE
 
+    @property
+    def _requests(self) -> RequestsView:
+        assert self._shift.view.requests is not None, "the view must have been decorated"
+        return self._shift.view.requests
+
+    def decorate(self, view: ShiftView, is_new: bool, activity: Activity | None = None) -> ShiftView:
+        """Add the requests to a view. A move whose key they have taken is offered under the key of the menu."""
+        if not is_new and view.requests is not None:
+            return with_messages(view, activity) if activity else view
+        verbs = tuple(verb._replace(key=ALL_ACTIONS_KEY) if verb.key in TAKEN_KEYS else verb for verb in view.verbs)
+        target = self._state.focused_node or self._state.request_node
+        return with_requests(replace(view, verbs=verbs), self._shift.live.session, target, activity)
+
     def common_actions(self, *others: tuple[str, str]) -> KeyHints:
-        """Return the action bar: the partition, the nodes, `others`, and the key for everything else."""
-        view = self._shift.view
-        is_cut = any(active.fault.cuts_links for active in self._active)
-        if self._state.focused_node:
-            nodes = (ENTER, self._state.focused_node)
-        else:  # with several products, the digits choose among those
-            nodes = ("tab" if view.products else f"1–{min(9, len(view.nodes))}", tr("playground.a-node"))
-        return (PARTITION_KEY, tr("playground.heal" if is_cut else "playground.partition")), nodes, *others, MORE_ACTION
+        """Return the action bar: the cut or the heal, the nodes, `others`, and the key for everything else."""
+        fault = (HEAL_KEY, tr("experiment.heal")) if self._active else (CUT_KEY, tr("experiment.cut"))
+        return fault, ("tab", tr("playground.a-node")), *others, MORE_ACTION
+
+    def send_by_key(self, key: str) -> None:
+        if button := next((button for button in self._requests.buttons if button.key == key), None):
+            self._send(self._requests.target, button.operation)
+        else:
+            self._refuse(tr("experiment.no-such-button"))
+
+    def choose_next_node(self, delta: int) -> None:
+        """An open inspector follows."""
+        names = self._shift.live.session.cluster.members
+        self._choose_node(names[(names.index(self._requests.target) + delta) % len(names)])
+
+    def cut(self) -> None:
+        if any(active.fault.cuts_links for active in self._active):
+            self._refuse(tr("experiment.already-cut"))
+        else:
+            self.toggle_partition()
+
+    def heal(self) -> None:
+        if self._active:
+            self._apply(EndFaults(tuple(self._active)))
+        else:
+            self._refuse(tr("experiment.nothing-to-heal"))
+
+    def _send(self, node: str, operation: str) -> None:
+        self._choose_node(node)
+        try:
+            self._apply(button_request(self._shift.live.session.service, node, operation))
+        except BadInput as error:
+            self._refuse(str(error))
+
+    def _choose_node(self, name: str) -> None:
+        state, is_new = self._state, name != self._requests.target
+        state.request_node, state.focused_node = name, name if state.drawer == INSPECT_DRAWER else ""
+        if is_new:
+            self._shift.repaint()
+
+    def _refuse(self, note: str) -> None:
+        self._shift.move_input.set_note(note, refused=True)
+        self._shift.repaint()
 
     def click(self, target: ClickTarget) -> bool:
-        """Cut, heal or open a node's menu, unless a move is being entered. Return whether the click was used."""
+        """Send, cut, heal or open a menu, unless a move is being entered. Return whether the click was used."""
         if not self._is_idle:
             return False
+        if target[0] == "send":
+            self._send(*target[1].split())
+            return True
         if target[0] == "node":
             self.open_node_menu(target[1])
             return True
@@ -91,7 +147,7 @@ class MapActions:
         if change := toggle_partition(self._shift.config.topology, self._active):
             self._apply(change)
         else:
-            self._shift.move_input.set_note(tr("playground.nothing-to-cut"), refused=True)
+            self._refuse(tr("playground.nothing-to-cut"))
 
     def open_numbered_node(self, number: int) -> None:
         """Open the menu of the node called n1, n2…, or else of the one in that place."""
@@ -104,7 +160,9 @@ class MapActions:
     def open_node_menu(self, name: str) -> None:
         node = next((node for node in self._shift.view.nodes if node.name == name), None)
         if node is not None:
+            self._choose_node(name)
             entries = [
+                *self._node_requests(name),
                 *self._node_faults(name),
                 *self._node_queries(name),
                 *self._node_links(name),
@@ -113,7 +171,7 @@ class MapActions:
             self.open_menu(name, entries, focus=name)
 
     def open_all_actions(self, own: KeyHints) -> None:
-        """List the playground's `own` keys, every fault and every move. Choosing one presses its key."""
+        """List the playground's `own` keys, every fault and every move."""
         faults = (FAULTS[kind] for kind in self._kinds)
         verbs = (verb for verb in self._shift.view.verbs if not verb.undoes)
         entries = [
@@ -122,7 +180,7 @@ class MapActions:
             MenuEntry(tr("playground.heading-faults")),
             *(self._key_entry(spec.key, spec.word, as_sentence(spec.help)) for spec in faults),
             MenuEntry(tr("playground.heading-moves")),
-            *(self._key_entry(verb.key, verb.verb, as_sentence(verb.help)) for verb in verbs),
+            *(self._move_entry(VERBS[verb.verb]) for verb in verbs),
         ]
         self.open_menu(tr("playground.all-actions"), entries)
 
@@ -130,9 +188,9 @@ class MapActions:
         self._state.tip = ""
         self._shift.app.push_screen(MenuScreen(title, entries, replace(self._backdrop, focus=focus)))
 
-    def _apply(self, change: FaultChange) -> None:
+    def _apply(self, change: NewStep) -> None:
         self._state.tip = ""
-        self._shift.run_before_input(self._change_faults(change))
+        self._shift.run_before_input(self._add_step(change))
 
     def _key_entry(self, key: str, label: str, description: str = "", focus: str = "") -> MenuEntry:
         def press() -> None:
@@ -140,6 +198,20 @@ class MapActions:
             self._shift.app.simulate_key(self._shift.game.options.keymap.to_player_key(key_for_label(key)))
 
         return MenuEntry(label, press, key, description)
+
+    def _move_entry(self, verb: Verb, node: NodeView | None = None) -> MenuEntry:
+        async def begin() -> None:
+            await self._shift.move_input.click(("verb", verb.name))
+            if node is not None:
+                await self._shift.move_input.click(("node", node.name))
+
+        shown = effective_verb(verb, node.flags) if node else verb
+        return MenuEntry(shown.name, begin, "" if verb.key in TAKEN_KEYS else verb.key, as_sentence(shown.help))
+
+    def _node_requests(self, node: str) -> list[MenuEntry]:
+        buttons = self._requests.buttons if self._requests.nodes[node].takes_requests else ()
+        description = tr("experiment.send-help", node=node)
+        return [MenuEntry(own.label, partial(self._send, node, own.operation), own.key, description) for own in buttons]
 
     def _node_faults(self, node: str) -> list[MenuEntry]:
         endings = [EndFaults((active,)) for active in faults_on_node(node, self._active)]
@@ -179,14 +251,6 @@ class MapActions:
         return [MenuEntry(tr("playground.heading-links")), *entries] if entries else []
 
     def _node_moves(self, node: NodeView) -> list[MenuEntry]:
-        async def begin(verb: str) -> None:
-            await self._shift.move_input.click(("verb", verb))
-            await self._shift.move_input.click(("node", node.name))
-
         verbs = (VERBS[verb.verb] for verb in self._shift.view.verbs if not verb.undoes)
-        entries = [
-            MenuEntry(shown.name, partial(begin, verb.name), verb.key, as_sentence(shown.help))
-            for verb in verbs
-            if verb.argument(0) is MoveArgument.NODE and (shown := effective_verb(verb, node.flags))
-        ]
+        entries = [self._move_entry(verb, node) for verb in verbs if verb.argument(0) is MoveArgument.NODE]
         return [MenuEntry(tr("playground.heading-moves")), *entries] if entries else []

@@ -1,4 +1,4 @@
-"""The playground's menus of consistency models and of earlier playgrounds."""
+"""The playground's menus of consistency models, of experiments and of earlier playgrounds."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from capgame.i18n import punctuate, tr, tr_prose
+from capgame.playground.experiments import own_experiments, shipped_experiments
 from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
@@ -24,6 +25,18 @@ def model_menu(backdrop: Backdrop, choose: Callable[[str], None]) -> MenuScreen:
         for key, model in zip(SHORTCUTS, models, strict=False)
     ]
     return MenuScreen(tr("playground.model-title"), entries, backdrop, models.index(shift.view.model))
+
+
+def try_menu(backdrop: Backdrop, choose: Callable[[str], None]) -> MenuScreen:
+    """Return the menu of experiments. `choose` gets a level's text."""
+    levels = [*shipped_experiments(), *own_experiments(backdrop.shift.game.progress)]
+    entries = [
+        MenuEntry(
+            tr_prose(level.title), partial(choose, level.source), SHORTCUTS[index : index + 1], tr_prose(level.story)
+        )
+        for index, level in enumerate(levels)
+    ]
+    return MenuScreen(tr("experiment.try-title"), entries, backdrop)
 
 
 def drafts_menu(

@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from capgame.errors import BadInput
-from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, tr, tr_lazy
 from capgame.levels.loader import load_text
-from capgame.levels.validation.requests import EXAMPLE_VALUES
+from capgame.levels.sections.requests import format_request_value
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
+from capgame.playground.quick_requests import default_value
 from capgame.playground.request_list import with_request
 from capgame.render.canvas import ClickTarget
 from capgame.tui.playground.form import FormRow
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import TENTH_US, format_duration
-from capgame.workloads.base import ArgumentKind, Workload
+from capgame.views.experiment.steps import DEFAULT_KEY
+from capgame.workloads.base import Workload
 
-PRIVATE_KEY_NAME = "mine"  # a key that background traffic never uses
 MAX_LISTED_KEYS = 8
 # Rows whose default follows from another row.
 DEPENDENT_ROWS = {"product": ("op", "key", "value"), "op": ("value",), "to": ("from",)}
@@ -65,7 +65,7 @@ class RequestForm:
             FormRow("key", tr("requests.stock-help" if service.workload.stocks else "requests.key-help"), key, keys),
         ]
         if kind := service.workload.arguments.get(operation):
-            value = self._default_value(service, kind, answers.get("key", key))
+            value = format_request_value(default_value(service, operation, answers.get("key", key)))
             rows.append(FormRow("value", tr(f"requests.help-{kind.value}"), value))
         if len(groups) > 1:
             rows.append(
@@ -77,26 +77,6 @@ class RequestForm:
             )
         next_us = min((session.now // TENTH_US + 1) * TENTH_US, session.duration - TENTH_US)
         return (*rows, FormRow("at", tr("requests.at-help"), format_duration(next_us)))
-
-    def _default_value(self, service: Service, kind: ArgumentKind, key: str) -> str:
-        workload = service.workload
-        unused = max((workload.last_number, *workload.reserved_numbers)) + 1
-        requests = (
-            request for request in self._session.level.requests if (request.product, request.key) == (service.name, key)
-        )
-        numbers = [number for request in requests if (number := workload.number_in(request.operation, request.value))]
-        latest = numbers[-1] if numbers else 0
-        match kind:
-            case ArgumentKind.UNIQUE:
-                return str(unused)
-            case ArgumentKind.EXISTING:
-                return str(latest or "")
-            case ArgumentKind.SWAP:
-                return f"{latest} {unused}"
-            case ArgumentKind.TRANSFER:
-                other = next((stock for stock in workload.stocks if stock != key), key)
-                return f"{other} {EXAMPLE_VALUES[ArgumentKind.AMOUNT]}"
-        return EXAMPLE_VALUES[kind]
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
         return {row: text for row, text in answers.items() if row not in DEPENDENT_ROWS.get(name, ())}
@@ -126,4 +106,4 @@ def _key_choices(workload: Workload) -> tuple[str, ...]:
     if workload.stocks:
         return workload.stocks[:MAX_LISTED_KEYS]
     count = workload.demand.parameters[workload.words.keys] or 0  # None with fresh keys
-    return PRIVATE_KEY_NAME, *(f"{workload.letter}{number}" for number in range(min(count, MAX_LISTED_KEYS)))
+    return DEFAULT_KEY, *(f"{workload.letter}{number}" for number in range(min(count, MAX_LISTED_KEYS)))

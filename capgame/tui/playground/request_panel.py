@@ -13,6 +13,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
+from capgame.views.experiment.steps import has_traffic
 
 
 @dataclass(slots=True)
@@ -20,17 +21,17 @@ class RequestSelection:
     """The request shown in the panel. It outlives the screen, which is replaced whenever the level changes."""
 
     index: int | None = None  # in the level's requests; None: the panel is closed
-    pause_at_answer: bool = False  # the request was made while paused, so pause again at its answer
+    awaited: int | None = None  # it was made while paused, so the clock pauses again at its answer
     _sent: int | None = None  # the last request sent, as of the previous `follow`
 
     def follow(self, session: Session) -> None:
-        """Show a request when the clock passes it, also after a rewind."""
+        """If the panel is open, show a request when the clock passes it, also after a rewind."""
         requests = session.level.requests
         sent = [index for index in _indexes_by_time(session) if requests[index].at <= session.now]
         latest = sent[-1] if sent else None
         if self.index is not None and self.index >= len(requests):
             self.index = latest
-        if latest is not None and latest != self._sent and not self.pause_at_answer:
+        if self.index is not None and latest is not None and latest != self._sent:
             self.index = latest
         self._sent = latest
 
@@ -46,9 +47,8 @@ class RequestSelection:
         if self.index is None:
             return None
         level = session.level
-        traffic = any(step.milli for region in level.cluster.regions for step in region.clients)
         number, report = _indexes_by_time(session).index(self.index) + 1, session.request_report(self.index)
-        return RequestView(level.requests[self.index], report, number, len(level.requests), traffic)
+        return RequestView(level.requests[self.index], report, number, len(level.requests), has_traffic(level))
 
 
 class RequestPanel(CanvasWidget):

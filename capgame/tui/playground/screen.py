@@ -2,7 +2,7 @@
 
 Rules:
 1. After a change, the cluster is replayed from 0:00 to the same time on a new screen. Everything before the change
-   keeps its digest.
+   keeps its digest. Without traffic, a step at the end is added to the running session instead.
 2. Nothing is scored, and every change can be undone.
 3. The editing commands are carried out by `Workshop`, which is handed from screen to screen.
 """
@@ -21,15 +21,18 @@ from textual.message import Message
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.drafts import DraftStore
+from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.messages import GoHome, ShiftOver
-from capgame.tui.playground.banners import WELCOME_BANNER, draft_restored_banner, replaying_banner
+from capgame.tui.playground.banners import draft_restored_banner, replaying_banner
+from capgame.tui.playground.experiment_clock import ExperimentClock
 from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
-from capgame.tui.playground.menus import drafts_menu
-from capgame.tui.playground.replaying import replay_draft
+from capgame.tui.playground.menus import drafts_menu, try_menu
+from capgame.tui.playground.replaying import new_run_at, replay_draft
+from capgame.tui.playground.request_keys import REQUEST_BINDINGS, SHARE_KEY, TRY_KEY, footer_keys, own_actions
 from capgame.tui.playground.request_panel import RequestPanel
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
@@ -37,11 +40,15 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
+from capgame.views.experiment.steps import has_traffic
+from capgame.views.shift.view import ShiftView
 
 AUTOSAVE_INTERVAL_S = 5.0
 DRAFTS_PER_MENU = 9
-WELCOME_US = 20 * SECOND_US
 OWN_ACTIONS = (
+    (TRY_KEY, tr_lazy("experiment.key-try")),
+    (SHARE_KEY, tr_lazy("experiment.key-share")),
+    ("]", tr_lazy("experiment.key-details")),
     ("W", tr_lazy("playground.key-cluster")),
     (MODEL_KEY, tr_lazy("playground.key-model")),
     ("R", tr_lazy("requests.key-send")),
@@ -63,12 +70,15 @@ class PlaygroundScreen(ShiftScreen):
     MOUSE_HELP = tr_lazy("playground.help-click")
     REWORDED = {
         "product": tr_lazy("playground.help-node"),
-        "clock('start')": tr_lazy("keyhelp.change-fault"),
+        "clock('start')": tr_lazy("experiment.key-enter"),
         "details": tr_lazy("playground.key-details"),
         "again": tr_lazy("keys.again-from-0-00"),
         "back": tr_lazy("keys.home-nothing-is-lost"),
     }
     BINDINGS = [
+        *REQUEST_BINDINGS,
+        Binding(TRY_KEY, "try", tr_lazy("experiment.key-try"), id="build.try"),
+        Binding(SHARE_KEY, "share", tr_lazy("experiment.key-share"), id="build.share"),
         Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
         Binding(STRATEGY_KEY, "build('strategy')", tr_lazy("playground.key-strategy"), id="build.strategy"),
         Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.model"),
@@ -139,9 +149,10 @@ class PlaygroundScreen(ShiftScreen):
     ]
 
     def __init__(self, workshop: Workshop, start: ResumePoint) -> None:
-        has_news = workshop.state.banner not in (None, WELCOME_BANNER)
-        super().__init__(start.past.config.level, start=start, running=not (has_news or workshop.stays_paused))
-        self._manual_clock = True
+        level = start.past.config.level
+        waits = workshop.state.banner is not None or workshop.stays_paused or not has_traffic(level)
+        super().__init__(level, start=start, running=not waits)
+        self._manual_clock, self._projects = True, has_traffic(level)
         self.workshop, self.action_build = workshop, workshop.run_command
 
         def switch_to_run(start: ResumePoint) -> None:
@@ -150,29 +161,35 @@ class PlaygroundScreen(ShiftScreen):
         workshop.attach(self, switch_to_run)
         self._state = workshop.state
         self._request_panel = RequestPanel()
-        self._map = MapActions(workshop.backdrop, FAULTS, workshop.change_faults)
-        self._offers_drafts = workshop.state.banner is WELCOME_BANNER and any(workshop.other_drafts)
+        self._map = actions = MapActions(workshop.backdrop, FAULTS, workshop.add_step)
+        self.action_send, self.action_next_node = actions.send_by_key, actions.choose_next_node
+        self.action_cut, self.action_heal, self.action_partition = actions.cut, actions.heal, actions.toggle_partition
+        self._clock = ExperimentClock(self, workshop)
+        self._offers_drafts = start.is_new_run and any(workshop.other_drafts)
 
     def compose(self) -> ComposeResult:
         yield from super().compose()
-        self._live_view.shows_everything = self.workshop.shows_everything
+        self._live_view.shows_everything, self._live_view.decorate = self.workshop.shows_everything, self._decorate
         yield self._request_panel
 
+    def _decorate(self, view: ShiftView, is_new: bool) -> ShiftView:
+        pacer = self._clock.attach()
+        view = self._map.decorate(view, is_new, pacer.activity if pacer else None)
+        self._state.actions = self._map.common_actions(*own_actions(view))
+        self._state.idle_keys = footer_keys(
+            view,
+            running=self.live.running,
+            offers_drafts=self._offers_drafts and not view.now,
+            narrow=self.renderer.picture.is_narrow,
+        )
+        return view
+
     async def frame(self, real_us: int) -> None:
-        if self._state.banner is WELCOME_BANNER and (self.view.now > WELCOME_US or self.view.headline.mood != "calm"):
-            self._state.banner = None
-        self._update_actions()
+        self._clock.follow_moves()
         await super().frame(real_us)
         self._show_request()
 
-    def _update_actions(self) -> None:
-        last = ("E", tr("playground.earlier")) if self._offers_drafts else ("R", tr("requests.key-send-brief"))
-        strategy, compare = (STRATEGY_KEY, tr("playground.strategy")), ("V", tr("playground.compare"))
-        self._state.actions = self._map.common_actions(strategy, compare, last)
-
     def repaint(self) -> None:
-        if self.is_mounted:
-            self._update_actions()
         super().repaint()
         if self.is_mounted:
             self._show_request()
@@ -183,8 +200,9 @@ class PlaygroundScreen(ShiftScreen):
         selection = self.workshop.requests
         selection.follow(self.live.session)
         view = selection.view(self.live.session)
-        if selection.pause_at_answer and (view is None or (view.report and view.report.operation.completion)):
-            selection.pause_at_answer = False
+        sent = None if selection.awaited is None else self.live.session.service.requests.sent.get(selection.awaited)
+        if sent is not None and sent.operation.completion:
+            selection.awaited = None
             self.attempt.set_running(False)
             super().repaint()
         self._request_panel.show_over(self, view, self._state)
@@ -193,15 +211,13 @@ class PlaygroundScreen(ShiftScreen):
         await self.live.wait_idle()
         if not self.live.session.level.requests:
             self.move_input.set_note(tr("requests.none-yet"), refused=True)
-        self.workshop.requests.pause_at_answer = False
         self.workshop.requests.cycle(self.live.session, delta)
         self._state.drawer = ""
         self.repaint()
 
     async def on_mount(self) -> None:
-        self._update_actions()
         await super().on_mount()
-        if self._state.banner not in (None, WELCOME_BANNER):
+        if self._state.banner is not None:
             self.live.mark_unread()
         self.set_interval(AUTOSAVE_INTERVAL_S, self.workshop.save_draft)
         self.run_before_input(self.workshop.finish_replay())
@@ -224,8 +240,15 @@ class PlaygroundScreen(ShiftScreen):
         super().action_details()
         self.workshop.shows_everything = self._live_view.shows_everything
 
-    def action_partition(self) -> None:
-        self._map.toggle_partition()
+    def action_try(self) -> None:
+        """Open an experiment as a new playground. This one is kept among the earlier ones."""
+
+        def open_level(text: str) -> None:
+            state = PlaygroundState(reduce_to_one_cause(text))
+            workshop = Workshop(state.text, DraftStore(self.game.progress.folder))
+            self.app.switch_screen(PlaygroundScreen(workshop, new_run_at(self.game, state)))
+
+        self.app.push_screen(try_menu(self.workshop.backdrop, lambda text: self._leave(partial(open_level, text))))
 
     def action_model(self) -> None:
         self.workshop.open_model_menu()
@@ -270,13 +293,15 @@ class PlaygroundScreen(ShiftScreen):
         self.run_before_input(self.workshop.run_command("again"))
 
     async def action_clock(self, key: str) -> None:
-        """Apply pending edits before resuming. Enter edits the selected fault, or opens the focused node's menu."""
+        """Apply pending edits before resuming. Enter edits the selected fault, or with traffic opens a node's menu."""
         if key == "start" and self.workshop.selected_fault is not None:
             await self.workshop.run_command("change")
-        elif key == "start" and self._state.focused_node:
-            self._map.open_node_menu(self._state.focused_node)
         elif self.live.over:
             self.action_again()
+        elif await self._clock.press(key):
+            return
+        elif key == "start" and self.view.requests is not None:
+            self._map.open_node_menu(self.view.requests.target)
         elif key != "pause" or self.live.has_unread_message or not await self.workshop.apply_pending_edits():
             await super().action_clock(key)
 
@@ -317,8 +342,8 @@ class PlaygroundScreen(ShiftScreen):
             self.app.push_screen(ConfirmScreen(question, warning, tr("keys.leave"), leave))
 
     def _end(self, message: Message) -> None:
-        """At the end of the night, show its debrief and stay in the playground."""
+        """At the end of the night, stay in the playground."""
         if isinstance(message, ShiftOver):
-            self.workshop.show_debrief(message.result)
+            self.workshop.show_result(message.result)
         else:
             super()._end(message)

@@ -10,19 +10,15 @@ from textual.screen import Screen
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
 from capgame.playground.drafts import DraftStore
 from capgame.playground.state import PlaygroundState
-from capgame.tui.engine.attempt import ResumePoint
-from capgame.tui.playground.banners import WELCOME_BANNER
 from capgame.tui.playground.replaying import new_run_at
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.widgets.game_screen import GameContext
-from capgame.views.shift.view import Headline
 
 
 def open_new_playground(game: GameContext) -> Screen[None]:
-    """Return a playground screen with a new cluster, already running."""
-    state = PlaygroundState(level_text_from_form(NEW_PLAYGROUND))
-    return _make_screen(state, DraftStore(game.progress.folder), new_run_at(game, state), WELCOME_BANNER)
+    """Return a playground screen with a new cluster."""
+    return open_playground(game, PlaygroundState(level_text_from_form(NEW_PLAYGROUND)))
 
 
 def open_playground(game: GameContext, state: PlaygroundState, file: Path | None = None) -> Screen[None]:
@@ -31,17 +27,9 @@ def open_playground(game: GameContext, state: PlaygroundState, file: Path | None
     if file is not None:
         with suppress(OSError):  # if it has been deleted, it is saved as a new file
             drafts.record_file(file, file.read_bytes())
-    return _make_screen(state, drafts, new_run_at(game, state))
-
-
-def _make_screen(
-    state: PlaygroundState, drafts: DraftStore, start: ResumePoint, banner: Headline | None = None
-) -> PlaygroundScreen:
-    workshop = Workshop(state.text, drafts, state.pins)
-    workshop.state.banner = banner
-    return PlaygroundScreen(workshop, start)
+    return PlaygroundScreen(Workshop(state.text, drafts, state.pins), new_run_at(game, state))
 
 
 def open_smallest_cluster(game: GameContext, strategy: str) -> Screen[None]:
     """Return a playground screen with the smallest cluster that the strategy supports."""
-    return open_playground(game, PlaygroundState(level_text_from_form({"strategy": strategy})))
+    return open_playground(game, PlaygroundState(level_text_from_form({**NEW_PLAYGROUND, "strategy": strategy})))

@@ -7,10 +7,13 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.errors import BadInput
+from capgame.game.config import configure_run
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.levels.schema.value_types import DURATION_MAX_US
+from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.cleanup import (
     UNNAMED_LEVEL_ID,
     describe_dropped,
@@ -22,17 +25,20 @@ from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.own_levels import register_own_level
-from capgame.playground.quick_faults import FaultChange, apply_change, toggle_partition
+from capgame.playground.quick_faults import apply_change, toggle_partition
 from capgame.playground.request_list import without_requests
 from capgame.playground.settings import StrategySetting, with_setting
 from capgame.playground.state import (
     PlaygroundState,
     resume_time_after_edit,
+    with_unlimited_moves,
     without_overruled_tuning,
 )
-from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
+from capgame.playground.step_edits import NewStep, extend_session, extended_level, with_step
+from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
+from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.comparison_screen import ComparisonActions, StrategyComparisonScreen
@@ -57,7 +63,8 @@ from capgame.tui.playground.setup_form import SetupForm, StrategyForm
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.help_screen import HelpScreen
-from capgame.values.units import SECOND_US
+from capgame.values.units import SECOND_US, TENTH_US
+from capgame.views.experiment.steps import has_traffic, list_steps
 from capgame.views.shift.view import Headline
 
 FAULT_SHIFT_US = {"earlier": -SECOND_US, "later": SECOND_US}
@@ -74,6 +81,9 @@ class Workshop:
         self._text, self._drafts, self._pins = text, drafts, pins
         self.shows_everything = False  # the player has asked for all details
         self.stays_paused = False  # the next screen opens paused, although it has no banner to be read
+        self._plays_next = False  # the next screen begins with the step that was added
+        self._written = PlaygroundState(text).level  # of `_text`, unless its `source` says otherwise
+        self._text_with_traffic = ""  # from before the traffic was last turned off
         self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
         self._undo_stack: tuple[PlaygroundState, ...] = ()  # most recent last
@@ -96,6 +106,9 @@ class Workshop:
     async def finish_replay(self) -> None:
         """Continue on the new screen, once it is mounted."""
         self._replaying = False
+        if self._plays_next:
+            self._plays_next = False
+            await self.play_next_step()
         if self._compares_next:
             self._compares_next = False
             await self.run_command("compare")
@@ -152,26 +165,74 @@ class Workshop:
             case _ if self.selected_fault is not None:
                 await self._edit_fault(command, self.selected_fault)
 
-    async def change_faults(self, change: FaultChange) -> None:
-        """Start or end faults now. A paused clock stays paused, a moment later, where the change can be seen."""
+    async def add_step(self, step: NewStep) -> None:
+        """Send a request, or start or end faults, now. At the end of the night, that makes it longer."""
         await self._pause()
+        live = self._screen.live
+        if live.pacer is not None:
+            await live.run(live.pacer.skip_quiet)
+        at = (
+            live.pacer.time_for_action() if live.pacer and not live.over else (self.stage.at // TENTH_US + 1) * TENTH_US
+        )
+        self.selected_fault = None
+        if at >= DURATION_MAX_US:
+            self._set_note(tr("experiment.out-of-time"), refused=True)
+        elif self._extend_run(step, at):
+            await self.play_next_step()
+        else:
+            await self._replay_with_step(step, at)
+
+    def _extend_run(self, step: NewStep, at: int) -> bool:
+        """Add a step to an experiment without a replay, if that is possible."""
+        screen, live = self._screen, self._screen.live
+        if live.pacer is None or live.over or self._stale:
+            return False
+        if self._written.source != self._text:
+            self._written = self.stage.level
+        if (level := extended_level(self._written, step, at)) is None:
+            return False
+        self.remember(self.stage)
+        self._written, self._text = level, level.source
+        screen.config = configure_run(with_unlimited_moves(level))
+        extend_session(live.session, screen.config, step, at)
+        screen.attempt.rewind = RewindHistory(screen.config, live.autopause.copy())
+        self.state.script = timeline_faults(level, None)
+        return True
+
+    async def _replay_with_step(self, step: NewStep, at: int) -> None:
+        """With traffic, a paused clock stays paused: at a request's answer, or where a fault can be seen."""
         stage, live = self.stage, self._screen.live
-        at = next_fault_time(live)
         try:
-            text = apply_change(self._text, change, at)
+            text = with_step(self._text, step, at)
             load_text(text, UNNAMED_LEVEL_ID)
         except BadInput as error:
             text = self._text
             self._set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
         if text == self._text:
             self._screen.attempt.set_running(self._was_running)
-        elif live.over:
-            await self.apply_text(text)
-        else:
-            self.selected_fault, self.stays_paused = None, not self._was_running
-            changed = stage._replace(text=text, at=stage.at if self._was_running else at)
-            warning = banners.plays_removed_banner(describe_dropped(self._text, text))
-            await self._replay(changed, (*self._undo_stack, stage), banner=warning)
+            return
+        self._plays_next = live.pacer is not None
+        if not (self._plays_next or self._was_running or live.over):
+            if isinstance(step, ManualRequest):
+                self.requests.awaited = len(stage.level.requests)
+            else:
+                self.stays_paused = True
+        changed = stage._replace(text=text, at=at if self.stays_paused else stage.at)
+        warning = banners.plays_removed_banner(describe_dropped(self._text, text))
+        await self._replay(changed, (*self._undo_stack, stage), banner=warning)
+
+    async def play_next_step(self) -> None:
+        live = self._screen.live
+        if live.pacer is not None:
+            await live.run(live.pacer.begin_step)
+            if not banners.is_plays_removed_banner(self.state.banner):
+                self.state.banner = None
+            self._screen.attempt.set_running(True)
+            self._set_note("")
+
+    def remember(self, stage: PlaygroundState) -> None:
+        """Make `stage` the one that undo returns to."""
+        self._undo_stack, self._redo_stack = (*self._undo_stack, stage), ()
 
     async def set_model(self, model: str, *, then_compare: bool = False) -> None:
         """Judge the same night by another consistency model."""
@@ -207,7 +268,10 @@ class Workshop:
         async def add_partition() -> None:
             if change := toggle_partition(screen.config.topology, ()):
                 self._compares_next = True
-                await self.change_faults(change)
+                if screen.live.over:  # the same night, with an early cut
+                    await self.apply_text(apply_change(self._text, change, next_fault_time(screen.live)))
+                else:
+                    await self.add_step(change)
                 if not self._replaying and screen is self._screen:  # it was refused
                     self._compares_next = False
 
@@ -248,15 +312,16 @@ class Workshop:
         """Apply a text that adds a request. If the clock was paused, it runs only until the answer."""
         self.selected_fault = None
         self.state.clear_focus()
+        if not self._was_running and self._screen.live.pacer is None:
+            self.requests.awaited = len(PlaygroundState(text).level.requests) - 1
         await self.apply_text(text)
-        self.requests.index = len(PlaygroundState(text).level.requests) - 1
-        self.requests.pause_at_answer = not self._was_running
 
     async def _toggle_traffic(self) -> None:
-        on = not has_traffic(self._text)
-        earlier = (stage.text for stage in reversed(self._undo_stack))
-        text = with_traffic(self._text, earlier) if on else without_traffic(self._text)
-        await self.apply_text(text, banners.traffic_banner(on=on))
+        if has_traffic(self._screen.config.level):
+            self._text_with_traffic, text = self._text, without_traffic(self._text)
+        else:
+            text = with_traffic(self._text, self._text_with_traffic)
+        await self.apply_text(text)
 
     def select_fault(self, index: int | None) -> None:
         """Select a fault by index, or none."""
@@ -315,7 +380,7 @@ class Workshop:
             await self.apply_text(text)
             return
         warning = banners.plays_removed_banner(describe_dropped(self._text, text))
-        self._undo_stack, self._redo_stack = (*self._undo_stack, self.stage), ()
+        self.remember(self.stage)
         self._text, self._stale = text, True
         self._update_script()
         if warning is not None:
@@ -339,7 +404,9 @@ class Workshop:
                 fault = fault_form(screen, self._text, self.state.focused_node)
                 self._show_form(fault, preset, lambda answers: self.apply_text(fault.updated_text(answers)))
             case "request":
-                request = RequestForm(self._text, screen.live.session, self.state.focused_node)
+                request = RequestForm(
+                    self._text, screen.live.session, self.state.focused_node or self.state.request_node
+                )
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
             case "setup" | "strategy":
                 self._open_setup_form(SetupForm if command == "setup" else StrategyForm, row)
@@ -414,13 +481,14 @@ class Workshop:
         self._screen.move_input.set_note(note, refused=refused)
         self._screen.repaint()
 
-    async def apply_text(self, text: str, news: Headline | None = None) -> None:
+    async def apply_text(self, text: str) -> None:
         """Continue with another level text, at the same time or at one where the change is visible."""
         unread = (
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet
-        stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or news or unread
+        stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or unread
         edited = PlaygroundState(text, without_overruled_tuning(stage, text), resume_time_after_edit(stage, text))
+        self._plays_next = len(list_steps(edited.level)) > len(list_steps(stage.level))
         await self._replay(edited, (*self._undo_stack, stage), banner=banner)
 
     async def _undo_or_redo(self, command: str) -> None:
@@ -458,13 +526,10 @@ class Workshop:
         self.state.banner = banner or (self.state.banner if self.selected_fault is not None else None)
         self._open_next_screen(ResumePoint(past, past.last, rewind))
 
-    def show_debrief(self, result: RunResult) -> None:
-        """Open the comparison for the finished night, over a banner with what to do next."""
+    def show_result(self, result: RunResult) -> None:
+        """Show how the night ended, and what can be done next."""
         self._result, self.state.settling, self.state.banner = result, False, banners.night_over_banner(result)
         self._screen.repaint()
-        if not self._replaying:
-            self._open_comparison()
-            self._screen.game.ignore_late_keys()
 
     def save_draft(self, *, leaving: bool = False) -> bool:
         """Save a draft, unless nothing was changed. Return False if that failed."""

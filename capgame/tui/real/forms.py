@@ -11,7 +11,6 @@ from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cluster_form import apply_form, form_from_level
 from capgame.playground.state import PlaygroundState, only_adds_future_events
-from capgame.playground.traffic import has_traffic
 from capgame.real import check_supported, find_backend
 from capgame.render.canvas import ClickTarget
 from capgame.tui.playground.fault_form import FaultForm
@@ -20,6 +19,7 @@ from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.setup_form import SETUP_HELP, SetupForm
 from capgame.values.sequential import CAS
 from capgame.values.units import TENTH_US, format_duration
+from capgame.views.experiment.steps import has_traffic
 
 if TYPE_CHECKING:
     from capgame.real.session import RealSession
@@ -69,7 +69,7 @@ class EventForm:
         self.title, self.submit_label = form.title, form.submit_label
         self.reset_dependents = form.reset_dependents
         self._form, self._session = form, session
-        self._has_traffic = has_traffic(session.level.source)
+        self._has_traffic = has_traffic(session.level)
 
     def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
         kind = answers.get("fault", "cut")

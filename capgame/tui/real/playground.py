@@ -13,10 +13,11 @@ from textual.screen import Screen
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cleanup import describe_first_problem
-from capgame.playground.quick_faults import EndFaults, FaultChange, apply_change
 from capgame.playground.state import PlaygroundState
+from capgame.playground.step_edits import NewStep, extend_session, insert_step
 from capgame.real import BACKENDS
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
@@ -27,8 +28,9 @@ from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
 from capgame.tui.playground.request_form import RequestForm
+from capgame.tui.playground.request_keys import REQUEST_BINDINGS
 from capgame.tui.playground.request_panel import RequestPanel, RequestSelection
-from capgame.tui.real.forms import ClusterForm, EventForm, time_for_now
+from capgame.tui.real.forms import FIRST_MANUAL_VALUE, ClusterForm, EventForm, time_for_now
 from capgame.tui.real.logs import LOG_KEY
 from capgame.tui.real.run import ServerRun
 from capgame.tui.real.shift import RealShiftScreen
@@ -36,6 +38,7 @@ from capgame.tui.real.starting import ScreenFactory, StartingScreen
 from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.widgets.canvas_widget import click_target
+from capgame.views.experiment.steps import has_traffic
 
 OWN_ACTIONS = (
     ("W", tr_lazy("playground.key-cluster")),
@@ -50,6 +53,7 @@ _FAULT_SPECS = tuple(spec for spec in FAULTS.values() if any(spec.word in each.f
 class RealPlaygroundScreen(RealShiftScreen):
     REWORDED = {**RealShiftScreen.REWORDED, "product": tr_lazy("playground.help-node")}
     BINDINGS = [
+        *REQUEST_BINDINGS,
         *(
             Binding(
                 spec.key,
@@ -79,10 +83,13 @@ class RealPlaygroundScreen(RealShiftScreen):
         self._state.script = timeline_faults(self.session.level, None)
         self._state.idle_keys = (("W", tr_lazy("keys.cluster")), LOG_KEY, *TRAILING_KEYS)
         self._backdrop = Backdrop(self, self._state, self._refresh_view)
-        self._map = MapActions(self._backdrop, self.session.backend.faults, self._change_faults)
+        self._map = actions = MapActions(self._backdrop, self.session.backend.faults, self._add_step)
+        self.action_send, self.action_next_node = actions.send_by_key, actions.choose_next_node
+        self.action_cut, self.action_heal, self.action_partition = actions.cut, actions.heal, actions.toggle_partition
 
     def compose(self) -> ComposeResult:
         yield from super().compose()
+        self._live_view.decorate = self._map.decorate
         yield self._request_panel
 
     async def frame(self, real_us: int) -> None:
@@ -145,23 +152,23 @@ class RealPlaygroundScreen(RealShiftScreen):
         if self.live.is_open:
             self._live_view.refresh(self.session, everything=True)
 
-    async def _change_faults(self, change: FaultChange) -> None:
-        """Start or end faults in a moment, and note that in the level, from which the debrief simulates the night."""
+    async def _add_step(self, step: NewStep) -> None:
+        """Take a step in a moment, and note it in the level, from which the debrief simulates the night."""
         session = self.session
         at = time_for_now(session)
+        if (
+            isinstance(step, ManualRequest)
+            and has_traffic(session.level)
+            and session.judge.workload.number_in(step.operation, step.value)
+        ):
+            step = replace(step, value=FIRST_MANUAL_VALUE + len(session.level.requests))
         try:
-            config = PlaygroundState(apply_change(session.level.source, change, at)).config
             if session.timeline.closed or at >= session.duration:
                 raise BadInput(Problem("at", "", tr("game.shift-over"), missing=True))
-            self._add_event(config)
+            extend_session(session, PlaygroundState(insert_step(session.level.source, step, at)).config, step, at)
         except BadInput as error:
             self.move_input.set_note(describe_first_problem(error), refused=True)
-            return
-        for active in change.faults if isinstance(change, EndFaults) else ():
-            session.nemesis.end_early(active, at)
-
-    def action_partition(self) -> None:
-        self._map.toggle_partition()
+        self._state.script = timeline_faults(session.level, None)
 
     def action_all_actions(self) -> None:
         self._map.open_all_actions(OWN_ACTIONS)
@@ -170,8 +177,8 @@ class RealPlaygroundScreen(RealShiftScreen):
         self._map.open_numbered_node(number)
 
     async def action_clock(self, key: str) -> None:
-        if key == "start" and self._state.focused_node:
-            self._map.open_node_menu(self._state.focused_node)
+        if key == "start" and self.view.requests is not None:
+            self._map.open_node_menu(self.view.requests.target)
         else:
             await super().action_clock(key)
 

@@ -56,24 +56,6 @@ TYPING_KEYS = (
     ("esc", tr_lazy("keys.close")),
 )
 LEAVING_KEYS = (("y", tr_lazy("keys.leave")), ("esc", tr_lazy("keys.stay")))
-PLAYGROUND_KEYS = (
-    ("space", tr_lazy("keys.pause")),
-    ("-+", tr_lazy("keys.speed")),
-    ("←", tr_lazy("keys.go-back")),
-    ("W", tr_lazy("keys.the-cluster")),
-    ("ctrl+z", tr_lazy("keys.undo")),
-    ("ctrl+s", tr_lazy("keys.save")),
-    HELP_KEY,
-    ("esc", tr_lazy("keys.home")),
-)
-NARROW_PLAYGROUND_KEYS = (
-    ("space", tr_lazy("keys.pause")),
-    ("-+", tr_lazy("keys.speed")),
-    ("W", tr_lazy("keys.cluster")),
-    ("ctrl+z", tr_lazy("keys.undo")),
-    HELP_KEY,
-    ("esc", tr_lazy("keys.home")),
-)
 WATCHING_KEYS = (
     ("space", tr_lazy("keys.pause")),
     ("-+", tr_lazy("keys.speed")),

@@ -36,8 +36,6 @@ from capgame.tui.shift.footer_keys import (
     LEAVING_KEYS,
     LOST_KEYS,
     NARROW_KEYS,
-    NARROW_PLAYGROUND_KEYS,
-    PLAYGROUND_KEYS,
     RECALL_KEY,
     TYPING_KEYS,
     WATCHING_KEYS,
@@ -114,7 +112,7 @@ class ShiftPicture:
         view = live_view.view
         render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
         render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
-        if state.stepping:
+        if state.stepping or view.is_experiment:
             render_state = replace(render_state, dots=None)
         tag_moved, self._tag_share = self._tag_share != render_state.tag_progress, render_state.tag_progress
         if everything or tag_moved or self._layout is None:
@@ -246,10 +244,8 @@ class ShiftPicture:
                 return TYPING_KEYS
             case InputMode.LEAVING:
                 return LEAVING_KEYS
-        if state.script is not None:
-            keys: KeyHints = NARROW_PLAYGROUND_KEYS if self.is_narrow else PLAYGROUND_KEYS
-        elif state.watching:
-            keys = WATCHING_KEYS
+        if state.watching:
+            keys: KeyHints = WATCHING_KEYS
         elif describe_loss(view):
             keys = LOST_KEYS
         else:
@@ -278,6 +274,8 @@ def _headline_override(
     if input_state.mode is InputMode.IDLE and not state.settling:
         if state.banner is not None:
             return state.banner
+        if view.is_experiment and live.error is None:
+            return None
         if live.paused and live.pause_reason is not None and live.pause_reason.kind == "loss" and describe_loss(view):
             banner = loss_alert(view)
             return add_move_suggestions(banner, view, live, width) if view.is_simple and view.savable else banner

@@ -173,6 +173,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self._offer = offer
         self._watch, self._starts_running = watch, running or watch
         self._manual_clock = False  # no automatic pauses and no fast-forwarding
+        self._projects = True  # whether to work out how the shift would end
         self._hints = HintSequence(level.hints)
         self._state = ShiftScreenState(watching=watch, coach=coach, lesson=lesson)
 
@@ -187,7 +188,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         if self._state.offers_help and self.config.level.show is None:
             self._state.new_details = self.game.campaign.new_details
         projector = self.game.projector
-        if RunAbility.PROJECT not in self.live.abilities:
+        if RunAbility.PROJECT not in self.live.abilities or not self._projects:
             projector = Projector(self.game.keeper)
             projector.stop()
         self._live_view = LiveView(projector, self.live.session, watched=self._watch, new=new)

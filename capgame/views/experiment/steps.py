@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest, format_request_value
@@ -11,6 +12,7 @@ from capgame.nemesis.descriptions import fault_label
 from capgame.nemesis.faults import Fault
 from capgame.values.sequential import CANCEL, RESERVE
 
+DEFAULT_KEY = "x"  # customers never use it
 _VERBS = (
     "read", "write", "add", "remove", "view", "post", "deposit", "withdraw", "balance", "reserve", "cancel", "list",
     "work",
@@ -24,6 +26,10 @@ class Step(NamedTuple):
     ends: bool = False  # it is the end of the fault
 
     @property
+    def is_heal(self) -> bool:
+        return self.ends and isinstance(self.event, Fault) and self.event.cuts_links
+
+    @property
     def label(self) -> str:
         """`n3: write 1`, `n1 down`, `heal`."""
         event = self.event
@@ -31,7 +37,7 @@ class Step(NamedTuple):
             return tr("experiment.step-request", node=event.node, request=describe_request(event))
         if not self.ends:
             return fault_label(event)
-        return tr("experiment.heal") if event.cuts_links else tr("playground.would-end", faults=fault_label(event))
+        return tr("experiment.heal") if self.is_heal else tr("playground.would-end", faults=fault_label(event))
 
 
 def has_traffic(level: Level) -> bool:
@@ -47,6 +53,14 @@ def list_steps(level: Level) -> list[Step]:
         *(Step(request.at, request, index) for index, request in enumerate(level.requests)),
     ]
     return sorted((step for step in steps if step.at < level.duration_us), key=lambda step: step.at)
+
+
+def followed_key(service: Service) -> str:
+    """Return the key of the last request, or else of the next. The buttons use it, and the replicas show it."""
+    if service.requests.recent:
+        return service.requests.recent[-1].request.key
+    scripted = (request.key for request in service.level.requests if request.product == service.name)
+    return next(scripted, (*service.workload.stocks, DEFAULT_KEY)[0])
 
 
 def operation_verb(operation: str) -> str:

@@ -21,6 +21,7 @@ from capgame.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView
+from capgame.views.experiment.view import RequestsView
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 
@@ -445,6 +446,12 @@ class ShiftView:
     copies: tuple[CopyPicture, ...] = ()  # empty in a view that is not for drawing
     customer: CustomerView | None = None
     shows_everything: bool = False  # the player has asked for all details
+    requests: RequestsView | None = None  # in the playground
+
+    @property
+    def is_experiment(self) -> bool:
+        """Whether this is a playground without traffic, which has no budgets, customers or timeline."""
+        return self.requests is not None and self.requests.is_experiment
 
     def copy_at(self, node: str) -> CopyPicture | None:
         return next((picture for picture in self.copies if picture.node == node), None)

@@ -10,11 +10,10 @@ from capgame.views.copy_picture import CopyPicture, Mark, Part, Scale
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Sight
 from capgame.views.shift.view import NodeState
-from capgame.views.wording.values import stored_keys
 
 
 def lock_pictures(sight: Sight) -> Iterator[CopyPicture]:
-    keys = stored_keys(sight.service)
+    keys = sight.keys
     crews = [crew.everybody.values() for crew in sight.service.worker_groups]
     workers = {worker.process: worker.name for crew in crews for worker in crew}
     if len(crews) == 1:  # the region's name tells nothing

@@ -9,10 +9,10 @@ from capgame.views.copy_picture import CopyPicture, Mark, Part
 from capgame.views.shift.copies.amounts import amount_pictures
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.locks import lock_pictures
-from capgame.views.shift.copies.registers import key_pictures, write_pictures
+from capgame.views.shift.copies.registers import key_pictures, with_named_value, write_pictures
 from capgame.views.shift.copies.sight import Sight
 from capgame.views.shift.view import NodeView
-from capgame.views.wording.values import format_value, stored_keys
+from capgame.views.wording.values import format_value
 from capgame.workloads.copies.reader import PictureKind
 
 MAX_KEY_CELLS = 200  # of more keys, only those that were written are drawn
@@ -25,9 +25,10 @@ def copy_pictures(sight: Sight) -> tuple[CopyPicture, ...]:
         return reported_pictures(list(sight.nodes.values()))
     workload = sight.service.workload
     count = workload.demand.parameters[workload.words.keys]
-    if count is None or (count > MAX_KEY_CELLS and workload.reader.picture is PictureKind.KEYS):
-        return tuple(write_pictures(sight))
-    return tuple(_BUILDERS[sight.service.workload.reader.picture](sight))
+    is_crowded = count is None or (count > MAX_KEY_CELLS and workload.reader.picture is PictureKind.KEYS)
+    build = write_pictures if is_crowded and sight.has_traffic else _BUILDERS[workload.reader.picture]
+    key = sight.named_key
+    return tuple(with_named_value(sight, picture, key) if key else picture for picture in build(sight))
 
 
 def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:
@@ -53,7 +54,7 @@ def reported_pictures(nodes: Sequence[NodeView]) -> tuple[CopyPicture, ...]:
 
 def _plain_values(sight: Sight) -> Iterator[CopyPicture]:
     for node in sight.nodes:
-        if (value := sight.probe.value(node, stored_keys(sight.service)[0])) is not None:
+        if (value := sight.probe.value(node, sight.keys[0])) is not None:
             yield CopyPicture(node, (format_value(sight.service, value),))
 
 

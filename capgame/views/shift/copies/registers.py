@@ -75,6 +75,15 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
         yield picture
 
 
+def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPicture:
+    """Show the number that the player wrote, and not what a level's story makes of it."""
+    value = (sight.tracker.copies.get(key) or _untouched(sight, key)).values.get(picture.node)
+    if value is None:
+        return picture
+    large = str(value) if picture.large and sight.keys == [key] else ""
+    return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
+
+
 def _without_number(count: Count) -> Count:
     labels = {Mark.MISSING: tr("copies.outdated"), Mark.AHEAD: tr("copies.newest")}
     return count._replace(figure="", label=labels.get(count.mark, count.label))

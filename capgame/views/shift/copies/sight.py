@@ -3,7 +3,7 @@
 1. Only the running replicas in sight are read. While any other is out of sight, an update that none of them holds is
    left out, because its gap would reveal it.
 2. For a second after its acknowledgement, an update counts as held by a replica that hears one of its holders. Without
-   that, a healthy cluster would flicker. So does an element whose removal is not acknowledged yet.
+   that, a healthy cluster would flicker under traffic. So does an element whose removal is not acknowledged yet.
 3. An update is lost only if it can be nowhere else: not on a stopped disk, nor in a hint.
 """
 
@@ -17,8 +17,10 @@ from capgame.game.holdings import Gap, Nodes
 from capgame.game.recovery import can_replay
 from capgame.game.replica_reports import ReplicaProbe, may_hold_more
 from capgame.game.session import Session
+from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
+from capgame.views.experiment.steps import followed_key, has_traffic
 from capgame.views.shift.view import NodeView
 from capgame.views.wording.values import stored_keys
 
@@ -63,7 +65,8 @@ class Sight:
         for name in self.nodes if self.gaps else ():
             if logged := self.probe.inspector.logged_updates(name):
                 self.gaps = list(_with_logged(self.gaps, name, logged))
-        self._recent = self.tracker.acknowledged_since(session.now - GRACE_US)
+        self.has_traffic = has_traffic(session.level)
+        self._recent = self.tracker.acknowledged_since(session.now - GRACE_US * self.has_traffic)
         groups: dict[Standing, dict[str, Set[int]]] = {}
         for standing, key, ids in (*self._held_by_some(), *self._held_by_none(), *self._recovered()):
             if ids:
@@ -73,8 +76,19 @@ class Sight:
 
     @property
     def keys(self) -> list[str]:
-        """The workload's keys, and any others that manual requests have named."""
-        return list(dict.fromkeys((*stored_keys(self.service), *self.tracker.indexes)))
+        """The keys that requests have updated, after the customers' or else the one that the player follows."""
+        workload = self.service.workload
+        followed = workload.sequential.keys(workload.final, followed_key(self.service), None)
+        return list(
+            dict.fromkeys((*(stored_keys(self.service) if self.has_traffic else followed), *self.tracker.indexes))
+        )
+
+    @property
+    def named_key(self) -> str:
+        """The register whose value each replica spells out, if the player is sending requests."""
+        is_playground = self._session.level.moves.budget == UNLIMITED_ATTENTION
+        is_followed = not self.has_traffic or (is_playground and self.service.requests.recent)
+        return followed_key(self.service) if is_followed and self.service.workload.reader.stores_argument else ""
 
     @property
     def is_readable(self) -> bool:

@@ -1,0 +1,134 @@
+"""The clock of an experiment: slow while there is something to see, fast while there isn't, and then stopped.
+
+After each step the clock runs on for a fixed time, most of which passes unseen. The next step is then late enough for
+any strategy to have answered or recovered, so the same times are fair to all of them in the comparison.
+"""
+
+from __future__ import annotations
+
+from math import inf
+
+from capgame.game.session import Session
+from capgame.levels.sections.requests import ManualRequest
+from capgame.values.units import SECOND_US, TENTH_US
+from capgame.views.experiment.activity import Activity
+from capgame.views.experiment.steps import Step
+
+AFTER_REQUEST_US = 2 * SECOND_US  # a client has given up by then
+AFTER_FAULT_US = 6 * SECOND_US  # the default failure detectors take three seconds
+AFTER_REPAIR_US = 12 * SECOND_US  # hints and anti-entropy come every ten
+MAX_OVERRUN_US = 10 * SECOND_US  # for messages and answers that are still due
+FIRST_STEP_US = SECOND_US  # the cluster has started by then
+MESSAGE_REAL_US, TIMER_REAL_US = 800_000, 2_500_000  # how long each takes on screen
+QUIET_SPEED = 40.0
+
+
+class Pacer:
+    def __init__(self, session: Session) -> None:
+        self.activity = Activity(session)
+        self._session = session
+        self._rest_at: int | None = None  # None unless an action is under way
+        self._limit = 0  # where that action ends at the latest
+
+    @property
+    def is_playing(self) -> bool:
+        return self._rest_at is not None
+
+    @property
+    def _is_busy(self) -> bool:
+        return bool(self.activity.in_flight or self.activity.unanswered)
+
+    def time_for_action(self) -> int:
+        """Return when a step that is added now takes place: at once in a race, and otherwise at a round time."""
+        now, step = self._session.now, self.activity.next_step
+        at = now + 1 if self._is_busy else max(FIRST_STEP_US, (now // TENTH_US + 1) * TENTH_US)
+        return at if step is None or at < step.at else (now + step.at + 1) // 2
+
+    async def begin_step(self) -> None:
+        """Take the level's next step. Those that follow within a tenth of a second race with it."""
+        steps, first = self.activity.steps, self.activity.steps_taken
+        if first == len(steps):
+            return
+        last = first
+        while last + 1 < len(steps) and steps[last + 1].at - steps[last].at <= TENTH_US:
+            last += 1
+        self._play_until(max(step.at + time_after(step) for step in steps[first : last + 1]), steps[last + 1 :])
+        await self._session.advance(steps[first].at)
+
+    def begin_move(self) -> None:
+        self._play_until(self._session.now + AFTER_REPAIR_US, self.activity.steps[self.activity.steps_taken :])
+
+    async def advance(self, real_us: float) -> bool:
+        """Play for this much real time, and return whether an action has ended. Without one, the clock runs on."""
+        while real_us > 0 and not self._has_ended():
+            speed, since = self._speed(), self._session.now
+            await self._advance_one_event(since + max(1.0, real_us * speed))
+            real_us -= (self._session.now - since) / speed
+        return self._stop_if_ended()
+
+    async def finish(self) -> None:
+        """Skip the rest of the action."""
+        if self.is_playing:
+            await self.advance(inf)
+
+    async def skip_quiet(self) -> None:
+        """Skip as much of the action as has nothing to show."""
+        while self.is_playing and not self._stop_if_ended() and self._speed() == QUIET_SPEED:
+            await self._advance_one_event(inf)
+
+    async def step(self) -> None:
+        """Run to the next step, answer, countdown or new leader, or until the next message that matters is halfway."""
+        if not self.is_playing:
+            self.begin_move()
+            if self._has_ended():
+                await self.begin_step()
+                return
+        before, since = self._milestones(), self._session.now
+        while not self._has_ended() and self._milestones() == before:
+            await self._advance_one_event(inf)
+        new = [own.sent for own in self.activity.in_flight if own.sent.sent_us > since]
+        if new:
+            await self._session.advance(min(self._limit, *((sent.sent_us + sent.arrives_us) // 2 for sent in new)))
+        self._stop_if_ended()
+
+    def _milestones(self) -> tuple[int, ...]:
+        activity = self.activity
+        leaders = len(activity.service.cluster.takeovers)
+        return activity.message_count, activity.steps_taken, activity.unanswered, leaders, bool(activity.countdown())
+
+    def _play_until(self, at: int, later: list[Step]) -> None:
+        """The clock rests just before a whole second, or before the level's next step."""
+        at = later[0].at if later else -(-max(at, self._rest_at or 0) // SECOND_US) * SECOND_US
+        self._rest_at = at - TENTH_US
+        self._limit = at - 2 if later else at + MAX_OVERRUN_US  # leave an instant for a step of the player's
+
+    def _has_ended(self) -> bool:
+        now = self._session.now
+        if self._rest_at is None or now >= self._session.duration:
+            return now >= self._session.duration
+        return now >= self._limit or (now >= self._rest_at and not self._is_busy)
+
+    def _stop_if_ended(self) -> bool:
+        if has_ended := self._has_ended():
+            self._rest_at = None
+        return has_ended
+
+    def _speed(self) -> float:
+        if messages := self.activity.in_flight:
+            return min(own.sent.arrives_us - own.sent.sent_us for own in messages) / MESSAGE_REAL_US
+        if timer := self.activity.countdown():
+            return timer.total_us / TIMER_REAL_US
+        return QUIET_SPEED if self.is_playing and not self.activity.unanswered else 1.0
+
+    async def _advance_one_event(self, limit_us: float) -> None:
+        session = self._session
+        stops = [own.sent.arrives_us for own in self.activity.in_flight]  # a lost message arrives without an event
+        if self._rest_at is not None:
+            stops += [at for at in (self._rest_at, self._limit) if at > session.now]
+        await session.advance(int(min(limit_us, session.timeline.next_event_us, *stops)))
+
+
+def time_after(step: Step) -> int:
+    if isinstance(step.event, ManualRequest):
+        return AFTER_REQUEST_US
+    return AFTER_REPAIR_US if step.ends else AFTER_FAULT_US

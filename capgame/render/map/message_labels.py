@@ -1,0 +1,66 @@
+"""An experiment's messages: arrowheads that travel from one chip's edge to the other's, each with its label."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+
+from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.map.layout import MapLayout
+from capgame.render.text import clip, text_width
+from capgame.views.experiment.view import LabelledMessage
+
+MAX_LABEL_WIDTH = 14
+LOST_AT = 0.5  # of the way
+
+
+def labelled_messages(
+    canvas: Canvas, messages: Sequence[LabelledMessage], layout: MapLayout, *, still: bool
+) -> Iterator[tuple[int, int, Span]]:
+    """Yield (x, y, text). A label that would cover a chip or another label is left out; the newest come first."""
+    palette, heads = canvas.palette, []
+    for message in reversed(messages):
+        if cells := _open_cells(layout, message.source, message.target):
+            progress = LOST_AT if still else min(message.progress, LOST_AT if message.lost else 1)
+            x, y = cells[min(len(cells) - 1, int(progress * len(cells)))]
+            heads.append((x, y, message, message.lost and progress == LOST_AT))
+    taken = [*layout.chips.values(), *(Rect(x, y, 1, 1) for x, y, _, _ in heads)]
+    for x, y, message, is_lost in heads:
+        colour = palette.fault if is_lost else palette.you
+        yield x, y, Span("✕" if is_lost else _arrowhead(layout, message), palette.background, True, colour)
+        label = clip(message.label, MAX_LABEL_WIDTH)
+        places = (place for place in _places(x, y, text_width(label)) if _is_free(place, canvas, taken))
+        if place := next(places, None):
+            taken.append(Rect(place.x - 1, place.y, place.width + 2, 1))
+            yield place.x, place.y, Span(label, colour, True, palette.background)
+
+
+@lru_cache(256)
+def _open_cells(layout: MapLayout, source: str, target: str) -> list[tuple[int, int]]:
+    """Return the cells of a link that no chip hides or, if the chips touch, a cell beside each."""
+    (x0, y0), (x1, y1), chips = layout.centre(source), layout.centre(target), layout.chips
+    steps = max(1, abs(x1 - x0), abs(y1 - y0))
+    line = dict.fromkeys(((x0 + (x1 - x0) * n // steps) // 2, (y0 + (y1 - y0) * n // steps) // 4) for n in range(steps))
+    cells = [(x, y) for x, y in line if not _overlaps(Rect(x, y, 1, 1), chips.values())]
+    return cells or [(chips[name].right, chips[name].y) for name in (source, target)]
+
+
+def _arrowhead(layout: MapLayout, message: LabelledMessage) -> str:
+    (x0, y0), (x1, y1) = layout.centre(message.source), layout.centre(message.target)
+    return "◂▸"[x1 > x0] if abs(x1 - x0) > abs(y1 - y0) else "▴▾"[y1 > y0]
+
+
+def _places(x: int, y: int, width: int) -> Iterator[Rect]:
+    """Yield places above the arrowhead, the most central first, then beside it, and then below it."""
+    lefts = sorted(range(x - width, x + 2), key=lambda left: abs(left + width // 2 - x))
+    yield from (Rect(left, y - 1, width, 1) for left in lefts)
+    yield from (Rect(left, y, width, 1) for left in (x + 2, x - width - 1))
+    yield from (Rect(left, y + 1, width, 1) for left in lefts)
+
+
+def _is_free(place: Rect, canvas: Canvas, taken: Iterable[Rect]) -> bool:
+    return place.x >= 0 and place.right <= canvas.width and 0 <= place.y < canvas.height and not _overlaps(place, taken)
+
+
+def _overlaps(row: Rect, others: Iterable[Rect]) -> bool:
+    return any(other.y <= row.y < other.bottom and row.x < other.right and other.x < row.right for other in others)

@@ -1,0 +1,102 @@
+"""The last rows of a chip in the playground: what the node waits for, its answer, and its buttons.
+
+acks ●●○ 2 needed   W R
+write 7 → ok, 84 ms
+ w write   r read
+"""
+
+from __future__ import annotations
+
+from capgame.i18n import tr, tr_term
+from capgame.render.canvas import Canvas, Rect, Span, spans_width
+from capgame.render.text import clip, first_that_fits, text_width
+from capgame.strategies.knob import FailureMode
+from capgame.strategies.progress import Tally, Timer
+from capgame.views.experiment.view import NodeActivity, RequestsView
+
+MIN_TIMER_CELLS, MAX_TIMER_CELLS = 4, 16
+
+
+def request_row_count(requests: RequestsView | None, height: int) -> int:
+    """Return how many of a chip's `height` rows these take. With traffic, its picture needs more of them."""
+    if requests is None:
+        return 0
+    return min(3, height - 1) if requests.is_experiment else min(2, height // 3)
+
+
+def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsView) -> None:
+    """With fewer than three rows, the wait and then the buttons share the answer's."""
+    node = requests.nodes[name]
+    wait = _wait_spans(canvas, node, rect.width)
+    is_waiting = bool(node.tally or node.quorums or (node.timer and node.timer.is_overdue))
+    has_news = node.is_recent and bool(node.answer.text)
+    answer = [_answer_span(canvas, node, rect.width)] if node.request else []
+    status = wait if (is_waiting and not has_news) or not answer else answer
+    buttons = _button_spans(canvas, name, requests, rect.width) if node.takes_requests else []
+    if rect.height == 1 and (node.is_recent or is_waiting):
+        buttons = _button_spans(canvas, name, requests, 0)
+        room = rect.width - spans_width(buttons)
+        buttons += [_answer_span(canvas, node, room)] if status is answer else _wait_spans(canvas, node, room)
+    rows = [wait, answer, buttons] if rect.height == 3 else [status, buttons][-rect.height :]
+    for y, spans in enumerate(rows, rect.y):
+        canvas.put_spans(rect.x, y, *spans)
+
+
+def _answer_span(canvas: Canvas, node: NodeActivity, width: int) -> Span:
+    palette, answer = canvas.palette, node.answer
+    if not answer.text:
+        return Span(clip(f"{node.request} …", width), palette.you, bold=True)
+    colours = {FailureMode.WRONG: palette.wrong, FailureMode.UNANSWERED: palette.unanswered}
+    colour = colours.get(answer.harm, palette.ok) if node.is_recent or answer.verdict else palette.muted
+    texts = (*(f"{node.request} → {text}" for text in answer.wordings), *answer.wordings)
+    shortest = f"✕ {answer.verdict}" if answer.verdict else answer.text
+    return Span(first_that_fits(width, *texts) or clip(shortest, width), colour, bold=node.is_recent)
+
+
+def _button_spans(canvas: Canvas, name: str, requests: RequestsView, width: int) -> list[Span]:
+    """Return the fullest buttons that fit, or only their keys. The keys are lit on the node that they apply to."""
+    palette, is_target = canvas.palette, name == requests.target
+    forms: tuple[list[Span], ...] = [], [], [], []
+    for button in requests.buttons:
+        target, key = ("send", f"{name} {button.operation}"), canvas.key_labels.get(button.key, button.key)
+        label = Span(f" {button.label} ", palette.text, False, palette.you_band, target)
+        if not canvas.mode.coloured:
+            label = label._replace(text=f"[{button.label}]")
+        cap = (
+            Span(f" {key} ", palette.background, True, palette.you, target)
+            if is_target
+            else label._replace(text=f" {key} ")
+        )
+        choices = [cap] * is_target + [label], [label], [label._replace(text=button.label)], [cap]
+        for form, spans in zip(forms, choices, strict=True):
+            form.extend((*spans, Span(" ")))
+    return next((form for form in forms if spans_width(form) <= width + 1), forms[-1])
+
+
+def _wait_spans(canvas: Canvas, node: NodeActivity, width: int) -> list[Span]:
+    palette = canvas.palette
+    colour = palette.ok if len(node.quorums) > 1 else palette.data
+    spans = [Span(f" {'+'.join(node.quorums)} ", palette.background, True, colour), Span(" ")] if node.quorums else []
+    room = width - spans_width(spans)
+    if node.tally is not None:
+        spans.append(_tally_span(canvas, node.tally, room))
+    elif node.timer is not None:
+        spans += _timer_spans(canvas, node.timer, room)
+    return spans if spans_width(spans) <= width else []
+
+
+def _tally_span(canvas: Canvas, tally: Tally, width: int) -> Span:
+    count = len(tally.replied)
+    dots = "●" * count + "○" * (len(tally.nodes) - count)
+    named = f"{tr_term(tally.name)} {dots}"
+    text = first_that_fits(width, f"{named} {tr('experiment.needed', number=tally.needed)}", named, dots)
+    return Span(text, canvas.palette.ok if count >= tally.needed else canvas.palette.unanswered, bold=True)
+
+
+def _timer_spans(canvas: Canvas, timer: Timer, width: int) -> list[Span]:
+    name = tr_term(timer.name)
+    label = first_that_fits(width - MIN_TIMER_CELLS, tr("experiment.timer", name=name) + " ", name + " ")
+    cells = min(MAX_TIMER_CELLS, width - text_width(label))
+    left = max(0, min(cells, -(-cells * timer.left_us // timer.total_us)))
+    colour = canvas.palette.unanswered if timer.is_overdue else canvas.palette.muted
+    return [Span(label + "━" * left, colour, bold=timer.is_overdue), Span("·" * (cells - left), canvas.palette.dim)]

@@ -1,0 +1,131 @@
+"""Follows an experiment, and picks the messages that matter.
+
+1. A message on a request's path matters until the answer, and afterwards if it brings the update to a replica.
+2. Any other matters if it is part of an election, or follows a fault or a move. Heartbeats and their acks never do.
+3. A repeat matters only after the next fault or move, or a node that is cut off would never leave the stage.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import deque
+from collections.abc import Hashable, Sequence
+from typing import NamedTuple
+
+from capgame.game.request_path import RequestPath
+from capgame.game.session import Session
+from capgame.levels.sections.requests import ManualRequest
+from capgame.sim.causality import SentMessage
+from capgame.strategies.progress import ELECTION_KINDS, MessageKind, Timer
+from capgame.views.experiment.steps import Step, list_steps
+
+MAX_MESSAGES = 200  # more than are ever in flight
+
+
+class ShownMessage(NamedTuple):
+    sent: SentMessage
+    kind: MessageKind
+
+    @property
+    def is_lost(self) -> bool:
+        return self.sent.dropped or self.sent.target_was_down
+
+    @property
+    def class_name(self) -> str:
+        return type(self.sent.payload).__name__
+
+
+class Activity:
+    """Observes the product that is on screen when it is created. It never changes the run."""
+
+    def __init__(self, session: Session) -> None:
+        self.session, self.service = session, session.service
+        self.message_count = 0
+        self._messages: deque[ShownMessage] = deque(maxlen=MAX_MESSAGES)
+        self._level, self._steps = session.level, list_steps(session.level)
+        self._changes = self._count_changes()
+        self._seen: set[Hashable] = set()  # membership tests only
+        self._candidates: set[str] = set()  # the same; who has campaigned since the last fault or move
+        self.service.requests.listen(self._observe)
+
+    @property
+    def steps(self) -> list[Step]:
+        if self._level is not self.session.level:
+            self._level, self._steps = self.session.level, list_steps(self.session.level)
+        return self._steps
+
+    @property
+    def steps_taken(self) -> int:
+        return bisect_right(self.steps, self.session.now, key=lambda step: step.at)
+
+    @property
+    def last_step(self) -> Step | None:
+        return self.steps[taken - 1] if (taken := self.steps_taken) else None
+
+    @property
+    def next_step(self) -> Step | None:
+        return self.steps[taken] if (taken := self.steps_taken) < len(self.steps) else None
+
+    @property
+    def follows_change(self) -> bool:
+        """Whether a fault's start or end, or a move, came after the last request."""
+        step, moves = self.last_step, self.session.operator.records
+        if step is None or (moves and moves[-1].at >= step.at):
+            return bool(moves)
+        return not isinstance(step.event, ManualRequest)
+
+    @property
+    def in_flight(self) -> list[ShownMessage]:
+        now = self.session.now
+        while self._messages and self._messages[0].sent.arrives_us <= now:
+            self._messages.popleft()
+        return [message for message in self._messages if message.sent.arrives_us > now]
+
+    @property
+    def unanswered(self) -> int:
+        return sum(sent.operation.completion is None for sent in self.service.requests.recent)
+
+    def countdown(self) -> Timer | None:
+        """Return the first timer to run out because of the last fault or move, unless its node has already acted."""
+        if not self.follows_change:
+            return None
+        self._forget_after_change()
+        inspector, machines = self.service.inspector, self.service.cluster.machines
+        names = (name for name, machine in machines.items() if name not in self._candidates and not machine.paused)
+        timers = (timer for timer in map(inspector.timer, names) if timer and timer.is_overdue and timer.left_us > 0)
+        return min(timers, key=lambda timer: timer.left_us, default=None)
+
+    def _observe(self, message: SentMessage, paths: Sequence[RequestPath]) -> None:
+        ends = {message.source, message.target}
+        if len(ends & self.service.cluster.machines.keys()) < 2:
+            return
+        shown = ShownMessage(message, self.service.inspector.message_kind(message.payload))
+        if not (paths or self._matters_by_itself(shown)):
+            return
+        self._forget_after_change()
+        route = message.source, message.target, shown.kind, shown.class_name, shown.is_lost
+        ballot = repr(message.payload) if shown.kind in ELECTION_KINDS and not shown.is_lost else ""
+        request = self.steps_taken if self.unanswered and shown.kind not in ELECTION_KINDS else None
+        keys: list[Hashable] = [(route, path) for path in paths]
+        keys = keys or [(route, ballot, request)]
+        if self._seen.issuperset(keys):
+            return
+        self._seen.update(keys, [(route, ballot, request)])
+        if shown.kind in ELECTION_KINDS and message.trigger is None:
+            self._candidates.add(message.source)
+        self._messages.append(shown)
+        self.message_count += 1
+
+    def _matters_by_itself(self, message: ShownMessage) -> bool:
+        if message.kind in (MessageKind.HEARTBEAT, MessageKind.ACK):
+            return False
+        if message.kind is MessageKind.CONFIRM:  # a path learns of this round only when it is over
+            return self.unanswered > 0
+        return message.kind in ELECTION_KINDS or self.follows_change
+
+    def _count_changes(self) -> tuple[int, int]:
+        return len(self.session.nemesis.changes), len(self.session.operator.records)
+
+    def _forget_after_change(self) -> None:
+        if (changes := self._count_changes()) != self._changes:
+            self._changes, self._seen, self._candidates = changes, set(), set()

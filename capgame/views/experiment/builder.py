@@ -1,0 +1,118 @@
+"""Adds the buttons and answers to a playground's view and, in an experiment, the mechanism and its headline."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from capgame.game.ledger.entries import UpdateState
+from capgame.game.requests import SentRequest
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.i18n import tr
+from capgame.strategies.knob import FailureMode
+from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
+from capgame.views.copy_picture import Mark
+from capgame.views.experiment.activity import Activity
+from capgame.views.experiment.answers import Answer, describe_answer
+from capgame.views.experiment.headline import experiment_headline
+from capgame.views.experiment.quorums import acknowledgements, last_quorums
+from capgame.views.experiment.steps import describe_request, operation_verb
+from capgame.views.experiment.view import (
+    OTHER_UPDATE_KEY,
+    READ_KEY,
+    WRITE_KEY,
+    Button,
+    LabelledMessage,
+    NodeActivity,
+    RequestsView,
+)
+from capgame.views.shift.view import ReplicaStatus, ShiftView
+from capgame.views.wording.messages import describe_sending, message_label
+from capgame.workloads.base import ArgumentKind, Workload
+
+
+def with_requests(view: ShiftView, session: Session, target: str, activity: Activity | None = None) -> ShiftView:
+    """`activity` is that of an experiment. If `target` takes no requests, the first node that does is chosen."""
+    service, members = session.service, session.cluster.members
+    sent = service.requests.recent
+    since_us = max((own.request.at for own in sent), default=0)
+    if activity is not None and activity.last_step is not None:
+        since_us = activity.last_step.at
+    nodes = {node.name: NodeActivity(takes_requests=node.name in members) for node in view.nodes}
+    for name, own in {own.request.node: own for own in sent}.items():
+        is_recent = own.operation.ended is None or own.operation.ended >= since_us
+        nodes[name] = NodeActivity(describe_request(own.request), _answer(view, service, own), is_recent)
+    requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
+    if activity is None:
+        return replace(view, requests=requests)
+    step = activity.next_step
+    requests = replace(
+        requests, nodes=_with_mechanism(nodes, activity), is_experiment=True, next_step=step.label if step else ""
+    )
+    view = replace(
+        view,
+        requests=requests,
+        nodes=tuple(replace(node, status=ReplicaStatus.IDLE) for node in view.nodes),  # its answer says more
+        headline=experiment_headline(view, activity, nodes),
+        customer=None,
+    )
+    return with_messages(view, activity)
+
+
+def with_messages(view: ShiftView, activity: Activity) -> ShiftView:
+    """Update only the messages in flight. They replace the unlabelled ones, unless the player has asked for all."""
+    assert view.requests is not None, "`with_requests` comes first"
+    shown, caption = activity.in_flight, ""
+    messages = tuple(
+        LabelledMessage(
+            own.sent.source, own.sent.target, message_label(own.kind, own.class_name),
+            (view.now - own.sent.sent_us) / (own.sent.arrives_us - own.sent.sent_us), own.is_lost,
+        )
+        for own in shown
+    )  # fmt: skip
+    if shown:
+        last = shown[-1]
+        alike = [own for own in shown if (own.sent.source, own.kind) == (last.sent.source, last.kind)]
+        caption = describe_sending(
+            last.kind, last.class_name, last.sent.source, sorted({own.sent.target for own in alike})
+        )
+    requests = replace(view.requests, messages=messages, caption=caption)
+    return replace(view, requests=requests, flights=view.flights if view.shows_everything else ())
+
+
+def list_buttons(workload: Workload) -> tuple[Button, ...]:
+    """Return two updates at most, and the read. An operation with two arguments needs the form."""
+    pairs = ArgumentKind.SWAP, ArgumentKind.TRANSFER
+    simple = [name for name in workload.operations if workload.arguments.get(name) not in pairs]
+    updates = sorted((name for name in simple if name not in READ_OPERATIONS), key=lambda name: name != WITHDRAW)
+    keyed = [*zip((WRITE_KEY, OTHER_UPDATE_KEY), updates, strict=False)]
+    keyed += [(READ_KEY, name) for name in simple if name in READ_OPERATIONS][:1]
+    return tuple(Button(key, name, operation_verb(name)) for key, name in keyed)
+
+
+def _answer(view: ShiftView, service: Service, sent: SentRequest) -> Answer:
+    """The checkers report a lost update only at the end, so the ledger is asked once the replicas show one."""
+    answer = describe_answer(sent.operation, service.requests.anomaly_of(sent.operation))
+    shows_loss = any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies)
+    if shows_loss and service.live_ledger().states.get(sent.operation.id) in (UpdateState.LOST, UpdateState.WAITING):
+        return answer._replace(harm=FailureMode.WRONG, verdict=tr("requests.lost"))
+    return answer
+
+
+def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[str, NodeActivity]:
+    service, inspector = activity.service, activity.service.inspector
+    # A leader's votes are old news once a request has followed.
+    voted = (name for name, status in service.statuses().items() if activity.follows_change or not status.leads)
+    tallies = {name: inspector.votes(name) for name in voted}
+    recent = service.requests.recent
+    for sent in recent:
+        is_current = sent.operation.completion is None or (sent is recent[-1] and not activity.follows_change)
+        if is_current and (collected := acknowledgements(service, sent)):
+            tallies[collected[0]] = collected[1]
+    write, read = last_quorums(service)
+    return {
+        name: node._replace(
+            tally=tallies.get(name), timer=inspector.timer(name), quorums="W" * (name in write) + "R" * (name in read)
+        )
+        for name, node in nodes.items()
+    }

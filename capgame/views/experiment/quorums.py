@@ -1,0 +1,40 @@
+"""The nodes whose replies the last requests used."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from capgame.game.requests import SentRequest
+from capgame.game.service import Service
+from capgame.history.operation import OK
+from capgame.strategies.progress import Tally
+from capgame.values.sequential import READ_OPERATIONS
+
+
+class Quorums(NamedTuple):
+    write: tuple[str, ...] = ()
+    read: tuple[str, ...] = ()
+
+
+def acknowledgements(service: Service, sent: SentRequest) -> tuple[str, Tally] | None:
+    return service.inspector.acknowledgements(sent.operation, list(sent.path.messages))
+
+
+def last_quorums(service: Service) -> Quorums:
+    """Return the quorum of the last request if it was a read, and that of its key's last acknowledged write."""
+    recent = service.requests.recent
+    if not (recent and service.inspector.reads_from_quorum):
+        return Quorums()
+    last = recent[-1]
+    served = [sent for sent in recent if sent.operation.completion is OK and sent.request.key == last.request.key]
+    writes = [sent for sent in served if sent.operation.f not in READ_OPERATIONS and not sent.operation.no]
+    read: tuple[str, ...] = ()
+    if last.operation.f in READ_OPERATIONS and last.operation.completion is OK:
+        read = _replied(service, last)
+        writes = [sent for sent in writes if (sent.operation.ended or 0) <= last.operation.at]  # it may miss the others
+    return Quorums(_replied(service, writes[-1]) if writes else (), read)
+
+
+def _replied(service: Service, sent: SentRequest) -> tuple[str, ...]:
+    collected = acknowledgements(service, sent)
+    return tuple(sorted(collected[1].replied)) if collected else ()

@@ -1,0 +1,48 @@
+"""What the playground adds to a shift's view."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from capgame.strategies.progress import Tally, Timer
+from capgame.views.experiment.answers import Answer
+
+WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY = "w", "k", "r"
+
+
+class Button(NamedTuple):
+    key: str
+    operation: str
+    label: str
+
+
+class NodeActivity(NamedTuple):
+    request: str = ""  # the last one that was sent to this node: "write 7"
+    answer: Answer = Answer("")
+    is_recent: bool = False  # no later step has begun since it was answered
+    tally: Tally | None = None
+    timer: Timer | None = None
+    quorums: str = ""  # "W", "R" or "WR": it answered the last write, the read after that, or both
+    takes_requests: bool = True
+
+
+class LabelledMessage(NamedTuple):
+    source: str
+    target: str
+    label: str
+    progress: float
+    lost: bool
+
+
+@dataclass(frozen=True, slots=True)
+class RequestsView:
+    buttons: tuple[Button, ...]
+    target: str  # the node that the buttons' keys apply to
+    nodes: Mapping[str, NodeActivity]
+    # Only without traffic:
+    is_experiment: bool = False
+    messages: tuple[LabelledMessage, ...] = ()
+    caption: str = ""  # of the newest message in flight
+    next_step: str = ""  # the label of the level's next step, if it has one
