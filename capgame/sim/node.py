@@ -93,6 +93,7 @@ class Node:
         self._timeouts = TimeoutQueue(self._timeline, self.owner, self._expire)
         # Extends the next `quorum` if it times out. It is no parameter, because users override that method.
         self._grace_us = 0
+        self._accepted_replies: dict[str, Any] = {}  # of the latest `quorum` with `accept`, for display
         self._wait_queue = WaitQueue()
         self._outbox_flush_at = 0  # when the sync that `_outbox` waits for completes
         self._outbox: list[OutgoingMessage] = []  # messages held back until then
@@ -254,6 +255,8 @@ class Node:
         assert timeline.current is not None, "only a task may ask"
         call = PendingCall(timeline.current, need, len(targets), accept)
         call.grace_us, self._grace_us = self._grace_us, 0
+        if accept is not None:
+            self._accepted_replies = call.got
         asks_itself = self.name in targets and not (self.disk.full and self.weighs(body))
         if asks_itself and call.hear(self.name, self._handle_locally(body)):
             return call.verdict(body, within)

@@ -7,18 +7,33 @@ They are computed on request, because some need several replicas or a pass over 
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Sequence, Set
-from typing import NamedTuple, TypeVar
+from typing import ClassVar, NamedTuple, TypeVar
 
 from capgame.history.operation import Operation
 from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
-from capgame.sim.requests import Write
-from capgame.strategies.progress import MessageKind, Tally, Timer
+from capgame.sim.monitor import MonitorReport
+from capgame.sim.requests import Ok, Ping, Read, Refused, Unsure, Vitals, Write
+from capgame.sim.stream import StreamAck, StreamSegment
+from capgame.strategies.latency import round_trip_us
+from capgame.strategies.progress import MessageKind, MessageKinds, Tally, Timer
 from capgame.strategies.state_machine import StateMachine
 from capgame.values.log import LogEntry
 from capgame.values.sequential import Bank, Counter
 
 T = TypeVar("T")
+
+_COMMON_KINDS: MessageKinds = {
+    Read: MessageKind.FORWARD,
+    Write: MessageKind.FORWARD,
+    Ok: MessageKind.ANSWER,
+    Refused: MessageKind.ANSWER,
+    Unsure: MessageKind.ANSWER,
+    Ping: MessageKind.HEARTBEAT,
+    Vitals: MessageKind.HEARTBEAT,
+    MonitorReport: MessageKind.HEARTBEAT,
+    StreamAck: MessageKind.ACK,
+}
 
 
 class DiscardedUpdate(NamedTuple):
@@ -37,6 +52,7 @@ class ReplicaInspector:
     shows_all_data = False  # whether an update that is in no copy, log, hint or stopped disk is nowhere else either
     reads_from_quorum = False  # whether a read sees a write because their acknowledgements have a node in common
     polls_copies = False  # whether None from `copy_of` means "not read yet" rather than "never arrived"
+    message_kinds: ClassVar[MessageKinds] = {}  # by type: a kind, or a function from the message to its kind
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
@@ -57,7 +73,10 @@ class ReplicaInspector:
 
     def message_kind(self, body: object) -> MessageKind:
         """Return what a message between two nodes is for."""
-        return MessageKind.OTHER
+        if type(body) is StreamSegment:
+            body = body.body
+        kind = self.message_kinds.get(type(body)) or _COMMON_KINDS.get(type(body), MessageKind.OTHER)
+        return kind if isinstance(kind, MessageKind) else kind(body)
 
     def timer(self, name: str) -> Timer | None:
         """Return a running node's election or failover timer, if it has one."""
@@ -184,6 +203,11 @@ class LogInspector(ReplicaInspector):
             return self.cluster.evidence.operation_ids(machine.answers)
         identities = [identity for identity, answer in machine.answers.items() if not answer.no]
         return self.cluster.evidence.operation_ids(identities)
+
+
+def normal_silence_us(cluster: Cluster, name: str, heartbeat_us: int) -> int:
+    """Return the longest that a node waits for a heartbeat on a healthy network, even for the first one."""
+    return 2 * heartbeat_us + max(round_trip_us(cluster.geography, name, peer) for peer in cluster.machines)
 
 
 def is_sum(cluster: Cluster) -> bool:

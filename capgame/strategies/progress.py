@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping, Sequence
 from enum import StrEnum
-from typing import NamedTuple
+from typing import Any, NamedTuple
+
+from capgame.values.log import LogEntry
 
 
 class MessageKind(StrEnum):
@@ -12,6 +15,10 @@ class MessageKind(StrEnum):
     COPY = "copy"  # it carries updates
     HINT = "hint"
     ACK = "ack"
+    REJECT = "reject"  # the opposite of an ack or a share
+    CATCH_UP = "catch-up"  # asks for missed updates
+    COMPARE = "compare"  # narrows down where two copies differ
+    REPAIR = "repair"
     QUERY = "query"
     VALUE = "value"
     CONFIRM = "confirm"
@@ -21,14 +28,22 @@ class MessageKind(StrEnum):
     VOTE_REQUEST = "vote-request"
     YES = "yes"
     NO = "no"
-    TAKEOVER = "takeover"  # any other message that changes who leads, or who is a member
+    TAKEOVER = "takeover"  # any other message that changes who leads
+    MEMBERS = "members"  # it changes who is a member
     HEARTBEAT = "heartbeat"  # anything that an idle cluster keeps sending
     OTHER = "other"
 
 
+MessageKinds = Mapping[type, MessageKind | Callable[[Any], MessageKind]]
+
 ELECTION_KINDS = (
-    MessageKind.PRE_VOTE_REQUEST, MessageKind.VOTE_REQUEST, MessageKind.YES, MessageKind.NO, MessageKind.TAKEOVER,
-)  # fmt: skip
+    MessageKind.PRE_VOTE_REQUEST,
+    MessageKind.VOTE_REQUEST,
+    MessageKind.YES,
+    MessageKind.NO,
+    MessageKind.TAKEOVER,
+    MessageKind.MEMBERS,
+)
 
 
 class Timer(NamedTuple):
@@ -43,7 +58,14 @@ class Timer(NamedTuple):
 class Tally(NamedTuple):
     """The replies that a node has collected, its own included."""
 
-    name: str  # the field's term, for `tr_term`: "votes", "acks"
+    name: str  # the field's term, for `tr_term`: "votes", "pre-votes", "acks", "replies", "copies"
     nodes: tuple[str, ...]  # all that could reply
     replied: tuple[str, ...]
     needed: int
+
+
+def log_message_kind(entries: Sequence[LogEntry]) -> MessageKind:
+    """Classify a leader's batch. An entry without a command is the one with which a leader opens its term."""
+    if not entries:
+        return MessageKind.HEARTBEAT
+    return MessageKind.TAKEOVER if all(entry.command is None for entry in entries) else MessageKind.COPY

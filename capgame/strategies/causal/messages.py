@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.values.version import MIN_TIMESTAMP, HybridTimestamp
 from capgame.values.wire import wire
 
@@ -102,3 +103,16 @@ class TimeReply(NamedTuple):
 
     asked: int
     wall: int  # the peer's wall-clock time
+
+
+MESSAGE_KINDS: MessageKinds = {
+    OwnerGet: MessageKind.QUERY,
+    OwnerGetVersion: MessageKind.QUERY,
+    StoredVersion: MessageKind.VALUE,
+    OwnerPut: MessageKind.FORWARD,
+    OwnerPutReply: MessageKind.ANSWER,
+    DependencyCheck: MessageKind.CONFIRM,
+    DependencyCheckReply: MessageKind.ACK,
+    TimeRequest: MessageKind.HEARTBEAT,
+    TimeReply: MessageKind.HEARTBEAT,
+}

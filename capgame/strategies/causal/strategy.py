@@ -14,7 +14,14 @@ from capgame.sim.requests import Read, Write
 from capgame.strategies.causal.clocks import ClockSkewGuard
 from capgame.strategies.causal.dependencies import DependencyChecker
 from capgame.strategies.causal.knobs import DEPENDENCY_WAIT, GET_TRANSACTIONS, KNOBS, REPLICATION, TRANSACTION_COST
-from capgame.strategies.causal.messages import DependencyCheck, DependencyCheckReply, OwnerPut, TimeReply, TimeRequest
+from capgame.strategies.causal.messages import (
+    MESSAGE_KINDS,
+    DependencyCheck,
+    DependencyCheckReply,
+    OwnerPut,
+    TimeReply,
+    TimeRequest,
+)
 from capgame.strategies.causal.placement import OwnerPlacement
 from capgame.strategies.causal.replication import CausalReplication
 from capgame.strategies.causal.sessions import SessionHandler
@@ -27,12 +34,15 @@ from capgame.strategies.gossip.messages import GossipAck
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.latency import BaselineLatency, round_trip_us
 from capgame.strategies.mechanisms import LOST_DISK, OVERWRITTEN, OWN_COPY, REPEATED_RETRY, SKEWED_TIMESTAMPS
+from capgame.strategies.progress import MessageKinds
 from capgame.strategies.strategy import FuzzScenario, NodeStatus
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import Feed, Lock, Register, SequentialSpec, State
 
 
 class CausalInspector(GossipInspector):
+    message_kinds: ClassVar[MessageKinds] = {**GossipInspector.message_kinds, **MESSAGE_KINDS}
+
     def stores(self, name: str, key: str) -> bool | None:
         node = self.component(name, Causal)
         return None if node is None else node.placement.here(key) == name

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from capgame.strategies.chain.configuration import ChainConfiguration
+from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.strategies.state_machine import StateSnapshot
 from capgame.values.log import LogEntry
 from capgame.values.version import Version
@@ -126,3 +127,19 @@ class ChainHeartbeat(NamedTuple):
     life: int  # the sender's incarnation, which changes when its disk is wiped
     open: bool  # the sender has accepted a value that it does not know to be decided
     whole: bool  # the sender has caught up, as a member or enough to join
+
+
+MESSAGE_KINDS: MessageKinds = {
+    ChainUpdate: lambda update: MessageKind.COPY if update.entries else MessageKind.MEMBERS,
+    CommitAck: MessageKind.ACK,
+    CatchUpRequest: MessageKind.CATCH_UP,
+    StateTransfer: MessageKind.COPY,
+    CommitQuery: MessageKind.CONFIRM,
+    CommitQueryReply: lambda reply: MessageKind.ACK if reply.sure else MessageKind.REJECT,
+    Prepare: MessageKind.VOTE_REQUEST,
+    Accept: MessageKind.VOTE_REQUEST,
+    Promise: lambda vote: MessageKind.YES if vote.granted else MessageKind.NO,
+    Accepted: lambda vote: MessageKind.YES if vote.granted else MessageKind.NO,
+    BallotValue: MessageKind.MEMBERS,
+    ChainHeartbeat: MessageKind.HEARTBEAT,
+}

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
+from capgame.history.operation import Operation
 from capgame.i18n import tr, tr_lazy
+from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import MessageWeights
@@ -18,6 +20,7 @@ from capgame.strategies.chain.knobs import DETECT, KNOBS
 from capgame.strategies.chain.log import CommittedLog
 from capgame.strategies.chain.manager import ChainManager
 from capgame.strategies.chain.messages import (
+    MESSAGE_KINDS,
     Accept,
     Accepted,
     BallotValue,
@@ -34,7 +37,8 @@ from capgame.strategies.chain.messages import (
 from capgame.strategies.chain.propagation import UpdatePropagation
 from capgame.strategies.chain.register import ConfigurationRegister
 from capgame.strategies.chain.roles import ChainForwarding, ChainMember, Head, Middle, NonMember, SoleMember, Tail
-from capgame.strategies.inspector import LogInspector
+from capgame.strategies.exchange import Exchange
+from capgame.strategies.inspector import LogInspector, normal_silence_us
 from capgame.strategies.mechanisms import (
     DEPOSED_READER,
     LOST_DISK,
@@ -44,6 +48,7 @@ from capgame.strategies.mechanisms import (
     STALE_MODE,
     TWO_LEADERS,
 )
+from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.log import LogEntry
@@ -56,6 +61,34 @@ MIN_BACKLOG_SHOWN = 5  # uncommitted entries; a smaller backlog is normal
 
 class ChainInspector(LogInspector):
     can_stay_forked = False  # the old members give way to a forced chain
+    message_kinds = MESSAGE_KINDS
+
+    def timer(self, name: str) -> Timer | None:
+        """Return the timer for the member that has been silent for longest."""
+        node, detect_us = self.component(name, Chain), DETECT.of(self.cluster.knobs)
+        if node is None or not detect_us:
+            return None
+        heard = [at for peer, at in node.detector.heard.items() if peer in node.register.configuration.chain]
+        if not heard:
+            return None
+        silent_us = node.now - min(heard)
+        is_overdue = silent_us > normal_silence_us(self.cluster, name, HEARTBEAT_US)
+        return Timer("failover", max(0, detect_us - silent_us), detect_us, is_overdue)
+
+    def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        """Count the members that have the write, since the head gets only one acknowledgement for all of them."""
+        exchange = Exchange(op, messages)
+        if (entry := exchange.log_entry(ChainUpdate)) is None:
+            return None
+        ask = entry[0]
+        updates = [update for update in exchange.arrivals(ask, ChainUpdate) if update.payload.entries]
+        nodes = holders = tuple(dict.fromkeys((ask.source, *(update.target for update in updates))))
+        if not exchange.has_succeeded(ask):
+            head = self.component(ask.source, Chain)
+            if head is None or (op.ended is not None and head.register.epoch != ask.payload.epoch):
+                return None  # the chain that the write waited for is gone
+            nodes = head.register.configuration.chain
+        return exchange.tally(ask, "copies", nodes, holders[1:], len(nodes))
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Chain)) is None:

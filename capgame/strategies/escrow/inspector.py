@@ -5,13 +5,24 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable
 from functools import reduce
+from typing import ClassVar
 
-from capgame.strategies.escrow.holdings import RightsHolder
+from capgame.strategies.escrow.cancellations import CancelSale, CancelSaleReply
+from capgame.strategies.escrow.holdings import RightsGrant, RightsHolder, RightsRequest
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.strategies.gossip.log import first_actor
+from capgame.strategies.progress import MessageKind, MessageKinds
 
 
 class EscrowInspector(GossipInspector):
+    message_kinds: ClassVar[MessageKinds] = {
+        **GossipInspector.message_kinds,
+        RightsRequest: MessageKind.ASK,
+        RightsGrant: lambda grant: MessageKind.SHARE if grant.n else MessageKind.REJECT,
+        CancelSale: MessageKind.FORWARD,
+        CancelSaleReply: MessageKind.ANSWER,
+    }
+
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         holder = self.component(name, RightsHolder)
         return None if holder is None else holder.stocks.stock(key).rights.totals()

@@ -6,6 +6,7 @@ from collections.abc import Hashable, Iterable
 
 from capgame.strategies.gossip.gossiper import Gossiper
 from capgame.strategies.gossip.log import first_actor, stored_actor
+from capgame.strategies.gossip.messages import MESSAGE_KINDS
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.values.crdt import PNCounter
 
@@ -13,6 +14,7 @@ from capgame.values.crdt import PNCounter
 class GossipInspector(ReplicaInspector):
     merges_updates = True
     shows_all_data = True
+    message_kinds = MESSAGE_KINDS
 
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         gossiper = self.component(name, Gossiper)

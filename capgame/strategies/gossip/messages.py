@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
+from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.values.vector import VersionVector
 from capgame.values.wire import wire
 
@@ -63,3 +64,11 @@ class GossipAck(NamedTuple):
 @wire("Pull")
 class FullStateRequest(NamedTuple):
     """Asks a peer for its `FullState`."""
+
+
+MESSAGE_KINDS: MessageKinds = {
+    DeltaBatch: lambda batch: MessageKind.COPY if batch.deltas else MessageKind.HEARTBEAT,
+    FullState: MessageKind.COPY,
+    GossipAck: MessageKind.ACK,
+    FullStateRequest: MessageKind.CATCH_UP,
+}

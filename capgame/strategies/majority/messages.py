@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.values.sequential import State
 from capgame.values.vector import VersionVector
 from capgame.values.version import Version
@@ -55,3 +56,13 @@ class RecoveryResponse(NamedTuple):
     knows: bool
     wiped: VersionVector
     states: tuple[tuple[str, VersionedValue], ...]
+
+
+MESSAGE_KINDS: MessageKinds = {
+    QueryRegister: MessageKind.QUERY,
+    VersionedValue: MessageKind.VALUE,
+    StoreRegister: MessageKind.COPY,
+    RecoveryResponse: MessageKind.COPY,
+    StoreAck: MessageKind.ACK,
+    RecoveryRequest: MessageKind.CATCH_UP,
+}

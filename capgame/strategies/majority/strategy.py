@@ -6,18 +6,22 @@ from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
 from capgame.compat.members import aliased
+from capgame.history.operation import Operation
 from capgame.i18n import Reason, ReasonCode, tr, tr_lazy
 from capgame.sim.call import NoQuorum
+from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.geography import Geography
 from capgame.sim.handlers import on
 from capgame.sim.machine import DISK_SYNC_US, Machine
 from capgame.sim.node import MessageWeights
 from capgame.sim.requests import Ok, Read, Refused, Reply, Unsure, Write
+from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector, note_version
 from capgame.strategies.knob import ANY_VALUE, Duration, FailureMode, Risk, Switch, declare_knobs
 from capgame.strategies.latency import BaselineLatency, majority_round_trip_us
 from capgame.strategies.majority.messages import (
+    MESSAGE_KINDS,
     QueryRegister,
     RecoveryRequest,
     RecoveryResponse,
@@ -36,6 +40,7 @@ from capgame.strategies.mechanisms import (
     RareState,
     sight,
 )
+from capgame.strategies.progress import Tally
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import CAS, Lock, Register, SequentialSpec, State
@@ -65,6 +70,18 @@ WRITE_BACK = Switch(
 class MajorityInspector(ReplicaInspector):
     can_stay_forked = False
     shows_all_data = True
+    reads_from_quorum = True
+    message_kinds = MESSAGE_KINDS
+
+    def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        exchange = Exchange(op, messages)
+        if not (asks := exchange.caused(QueryRegister, StoreRegister)):
+            return None
+        ask, nodes = asks[-1], self.cluster.members
+        phase = [other for other in asks if other.body is ask.body]
+        repliers = exchange.repliers(ask, lambda reply: reply.call in phase, VersionedValue, StoreAck)
+        name = "acks" if type(ask.body) is StoreRegister else "replies"
+        return exchange.tally(ask, name, nodes, repliers, len(nodes) // 2 + 1)
 
     def sum_versions(self, name: str, key: str) -> list[Version] | None:
         node = self.component(name, Majority)

@@ -70,11 +70,19 @@ class FailoverController(SiteMonitor):
 
     def wants_failover(self) -> bool:
         """Return whether the primary is missing and this site should act now."""
+        return self.may_fail_over and self.node.now >= self._retry_at and self.headless and self.acts
+
+    @property
+    def may_fail_over(self) -> bool:
+        """Whether the knobs allow a failover now."""
         knobs = self.node.cluster.knobs
-        if FAILOVER.of(knobs) != "auto" or FAILOVER_SCOPE.of(knobs) == "off" or self.node.now < self._retry_at:
+        if FAILOVER.of(knobs) != "auto" or FAILOVER_SCOPE.of(knobs) == "off":
             return False
-        blocked = self.recovered and self.node.now - self.recovered_at < RECOVERY_BLOCK.of(knobs)
-        return not blocked and self.headless and self.acts
+        return not (self.recovered and self.node.now - self.recovered_at < RECOVERY_BLOCK.of(knobs))
+
+    @property
+    def leader_unseen_us(self) -> int:
+        return self.node.now - self._leader_seen_at
 
     async def _fail_over(self) -> None:
         try:

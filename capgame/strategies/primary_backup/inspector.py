@@ -4,15 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.strategies.inspector import DiscardedUpdate, LogInspector
+from capgame.history.operation import Operation
+from capgame.sim.causality import SentMessage
+from capgame.sim.monitor import PING_INTERVAL_US
+from capgame.strategies.exchange import Exchange
+from capgame.strategies.inspector import DiscardedUpdate, LogInspector, normal_silence_us
 from capgame.strategies.primary_backup.admin import ALL_KEYS, serving_primary, writes_to_replay
-from capgame.strategies.primary_backup.knobs import OLD_PRIMARY
+from capgame.strategies.primary_backup.failover import FailoverController
+from capgame.strategies.primary_backup.knobs import OLD_PRIMARY, required_acks
+from capgame.strategies.primary_backup.messages import (
+    MESSAGE_KINDS,
+    ConfirmEpoch,
+    ConfirmEpochReply,
+    ResyncAck,
+    ShipAck,
+    ShipEntries,
+)
 from capgame.strategies.primary_backup.replica import ReplicaState
+from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.state_machine import StateMachine
 from capgame.values.log import LogEntry
 
 
 class PrimaryBackupInspector(LogInspector):
+    message_kinds = MESSAGE_KINDS
+
     @property
     def can_stay_forked(self) -> bool:
         return OLD_PRIMARY.of(self.cluster.knobs) == "stays"
@@ -30,3 +46,26 @@ class PrimaryBackupInspector(LogInspector):
             DiscardedUpdate(record.write.f, record.write.identity, primaries.get(record.epoch, ""))
             for record in writes_to_replay(self.cluster, primary, ALL_KEYS)
         ]
+
+    def timer(self, name: str) -> Timer | None:
+        site = self.component(name, FailoverController)
+        if site is None or not site.sightings or not site.may_fail_over or site.node.vitals().leads:
+            return None
+        silent_us = site.leader_unseen_us
+        is_overdue = silent_us > normal_silence_us(self.cluster, name, PING_INTERVAL_US)
+        return Timer("failover", max(0, site.detect_us - silent_us), site.detect_us, is_overdue)
+
+    def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        exchange = Exchange(op, messages)
+        nodes = self.cluster.copies
+        if not (backups := required_acks(self.cluster.knobs, len(nodes) - 1)):
+            return None
+        if entry := exchange.log_entry(ShipEntries):
+            ask, index = entry
+            repliers = exchange.repliers(ask, lambda ack: ack.body.upto >= index, ShipAck, ResyncAck)
+        elif asks := exchange.caused(ConfirmEpoch):
+            ask = asks[-1]
+            repliers = exchange.repliers(ask, lambda ack: ack.body.epoch == ask.body.epoch, ConfirmEpochReply)
+        else:
+            return None
+        return exchange.tally(ask, "acks", nodes, repliers, backups + 1)

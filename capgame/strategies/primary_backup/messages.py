@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from capgame.sim.requests import Write
+from capgame.strategies.progress import MessageKind, MessageKinds, log_message_kind
 from capgame.values.log import LogEntry
 from capgame.values.wire import wire
 
@@ -182,3 +183,27 @@ class FallbackEndAck(NamedTuple):
     """The witness has stored the `FallbackEnd`."""
 
     turn: tuple[int, int]  # as in the `FallbackEnd`
+
+
+MESSAGE_KINDS: MessageKinds = {
+    ShipEntries: lambda ship: log_message_kind(ship.entries),
+    ShipAck: MessageKind.ACK,
+    ResyncAck: MessageKind.ACK,
+    RecoveryTarget: MessageKind.ACK,
+    ConfirmEpochReply: MessageKind.ACK,
+    FallbackEndAck: MessageKind.ACK,
+    FenceEpochReply: MessageKind.ACK,
+    ShipReject: MessageKind.CATCH_UP,
+    WipedNotice: MessageKind.CATCH_UP,
+    Deposed: MessageKind.TAKEOVER,
+    FenceEpoch: MessageKind.TAKEOVER,
+    Promote: MessageKind.TAKEOVER,
+    PromoteReply: lambda reply: MessageKind.YES if reply.done else MessageKind.NO,
+    ConfirmEpoch: MessageKind.CONFIRM,
+    FailsafeRequest: MessageKind.CONFIRM,
+    WitnessHeartbeat: MessageKind.HEARTBEAT,
+    FailoverRequest: MessageKind.VOTE_REQUEST,
+    FallbackRequest: MessageKind.VOTE_REQUEST,
+    WitnessVote: lambda vote: MessageKind.YES if vote.granted else MessageKind.NO,
+    FallbackEnd: MessageKind.MEMBERS,
+}

@@ -2,12 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Set
+from collections.abc import Sequence, Set
 from functools import cached_property
 
+from capgame.history.operation import Operation
+from capgame.sim.causality import SentMessage
+from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector
+from capgame.strategies.progress import Tally
 from capgame.strategies.quorum.conflict import visible_dot
-from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, R
+from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, N, R, W
+from capgame.strategies.quorum.messages import (
+    MESSAGE_KINDS,
+    HintedPut,
+    ReplicaAck,
+    ReplicaGet,
+    ReplicaGetReply,
+    ReplicaPut,
+)
 from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.store import VersionStore
 from capgame.values.sequential import Feed, Register
@@ -16,10 +28,29 @@ from capgame.values.vector import Dot, covers_dot
 
 class QuorumInspector(ReplicaInspector):
     shows_all_data = True
+    reads_from_quorum = True
+    message_kinds = MESSAGE_KINDS
 
     @property
     def can_stay_forked(self) -> bool:
         return not (ANTI_ENTROPY_EVERY.of(self.cluster.knobs) or READ_REPAIR.of(self.cluster.knobs))
+
+    def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        exchange = Exchange(op, messages)
+        if not (asks := exchange.caused(ReplicaGet, ReplicaPut, HintedPut)):
+            return None
+        asks = [ask for ask in asks if (ask.source, ask.body.poll) == (asks[-1].source, asks[-1].body.poll)]
+        first, cluster = asks[0], self.cluster
+        homes = min(N.of(cluster.knobs), len(cluster.copies))
+        # A poll starts with N targets, and the coordinator sends itself no message.
+        asks_itself = sum(ask.sent_us == first.sent_us for ask in asks) < homes
+        local = (first.source,) if asks_itself else ()
+        asked = (*local, *(ask.target for ask in asks))
+        replied = local + exchange.repliers(first, lambda reply: reply.trigger in asks, ReplicaGetReply, ReplicaAck)
+        name, knob = ("replies", R) if type(first.body) is ReplicaGet else ("acks", W)
+        # The knob may have been tuned since the answer.
+        needed = len(replied) if exchange.has_succeeded(first) else min(knob.of(cluster.knobs), homes)
+        return first.source, Tally(name, tuple(node for node in cluster.copies if node in asked), replied, needed)
 
     def stores(self, name: str, key: str) -> bool | None:
         placement = getattr(self.cluster.machines[name].node, "placement", None)

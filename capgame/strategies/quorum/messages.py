@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.strategies.progress import MessageKind, MessageKinds
 from capgame.values.merkle import LevelDigests
 from capgame.values.siblings import VersionSet
 from capgame.values.wire import wire
@@ -92,3 +93,17 @@ class BucketExchange(NamedTuple):
     buckets: tuple[int, ...]
     cells: tuple[tuple[str, VersionSet], ...]
     first: bool
+
+
+MESSAGE_KINDS: MessageKinds = {
+    ReplicaGet: MessageKind.QUERY,
+    ReplicaGetReply: MessageKind.VALUE,
+    ReplicaPut: MessageKind.COPY,
+    HintedPut: MessageKind.HINT,
+    ReplicaAck: MessageKind.ACK,
+    ReadRepair: MessageKind.REPAIR,
+    BucketExchange: MessageKind.REPAIR,
+    QuorumHeartbeat: MessageKind.HEARTBEAT,
+    HintRequest: MessageKind.CATCH_UP,
+    MerkleDigests: lambda digests: MessageKind.COMPARE if digests.level else MessageKind.HEARTBEAT,
+}

@@ -74,6 +74,7 @@ class Candidate(RaftRole):
         request = RequestVote(term, log.last, log.last_term, pre, self.handed, self.log.origin)
         try:
             for voters in self.log.membership.quorums:
+                server.last_poll = voters, pre
                 within = max(1, server.election_timer.left)
                 self.node._grace_us = self._pre_vote_us
                 await self.node.quorum(

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.strategies.progress import MessageKind, MessageKinds, log_message_kind
 from capgame.strategies.state_machine import StateSnapshot
 from capgame.values.log import LogEntry
 from capgame.values.quorum import Membership
@@ -136,3 +137,18 @@ class ReadmitReply(NamedTuple):
 
     term: int
     boot: int
+
+
+MESSAGE_KINDS: MessageKinds = {
+    RequestVote: lambda ask: MessageKind.PRE_VOTE_REQUEST if ask.pre else MessageKind.VOTE_REQUEST,
+    RequestVoteReply: lambda vote: MessageKind.YES if vote.granted else MessageKind.NO,
+    AppendEntries: lambda append: log_message_kind(append.entries),
+    AppendEntriesReply: lambda reply: MessageKind.ACK if reply.ok else MessageKind.REJECT,
+    ConfirmLeadership: MessageKind.CONFIRM,
+    ConfirmLeadershipReply: MessageKind.ACK,
+    ReadmitReply: MessageKind.ACK,
+    TimeoutNow: MessageKind.TAKEOVER,
+    Readmit: MessageKind.MEMBERS,
+    InstallSnapshot: MessageKind.COPY,
+    WipedReply: MessageKind.CATCH_UP,
+}

@@ -70,6 +70,7 @@ class RaftServer(NodeComponent):
         # When a leader was last heard. A restarted voter assumes just now, since it may have granted a lease.
         self.leader_heard_at = node.now if node.boot > 1 else -self.timeout
         self.election_timer = Alarm(node)
+        self.last_poll: tuple[tuple[str, ...], bool] | None = None  # its voters, and if it was a pre-vote; for display
         self.status = ""  # result of the last operator move on this leader, for display
 
     def _initialize_disk(self, leader: str) -> None:

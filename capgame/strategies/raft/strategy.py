@@ -5,11 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
+from capgame.history.operation import Operation
 from capgame.i18n import tr, tr_lazy
+from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.machine import Machine
 from capgame.sim.node import MessageWeights
-from capgame.strategies.inspector import LogInspector
+from capgame.strategies.exchange import Exchange
+from capgame.strategies.inspector import LogInspector, normal_silence_us
 from capgame.strategies.mechanisms import (
     DEPOSED_READER,
     LOST_DISK,
@@ -19,6 +22,7 @@ from capgame.strategies.mechanisms import (
     STALE_MODE,
     TWO_LEADERS,
 )
+from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.raft.admin import apply_move, noop_reason
 from capgame.strategies.raft.election import Candidate, Follower
 from capgame.strategies.raft.forecast import baseline_latency, partition_outcome
@@ -26,9 +30,11 @@ from capgame.strategies.raft.forwarding import LeaderForwarding
 from capgame.strategies.raft.knobs import ELECTION_TIMEOUT, KNOBS, LEADER, READS
 from capgame.strategies.raft.leader import Leader
 from capgame.strategies.raft.messages import (
+    MESSAGE_KINDS,
     AppendEntries,
     AppendEntriesReply,
     ConfirmLeadership,
+    ConfirmLeadershipReply,
     InstallSnapshot,
     Readmit,
     ReadmitReply,
@@ -41,10 +47,46 @@ from capgame.strategies.state_machine import StateMachine
 from capgame.strategies.strategy import FuzzScenario, NodeStatus, Strategy
 from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
-from capgame.values.sequential import SequentialSpec, State
+from capgame.values.quorum import majority
+from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, State
 
 
 class RaftInspector(LogInspector):
+    message_kinds = MESSAGE_KINDS
+
+    def timer(self, name: str) -> Timer | None:
+        """All timers are drawn against the longest timeout, so the shortest bar runs out first."""
+        node = self.component(name, Raft)
+        if node is None or isinstance(node.role, Leader) or not node.server.is_voter or node.machine.fenced:
+            return None
+        server = node.server
+        silent_us = min(node.now - server.leader_heard_at, self.cluster.timeline.now)
+        is_overdue = server.leader is None or silent_us > normal_silence_us(self.cluster, name, server.heartbeat_us)
+        return Timer("election", max(0, server.election_timer.left), 2 * server.timeout, is_overdue)
+
+    def votes(self, name: str) -> Tally | None:
+        node = self.component(name, Raft)
+        if node is None or not isinstance(node.role, Candidate | Leader) or node.server.last_poll is None:
+            return None
+        voters, pre = node.server.last_poll
+        return Tally("pre-votes" if pre else "votes", voters, tuple(node._accepted_replies), majority(len(voters)))
+
+    def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
+        exchange = Exchange(op, messages)
+        if entry := exchange.log_entry(AppendEntries):
+            ask, index = entry
+            repliers = exchange.repliers(ask, lambda ack: ack.body.ok and ack.body.upto >= index, AppendEntriesReply)
+        elif op.f in READ_OPERATIONS and (asks := exchange.sent(ConfirmLeadership, AppendEntries)):
+            ask = next(ask for ask in asks if ask.source == asks[-1].source)
+            repliers = exchange.repliers(
+                ask, lambda ack: ack.body.term == ask.body.term, ConfirmLeadershipReply, AppendEntriesReply
+            )
+        else:
+            return None
+        leader = self.component(ask.source, Raft)
+        voters = leader.members if leader is not None and leader.members else self.cluster.members
+        return exchange.tally(ask, "acks", voters, repliers, majority(len(voters)))
+
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Raft)) is None:
             return None
