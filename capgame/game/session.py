@@ -233,7 +233,7 @@ class Session:
         """Switch to a configuration that appends future faults or requests to the current one.
 
         The run is the same as if they had been scripted from the start. Raises BadInput, without changing anything, if
-        `why_not_extendable` finds a problem.
+        `why_not_extendable` finds a problem. A shift without traffic may also become longer.
         """
         if problem := self.why_not_extendable(config):
             raise BadInput(problem)
@@ -242,11 +242,12 @@ class Session:
         for fault in config.level.faults[len(self.level.faults) :]:
             self.nemesis.add(fault)
         self.config = config
-        self.level = config.level
+        self.level, self.duration = config.level, config.level.duration_us
         self.pages = page_calls(config.level)
         self.operator.extend(config)
         for service, part in zip(self.services, config.parts, strict=True):
             service.level = part.level
+            service.judge.meters.lengthen(self.duration)
 
     def why_not_extendable(self, config: RunConfig) -> Problem | None:
         """Return why the additional requests in `config` need a new session, or None if `extend` can add them."""

@@ -20,6 +20,7 @@ AFTER_REPAIR_US = 12 * SECOND_US  # hints and anti-entropy come every ten
 MAX_OVERRUN_US = 10 * SECOND_US  # for messages and answers that are still due
 FIRST_STEP_US = SECOND_US  # the cluster has started by then
 MESSAGE_REAL_US, TIMER_REAL_US = 800_000, 2_500_000  # how long each takes on screen
+PATIENCE_US = 7 * SECOND_US  # of real time; a longer action speeds up
 QUIET_SPEED = 40.0
 
 
@@ -28,6 +29,7 @@ class Pacer:
         self.activity = Activity(session)
         self._session = session
         self._rest_at: int | None = None  # None unless an action is under way
+        self._watched_us = 0.0  # for how long it has been on screen
         self._limit = 0  # where that action ends at the latest
 
     @property
@@ -60,6 +62,9 @@ class Pacer:
 
     async def advance(self, real_us: float) -> bool:
         """Play for this much real time, and return whether an action has ended. Without one, the clock runs on."""
+        if self.is_playing:
+            self._watched_us += real_us
+            real_us *= 1 + max(0, self._watched_us - PATIENCE_US) / SECOND_US
         while real_us > 0 and not self._has_ended():
             speed, since = self._speed(), self._session.now
             await self._advance_one_event(since + max(1.0, real_us * speed))
@@ -99,7 +104,7 @@ class Pacer:
     def _play_until(self, at: int, later: list[Step]) -> None:
         """The clock rests just before a whole second, or before the level's next step."""
         at = later[0].at if later else -(-max(at, self._rest_at or 0) // SECOND_US) * SECOND_US
-        self._rest_at = at - TENTH_US
+        self._rest_at, self._watched_us = at - TENTH_US, 0
         self._limit = at - 2 if later else at + MAX_OVERRUN_US  # leave an instant for a step of the player's
 
     def _has_ended(self) -> bool:

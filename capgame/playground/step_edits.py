@@ -1,30 +1,19 @@
-"""Adds a step to a level: a request, or the start or end of faults.
-
-`with_step` suits any level, but parses its text, which takes longer with every step. `extended_level` gives the same
-level without that in the usual case, so that the running session can simply go on.
-"""
+"""Adds a step to a level's text: a request, or the start or end of faults."""
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
-from capgame.game.config import RunConfig
-from capgame.game.session import Session
 from capgame.levels.editing.rewrite import replace_keys
-from capgame.levels.hashing import compute_level_hash
 from capgame.levels.level import Level
-from capgame.levels.nights import varies_by_night
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.levels.sections.requests import ManualRequest
-from capgame.levels.yaml.writer import format_flow
-from capgame.nemesis.faults import Fault
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.pacing import AFTER_REPAIR_US, MAX_OVERRUN_US, time_after
-from capgame.playground.quick_faults import EndFaults, FaultChange, apply_change
+from capgame.playground.quick_faults import FaultChange, apply_change
 from capgame.playground.request_list import with_request
 from capgame.playground.state import PlaygroundState
-from capgame.values.units import SECOND_US, format_duration
+from capgame.values.units import MINUTE_US, SECOND_US, format_duration
 from capgame.views.experiment.steps import has_traffic, list_steps
 
 NewStep = ManualRequest | FaultChange
@@ -49,35 +38,15 @@ def insert_step(text: str, step: NewStep, at: int) -> str:
 
 def with_time_after(text: str, at: int) -> str:
     """Return the text with a longer shift if it ends soon after `at`, and can be longer."""
-    duration_us = PlaygroundState(text).level.duration_us
-    if at + SPARE_US < duration_us or duration_us == DURATION_MAX_US:
-        return text
-    longer_us = max(2 * duration_us, (at + 2 * SPARE_US) // SECOND_US * SECOND_US)
-    return replace_keys(text, {"duration": format_duration(min(DURATION_MAX_US, longer_us))})
+    level = PlaygroundState(text).level
+    duration_us = duration_for(level, at)
+    return text if duration_us == level.duration_us else replace_keys(text, {"duration": format_duration(duration_us)})
 
 
-def extended_level(level: Level, step: NewStep, at: int) -> Level | None:
-    """Return None unless this is the last step, nothing else changes, and the lists have one line for each item."""
-    is_last = all(other.at < at for other in list_steps(level)[-1:]) and at + SPARE_US < level.duration_us
-    if not is_last or level.plays or level.products or level.forecast or varies_by_night(level):
-        return None
-    if isinstance(step, ManualRequest):
-        step = replace(step, at=at)
-        source = _append(level.source, "requests", len(level.requests), step.as_keys())
-        level = replace(level, requests=(*level.requests, step))
-    elif isinstance(step, EndFaults):
-        source, level = _end_faults(level, [active.fault for active in step.faults], at)
-    else:
-        source = _append(level.source, "faults", len(level.faults), {"at": format_duration(at), step.kind: step.target})
-        level = replace(level, faults=(*level.faults, Fault(at, step.kind, step.target)))
-    return None if source is None else replace(level, source=source, hash=compute_level_hash(level))
-
-
-def extend_session(session: Session, config: RunConfig, step: NewStep, at: int) -> None:
-    """Go on as if the step, which `config` has, had been in the level from the start. Raises BadInput."""
-    session.extend(config)
-    for active in step.faults if isinstance(step, EndFaults) else ():
-        session.nemesis.end_early(active, at)
+def adds_step_soon(old: Level, new: Level, now: int) -> bool:
+    """Return whether `new` has more steps than `old` in the second after `now`."""
+    before, after = (sum(0 < step.at - now <= SECOND_US for step in list_steps(level)) for level in (old, new))
+    return after > before
 
 
 def _postpone(level: Level, at: int) -> str:
@@ -102,28 +71,7 @@ def _postpone(level: Level, at: int) -> str:
     )
 
 
-def _find_list(text: str, name: str, count: int) -> re.Match[str] | None:
-    """Match a top-level list as `format_block` writes it. The group has its lines."""
-    return re.search(rf"^{name}:\n((?:  - {{[^#\n]*}}\n){{{count}}})", text, re.MULTILINE)
-
-
-def _append(text: str, name: str, count: int, keys: dict[str, str]) -> str | None:
-    if not count:
-        return replace_keys(text, {name: [keys]})
-    found = _find_list(text, name, count)
-    return f"{text[: found.end()]}  - {format_flow(keys)}\n{text[found.end() :]}" if found else None
-
-
-def _end_faults(level: Level, ending: list[Fault], at: int) -> tuple[str | None, Level]:
-    text, faults = level.source, list(level.faults)
-    if not (found := _find_list(text, "faults", len(faults))):
-        return None, level
-    lines = found[1].splitlines(keepends=True)
-    for index, fault in enumerate(faults):
-        if fault in ending:
-            start, target = {"at": format_duration(fault.at)}, {str(fault.word): fault.target}
-            if lines[index] != f"  - {format_flow(start | target)}\n":  # it has options, which an end might contradict
-                return None, level
-            lines[index] = f"  - {format_flow(start | {'for': format_duration(at - fault.at)} | target)}\n"
-            faults[index] = replace(fault, for_us=at - fault.at)
-    return text[: found.start(1)] + "".join(lines) + text[found.end() :], replace(level, faults=tuple(faults))
+def duration_for(level: Level, at: int) -> int:
+    if at + SPARE_US < level.duration_us:
+        return level.duration_us
+    return min(DURATION_MAX_US, (at + SPARE_US) // MINUTE_US * MINUTE_US + MINUTE_US)

@@ -22,7 +22,8 @@ from capgame.playground.state import (
     resume_time_after_edit,
     without_overruled_tuning,
 )
-from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
+from capgame.playground.traffic import with_traffic, without_traffic
+from capgame.views.experiment.steps import has_traffic
 
 S = 1_000_000
 REGIONS = "us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 2/s}"
@@ -121,5 +122,5 @@ def test_a_node_is_offered_only_faults_that_would_change_something(fault, offere
 
 def test_traffic_comes_back_at_its_earlier_rates():
     silent = without_traffic(TEXT)
-    assert (has_traffic(TEXT), has_traffic(silent)) == (True, False)
-    assert load_text(with_traffic(silent, [silent, TEXT])).cluster == load_text(TEXT).cluster
+    assert (has_traffic(load_text(TEXT)), has_traffic(load_text(silent))) == (True, False)
+    assert load_text(with_traffic(silent, TEXT)).cluster == load_text(TEXT).cluster

@@ -7,7 +7,7 @@ from players import Player, playing
 from quotes import quote
 
 from capgame.i18n import tr
-from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
+from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
@@ -17,7 +17,7 @@ from capgame.values.units import SECOND_US, WHOLE_PPM
 
 pytestmark = pytest.mark.slow
 SMALL = (80, 24)
-SHORT = PlaygroundState(level_text_from_form({**NEW_PLAYGROUND, "length": "8s"}))
+SHORT = PlaygroundState(level_text_from_form({"machines": "3+2", "length": "8s"}))
 
 
 async def next_screen(player: Player, before: object = None) -> PlaygroundScreen:
@@ -53,20 +53,10 @@ def active_faults(screen: PlaygroundScreen) -> list[str]:
     return [f"{active.fault.word} {active.target}" for active in screen.live.session.nemesis.active]
 
 
-async def test_the_playground_opens_running_with_data_and_its_model(tmp_path):
-    async with playing(tmp_path, size=SMALL, won=True) as player:
-        await player.press("b")
-        screen = await next_screen(player)
-        assert screen.live.running
-        assert [screen.view.copy_at(node.name) is not None for node in screen.view.nodes] == [True] * 5
-        assert quote("playground.model-linearizable") in player.text
-        assert quote("playground.welcome-tag") in player.text
-
-
 async def test_thirteen_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
-        await player.press("N", "q", "down", "5", "down", "1", "down", "1", "down", "left", "enter")
+        await player.press("N", "q", "down", "5", "down", "1", "down", "1", "enter")
         screen = await next_screen(player, screen)
         await player.press("H")
         screen = await next_screen(player, screen)
@@ -117,7 +107,7 @@ async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
         screen = await next_screen(player, screen)
         assert (active_faults(screen), screen.live.running) == (["cut n4 | n5"], False)
         assert not screen.view.is_simple
-        await player.press("5", "enter")
+        await player.press("5", "H")
         screen = await next_screen(player, screen)
         assert (active_faults(screen), screen.live.running) == ([], False)
         await player.press("2", "z")

@@ -15,21 +15,20 @@ from capgame.playground.drafts import DraftStore
 from capgame.playground.fault_list import add_fault
 from capgame.playground.request_list import with_request
 from capgame.playground.state import PlaygroundState
-from capgame.playground.traffic import has_traffic, with_traffic, without_traffic
+from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.sim.stepped import run_stepped
-from capgame.tui.debrief.screen import DebriefScreen
-from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form import FormState
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground as playground
 from capgame.values.units import SECOND_US
+from capgame.views.experiment.steps import has_traffic
 
 QUIET = level_text_from_form({"customers": "0/s", "length": "6s"})
 CUT = add_fault(QUIET, {"at": "1s", "cut": "us | eu"})
-WRITE = {"at": "2s", "to": "n1", "op": "write", "key": "mine", "value": "7"}
-READ = {"at": "3s", "to": "n3", "op": "read", "key": "mine"}
+WRITE = {"at": "2s", "to": "n1", "op": "write", "key": "x", "value": "7"}
+READ = {"at": "3s", "to": "n3", "op": "read", "key": "x"}
 
 
 async def settled(player):
@@ -57,20 +56,21 @@ async def form(player, key, *keys):
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):
     async with playing(tmp_path, size=size) as player:
-        await open_playground(player, QUIET)
+        await open_playground(player, level_text_from_form({"customers": "1/s", "length": "6s"}))
         await player.frames(1, real_us=SECOND_US)
         await player.press("space")
-        assert " R " in player.text.splitlines()[-3]
         screen = await form(player, "R", "left")
         await player.frames(8)
         assert not screen.live.running
         assert screen.live.session.request_report(0).operation.completion is OK
-        for words in ("write(mine, 1)", "ok, from n1", "no anomaly so far", "n1=1", "n3  → n1  Write"):
+        assert "n3: write 1 → ok" in player.text
+        await player.press("right_square_bracket")
+        for words in ("write(x, 1)", "ok, from n1", "no anomaly so far", "n1=1", "n3  → n1  forward"):
             assert words in player.text
         await player.click(quote("keys.close"))
-        assert "write(mine, 1)" not in player.text
+        assert "write(x, 1)" not in player.text
         await player.press("right_square_bracket")
-        assert "write(mine, 1)" in player.text
+        assert "write(x, 1)" in player.text
 
 
 @pytest.mark.slow
@@ -78,7 +78,7 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
     monkeypatch.chdir(tmp_path)
     async with playing(tmp_path) as player:
         await open_playground(player, with_request(with_request(CUT, WRITE), READ))
-        await player.frames(4, real_us=SECOND_US)
+        await player.press("enter", "enter", "enter", "enter", "right_square_bracket")
         assert "failed after" in player.text
         await form(player, "W", "c", "r")
         for words in ("0, from n3", "stale-read", "n1=7  n2=7  n3=0"):
@@ -86,7 +86,8 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
         await player.press("ctrl+r")
         await settled(player)
         assert "It is sent when" in player.text
-        await player.frames(4, real_us=SECOND_US)
+        await player.press("enter", "enter", "enter", "enter")
+        await player.frames(1)
         assert "stale-read" in player.text
         await form(player, "ctrl+s")
         await player.until((tmp_path / "my-shift.yaml").exists)
@@ -99,8 +100,7 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
 async def test_a_request_is_removed_and_restored(tmp_path):
     async with playing(tmp_path) as player:
         await open_playground(player, with_request(with_request(QUIET, WRITE), READ))
-        await player.frames(4, real_us=SECOND_US)
-        await player.press("left_square_bracket", "delete")
+        await player.press("enter", "enter", "left_square_bracket", "left_square_bracket", "delete")
         screen = await settled(player)
         assert [request.operation for request in screen.live.session.level.requests] == ["read"]
         assert "1 request was removed" in player.text
@@ -116,22 +116,23 @@ async def test_manual_write_value_is_unique_and_traffic_can_be_toggled(tmp_path)
         screen = await form(player, "R", "down", "down", "down", "2")
         await player.frames(1, real_us=SECOND_US)
         operations = screen.live.session.judge.history.operations
-        assert [op.key for op in operations if op.f == "write" and op.value == 2] == ["mine"]
+        assert [op.key for op in operations if op.f == "write" and op.value == 2] == ["x"]
         await player.press("G")
-        assert [op.key for op in (await settled(player)).live.session.judge.history.operations] == ["mine"]
+        assert [op.key for op in (await settled(player)).live.session.judge.history.operations] == ["x"]
         await player.press("G")
         assert len((await settled(player)).live.session.judge.history.operations) > 50
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("text", [QUIET, with_request(CUT, READ)], ids=["nothing asked", "one request"])
-async def test_a_shift_without_traffic_has_a_debrief(tmp_path, text):
+async def test_a_shift_without_traffic_grows_instead_of_ending(tmp_path, text):
     async with playing(tmp_path) as player:
         await open_playground(player, text)
-        await player.frames(9, real_us=SECOND_US)
-        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
-        await player.press("e")
-        await player.until(lambda: isinstance(player.app.screen, DebriefScreen))
+        await player.press("space")
+        await player.frames(20, real_us=SECOND_US)
+        session = (await settled(player)).live.session
+        assert (session.now, session.over) == (6 * SECOND_US, False)
+        assert session.duration > 30 * SECOND_US
 
 
 @pytest.mark.slow
@@ -165,6 +166,6 @@ def test_requests_that_no_longer_fit_are_removed_with_a_notice(change, left):
 def test_restoring_traffic_restores_the_level_hash(level):
     text = find_level(level).source
     quiet = without_traffic(text)
-    assert not has_traffic(quiet)
-    assert load_text(with_traffic(quiet, [quiet, text])).hash == find_level(level).hash
-    assert has_traffic(with_traffic(quiet))
+    assert not has_traffic(load_text(quiet))
+    assert load_text(with_traffic(quiet, text)).hash == find_level(level).hash
+    assert has_traffic(load_text(with_traffic(quiet)))

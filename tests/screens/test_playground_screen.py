@@ -25,7 +25,7 @@ from capgame.tui.home.screen import HomeScreen
 from capgame.tui.playground.comparison_screen import StrategyComparisonScreen
 from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.screen import PlaygroundScreen
-from capgame.tui.playground.start import open_playground, open_smallest_cluster
+from capgame.tui.playground.start import open_playground
 
 S = 1_000_000
 
@@ -41,7 +41,7 @@ async def built(player: Player) -> PlaygroundScreen:
 
 
 async def begin(player: Player) -> PlaygroundScreen:
-    player.app.switch_screen(open_smallest_cluster(player.app, "raft"))
+    player.app.switch_screen(open_playground(player.app, PlaygroundState(begin_text({}))))
     return await built(player)
 
 
@@ -179,11 +179,13 @@ async def test_saved_path_is_shown_in_full_and_the_level_opens_by_a_key(
 
 
 @pytest.mark.slow
-async def test_finished_run_opens_the_comparison_and_can_be_rewound(tmp_path: Path) -> None:
+async def test_finished_run_offers_the_comparison_and_can_be_rewound(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         player.app.switch_screen(open_playground(player.app, PlaygroundState(begin_text({"length": "10s"}))))
         await built(player)
         await player.frames(15, real_us=S)
+        assert quote("sandbox.over") in player.text
+        await player.press("V")
         await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
         await player.press("e")
         assert isinstance(player.app.screen, DebriefScreen)
@@ -198,7 +200,10 @@ async def test_finished_run_opens_the_comparison_and_can_be_rewound(tmp_path: Pa
         assert 8 * S <= player.app.screen.live.session.now < 10 * S
         player.app.screen.attempt.set_running(True)
         await player.frames(5, real_us=S)
-        await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
+        assert quote("sandbox.over") in player.text
+        await player.press("H")
+        session = (await built(player)).live.session
+        assert (session.now, session.level.faults[0].at) == (10 * S, 10.1 * S)
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ from players import playing
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
-from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
+from capgame.playground.cluster_form import level_text_from_form
 from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.start import open_playground
 from capgame.tui.shift.headlines import recalled_page_headline
@@ -63,9 +63,7 @@ async def read_and_close(player):
 async def test_the_playground_pauses_to_show_the_rest(tmp_path, monkeypatch):
     monkeypatch.setattr("capgame.views.shift.builder.choose_headline", lambda _: LONG)
     async with playing(tmp_path, size=SMALL) as player:
-        await player.app.switch_screen(
-            open_playground(player.app, PlaygroundState(level_text_from_form(NEW_PLAYGROUND)))
-        )
+        await player.app.switch_screen(open_playground(player.app, PlaygroundState(level_text_from_form({}))))
         await player.until(lambda: MORE in player.text)
         await player.frames(6)
         assert player.shift.live.running

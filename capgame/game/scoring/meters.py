@@ -69,7 +69,8 @@ class Meters:
     ) -> None:
         self.tally = tally
         self._weights = weights or {}
-        self._rows = [OperationCounts(second) for second in range(-(-duration_us // SECOND_US))]
+        self._rows: list[OperationCounts] = []
+        self.lengthen(duration_us)
         self._groups = {group: SlidingWindow(GROUP_WINDOW_US) for group in groups}
         self._uptime_burn, self._truth_burn = BurnRate(BURN_WINDOW_US), BurnRate(BURN_WINDOW_US)
         self._deadlines: list[tuple[int, int]] = []  # a heap of (deadline, operation id)
@@ -155,6 +156,9 @@ class Meters:
     def seconds(self, most: int | None = None) -> tuple[OperationCounts, ...]:
         """Return copies of the rows, one per virtual second of the shift, or only the first `most`."""
         return tuple(row.copy() for row in self._rows[:most])
+
+    def lengthen(self, duration_us: int) -> None:
+        self._rows += map(OperationCounts, range(len(self._rows), -(-duration_us // SECOND_US)))
 
     def totals(self) -> OperationCounts:
         """Return the sum of all rows. Its `second` is the number of rows."""

@@ -9,7 +9,7 @@ cluster:
     eu: {nodes: n3, clients: 0/s}
   rtt: {inside: 2ms, us~eu: 80ms}
 strategies:
-  quorum: {r: 1, w: 2, sloppy: off, read-repair: off, anti-entropy-every: off}
+  quorum: {r: 1, w: 2, sloppy: off, read-repair: off, anti-entropy-every: 1m}
 workload: {kind: register, reads: 70%}
 deadline: 400ms
 duration: 90s

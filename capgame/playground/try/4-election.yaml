@@ -2,14 +2,14 @@ capgame: 1
 id: election
 title: An election
 story: The leader crashes. Who takes over, and how do they know?
-teaches: A timer runs out, and a majority votes. What if a second node crashes?
+teaches: A timer runs out, and a majority votes. Now crash a second node.
 cluster:
   regions:
     us: {nodes: n1 n2, clients: 0/s}
     eu: {nodes: n3, clients: 0/s}
   rtt: {inside: 2ms, us~eu: 80ms}
 strategies:
-  raft: {leader: n1}
+  raft: {leader: n1, pre-vote: off}
 workload: {kind: register, reads: 70%}
 deadline: 400ms
 duration: 90s

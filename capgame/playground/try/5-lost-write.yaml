@@ -1,7 +1,7 @@
 capgame: 1
 id: lost-write
 title: A failover loses a write
-story: A primary that is cut off says ok. Does the write survive a failover?
+story: A cut-off primary says ok. Does that write survive a failover?
 teaches: An ok is as safe as the copies behind it. Compare to see who waits.
 cluster:
   regions:
@@ -19,5 +19,4 @@ requests:
   - {at: 1s, to: n1, op: write, key: x, value: 1}
   - {at: 3.5s, to: n1, op: write, key: x, value: 2}
   - {at: 11s, to: n2, op: read, key: x}
-  - {at: 25s, to: n1, op: read, key: x}
 score: {uptime: 90%, correctness: 99%}

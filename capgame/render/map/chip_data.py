@@ -89,7 +89,7 @@ def _draw_named_value(canvas: Canvas, rect: Rect, picture: CopyPicture) -> bool:
         return False
     y = rect.y + (rect.height - 1) // 2
     canvas.put_right(digits.x - 1, y, Span(label, canvas.palette.text, bold=True))
-    canvas.put_right(rect.right - 1, y, *count_spans(canvas, picture.counts, _COUNT_WIDTH))
+    canvas.put_right(rect.right - 1, y, *count_spans(canvas, picture.counts, rect.right - digits.right - 1))
     return True
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import name_width
+from capgame.render.copies.drawing import count_spans
 from capgame.render.map.chip_data import (
     ROWS_WITH_COUNTS,
     PictureOptions,
@@ -116,14 +117,7 @@ def _draw_chip(
     x = _draw_name(canvas, inside, node, background) + 1
     room = inside.right - x
     if is_value_beside_name(below, picture, view):
-        least = text_width(picture.values[-1]) + 1 if picture else 0
-        details = spans_that_fit(urgent_details(canvas, node, view), room - least)
-        is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
-        reserved = (0 if below.height else least) + is_well * spans_width(details)
-        status = _status_spans(canvas, node, room - reserved, with_role=False)
-        status += spans_that_fit(details, room - spans_width(status))
-        if (room := room - spans_width(status) - bool(status)) >= least - 1:
-            canvas.put_spans(x, inside.y, value_span(canvas, node, picture, room)._replace(bold=False))
+        status = _draw_value_beside_name(canvas, Rect(x, inside.y, room, 1), node, view, has_picture=below.height > 0)
     else:
         status = _status_spans(canvas, node, room, with_role=True)
     canvas.put_right(inside.right - 1, inside.y, *status)
@@ -139,6 +133,25 @@ def _draw_chip(
             _draw_consequence_beside_name(canvas, inside, node, target, background)
     if node.name in (state.selected or {state.focus or (view.requests.target if view.requests else "")}):
         _draw_focus(canvas, rect)
+
+
+def _draw_value_beside_name(
+    canvas: Canvas, row: Rect, node: NodeView, view: ShiftView, *, has_picture: bool
+) -> list[Span]:
+    """Return the status that goes at the end of the row."""
+    picture, room = view.copy_at(node.name), row.width
+    least = text_width(picture.values[-1]) + 1 if picture else 0
+    details = spans_that_fit(urgent_details(canvas, node, view), room - least)
+    is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
+    reserved = (0 if has_picture else least) + is_well * spans_width(details)
+    status = _status_spans(canvas, node, room - reserved, with_role=False)
+    status += spans_that_fit(details, room - spans_width(status))
+    if picture and view.is_experiment and not has_picture:
+        spare = room - spans_width(status) - text_width(picture.values[0]) - 2
+        status = [*count_spans(canvas, picture.counts, spare), *[Span(" ")] * bool(status), *status]
+    if (room := room - spans_width(status) - bool(status)) >= least - 1:
+        canvas.put_spans(row.x, row.y, value_span(canvas, node, picture, room)._replace(bold=False))
+    return status
 
 
 def _draw_chip_frame(canvas: Canvas, rect: Rect, node: NodeView, background: str) -> None:

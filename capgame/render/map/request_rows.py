@@ -45,12 +45,11 @@ def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsV
 def _answer_span(canvas: Canvas, node: NodeActivity, width: int) -> Span:
     palette, answer = canvas.palette, node.answer
     if not answer.text:
-        return Span(clip(f"{node.request} …", width), palette.you, bold=True)
+        return Span(clip(node.wordings[0], width), palette.you, bold=True)
     colours = {FailureMode.WRONG: palette.wrong, FailureMode.UNANSWERED: palette.unanswered}
     colour = colours.get(answer.harm, palette.ok) if node.is_recent or answer.verdict else palette.muted
-    texts = (*(f"{node.request} → {text}" for text in answer.wordings), *answer.wordings)
     shortest = f"✕ {answer.verdict}" if answer.verdict else answer.text
-    return Span(first_that_fits(width, *texts) or clip(shortest, width), colour, bold=node.is_recent)
+    return Span(first_that_fits(width, *node.wordings) or clip(shortest, width), colour, bold=node.is_recent)
 
 
 def _button_spans(canvas: Canvas, name: str, requests: RequestsView, width: int) -> list[Span]:

@@ -17,6 +17,7 @@ from capgame.render.text import clip, pad, text_width, wrap
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock
 from capgame.views.experiment.answers import format_state
+from capgame.views.wording.messages import message_label
 
 MIN_TWO_COLUMN_WIDTH = 70  # from this width on, the path gets its own column
 PATH_WIDTH = 35
@@ -168,7 +169,8 @@ def _hop_line(palette: Palette, hop: RequestHop, since_us: int, width: int) -> _
     ms = (hop.sent_us - since_us) // 1000
     you = tr("requests.you")
     when = Span(f"{ms:>3} ms " if ms < 1000 else f"{ms / 1000:>4.1f} s ", palette.muted)
-    ends = f"{pad(hop.source or you, 3)} {'✕' if hop.lost else '→'} {pad(hop.target or you, 3)} {hop.class_name}"
+    label = message_label(hop.kind, hop.class_name) if hop.source else tr("requests.key-send-brief")
+    ends = f"{pad(hop.source or you, 3)} {'✕' if hop.lost else '→'} {pad(hop.target or you, 3)} {label}"
     if hop.lost:
         colour = palette.fault
     elif hop.carries_request or hop.target is None:

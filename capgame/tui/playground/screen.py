@@ -19,6 +19,7 @@ from textual.binding import Binding
 from textual.message import Message
 
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.drafts import DraftStore
 from capgame.playground.fault_list import reduce_to_one_cause
@@ -186,7 +187,11 @@ class PlaygroundScreen(ShiftScreen):
 
     async def frame(self, real_us: int) -> None:
         self._clock.follow_moves()
+        if self.workshop.is_replaying and self._state.settling:
+            return
         await super().frame(real_us)
+        if self._state.settling and self.view.is_experiment and self.view.duration < DURATION_MAX_US:
+            self.run_before_input(self.workshop.lengthen())
         self._show_request()
 
     def repaint(self) -> None:

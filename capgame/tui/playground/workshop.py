@@ -23,6 +23,7 @@ from capgame.playground.cleanup import (
 from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level
 from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
+from capgame.playground.extension import extend_session, extended_level
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.own_levels import register_own_level
 from capgame.playground.quick_faults import apply_change, toggle_partition
@@ -34,7 +35,7 @@ from capgame.playground.state import (
     with_unlimited_moves,
     without_overruled_tuning,
 )
-from capgame.playground.step_edits import NewStep, extend_session, extended_level, with_step
+from capgame.playground.step_edits import NewStep, adds_step_soon, with_step, with_time_after
 from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
@@ -64,7 +65,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.values.units import SECOND_US, TENTH_US
-from capgame.views.experiment.steps import has_traffic, list_steps
+from capgame.views.experiment.steps import has_traffic
 from capgame.views.shift.view import Headline
 
 FAULT_SHIFT_US = {"earlier": -SECOND_US, "later": SECOND_US}
@@ -220,6 +221,11 @@ class Workshop:
         changed = stage._replace(text=text, at=at if self.stays_paused else stage.at)
         warning = banners.plays_removed_banner(describe_dropped(self._text, text))
         await self._replay(changed, (*self._undo_stack, stage), banner=warning)
+
+    async def lengthen(self) -> None:
+        """Go on with an experiment that has reached the end of its shift."""
+        stage = self.stage
+        await self._replay(stage._replace(text=with_time_after(self._text, stage.at)), self._undo_stack)
 
     async def play_next_step(self) -> None:
         live = self._screen.live
@@ -488,7 +494,7 @@ class Workshop:
         )  # keep a warning that may not have been read yet
         stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or unread
         edited = PlaygroundState(text, without_overruled_tuning(stage, text), resume_time_after_edit(stage, text))
-        self._plays_next = len(list_steps(edited.level)) > len(list_steps(stage.level))
+        self._plays_next = adds_step_soon(stage.level, edited.level, edited.at)
         await self._replay(edited, (*self._undo_stack, stage), banner=banner)
 
     async def _undo_or_redo(self, command: str) -> None:

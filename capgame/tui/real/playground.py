@@ -16,8 +16,9 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cleanup import describe_first_problem
+from capgame.playground.extension import extend_session
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_edits import NewStep, extend_session, insert_step
+from capgame.playground.step_edits import NewStep, insert_step
 from capgame.real import BACKENDS
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY

@@ -2,7 +2,7 @@
 
 1. A message on a request's path matters until the answer, and afterwards if it brings the update to a replica.
 2. Any other matters if it is part of an election, or follows a fault or a move. Heartbeats and their acks never do.
-3. A repeat matters only after the next fault or move, or a node that is cut off would never leave the stage.
+3. A repeat matters only after the next fault or move, or a node that is cut off would slow every later step.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from collections import deque
 from collections.abc import Hashable, Sequence
 from typing import NamedTuple
 
+from capgame.game.operator.console import MoveRecord
 from capgame.game.request_path import RequestPath
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
@@ -67,12 +68,23 @@ class Activity:
         return self.steps[taken] if (taken := self.steps_taken) < len(self.steps) else None
 
     @property
+    def last_move(self) -> MoveRecord | None:
+        """The player's last move, unless a step has followed."""
+        step, moves = self.last_step, self.session.operator.records
+        move = next((record for record in reversed(moves) if record.accepted), None)
+        return move if move and (step is None or move.at >= step.at) else None
+
+    @property
     def follows_change(self) -> bool:
         """Whether a fault's start or end, or a move, came after the last request."""
-        step, moves = self.last_step, self.session.operator.records
-        if step is None or (moves and moves[-1].at >= step.at):
-            return bool(moves)
-        return not isinstance(step.event, ManualRequest)
+        step = self.last_step
+        return bool(self.last_move or (step and not isinstance(step.event, ManualRequest)))
+
+    @property
+    def new_leader(self) -> str:
+        """The node that has taken over since the last step or move, if any."""
+        action, takeovers = self.last_move or self.last_step, self.service.cluster.takeovers
+        return takeovers[-1].node if action and takeovers and takeovers[-1].at > action.at else ""
 
     @property
     def in_flight(self) -> list[ShownMessage]:
@@ -87,8 +99,6 @@ class Activity:
 
     def countdown(self) -> Timer | None:
         """Return the first timer to run out because of the last fault or move, unless its node has already acted."""
-        if not self.follows_change:
-            return None
         self._forget_after_change()
         inspector, machines = self.service.inspector, self.service.cluster.machines
         names = (name for name, machine in machines.items() if name not in self._candidates and not machine.paused)
@@ -117,10 +127,11 @@ class Activity:
         self.message_count += 1
 
     def _matters_by_itself(self, message: ShownMessage) -> bool:
+        question = message.sent.trigger if message.kind is MessageKind.ACK else message.sent
+        if question and self.service.inspector.message_kind(question.payload) is MessageKind.CONFIRM:
+            return self.unanswered > 0  # a path learns of this round only when it is over
         if message.kind in (MessageKind.HEARTBEAT, MessageKind.ACK):
             return False
-        if message.kind is MessageKind.CONFIRM:  # a path learns of this round only when it is over
-            return self.unanswered > 0
         return message.kind in ELECTION_KINDS or self.follows_change
 
     def _count_changes(self) -> tuple[int, int]:

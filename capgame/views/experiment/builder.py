@@ -11,6 +11,7 @@ from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
+from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import Answer, describe_answer
@@ -30,12 +31,14 @@ from capgame.views.shift.view import ReplicaStatus, ShiftView
 from capgame.views.wording.messages import describe_sending, message_label
 from capgame.workloads.base import ArgumentKind, Workload
 
+RECENT_US = 5 * SECOND_US
+
 
 def with_requests(view: ShiftView, session: Session, target: str, activity: Activity | None = None) -> ShiftView:
     """`activity` is that of an experiment. If `target` takes no requests, the first node that does is chosen."""
     service, members = session.service, session.cluster.members
     sent = service.requests.recent
-    since_us = max((own.request.at for own in sent), default=0)
+    since_us = session.now - RECENT_US
     if activity is not None and activity.last_step is not None:
         since_us = activity.last_step.at
     nodes = {node.name: NodeActivity(takes_requests=node.name in members) for node in view.nodes}
@@ -44,6 +47,10 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
         nodes[name] = NodeActivity(describe_request(own.request), _answer(view, service, own), is_recent)
     requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
     if activity is None:
+        if sent and nodes[name := sent[-1].request.node].is_recent:  # its chip may be too small for the answer
+            requests = replace(
+                requests, caption=tr("experiment.step-request", node=name, request=nodes[name].wordings[0])
+            )
         return replace(view, requests=requests)
     step = activity.next_step
     requests = replace(
@@ -101,8 +108,7 @@ def _answer(view: ShiftView, service: Service, sent: SentRequest) -> Answer:
 
 def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[str, NodeActivity]:
     service, inspector = activity.service, activity.service.inspector
-    # A leader's votes are old news once a request has followed.
-    voted = (name for name, status in service.statuses().items() if activity.follows_change or not status.leads)
+    voted = (name for name, status in service.statuses().items() if name == activity.new_leader or not status.leads)
     tallies = {name: inspector.votes(name) for name in voted}
     recent = service.requests.recent
     for sent in recent:

@@ -12,7 +12,7 @@ from capgame.views.experiment.quorums import last_quorums
 from capgame.views.experiment.view import NodeActivity
 from capgame.views.shift.view import Headline, ShiftView
 
-MAX_QUESTION_LENGTH = 70  # a longer story is shown only before the first step
+MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step
 
 
 def experiment_headline(view: ShiftView, activity: Activity, nodes: Mapping[str, NodeActivity]) -> Headline:
@@ -29,6 +29,8 @@ def experiment_headline(view: ShiftView, activity: Activity, nodes: Mapping[str,
         else tr("playground.heading-moves")
     )
     is_wrong = any(node.is_recent and node.answer.harm is FailureMode.WRONG for node in nodes.values())
+    if leader := activity.new_leader:
+        outcome = join_sentences(outcome, tr("experiment.took-over", node=leader))
     if view.differing_pairs and activity.follows_change:
         outcome = join_sentences(outcome, tr("experiment.copies-differ"))
     text = _lines(tr_prose(question) if len(question) <= MAX_QUESTION_LENGTH else "", outcome)
@@ -40,29 +42,24 @@ def _lines(*lines: str) -> str:
 
 
 def _describe_change(activity: Activity) -> str:
-    step, moves = activity.last_step, activity.session.operator.records
-    if step is None or (moves and moves[-1].at >= step.at):
-        at, label = moves[-1].at, moves[-1].move.text
-    else:
-        at, label = step.at, tr("experiment.healed") if step.is_heal else step.label
-    leaders = [tr("experiment.took-over", node=own.node) for own in activity.service.cluster.takeovers if own.at > at]
-    return join_sentences(punctuate("{}.", label), *leaders[-1:])
+    if move := activity.last_move:
+        return punctuate("{}.", move.move.text)
+    step = activity.steps[activity.steps_taken - 1]
+    return punctuate("{}.", tr("experiment.healed") if step.is_heal else step.label)
 
 
 def _describe_request(activity: Activity, nodes: Mapping[str, NodeActivity]) -> str:
     if not (recent := activity.service.requests.recent):  # the step was another product's
         return ""
     request, op, _ = recent[-1]
-    node = nodes[request.node]
-    label = tr("experiment.step-request", node=request.node, request=node.request)
+    outcome = tr("experiment.step-request", node=request.node, request=nodes[request.node].wordings[0])
     if op.completion is None:
-        return f"{label} …"
+        return outcome
     write, read = last_quorums(activity.service)
     if write and read:
         both = [name for name in read if name in write]
         overlap = tr("experiment.overlap", nodes=join_names(both)) if both else tr("experiment.no-overlap")
         return join_sentences(tr("experiment.quorums", write=" ".join(write), read=" ".join(read)), overlap)
-    outcome = f"{label} → {node.answer.wordings[0]}"
     if op.completion is OK and not op.no:
         return punctuate("{}.", outcome)
     return punctuate("{} ({}).", outcome, tr_reason(op.no or op.why) or tr("requests.timed-out"))

@@ -10,7 +10,9 @@ from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest, format_request_value
 from capgame.nemesis.descriptions import fault_label
 from capgame.nemesis.faults import Fault
+from capgame.nemesis.kinds import FaultKind
 from capgame.values.sequential import CANCEL, RESERVE
+from capgame.views.wording.regions import capitalize_regions
 
 DEFAULT_KEY = "x"  # customers never use it
 _VERBS = (
@@ -24,6 +26,7 @@ class Step(NamedTuple):
     event: ManualRequest | Fault
     position: int  # in the level's requests, or in its faults
     ends: bool = False  # it is the end of the fault
+    regions: tuple[str, ...] = ()  # the level's, which a label capitalizes
 
     @property
     def is_heal(self) -> bool:
@@ -35,9 +38,12 @@ class Step(NamedTuple):
         event = self.event
         if isinstance(event, ManualRequest):
             return tr("experiment.step-request", node=event.node, request=describe_request(event))
+        label = capitalize_regions(fault_label(event), event.target, self.regions)
         if not self.ends:
-            return fault_label(event)
-        return tr("experiment.heal") if self.is_heal else tr("playground.would-end", faults=fault_label(event))
+            return label
+        if event.word in (FaultKind.CRASH, FaultKind.PAUSE):
+            return tr("experiment.back", nodes=event.target)
+        return tr("experiment.heal") if self.is_heal else tr("playground.would-end", faults=label)
 
 
 def has_traffic(level: Level) -> bool:
@@ -46,10 +52,14 @@ def has_traffic(level: Level) -> bool:
 
 def list_steps(level: Level) -> list[Step]:
     """Return the steps within the shift, in the order in which they happen."""
-    faults = list(enumerate(level.faults))
+    faults, regions = list(enumerate(level.faults)), tuple(region.name for region in level.cluster.regions)
     steps = [
-        *(Step(fault.at + fault.for_us, fault, index, ends=True) for index, fault in faults if fault.for_us),
-        *(Step(fault.at, fault, index) for index, fault in faults),
+        *(
+            Step(fault.at + fault.for_us, fault, index, ends=True, regions=regions)
+            for index, fault in faults
+            if fault.for_us
+        ),
+        *(Step(fault.at, fault, index, regions=regions) for index, fault in faults),
         *(Step(request.at, request, index) for index, request in enumerate(level.requests)),
     ]
     return sorted((step for step in steps if step.at < level.duration_us), key=lambda step: step.at)

@@ -21,11 +21,18 @@ class Button(NamedTuple):
 class NodeActivity(NamedTuple):
     request: str = ""  # the last one that was sent to this node: "write 7"
     answer: Answer = Answer("")
-    is_recent: bool = False  # no later step has begun since it was answered
+    is_recent: bool = False  # it was answered since the last step or, with traffic, a moment ago
     tally: Tally | None = None
     timer: Timer | None = None
     quorums: str = ""  # "W", "R" or "WR": it answered the last write, the read after that, or both
     takes_requests: bool = True
+
+    @property
+    def wordings(self) -> tuple[str, ...]:
+        """The request with its answer, longest first."""
+        if not self.answer.text:
+            return (f"{self.request} …",)
+        return (*(f"{self.request} → {text}" for text in self.answer.wordings), *self.answer.wordings)
 
 
 class LabelledMessage(NamedTuple):
@@ -41,8 +48,8 @@ class RequestsView:
     buttons: tuple[Button, ...]
     target: str  # the node that the buttons' keys apply to
     nodes: Mapping[str, NodeActivity]
+    caption: str = ""  # of the newest message in flight or, with traffic, of a recent answer
     # Only without traffic:
     is_experiment: bool = False
     messages: tuple[LabelledMessage, ...] = ()
-    caption: str = ""  # of the newest message in flight
     next_step: str = ""  # the label of the level's next step, if it has one

@@ -48,6 +48,8 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
     for standing, by_key in sight.groups.items():
         for key in by_key if standing.lacking else ():
             standings.setdefault(key, []).append(standing)
+    if not sight.has_traffic:
+        standings = {key: standings.get(key) or _unacknowledged(sight, key, own) for key, own in copies.items()}
     leaks = _recent_leaks(sight)
     marks = [_marks(sight, own, standings.get(key, []), leaks.get(key, set())) for key, own in copies.items()]
     differing = sorted({row for row in marks if not {*row} <= {Mark.SHARED, Mark.ABSENT}})
@@ -79,7 +81,8 @@ def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPictur
     """Show the number that the player wrote, and not what a level's story makes of it."""
     value = (sight.tracker.copies.get(key) or _untouched(sight, key)).values.get(picture.node)
     if value is None:
-        return picture
+        is_elsewhere = not (sight.has_traffic or sight.probe.stores(picture.node, key))
+        return picture._replace(values=(tr("experiment.not-stored", key=key), "–")) if is_elsewhere else picture
     large = str(value) if picture.large and sight.keys == [key] else ""
     return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
 
@@ -92,6 +95,15 @@ def _without_number(count: Count) -> Count:
 def _untouched(sight: Sight, key: str) -> KeyCopies:
     initial = sight.service.workload.sequential.initial
     return KeyCopies({node: initial for node in sight.nodes if sight.probe.stores(node, key)})
+
+
+def _unacknowledged(sight: Sight, key: str, copies: KeyCopies) -> list[Standing]:
+    """Values can differ without a gap: by a write that got no answer, or that a log has yet to apply."""
+    if len({*copies.values.values()}) < 2:
+        return []
+    writer = sight.tracker.indexes[key].writer
+    ids = {node: write.id if (write := writer(value)) else 0 for node, value in copies.values.items()}
+    return [Standing(Mark.MISSING, lacking=frozenset(node for node in ids if ids[node] < max(ids.values())))]
 
 
 def _marks(sight: Sight, copies: KeyCopies, standings: list[Standing], leakers: set[str]) -> tuple[Mark, ...]:

@@ -1,0 +1,204 @@
+"""An experiment plays each step, shows its mechanism, and is the same run as its level's text."""
+
+from dataclasses import replace
+
+import pytest
+from experiments import Experiment
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+import capgame
+from capgame.errors import BadInput
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_text
+from capgame.levels.sections.requests import ManualRequest
+from capgame.playground.cluster_form import supported_workloads
+from capgame.playground.experiments import shipped_experiments
+from capgame.playground.extension import extended_level
+from capgame.playground.step_edits import with_step
+from capgame.render.glyphs import RenderMode
+from capgame.sim.stepped import run_stepped
+from capgame.strategies.crdt import Crdt
+from capgame.strategies.inspector import ReplicaInspector
+from capgame.views.experiment.steps import list_steps
+
+STRATEGIES = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
+CUT = "cut eu | us"
+ACTIONS = ("write n1", "write n3", "read n2", "read n3", CUT, "crash n1", "pause n2", "heal")
+TRY = {level.id: level for level in shipped_experiments()}
+READ = ManualRequest(0, "n2", "read", "x")
+
+
+def routes(views):
+    return list(dict.fromkeys((own.source, own.target, own.label) for view in views for own in view.requests.messages))
+
+
+def answer(experiment, node):
+    return experiment.view.requests.nodes[node].answer.marked
+
+
+@settings(max_examples=30)
+@given(
+    st.sampled_from(STRATEGIES), st.lists(st.tuples(st.sampled_from(ACTIONS), st.booleans()), min_size=1, max_size=8)
+)
+def test_steps_added_to_a_running_session_equal_a_headless_run_of_the_text(strategy, actions):
+    experiment = Experiment(strategy=strategy, length="10s")
+    for action, races in actions:
+        if action == "heal" and not experiment.session.nemesis.active:
+            continue
+        experiment.begin(action)
+        run_stepped(experiment.pacer.advance(300_000) if races else experiment.pacer.finish())
+        experiment.screen()
+    level, session = load_text(experiment.level.source, "playground"), experiment.session
+    assert experiment.level == level
+    run_stepped(session.advance(session.now + 1_000_000))
+    fresh = run_level(level, until_us=session.now).session
+    assert session.timeline.trace.digests == fresh.timeline.trace.digests
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_unhurried_steps_have_the_same_times_under_every_strategy(strategy):
+    experiment = Experiment(strategy=strategy).do("write n3", CUT, "write n1", "read n3", "heal", "read n1")
+    assert [step.at / 1e6 for step in list_steps(experiment.level)] == [1, 3, 9, 11, 13, 25]
+
+
+def test_a_write_at_a_follower_shows_each_hop_and_no_heartbeat():
+    experiment = Experiment().begin("write n3")
+    views = list(experiment.frames())
+    assert routes(views) == [
+        ("n3", "n1", "forward"), ("n1", "n2", "copy"), ("n1", "n3", "copy"), ("n2", "n1", "ack"),
+        ("n1", "n3", "answer"), ("n3", "n1", "ack"),
+    ]  # fmt: skip
+    assert 30 < len(views) < 50
+    assert "acks ●●○ needs 2" in experiment.screen()
+
+
+def test_a_read_at_the_leader_shows_the_round_that_confirms_it():
+    assert ("n2", "n1", "ack") in routes(Experiment().begin("read n1").frames())
+
+
+def test_a_step_taken_while_messages_fly_races_with_them():
+    experiment = Experiment().begin("write n3")
+    next(experiment.frames())
+    first, second = experiment.do("write n1").session.judge.history.operations
+    assert first.at < second.at < second.ended < first.ended
+    assert {copy.values[0] for copy in experiment.view.copies} == {"x = 1"}
+
+
+def test_an_election_takes_seven_steps_with_its_timer_and_votes():
+    views = list(Experiment().begin("crash n1").steps())
+    assert len(views) <= 7
+    assert any(node.timer and node.timer.is_overdue for node in views[0].requests.nodes.values())
+    asking = next(view for view in views if view.requests.caption == "n2 asks n1 and n3 for votes")
+    assert [view.requests.nodes["n2"].tally.replied for view in (asking, views[-1])] == [("n2",), ("n2", "n3")]
+    assert "n2 took over" in views[-1].headline.sentence
+
+
+def test_a_node_that_keeps_campaigning_does_not_slow_later_steps():
+    experiment = Experiment().begin(CUT)
+    assert {source for source, _, _ in routes(experiment.frames())} == {"n3"}
+    assert "n3" not in {source for source, _, _ in routes(experiment.begin("write n1").frames())}
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_no_action_plays_for_more_than_fifteen_seconds(strategy):
+    experiment = Experiment(strategy=strategy)
+    assert max(len(list(experiment.begin(action).frames())) for action in (CUT, "write n1", "heal", "crash n1")) < 150
+
+
+def test_a_strategy_that_describes_nothing_still_shows_its_messages(monkeypatch):
+    monkeypatch.setattr(Crdt, "inspector_class", ReplicaInspector)
+    shown = routes(Experiment(strategy="crdt").begin("write n3").frames())
+    assert [(source, target, label) for source, target, label in shown] == [
+        ("n3", "n1", "DeltaBatch"),
+        ("n3", "n2", "DeltaBatch"),
+    ]
+
+
+@pytest.mark.parametrize(("r", "marks", "read"), [(1, ["W", "W", "R"], "0 ✕ stale"), (2, ["W", "WR", "R"], "1")])
+def test_a_read_is_stale_where_its_quorum_misses_the_writes(r, marks, read):
+    experiment = Experiment(TRY["quorum-overlap"].source.replace("r: 1", f"r: {r}")).do(*["next"] * 4)
+    assert [node.quorums for node in experiment.view.requests.nodes.values()] == marks
+    assert answer(experiment, "n3") == read
+
+
+@pytest.mark.parametrize(
+    ("name", "node", "last", "counts"),
+    [
+        ("stale-read", "n3", "0 ✕ stale", {"stale-read"}),
+        ("two-writes", "n1", "2", set()),
+        ("quorum-overlap", "n3", "0 ✕ stale", {"stale-read"}),
+        ("election", "n3", "ok", set()),
+        ("lost-write", "n1", "ok ✕ lost", {"stale-read", "lost-write"}),
+        ("cost-of-consistency", "n3", "2", set()),
+    ],
+)
+def test_each_shipped_experiment_answers_its_question(name, node, last, counts):
+    level, experiment = TRY[name], Experiment(TRY[name].source)
+    for _ in list_steps(level):
+        assert level.story in experiment.screen()
+        experiment.do("next")
+    assert level.teaches in experiment.screen()
+    assert (answer(experiment, node), {*capgame.run(level).counts}) == (last, counts)
+
+
+def test_a_step_in_the_middle_moves_the_later_ones_back():
+    level = load_text(with_step(TRY["two-writes"].source, READ, 8_950_000))
+    assert [step.at / 1e6 for step in list_steps(level)] == [1, 7, 8.95, 11, 13, 25]
+
+
+def test_a_late_step_makes_the_shift_longer():
+    assert extended_level(TRY["election"], READ, 89_000_000).duration_us == 120_000_000
+    assert load_text(with_step(TRY["election"].source, READ, 89_000_000)).duration_us == 120_000_000
+
+
+@pytest.mark.parametrize(
+    "written", ["{at: 9s, to: n3, op: read, key: x}  # {late}", "at: 9s\n    to: n3\n    op: read\n    key: x"]
+)
+def test_a_list_that_is_written_another_way_gets_the_same_step(written):
+    level = load_text(TRY["stale-read"].source.replace("{at: 9s, to: n3, op: read, key: x}", written))
+    assert extended_level(level, READ, 11_000_000) is None
+    assert load_text(with_step(level.source, READ, 11_000_000)).requests == (
+        *level.requests,
+        replace(READ, at=11_000_000),
+    )
+
+
+@pytest.mark.parametrize("workload", supported_workloads("raft"))
+def test_every_workload_has_buttons_that_work_and_fit(workload):
+    experiment = Experiment(workload=workload)
+    for button in experiment.view.requests.buttons:
+        assert experiment.screen().count(button.label) >= 3
+        experiment.do(f"{button.operation} n3")
+    assert load_text(experiment.level.source, "playground") == experiment.level
+    assert all(op.completion == "ok" and not op.no for op in experiment.session.judge.history.operations)
+
+
+def test_a_ticket_can_be_cancelled_only_once():
+    with pytest.raises(BadInput, match="cancel"):
+        Experiment(workload="tickets").do("reserve n1", "cancel n1").begin("cancel n1")
+
+
+def test_two_withdrawals_overdraw_a_parted_account():
+    experiment = Experiment(strategy="crdt", workload="bank").do(CUT, "withdraw n1", "withdraw n3")
+    assert (answer(experiment, "n1"), answer(experiment, "n3")) == ("ok", "ok ✕ overdraft")
+
+
+@pytest.mark.parametrize("mode", RenderMode)
+@pytest.mark.parametrize("machines", ["2+1", "3+2", "1+1+1", "3", "5", "2+2+1"])
+def test_a_stale_answer_and_the_marks_fit_a_small_screen(machines, mode):
+    text = Experiment(strategy="crdt", machines=machines).do("cut n3 | *", "write n1", "read n3").screen(mode=mode)
+    chips = "\n".join(text.splitlines()[3:-3])
+    assert all(word in chips for word in ("stale", "behind", "ahead", "x = "))
+
+
+def test_copies_that_differ_by_an_unanswered_write_are_marked():
+    experiment = Experiment(strategy="quorum").do(CUT, "write n3")
+    assert (answer(experiment, "n3"), experiment.view.differing_pairs) == ("unknown", [("n1", "n3"), ("n2", "n3")])
+
+
+def test_the_players_key_is_named_beside_the_customers_keys():
+    experiment = Experiment(customers="5/s")
+    experiment.session.send("n1", "write", "mine", 7777, at=1_000_000)
+    run_stepped(experiment.session.advance(3_000_000))
+    assert [copy.values[0] for copy in experiment.view.copies] == 3 * ["mine = 7777"]

@@ -1,0 +1,104 @@
+"""A new user's first minutes in the playground, by keys alone and by mouse alone."""
+
+import pytest
+from players import playing
+
+from capgame.moves import VERBS
+from capgame.tui.playground.screen import PlaygroundScreen
+from capgame.tui.playground.start import open_new_playground
+from capgame.views.experiment.steps import list_steps
+
+pytestmark = pytest.mark.slow
+SIZES = pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+
+
+def playground(tmp_path, size=(80, 24)):
+    return playing(tmp_path, size=size, first_screen=open_new_playground)
+
+
+async def act(player, *inputs, by="press"):
+    """Give each input, and let any action play to its end."""
+    for each in inputs:
+        await getattr(player, by)(each)
+        await player.frames(1)
+        while isinstance(player.app.screen, PlaygroundScreen) and player.shift.live.running:
+            await player.frames(1, 1_000_000)
+
+
+def labels(player):
+    return [step.label for step in list_steps(player.shift.workshop.stage.level)]
+
+
+@SIZES
+async def test_it_opens_stopped_on_one_value_without_budgets_or_a_time_limit(tmp_path, size):
+    async with playground(tmp_path, size) as player:
+        await player.frames(3, 1_000_000)
+        assert (player.shift.view.now, player.text.count("x = "), player.text.count(" write ")) == (0, 3, 3)
+        assert not any(word in player.text for word in ("UPTIME", "1:30", "⌂"))
+        assert all(word in player.text for word in ("y share", "G  customers", "e  try", "esc home"))
+
+
+@SIZES
+@pytest.mark.parametrize(
+    ("by", "inputs"), [("press", ["e", *["enter"] * 4]), ("click", ["try…", "A stale read", *["next:"] * 3])]
+)
+async def test_five_inputs_show_a_stale_read(tmp_path, size, by, inputs):
+    async with playground(tmp_path, size) as player:
+        await act(player, *inputs, by=by)
+        assert player.text.count("read → 0 ✕ stale") == 2
+
+
+async def test_the_tutorials_keys_add_steps_to_one_session_and_undo_takes_them_back(tmp_path):
+    async with playground(tmp_path) as player:
+        session = player.shift.live.session
+        await act(player, *"wcw3rhr")
+        assert labels(player) == ["n1: write 1", "EU cut off from US", "n1: write 2", "n3: read", "heal", "n3: read"]
+        assert player.shift.live.session is session
+        assert "read → 2" in player.text
+        await act(player, "ctrl+z", "backspace")
+        assert (len(labels(player)), "read → refused" in player.text) == (4, True)
+        await act(player, "ctrl+y", "shift+tab", "w")
+        assert labels(player)[4:] == ["heal", "n2: write 3"]
+
+
+async def test_a_click_on_a_button_sends_its_request_to_its_node(tmp_path):
+    async with playground(tmp_path) as player:
+        await player.pilot.click(offset=player.where("write   read"))
+        await player.look()
+        assert labels(player) == ["n3: write 1"]
+
+
+async def test_a_request_can_be_put_between_the_steps_of_an_experiment(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "e", "1", "enter", "enter", "h", "enter")
+        assert labels(player) == ["EU cut off from US", "n1: write 1", "heal", "n3: read"]
+        assert "read → 1" in player.text
+
+
+async def test_every_move_is_in_the_menu_and_plays_like_a_step(tmp_path):
+    async with playground(tmp_path) as player:
+        verbs = {verb.verb for verb in player.shift.view.verbs if not VERBS[verb.verb].undoes}
+        await act(player, "w", "A")
+        assert {"route", "replace"} <= verbs <= {entry.label for entry in player.app.screen.entries}
+        await act(player, "escape", "x", "3", "enter")
+        assert "n3 took over" in player.text
+        await act(player, "ctrl+z")
+        assert (player.shift.workshop.stage.moves, labels(player)) == ((), ["n1: write 1"])
+
+
+@pytest.mark.parametrize(("key", "note"), [("h", "no fault to end"), ("k", "no such request"), ("enter", "no step")])
+async def test_a_key_with_nothing_to_do_says_so(tmp_path, key, note):
+    async with playground(tmp_path) as player:
+        await act(player, key)
+        assert note in player.text
+
+
+async def test_one_key_adds_customers_with_their_meters_and_takes_them_away(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w")
+        await player.press("G")
+        await player.frames(3)
+        assert player.shift.live.running
+        assert all(word in player.text for word in ("UPTIME", "1:30", "x = 1"))
+        await act(player, "G")
+        assert (player.shift.view.is_experiment, labels(player)) == (True, ["n1: write 1"])
