@@ -277,6 +277,11 @@ class Strategy(Node):
         return next(filter(None, weakened), cls.promises)
 
     @classmethod
+    def describe_failures(cls, values: Mapping[str, str]) -> str:
+        """Like `promised`, for `fails`."""
+        return cls.fails
+
+    @classmethod
     def has_primary(cls) -> bool:
         """Return whether the leader is promoted by an operator or monitor, rather than elected or absent."""
         return MoveKind.PROMOTE in cls.verbs

@@ -12,7 +12,7 @@ from capgame.sim.cluster import Cluster
 from capgame.sim.geography import Geography
 from capgame.sim.handlers import on
 from capgame.sim.machine import Machine
-from capgame.strategies.knob import FailureMode
+from capgame.strategies.knob import SWITCH_VALUES, FailureMode
 from capgame.strategies.latency import BaselineLatency, mean_latency
 from capgame.strategies.mechanisms import (
     LOST_DISK,
@@ -222,6 +222,11 @@ class Quorum(Strategy):
     def refuses(cls, sequential: SequentialSpec) -> str:
         supported = not isinstance(sequential, Lock)
         return "" if supported else tr("strategies.quorum-no-lock")
+
+    @classmethod
+    def describe_failures(cls, values: Mapping[str, str]) -> str:
+        is_sloppy = SWITCH_VALUES.get(values.get(SLOPPY.name, SLOPPY.default))
+        return tr("strategies.quorum-fails-sloppy") if is_sloppy else cls.fails
 
     @classmethod
     def model(cls, knobs: Mapping[str, Any]) -> str:

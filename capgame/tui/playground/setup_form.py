@@ -89,7 +89,9 @@ class SetupForm:
     def _strategy_row(self, answers: Mapping[str, str], choices: tuple[str, ...]) -> FormRow:
         name = answers.get("strategy", FORM_DEFAULTS["strategy"])
         strategy = STRATEGIES[name]
-        description = tr("sandbox.strategy-help", promises=strategy.promised(answers), fails=strategy.fails)
+        description = tr(
+            "sandbox.strategy-help", promises=strategy.promised(answers), fails=strategy.describe_failures(answers)
+        )
         return FormRow("strategy", description, name, choices, choices_only=True)
 
     def _knob_rows(self, answers: Mapping[str, str], name: str, workload: str) -> Iterator[FormRow]:
