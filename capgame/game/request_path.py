@@ -22,6 +22,9 @@ from capgame.sim.causality import SentMessage
 from capgame.sim.cluster import Cluster
 from capgame.sim.requests import CLIENT_PREFIX, Read, Write
 from capgame.sim.stream import StreamAck
+from capgame.strategies.inspector import ReplicaInspector
+from capgame.strategies.progress import MessageKind
+from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.wire import wire_name
 from capgame.workloads.copies import reader_for
@@ -41,6 +44,7 @@ class RequestHop:
     lost: bool  # the network dropped it, or its target was down
     carries_request: bool  # it holds the request or its update, unlike an acknowledgement or a vote
     class_name: str = field(default="", compare=False)  # the type as the strategy's source names it: "AppendEntries"
+    kind: MessageKind = field(default=MessageKind.OTHER, compare=False)
 
 
 class RequestPath:
@@ -56,6 +60,7 @@ class RequestPath:
         self._attempts: set[SentMessage] = set()  # membership tests only
         self._deliveries: dict[str, list[SentMessage]] = {}  # by node: the messages that bring it the update
         self._losses: Counter[tuple[str, str, type]] = Counter()
+        self._inspector: ReplicaInspector | None = None  # the strategy's, once one of its nodes is seen running
 
     @property
     def _operation(self) -> Operation:
@@ -109,6 +114,7 @@ class RequestPath:
         if is_own and message.call is not None and type(message.call.body) in (Read, Write):
             self._add_awaited_round(message.trigger)
         self.messages[message] = carries
+        self._inspector = self._inspector or _find_inspector(self._cluster)
         self._losses[route] += message.dropped
         if carries and not message.dropped:
             self._deliveries.setdefault(message.target, []).append(message)
@@ -176,9 +182,12 @@ class RequestPath:
         return message.arrives_us < self._cluster.timeline.now
 
     def _hop(self, message: SentMessage) -> RequestHop:
-        kind = type(message.payload)
+        cls = type(message.payload)
+        kind = (self._inspector or ReplicaInspector(self._cluster)).message_kind(message.payload)
         ends, times = (_node_name(message.source), _node_name(message.target)), (message.sent_us, message.arrives_us)
-        return RequestHop(*ends, *times, wire_name(kind), self._is_lost(message), self.messages[message], kind.__name__)
+        return RequestHop(
+            *ends, *times, wire_name(cls), self._is_lost(message), self.messages[message], cls.__name__, kind
+        )
 
 
 def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Operation | None:
@@ -200,6 +209,10 @@ def find_operation(attempt: SentMessage, operations: Sequence[Operation]) -> Ope
 def names_key(body: Any, key: str) -> bool:
     """A feed stores a user's data under keys like `posts.u3`."""
     return any(isinstance(part, str) and key in (part, part.rpartition(".")[2]) for part in walk_message(body))
+
+
+def _find_inspector(cluster: Cluster) -> ReplicaInspector | None:
+    return next((node.inspector_class(cluster) for node in cluster.nodes if isinstance(node, Strategy)), None)
 
 
 def _node_name(endpoint: str) -> str | None:

@@ -96,9 +96,9 @@ def test_key_filter_keeps_only_the_requests_for_that_key() -> None:
     key = whole.keys[1]  # the latest; the wrong answer's is first
     filtered = two_rooms(24 * S, explains=False, key=key)
     requests = [
-        [row for row in view.log.rows if row.text.startswith(("Read(", "Write("))] for view in (whole, filtered)
+        [row for row in view.log.rows if row.text.startswith(("read ", "write "))] for view in (whole, filtered)
     ]
-    assert requests[1] == [row for row in requests[0] if f"key='{key}'" in row.text]
+    assert requests[1] == [row for row in requests[0] if row.text.split()[1].partition("=")[0] == key]
     assert 0 < len(requests[1]) < len(requests[0])
 
 

@@ -140,7 +140,7 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
             found.append(screen.moment.at / S)
         assert found == [5, 4, 5, 0, 7]
         await player.press("tab")
-        await player.until(lambda: "AppendEntries(" in player.text)
+        await player.until(lambda: "heartbeat (term " in player.text)
         before = player.text.split("\n")
         await player.press("up")  # by a quarter of the screen's 40 rows
         assert player.text.split("\n")[12:30] == before[2:20]

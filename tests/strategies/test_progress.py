@@ -44,7 +44,7 @@ def start(strategy, knobs=None, *, clients="0/s", **keys):
         "capgame": 1, "id": "progress", "duration": "40s", "deadline": "2s", "score": {"uptime": "50%"},
         "cluster": {"regions": regions, "rtt": {link: f"{ms}ms" for link, ms in RTT_MS.items()}},
         "strategies": {strategy: KNOBS[strategy] | (knobs or {})},
-        "workload": {"kind": "tickets" if strategy == "escrow" else "register"},
+        "workload": {"kind": "tickets", "seats": 8, "reserve": "100%"} if strategy == "escrow" else {"kind": "register"},
         "requests": [READ | {"at": "39s"}],
     }  # fmt: skip
     return Session(configure_run(load_text(json.dumps(level | keys), "progress.yaml")))
@@ -92,9 +92,19 @@ def test_an_idle_cluster_sends_only_heartbeats_and_acks(strategy):
 
 @pytest.mark.parametrize("strategy", KNOBS)
 def test_every_message_has_a_kind_under_faults(strategy):
-    faults = [{"at": "2s", "for": "12s", "cut": "n1 n3 | n2 n4 n5"}, {"at": "20s", "for": "2s", "wipe": "n4"}]
+    faults = [{"at": "2s", "for": "12s", "cut": "n1 n3 | n2 n4 n5"}, {"at": "20s", "for": "2s", "crash": "n4"}]
     sent = sent_kinds(start(strategy, clients="3/s", faults=faults, requests=[]))
     assert not {type(body) for _, kind, body in sent if kind is MessageKind.OTHER}
+
+
+@pytest.mark.parametrize("strategy", KNOBS)
+def test_every_type_with_a_handler_has_a_kind(strategy):
+    session = start(strategy, clients="1/s", requests=[])
+    sample(session, 100, type)
+    handled = {kind for node in session.cluster.nodes for kind in node._dispatch}
+    own = {kind for kind in handled if kind.__module__.startswith("capgame.strategies")}
+    assert own
+    assert own <= set(session.service.inspector.message_kinds)
 
 
 @pytest.mark.parametrize("strategy", ["raft", "primary-backup", "chain"])
@@ -174,3 +184,10 @@ def test_a_sloppy_quorum_lists_the_nodes_that_hold_the_write_or_its_hint(node, f
     holders = {replica.name for replica in session.cluster.nodes if replica.replica.shown("x").versions}
     assert set(tally.replied) <= holders <= set(tally.nodes)
     assert (len(tally.replied), tally.needed, len(tally.nodes)) == (2, 2, 3)
+
+
+def test_a_hop_keeps_its_kind_after_every_node_has_crashed():
+    faults = [{"at": "3s", "for": "30s", "crash": name} for name in NODES]
+    session = start("raft", requests=[WRITE], faults=faults)
+    sample(session, 4_000, type, 500)
+    assert {hop.kind for hop in session.request_report(0).path} == {"forward", "copy", "ack", "answer"}

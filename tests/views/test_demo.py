@@ -64,7 +64,7 @@ def test_demo_confirms_a_write_before_or_after_replication_as_the_knob_says():
         ]
         for replication in ("async", "sync")
     }
-    copy, ack, ok = tr("demo.message.copy"), tr("demo.message.ack"), tr("demo.ok")
+    copy, ack, ok = tr("messages.label.copy"), tr("messages.label.ack"), tr("demo.ok")
     assert labels == {"async": ["x=1", ok, copy], "sync": ["x=1", copy, ack, ok]}
 
 

@@ -13,14 +13,7 @@ from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS, RESERVE, WRITE, State
 from capgame.values.units import format_ms
 from capgame.views.wording.anomalies import anomaly_name
-
-# What the shipped protocols' messages do. Any other message is shown by the name of its type.
-MESSAGE_LABELS = {
-    "Read": "forward", "Write": "forward", "Ok": "answer", "Refused": "answer", "Unsure": "answer",
-    "Append": "copy", "Ship": "copy", "Put": "copy", "Update": "copy", "Gossip": "copy", "Hint": "hint",
-    "Appended": "ack", "Held": "ack", "Copied": "ack", "Ack": "ack", "Committed": "ack", "Confirmed": "ack",
-    "Confirm": "confirm", "Get": "query", "Told": "value", "Ask": "ask", "Given": "share",
-}  # fmt: skip
+from capgame.views.wording.messages import message_label
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,4 +148,4 @@ def _arrow_label(report: RequestReport, hop: RequestHop) -> str:
         if operation.completion is OK:
             return _format_state(operation.value) if operation.f in READ_OPERATIONS else tr("demo.ok")
         return tr_term("refused") if _was_refused(report) else tr("demo.timeout")
-    return tr(f"demo.message.{MESSAGE_LABELS[hop.message]}") if hop.message in MESSAGE_LABELS else hop.message
+    return message_label(hop.kind, hop.class_name)

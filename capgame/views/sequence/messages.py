@@ -51,7 +51,7 @@ def record_messages(
 ) -> MessageRecording:
     """Repeat a run and record one product's messages. It is settled if `until_us` is after its end or `stopped_us`.
 
-    With `for_player`, the logs leave out what fog and undiscovered faults hide.
+    With `for_player`, the logs use plain words, and leave out what fog and undiscovered faults hide.
     """
     session = Session(config, traced=False)
     session.full_rounds = None  # the final reads may be part of the proof

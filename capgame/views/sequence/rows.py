@@ -17,18 +17,20 @@ from capgame.sim.causality import SentMessage
 from capgame.sim.requests import CLIENT_PREFIX, Refused, Unsure
 from capgame.sim.stream import StreamSegment
 from capgame.views.sequence.attempts import Attempts
-from capgame.views.sequence.fields import format_body
+from capgame.views.sequence.fields import describe_body, failure_word, format_body
 from capgame.views.sequence.view import MessageLog, MessageRow, RowKind, format_milliseconds
 from capgame.views.shift.visibility import VisibilityFilter
+from capgame.views.wording.messages import message_label
 
 SLACK_US = 2_000  # a message counts as delayed after this much more than twice its usual transit time
 
 
 class LogBuilder:
-    """Builds logs of one service. With `for_player`, they show nothing that fog or an undiscovered fault hides."""
+    """Builds logs of one service. Those `for_player` use plain words, and omit what fog or an unseen fault hides."""
 
     def __init__(self, session: Session, service: Service, attempts: Attempts, *, for_player: bool) -> None:
         self._session, self._cluster, self._attempts = session, service.cluster, attempts
+        self._kind_of = service.inspector.message_kind
         self._visibility = visibility = VisibilityFilter(session) if for_player else None
         self._hides_peers = visibility is not None and not visibility.shows_messages
         self._hides_losses = visibility is not None and (self._hides_peers or bool(visibility.unseen_faults))
@@ -62,6 +64,8 @@ class LogBuilder:
         remarks = tuple(self._remarks(message))
         if overtaken is not None:
             name, at = type(overtaken.payload).__name__, format_milliseconds(overtaken.sent_us)
+            if self._visibility:
+                name = message_label(self._kind_of(overtaken.payload), name)
             remarks += (tr("messages.overtakes", name=name, source=overtaken.source, at=at),)
         return MessageRow(message.sent_us, self._text(message), kind, source, (target,), label, remarks)
 
@@ -75,10 +79,12 @@ class LogBuilder:
     def _text(self, message: SentMessage) -> str:
         body = message.payload
         if self._visibility and isinstance(body, Refused | Unsure) and not self._visibility.shows_error(body.why):
-            return type(body).__name__
-        if message.local_reply is not None:
-            return f"{format_body(body)} -> {format_body(message.local_reply)}"
-        return format_body(body)
+            return failure_word(body)
+        bodies = (body,) if message.local_reply is None else (body, message.local_reply)
+        if self._visibility is None:
+            return " -> ".join(map(format_body, bodies))
+        is_forwarded = message.source in self._cluster.machines
+        return " -> ".join(describe_body(part, self._kind_of(part), is_forwarded=is_forwarded) for part in bodies)
 
     def _is_lost(self, message: SentMessage) -> bool:
         if message.dropped or message.received or message.arrives_us > self._session.now:
