@@ -82,14 +82,16 @@ class Pacer:
             await self._advance_one_event(inf)
 
     async def step(self) -> None:
-        """Run to the next step, answer, countdown or new leader, or until the next message that matters is halfway."""
+        """Run to the next step, answer or countdown, or until the next message that matters is halfway."""
         if not self.is_playing:
             self.begin_move()
             if self._has_ended():
                 await self.begin_step()
                 return
-        before, since = self._milestones(), self._session.now
-        while not self._has_ended() and self._milestones() == before:
+        before, since, was_counting = self._milestones(), self._session.now, self.activity.countdown()
+        while (
+            not self._has_ended() and self._milestones() == before and (was_counting or not self.activity.countdown())
+        ):
             await self._advance_one_event(inf)
         new = [own.sent for own in self.activity.in_flight if own.sent.sent_us > since]
         if new:
@@ -98,8 +100,7 @@ class Pacer:
 
     def _milestones(self) -> tuple[int, ...]:
         activity = self.activity
-        leaders = len(activity.service.cluster.takeovers)
-        return activity.message_count, activity.steps_taken, activity.unanswered, leaders, bool(activity.countdown())
+        return activity.message_count, activity.steps_taken, activity.unanswered
 
     def _play_until(self, at: int, later: list[Step]) -> None:
         """The clock rests just before a whole second, or before the level's next step."""
