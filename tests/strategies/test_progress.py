@@ -34,6 +34,7 @@ KNOBS = {
     "primary-backup": {"failover": "auto", "replication": "semi-sync", "fencing": "must", "reads": "confirmed"},
     **{name: {} for name in ("majority", "quorum", "chain", "causal", "crdt", "escrow")},
 }
+TICKETS = {"kind": "tickets", "seats": 8, "reserve": "100%"}
 WRITE = {"at": "2s", "to": "n1", "op": "write", "key": "x", "value": 1}
 READ = {"at": "2s", "to": "n1", "op": "read", "key": "x"}
 
@@ -44,7 +45,7 @@ def start(strategy, knobs=None, *, clients="0/s", **keys):
         "capgame": 1, "id": "progress", "duration": "40s", "deadline": "2s", "score": {"uptime": "50%"},
         "cluster": {"regions": regions, "rtt": {link: f"{ms}ms" for link, ms in RTT_MS.items()}},
         "strategies": {strategy: KNOBS[strategy] | (knobs or {})},
-        "workload": {"kind": "tickets", "seats": 8, "reserve": "100%"} if strategy == "escrow" else {"kind": "register"},
+        "workload": TICKETS if strategy == "escrow" else {"kind": "register"},
         "requests": [READ | {"at": "39s"}],
     }  # fmt: skip
     return Session(configure_run(load_text(json.dumps(level | keys), "progress.yaml")))
@@ -84,7 +85,7 @@ def tallies(session):
 
 @pytest.mark.parametrize("strategy", KNOBS)
 def test_an_idle_cluster_sends_only_heartbeats_and_acks(strategy):
-    update = {"at": "2s", "to": "n1", "op": "reserve", "key": "x"} if strategy == "escrow" else WRITE
+    update = {"at": "2s", "to": "n1", "op": "reserve", "key": "e0", "value": 1} if strategy == "escrow" else WRITE
     sent = sent_kinds(start(strategy, requests=[update]))
     assert MessageKind.COPY in {kind for _, kind, _ in sent}
     assert {kind for at, kind, _ in sent if at > 6_000_000} <= {MessageKind.HEARTBEAT, MessageKind.ACK}
