@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 from capgame.game.config import configure_run
 from capgame.game.session import Session
@@ -10,8 +11,11 @@ from capgame.levels.catalogue import find_level
 from capgame.records.progress import Progress
 from capgame.sim.stepped import run_stepped
 from capgame.tui.briefing.planning import PlanEditor
-from capgame.tui.engine.stepping import STEP_US, step_to_next_event
+from capgame.tui.engine.stepping import STEP_US, describe_step, step_to_next_event
 from capgame.tui.progress.campaign import Campaign
+from capgame.views.shift.cluster_map import flight_views
+from capgame.views.shift.visibility import VisibilityFilter
+from tests.game.test_request_path import new_session
 
 
 def test_step_stops_with_a_message_half_way() -> None:
@@ -21,6 +25,20 @@ def test_step_stops_with_a_message_half_way() -> None:
         run_stepped(step_to_next_event(session))
         halves = [(sent + arrives) // 2 for _, _, sent, arrives, *_ in session.service.recent_messages]
         assert any(0 <= session.now - half < STEP_US for half in halves)
+
+
+def test_caption_says_that_a_candidate_asks_for_votes() -> None:
+    session = new_session("raft", rate=0, seconds=10, watched=True)
+    captions = []
+    while not session.cluster.reigns:
+        since = session.now
+        run_stepped(step_to_next_event(session))
+        flights = flight_views(session, VisibilityFilter(session))
+        view = SimpleNamespace(now=session.now, faults=(), log=(), flights=flights)
+        captions.append(describe_step(session, view, since).partition("  ")[2])
+    leader = session.cluster.reigns[0].node
+    voters = " and ".join(name for name in session.cluster.members if name != leader)
+    assert f"{leader} asks {voters} for votes" in captions
 
 
 def planning(folder) -> PlanEditor:

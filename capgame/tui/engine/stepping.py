@@ -8,16 +8,18 @@ from __future__ import annotations
 
 from itertools import takewhile
 
-from capgame.checkers.messages.timed_text import join_names
 from capgame.game.session import Session
 from capgame.i18n import tr
+from capgame.sim.stream import StreamSegment
+from capgame.strategies.progress import MessageKind
 from capgame.values.units import format_clock
 from capgame.views.shift.view import FlightView, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
+from capgame.views.wording.messages import describe_sending
 
 STEP_US = 1_000
 MAX_STEP_US = 1_000_000
-_NAMED_MESSAGE_KINDS = ("ack", "vote", "hint")  # other kinds are described as "data"
+_ROUTINE_KINDS = (MessageKind.HEARTBEAT, MessageKind.ACK)
 
 
 async def step_to_next_event(session: Session) -> None:
@@ -41,8 +43,8 @@ def _message_midpoints(session: Session, since: int) -> list[int]:
     return [(sent + arrives) // 2 for _, _, sent, arrives, *_ in flights]
 
 
-def describe_step(view: ShiftView, since: int) -> str:
-    """Describe what has happened after `since`, such as `0:14.032  n1 sends data to n2 and n3`."""
+def describe_step(session: Session, view: ShiftView, since: int) -> str:
+    """Describe what has happened after `since`, such as `0:14.032  n1 copies data to n2 and n3`."""
     at = f"{format_clock(view.now, tenths=False)}.{view.now // 1_000 % 1_000:03}"
     faults = [
         tr("game.step-fault", fault=fault.label)
@@ -51,17 +53,24 @@ def describe_step(view: ShiftView, since: int) -> str:
     ]
     lines = [line.text for line in reversed(view.log) if line.at > since]
     sent = [flight for flight in view.flights if flight.sent > since]
-    description = next(iter([*faults, *lines, *([_describe_messages(sent)] if sent else [])]), tr("game.step-nothing"))
+    description = next(iter([*faults, *lines]), "") or _describe_messages(session, sent)
     return f"{at}  {description}"
 
 
-def _describe_messages(flights: list[FlightView]) -> str:
-    """Describe the first message, together with others of the same kind from the same sender."""
-    first = flights[0]
-    alike = [flight for flight in flights if (flight.source, flight.kind) == (first.source, first.kind)]
+def _describe_messages(session: Session, flights: list[FlightView]) -> str:
+    """Describe the first message that is not routine, if any, with others of its kind from the same sender."""
+    visible = {(flight.source, flight.target, flight.sent, flight.arrives): flight for flight in flights}
+    kind_of = session.service.inspector.message_kind
+    groups: dict[tuple[MessageKind, str, str], list[FlightView]] = {}
+    for source, target, sent, arrives, _, _, body in session.service.recent_messages:
+        if flight := visible.get((source, target, sent, arrives)):
+            payload = body.body if type(body) is StreamSegment else body
+            groups.setdefault((kind_of(payload), type(payload).__name__, source), []).append(flight)
+    if not groups:
+        return tr("game.step-nothing")
+    first = min(groups, key=lambda group: group[0] in _ROUTINE_KINDS)
+    alike = groups[first]
     others = len(flights) - len(alike)
-    targets = join_names(list(dict.fromkeys(flight.target for flight in alike)))
-    kind = first.kind if first.kind in _NAMED_MESSAGE_KINDS else "data"
-    sends = tr(f"game.step-sends-{kind}", source=first.source, targets=targets)
+    sends = describe_sending(*first, list(dict.fromkeys(flight.target for flight in alike)))
     sends = tr("game.step-lost", sends=sends) if all(flight.lost for flight in alike) else sends
     return tr("game.step-more", sends=sends, count=others) if others else sends

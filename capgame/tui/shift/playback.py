@@ -119,7 +119,7 @@ class PlaybackControls:
         await live.step()
         self._state.stepping = True
         self._live_view.refresh(live.session, everything=True)
-        return describe_step(self._live_view.view, since)
+        return describe_step(live.session, self._live_view.view, since)
 
     async def undo(self) -> str:
         """Undo the last move made during this pause, or else rewind to the previous pause."""
