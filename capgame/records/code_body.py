@@ -38,7 +38,7 @@ class MalformedCode(Exception):
 
 def write_body(result: RunResult, level: Level, went_back: bool | None = None) -> bytes:
     """Encode a run. `went_back` says whether the player rewound; None if that is unknown."""
-    strings = _StringTable()
+    strings = StringTable()
     knobs = plan_knob_values(result, level)
     stop_us = result.stopped_us
     body = strings.write(level.id) + bytes.fromhex(level.hash) + strings.write(result.offer)
@@ -61,7 +61,7 @@ def _embedded_level_text(level: Level) -> str:
     return "" if level.shipped else level.source
 
 
-def _encode_moves(moves: Sequence[MoveResult], texts: _StringTable) -> bytes:
+def _encode_moves(moves: Sequence[MoveResult], texts: StringTable) -> bytes:
     """Encode each move with the time since the previous one."""
     before = [0, *(move.at_us for move in moves)]
     timed = zip(moves, before, strict=False)
@@ -77,7 +77,7 @@ def encode_varint(value: int) -> bytes:
     return bytes([*groups, value])
 
 
-class _StringTable:
+class StringTable:
     """Encodes strings, replacing repeats by their index."""
 
     def __init__(self) -> None:
@@ -129,6 +129,9 @@ class ByteReader:
         self.texts.append(text)
         return text
 
+    def remaining_text(self) -> str:
+        return _decode_utf8(self.take(len(self.data) - self.at))
+
 
 def read_body(data: bytes, name: str) -> Replay:
     """Decode a run. `name` stands for it in messages. Raises MalformedCode, or BadInput for an invalid value."""
@@ -156,7 +159,7 @@ def _read_replay(body: ByteReader, name: str) -> Replay:
         until_us=stop - 1 if stop else None,
         claims=claims,
         digests=(),
-        source=_decode_utf8(body.data[body.at :]) or None,
+        source=body.remaining_text() or None,
         whole=False,
         went_back=went_back,
     )

@@ -1,6 +1,6 @@
 """Links to the browser version (`capgame site`). All data is in the fragment, which is never sent to a server.
 
-    https://example.org/capgame/#cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...     a run
+    https://example.org/capgame/#cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...     a run; `cap3:` is a playground
     https://example.org/capgame/#level=two-rooms&seed=KIWI&strategy=pb-sync        a night; `level` alone is enough
     https://example.org/capgame/#puzzle=ID                                         a puzzle
     https://example.org/capgame/#week=KIWI                                         a week on call, by seed or date

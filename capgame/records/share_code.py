@@ -34,7 +34,8 @@ from capgame.records.code_body import ByteReader, MalformedCode, encode_varint, 
 from capgame.records.replay_file import NEWER_VERSION_ADVICE, Replay, check_rules_version, is_replay, parse_replay
 from capgame.values.seed import LOOKALIKE_CHARACTERS, SEED_ALPHABET
 
-RUN_CODE_FORMAT, WEEK_CODE_FORMAT = "1", "7"
+RUN_CODE_FORMAT, PLAYGROUND_CODE_FORMAT, WEEK_CODE_FORMAT = "1", "3", "7"
+PLAYGROUND_FLAG = b"\2"  # in place of a run's compression flag
 RUN_CODE_PREFIX = f"cap{RUN_CODE_FORMAT}:"
 CONTENT_BYTES_MAX = 60_000  # a run takes about 70 bytes, or 1,500 with an embedded level
 CODE_TEXT_MAX = 300_000  # characters examined after the prefix
@@ -57,6 +58,8 @@ _BASE32HEX = "0123456789ABCDEFGHIJKLMNOPQRSTUV"
 _TO_CROCKFORD, _TO_BASE32HEX = str.maketrans(_BASE32HEX, SEED_ALPHABET), str.maketrans(SEED_ALPHABET, _BASE32HEX)
 
 _PLAIN, _DEFLATED = b"\0", b"\1"
+# A week's content is one final deflate block, so it never starts with one of these.
+_FORMAT_BY_FLAG = {_PLAIN: RUN_CODE_FORMAT, _DEFLATED: RUN_CODE_FORMAT, PLAYGROUND_FLAG: PLAYGROUND_CODE_FORMAT}
 _RAW_DEFLATE = -15  # deflate without zlib's own header and checksum
 _CHECKSUM_BYTES = 4
 
@@ -100,6 +103,10 @@ def code_format(text: str) -> str:
     return next((start.form for start in _find_starts(text)), "")
 
 
+def is_playground_code(text: str) -> bool:
+    return code_format(text) == PLAYGROUND_CODE_FORMAT
+
+
 def decode_run(text: str, name: str = "code") -> Replay:
     """Decode the first code in a text. `name` stands for it in messages.
 
@@ -122,6 +129,23 @@ def find_codes(text: str) -> list[tuple[int, str]]:
 def read_replay_or_code(text: str, name: str) -> Replay:
     """Parse a text as a replay file or a share code. Raises like `decode_run` and `parse_replay`."""
     return decode_run(text, name) if contains_code(text) and not is_replay(text) else parse_replay(text, name)
+
+
+def deflate(body: bytes, dictionary: bytes = b"") -> bytes:
+    compressor = zlib.compressobj(9, zlib.DEFLATED, _RAW_DEFLATE, zdict=dictionary)
+    return compressor.compress(body) + compressor.flush()
+
+
+def inflate(payload: bytes, dictionary: bytes = b"") -> bytes:
+    """Raises MalformedCode, also for a decompression bomb."""
+    decompressor = zlib.decompressobj(_RAW_DEFLATE, zdict=dictionary)
+    try:
+        body = decompressor.decompress(payload, LEVEL_BYTES_MAX + CONTENT_BYTES_MAX)
+    except zlib.error:
+        raise MalformedCode from None
+    if not decompressor.eof or decompressor.unused_data:
+        raise MalformedCode
+    return body
 
 
 def _find_starts(text: str) -> Iterator[_CodeStart]:
@@ -157,8 +181,7 @@ def _find_bare_starts(text: str) -> Iterator[_CodeStart]:
             content = header.data[header.at :]
             if not (0 < rules <= RULES_VERSION and _ONE_LONG_WORD.fullmatch(text)):
                 continue
-        # A week's content is one final deflate block, so it never starts with a run's compression flag.
-        yield _CodeStart(start, start, RUN_CODE_FORMAT if content[:1] in (_PLAIN, _DEFLATED) else WEEK_CODE_FORMAT)
+        yield _CodeStart(start, start, _FORMAT_BY_FLAG.get(content[:1], WEEK_CODE_FORMAT))
 
 
 def _letters(text: str) -> str:
@@ -182,6 +205,10 @@ def _extract_base32(text: str, name: str, form: str) -> str:
     if start is None:
         advice = tr("records.code-advice", prefix=RUN_CODE_PREFIX)
         raise BadInput(Problem(name, text.strip(), tr("records.a-code"), advice))
+    if start.form == PLAYGROUND_CODE_FORMAT != form:
+        raise BadInput(Problem(name, "", tr("records.a-scored-run"), tr("records.playground-advice")))
+    if form == PLAYGROUND_CODE_FORMAT and start.form in (RUN_CODE_FORMAT, WEEK_CODE_FORMAT):
+        raise BadInput(Problem(name, "", tr("records.a-playground"), tr("records.try-advice")))
     if start.form == WEEK_CODE_FORMAT != form:
         raise BadInput(Problem(name, "", tr("records.a-code-of-one"), tr("records.week-advice")))
     if start.form != form:
@@ -217,21 +244,12 @@ def _raise_corrupt(name: str) -> NoReturn:
 
 
 def _compress(body: bytes) -> bytes:
-    compressor = zlib.compressobj(9, zlib.DEFLATED, _RAW_DEFLATE)
-    compressed = compressor.compress(body) + compressor.flush()
+    compressed = deflate(body)
     return _DEFLATED + compressed if len(compressed) < len(body) else _PLAIN + body
 
 
 def _decompress(content: bytes) -> bytes:
     method, payload = content[:1], content[1:]
-    if method == _PLAIN:
-        return payload
-    decompressor = zlib.decompressobj(_RAW_DEFLATE)
-    try:
-        # The size limit guards against decompression bombs.
-        body = decompressor.decompress(payload, LEVEL_BYTES_MAX + CONTENT_BYTES_MAX)
-    except zlib.error:
-        raise MalformedCode from None
-    if method != _DEFLATED or not decompressor.eof or decompressor.unused_data:
+    if method not in (_PLAIN, _DEFLATED):
         raise MalformedCode
-    return body
+    return payload if method == _PLAIN else inflate(payload)

@@ -112,12 +112,12 @@ def _repaired_level(replay: Replay, name: str) -> Level:
     repairs = [text for text in dict.fromkeys((spaced, spaced.translate(PLAIN_PUNCTUATION))) if text != source]
     for text in (source, *repairs) if repairs else ():
         with suppress(BadInput):
-            if (level := _embedded_level(text, name)).hash == replay.level_hash:
+            if (level := load_embedded_level(text, name)).hash == replay.level_hash:
                 return level
-    return _embedded_level(source, name)
+    return load_embedded_level(source, name)
 
 
-def _embedded_level(source: str, name: str) -> Level:
+def load_embedded_level(source: str, name: str) -> Level:
     """Load a recording's level. Its plays do not affect the run, so they are dropped if they are no longer valid."""
     try:
         return load_text(source, name)

@@ -12,6 +12,7 @@ from textual.screen import Screen
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
+    from capgame.playground.state import PlaygroundState
     from capgame.rewind.race import Opponent
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
@@ -108,6 +109,13 @@ class OpenLevel(Navigation):
 
     level: Level
     against: Opponent | None = None
+
+
+@dataclass
+class OpenPlayground(Navigation):
+    """Open a playground that somebody has shared."""
+
+    state: PlaygroundState
 
 
 @dataclass

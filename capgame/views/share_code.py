@@ -32,6 +32,7 @@ class CodeState(Enum):
     REFUSED = "refused"
     NONE = "none"
     UNDECIDED = "undecided"
+    UNUSABLE = "unusable"
 
 
 STATE_BY_EXIT_CODE = {
@@ -55,6 +56,7 @@ class CodeView:
     player: str = ""  # who sent it, if the text around it says so
     target: str = ""  # names the score to beat
     files: tuple[str, ...] = ()  # a line about each file that the player has saved
+    heading: str = ""  # of `line`, if that is not a run's code
 
     @property
     def settled(self) -> bool:

@@ -14,16 +14,21 @@ import pytest
 from command import capgame
 from players import FIRST_CUT, TIMEOUT_S, idle_result, winning_result
 from quotes import QuotableText, quote
+from shared_playground import FIVE_STEPS, SAMPLE_CODE, WITH_MOVES
 from textual.app import App
 
 from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.levels.template import new_level_text
+from capgame.playground.codes import decode_playground, encode_playground
+from capgame.playground.state import PlaygroundState
 from capgame.records.progress import Progress
 from capgame.records.share_code import encode_run
 from capgame.runtime.pools.base import WorkerLost, pack_task, run_packed_task
 from capgame.tui.compat.page_driver import PageTerminal
 from capgame.tui.home.screen import HomeScreen
+from capgame.tui.playground.screen import PlaygroundScreen
+from capgame.tui.playground.sharing import share_playground
 from capgame.values.seed import canonical_seed
 from capgame.web.static.adapters import MirroredFolder, WebWorkers
 from capgame.web.static.tab import BrowserTab
@@ -93,6 +98,29 @@ def test_level_and_puzzle_links_open_and_can_be_copied_back(visit) -> None:
         await copies(page, puzzle)
 
     visit(play, night)
+
+
+def test_playground_links_open_and_can_be_copied_back(visit) -> None:
+    steps = PlaygroundState(FIVE_STEPS)
+
+    async def play(page: Page) -> None:
+        app = page.tab.app
+
+        def is_open(state: PlaygroundState) -> bool:
+            screens = (screen for screen in app.screen_stack if isinstance(screen, PlaygroundScreen))
+            return any(screen.is_mounted and screen.workshop.stage.moves == state.moves for screen in screens)
+
+        await page.until(lambda: is_open(steps))
+        page.tab.handle_message("link")
+        await page.until(lambda: app.clipboard.startswith(f"{SITE}#cap3:"))
+        assert decode_playground(app.clipboard) == steps
+        page.tab.handle_message("follow", f"#{SAMPLE_CODE}")
+        await page.until(lambda: is_open(WITH_MOVES))
+        app.call_later(share_playground, app.screen, WITH_MOVES)
+        await page.until(lambda: decode_playground(app.clipboard) == WITH_MOVES)
+        assert app.clipboard.startswith(f"{SITE}#cap3:")
+
+    visit(play, f"#{encode_playground(steps)}")
 
 
 def test_invalid_link_shows_an_error_over_the_usual_first_screen(visit) -> None:

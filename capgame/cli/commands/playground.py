@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
@@ -18,6 +19,7 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
 from capgame.playground import cluster_form
 from capgame.real import check_supported, choose_offer, find_backend, find_program
+from capgame.records.share_code import contains_code
 from capgame.strategies import STRATEGIES
 
 PLAYGROUND_ARGUMENTS = (
@@ -33,6 +35,11 @@ REAL_SHIFT_LENGTH = "5m"  # real servers cannot be paused, so exploring takes mo
 
 
 def run_playground(options: argparse.Namespace) -> int:
+    if options.level and contains_code(options.level) and not os.path.lexists(options.level):
+        for flag, value in (("--strategy", options.strategy), ("--backend", real_backend(options))):
+            if value:
+                raise BadInput(Problem(flag, value, tr("cli.with-code"), tr("cli.with-code-advice")))
+        return open_shared_playground(options, options.level)
     ink = parse_ink(options.ink)
     text = _initial_level_text(options.level, options.strategy, options.user_strategies)
     if backend := real_backend(options):
@@ -44,6 +51,20 @@ def run_playground(options: argparse.Namespace) -> int:
         return partial(launch_playground, text, saves=options.saves, ink=ink)
 
     return run_on_terminal(load)
+
+
+def open_shared_playground(options: argparse.Namespace, code: str, name: str = "code") -> int:
+    """`name` stands for the code in messages."""
+    from capgame.playground.codes import decode_playground
+
+    state, ink = decode_playground(code, name), parse_ink(options.ink)
+
+    def load() -> Callable[[], int]:
+        from capgame.tui.app.launch import launch_shared_playground
+
+        return partial(launch_shared_playground, state, saves=options.saves, ink=ink)
+
+    return run_on_terminal(load, tr("cli.no-terminal-for-playground"))
 
 
 def _run_on_servers(options: argparse.Namespace, backend: str, text: str, ink: str) -> int:

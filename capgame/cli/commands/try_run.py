@@ -1,4 +1,4 @@
-"""`capgame try`: play the night or the week that someone shared, with their score as the one to beat."""
+"""`capgame try`: play the night or week that someone shared, with their score to beat, or open their playground."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import argparse
 from capgame import week as weeks
 from capgame.cli import arguments
 from capgame.cli.arguments import CliArgument, CliCommand
+from capgame.cli.commands.playground import open_shared_playground
 from capgame.cli.commands.week import open_week
 from capgame.cli.diff_text import format_diff
 from capgame.cli.output import print_error
@@ -16,6 +17,7 @@ from capgame.cli.terminal import has_terminal, open_game
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.records.recording import Recording
+from capgame.records.share_code import is_playground_code
 from capgame.records.verification import Unverified, load_replay_level
 from capgame.rewind.race import Opponent
 from capgame.views.debrief.diff import diff_results
@@ -33,6 +35,8 @@ TRY_EXAMPLES = ("capgame try cap1:04XG04K6D5S76X1DCDTQ9FP0GQ94CBR16G474...", "ca
 def run_try(options: argparse.Namespace) -> int:
     """Verify the other run, open its night, and compare it with the player's best attempt."""
     recording = load_one_recording(options.file_or_code, "try")
+    if is_playground_code(recording.code):
+        return open_shared_playground(options, recording.code, recording.name)
     if weeks.is_week_code(recording.code):
         return _try_week(recording, options)
     if not has_terminal():

@@ -25,7 +25,7 @@ from textual.screen import Screen
 from textual.theme import Theme
 from textual.widgets import Input
 
-from capgame.errors import Crashed, sanitize
+from capgame.errors import BadInput, Crashed, sanitize
 from capgame.i18n import ENGLISH, current_language, set_language, tr, tr_lazy
 from capgame.levels.catalogue import Catalogue, load_catalogue
 from capgame.levels.level import Level
@@ -364,12 +364,19 @@ class CapgameApp(BaseApp, inherit_bindings=False):
 
     async def on_code_pasted(self, message: CodePasted) -> None:
         """Open a page that verifies the code, replacing the page of any earlier code."""
+        from capgame.records.share_code import is_playground_code
+        from capgame.tui.playground.sharing import pasted_playground_screen
         from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, verdict_screen
         from capgame.tui.week.screens import week_verdict_screen
 
         while any(screen.name == PASTED_SCREEN_NAME for screen in self.screen_stack):
             await self.pop_screen()
-        page = week_verdict_screen(message.text) or verdict_screen(message.text, autoplay=message.autoplay)
+        if not is_playground_code(message.text):
+            page = week_verdict_screen(message.text) or verdict_screen(message.text, autoplay=message.autoplay)
+        elif self._navigation.check_can_leave():
+            page = pasted_playground_screen(message.text)
+        else:
+            return
         self._navigation.followed_link = (message.text, page) if message.autoplay else None
         await self.push_screen(page)
 
@@ -382,7 +389,10 @@ class CapgameApp(BaseApp, inherit_bindings=False):
     def action_copy_link(self) -> None:
         from capgame.tui.widgets.clipboard import copy_and_notify
 
-        self.run_worker(copy_and_notify(self, self._navigation.current_link.at(self.platform.site)))
+        try:
+            self.run_worker(copy_and_notify(self, self._navigation.current_link.at(self.platform.site)))
+        except BadInput as error:
+            self.notify(str(error), severity="warning", markup=False)
 
     def action_copy_selection(self) -> None:
         """Copy the selection and keep it, so that a second ctrl+c doesn't quit. Any other key clears it."""

@@ -30,6 +30,7 @@ from capgame.tui.widgets.game_screen import GameContext
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.editing.open_file import OpenFile
+    from capgame.playground.state import PlaygroundState
     from capgame.rewind.race import Opponent
 
 WARM_UP_DELAY_S = 5.0  # after the first screen is shown, but before any shift can be over
@@ -134,6 +135,12 @@ def launch_playground(text: str, *, saves: str | None = None, ink: str = "") -> 
     return run_app(_make_app(saves, ink, first_screen=first))
 
 
+def launch_shared_playground(state: PlaygroundState, *, saves: str | None = None, ink: str = "") -> int:
+    from capgame.tui.playground.start import open_playground
+
+    return run_app(_make_app(saves, ink, first_screen=partial(open_playground, state=state)))
+
+
 def launch_real_playground(text: str, backend: str, *, saves: str | None = None, ink: str = "") -> int:
     """Run the playground on real servers and return the exit code."""
     from capgame.playground.state import PlaygroundState
@@ -144,5 +151,7 @@ def launch_real_playground(text: str, backend: str, *, saves: str | None = None,
 
 
 def _make_app(saves: str | None, ink: str, **screens: Any) -> CapgameApp:
-    options = default_options(ink=RenderMode(ink) if ink else None)
-    return CapgameApp(find_first_level(()), Progress(saves_folder(saves)), options=options, **screens)
+    options, platform = default_options(ink=RenderMode(ink) if ink else None), Platform(site=configured_site_url())
+    return CapgameApp(
+        find_first_level(()), Progress(saves_folder(saves)), options=options, platform=platform, **screens
+    )

@@ -12,7 +12,7 @@ from contextlib import suppress
 from datetime import date
 from difflib import get_close_matches
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from textual.app import App
 from textual.screen import Screen
@@ -32,6 +32,7 @@ from capgame.tui.messages import (
     OpenEditor,
     OpenEnding,
     OpenLevel,
+    OpenPlayground,
     PlanOnServers,
     PlayTonight,
     ResumeRun,
@@ -41,7 +42,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import record_tutorial
-from capgame.tui.widgets.game_screen import BLOCKS_INPUT
+from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
@@ -97,6 +98,7 @@ class Navigator:
             PlanOnServers: self.plan_on_servers,
             PlayTonight: self.play_tonight,
             OpenLevel: self.open_level,
+            OpenPlayground: self.open_playground,
             OpenEnding: self.open_ending,
             GoHome: self.go_home,
             TutorialOver: self.tutorial_over,
@@ -204,10 +206,20 @@ class Navigator:
             return
         if link.code:
             self._app.post_message(CodePasted(link.code, autoplay=True))
-        elif self.has_unsaved_shift or self.home_screen is not None:
-            self._app.notify(SHIFT_RUNNING_TEXT if self.has_unsaved_shift else tr("site.link-at-desk"), markup=False)
-        elif screen := self._screen_for_link(link):
+        elif self.check_can_leave() and (screen := self._screen_for_link(link)):
             await self._switch_to(screen)
+
+    def check_can_leave(self) -> bool:
+        """Return False, and tell the player why, if a shift is running or the editor is open."""
+        if self.has_unsaved_shift or self.home_screen is not None:
+            self._app.notify(SHIFT_RUNNING_TEXT if self.has_unsaved_shift else tr("site.link-at-desk"), markup=False)
+            return False
+        return True
+
+    async def open_playground(self, message: OpenPlayground) -> None:
+        from capgame.tui.playground.start import open_playground
+
+        await self._switch_to(open_playground(cast("GameContext", self._app), message.state))
 
     def _parse_link(self, text: str) -> ShareLink | None:
         from capgame.records.links import parse_link_fragment
@@ -258,9 +270,14 @@ class Navigator:
 
     @property
     def current_link(self) -> ShareLink:
-        """A link to what is on screen. It points to the game's start if others could not open that."""
+        """A link to what is on screen. It points to the game's start if others could not open that.
+
+        Raises BadInput if a playground is too large for a link.
+        """
+        from capgame.playground.codes import encode_playground
         from capgame.records.links import ShareLink
         from capgame.tui.debrief.screen import DebriefScreen
+        from capgame.tui.playground.screen import PlaygroundScreen
         from capgame.tui.puzzles.screens import PuzzleScreen
         from capgame.tui.shift.screen import ShiftScreen
         from capgame.tui.week.screens import DayScreen, NightScreen
@@ -268,6 +285,8 @@ class Navigator:
         screen, campaign = self._app.screen_stack[1], self.campaign
         if self.followed_link is not None and self.followed_link[1] in self._app.screen_stack:
             return ShareLink(code=self.followed_link[0])
+        if isinstance(screen, PlaygroundScreen):
+            return ShareLink(code=encode_playground(screen.workshop.stage))
         if isinstance(screen, DayScreen | NightScreen):
             return ShareLink(week=screen.week_attempt.record.name)
         if isinstance(screen, PuzzleScreen):

@@ -17,6 +17,7 @@ from capgame.views.share_code import CodeState, CodeView
 _STATE_COLOURS = {
     CodeState.VERIFIED: "ok",
     CodeState.REFUSED: "wrong",
+    CodeState.UNUSABLE: "wrong",
     CodeState.SHARED: "you",
     CodeState.PLAYING: "you",
 }
@@ -55,6 +56,6 @@ class CodeScreen(TextPageScreen):
             Span(view.target, "you", bold=True) if view.target else "",
             join_styled("\n", (Span(message, "you") for message in view.files)),
             facts(view.facts),
-            heading(tr("screens.the-line")) if view.line else "",
+            heading(view.heading or tr("screens.the-line")) if view.line else "",
         )
         return join_styled("\n\n", sections)

@@ -206,15 +206,19 @@ def unverified_view(text: str) -> CodeView:
 
 
 async def verify_code(
-    text: str, platform: Platform, timeout_s: float = 0, verifier: Callable[[str], CodeView] = verify_pasted_code
-) -> CodeView:
-    """Verify a code in a separate process, with a time limit, because its author decides what is simulated."""
+    text: str, platform: Platform, timeout_s: float = 0, verifier: Callable[[str], CodeView] = verify_pasted_code,
+    command: str = "replay",
+) -> CodeView:  # fmt: skip
+    """Verify a code in a separate process, with a time limit, because its author decides what is simulated.
+
+    `command` is the one to advise, which has no limit.
+    """
     timeout_s = timeout_s or platform.verify_timeout_s
     try:
         with platform.worker() as worker:
             return await asyncio.wait_for(asyncio.wrap_future(worker.submit(partial(verifier, text))), timeout_s)
     except TimeoutError:
-        reason = tr("game.too-slow", limit_s=timeout_s)
+        reason = tr("game.too-slow", limit_s=timeout_s, command=command)
     except Exception as error:  # includes bugs triggered by the code, which must not end the game
         reason = tr("game.not-played", error=sanitize(str(error)))
     return code_verdict_view(Undecided.exit_code, None, reason)

@@ -1,0 +1,80 @@
+"""Sharing the playground as a code or link, and opening a pasted one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from capgame.errors import BadInput, CapgameError
+from capgame.game.session import Session
+from capgame.i18n import tr
+from capgame.playground.codes import decode_playground, encode_playground
+from capgame.playground.state import PlaygroundState
+from capgame.records.homepage import find_homepage
+from capgame.records.links import ShareLink
+from capgame.records.share_text import homepage_lines
+from capgame.tui.engine.rewind_history import CatchUpRun
+from capgame.tui.messages import OpenPlayground
+from capgame.tui.sharing.code_screen import CodeScreen
+from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
+from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
+from capgame.tui.terminal.capabilities import Platform
+from capgame.tui.widgets.clipboard import copy
+from capgame.tui.widgets.game_screen import GameScreen
+from capgame.views.share_code import CodeState, CodeView
+
+
+def share_playground(screen: GameScreen, state: PlaygroundState) -> None:
+    """Show the playground's code or link, and copy it to the clipboard."""
+    try:
+        line = _share_text(encode_playground(state), screen.game.platform)
+    except BadInput as error:
+        screen.notify(str(error), severity="warning", markup=False)
+        return
+    opens = tr("shared.playground-with-moves" if state.past.moves else "shared.playground-from-start")
+    view = CodeView(
+        tr("shared.playground-title"), CodeState.SHARED, (SENDING_TEXT, opens), line=line, heading=tr("shared.to-send")
+    )
+
+    async def send(page: CodeScreen) -> None:
+        page.show_view(replace(view, sentences=((await copy(page.app, line)).message, opens)))
+
+    screen.app.push_screen(CodeScreen(SHARE_SCREEN_NAME, view, send))
+
+
+def pasted_playground_screen(text: str) -> CodeScreen:
+    """Return a page that gives way to the code's playground, or says why it can't.
+
+    Replaying moves blocks the screen for as long as the code's author likes, so a worker with a time limit goes first.
+    """
+    try:
+        state = decode_playground(text)
+    except CapgameError as error:
+        return CodeScreen(PASTED_SCREEN_NAME, _pasted_view(CodeState.UNUSABLE, *str(error).splitlines()))
+
+    async def try_to_open(page: CodeScreen) -> None:
+        if state.moves:
+            trial = await verify_code(text, page.game.platform, verifier=_replay_moves, command="playground")
+            if trial.state is not CodeState.VERIFIED:
+                page.show_view(_pasted_view(CodeState.UNUSABLE, *trial.sentences))
+                return
+        page.app.post_message(OpenPlayground(state))
+
+    return CodeScreen(PASTED_SCREEN_NAME, _pasted_view(CodeState.PLAYING), try_to_open)
+
+
+def _share_text(code: str, platform: Platform) -> str:
+    """The command is `try`, because a release without these codes then asks for an upgrade."""
+    if not platform.site:
+        return "\n".join([f"capgame try {code}", *homepage_lines(find_homepage())])
+    link = ShareLink(code).at(platform.site)
+    return f"capgame try {link}" if platform.desktop else link
+
+
+def _pasted_view(state: CodeState, *sentences: str) -> CodeView:
+    return CodeView(tr("shared.playground-pasted"), state, sentences)
+
+
+def _replay_moves(text: str) -> CodeView:
+    past = decode_playground(text).past
+    CatchUpRun(Session(past.config)).advance_to(past.last, past.moves)
+    return _pasted_view(CodeState.VERIFIED)
