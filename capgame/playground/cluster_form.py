@@ -38,6 +38,8 @@ FORM_DEFAULTS = {
     "model": "", "length": "90s", "night": "KIWI",
 }  # fmt: skip
 NEW_PLAYGROUND = {"customers": "0/s"}
+# What a newly chosen strategy gets instead of its defaults. A sloppy quorum has stale reads although R + W > N.
+STARTING_KNOBS = {"quorum": {"sloppy": "off"}}
 CLUSTER_FIELDS = ("machines", "apart", "customers")
 RESOURCE_NODE = "shop"  # the node that the lock workload's jobs run on
 _MACHINE_COUNTS = re.compile(r"[1-9](\+[1-9]){0,3}")
@@ -172,9 +174,10 @@ def _sequential_model(kind: str) -> SequentialSpec:
 
 
 def initial_knob_texts(strategy: str, first_node: str = "n1") -> dict[str, str]:
-    """Return a strategy's knob values for a new cluster: the defaults, with `first_node` as the initial leader."""
+    """Return a strategy's knob values for a new cluster, with `first_node` as the initial leader."""
     declared = STRATEGIES[strategy].knobs.values()
-    return {knob.name: knob.default or (first_node if isinstance(knob, NodeName) else "") for knob in declared}
+    texts = {knob.name: knob.default or (first_node if isinstance(knob, NodeName) else "") for knob in declared}
+    return texts | STARTING_KNOBS.get(strategy, {})
 
 
 def _keys_for_changes(form: Mapping[str, str], before: Mapping[str, str], cluster: Any = None) -> dict[str, Any]:

@@ -18,10 +18,12 @@ from typing import Any
 from capgame.errors import BadInput
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
+from capgame.playground.cluster_form import STARTING_KNOBS
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
 from capgame.records.save_file import SAVE_FILE_NAME
 from capgame.runtime import files
+from capgame.strategies import STRATEGIES
 
 DRAFTS_FILE = "playground.json"
 FILE_DIGESTS_KEY = "files"
@@ -135,7 +137,7 @@ def _state_to_row(number: int, state: PlaygroundState) -> dict[str, Any]:
         "text": state.text,
         "moves": [[at, move.text] for at, move in state.moves],
         "at": state.at,
-        "pins": [{"strategy": pin.strategy, "knobs": dict(pin.knobs)} for pin in state.pins],
+        "pins": [{"strategy": pin.strategy, "knobs": pin.presets} for pin in state.pins],
     }
 
 
@@ -144,10 +146,14 @@ def _state_from_row(row: Mapping[str, Any]) -> PlaygroundState:
     moves = tuple((int(at), parse_immediate_move(text)) for at, text in row["moves"])
     text = str(row["text"])
     load_text(text, DRAFTS_FILE)
-    pins = tuple(
-        StrategySetting(
-            str(pin["strategy"]), tuple((str(name), str(value)) for name, value in dict(pin["knobs"]).items())
-        )
-        for pin in row.get("pins", ())
-    )
-    return PlaygroundState(text, moves, max(0, int(row["at"])), pins)
+    return PlaygroundState(text, moves, max(0, int(row["at"])), tuple(map(_pin_from_row, row.get("pins", ()))))
+
+
+def _pin_from_row(row: Mapping[str, Any]) -> StrategySetting:
+    """A knob that a stored pin omits has its default, which may not be what a new cluster starts with."""
+    strategy = str(row["strategy"])
+    knobs = {str(name): str(value) for name, value in dict(row["knobs"]).items()}
+    if starting := STARTING_KNOBS.get(strategy):
+        defaults = {name: knob.default for name, knob in STRATEGIES[strategy].knobs.items()}
+        knobs = {name: text for name, text in (defaults | knobs).items() if text != (defaults | starting).get(name)}
+    return StrategySetting(strategy, tuple(knobs.items()))

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID
-from capgame.playground.cluster_form import apply_form, form_from_level, initial_knob_texts
+from capgame.playground.cluster_form import STARTING_KNOBS, apply_form, form_from_level, initial_knob_texts
 from capgame.strategies import STRATEGIES
 
 
@@ -23,14 +23,23 @@ class StrategySetting(NamedTuple):
         """The setting in one line: `quorum r=1 w=1`."""
         return " ".join((self.strategy, *(f"{name}={text}" for name, text in self.knobs)))
 
+    @property
+    def presets(self) -> dict[str, str]:
+        """`knobs`, and those that a new cluster sets itself."""
+        return STARTING_KNOBS.get(self.strategy, {}) | dict(self.knobs)
+
 
 def make_setting(level: Level, strategy: str, knobs: Mapping[str, str]) -> StrategySetting:
-    """Return the setting with these knob values. Other names are ignored. Raises BadInput for an invalid value."""
+    """Return the setting with these knob values. Raises BadInput for an invalid value.
+
+    Other names are ignored. A missing knob has its default, as in a level file.
+    """
     declared = STRATEGIES[strategy].knobs
     changed = (
         (name, declared[name].show(value))
         for name, initial in initial_knob_texts(strategy, level.cluster.nodes[0]).items()
-        if (value := declared[name].parse(knobs.get(name, initial))) != declared[name].parse(initial)
+        if (value := declared[name].parse(knobs.get(name, declared[name].default or initial)))
+        != declared[name].parse(initial)
     )
     return StrategySetting(strategy, tuple((name, text) for name, text in changed if text))
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,13 @@ from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
-from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
+from capgame.playground.cluster_form import (
+    NEW_PLAYGROUND,
+    apply_form,
+    form_from_level,
+    initial_knob_texts,
+    level_text_from_form,
+)
 from capgame.playground.comparison import (
     Candidate,
     CandidateSource,
@@ -35,7 +42,7 @@ from capgame.values.units import SECOND_US, WHOLE_PPM
 
 NEW = level_text_from_form({**NEW_PLAYGROUND, "length": "8s"})
 CUT = apply_change(NEW, StartFault("cut", "eu | us"), 2 * SECOND_US)
-ONE_AND_ONE = StrategySetting("quorum", (("n", "5"), ("r", "1"), ("w", "1"), ("sloppy", "off")))
+ONE_AND_ONE = StrategySetting("quorum", (("n", "5"), ("r", "1"), ("w", "1")))
 
 
 def measured(text: str, setting: StrategySetting, fault_count: int | None = None) -> Measurement:
@@ -53,7 +60,9 @@ def session_at(text: str, seconds: int) -> Session:
 def settings_of(strategy: str) -> list[StrategySetting]:
     """Return the defaults, and every other value of each switch and choice."""
     knobs = (knob for knob in STRATEGIES[strategy].knobs.values() if isinstance(knob, Choice | Switch))
-    changes = [(knob.name, text) for knob in knobs if not knob.needs for text in knob.steps(()) if text != knob.default]
+    first = initial_knob_texts(strategy).items()
+    changes = [(knob.name, text) for knob in knobs if not knob.needs for text in knob.steps(())]
+    changes = [change for change in changes if change not in first]
     return [StrategySetting(strategy), *(StrategySetting(strategy, (change,)) for change in changes)]
 
 
@@ -70,7 +79,7 @@ def test_no_strategy_has_full_uptime_and_correctness_under_a_partition(strategy:
 
 def test_candidates_are_the_current_setting_its_pins_and_every_compatible_strategy() -> None:
     names = [candidate.name for candidate in list_candidates(PlaygroundState(CUT, pins=(ONE_AND_ONE,)))]
-    assert names[:2] == ["raft", "quorum n=5 r=1 w=1 sloppy=off"]
+    assert names[:2] == ["raft", "quorum n=5 r=1 w=1"]
     assert sorted(names[2:]) == sorted({*STRATEGIES} - {"raft", "escrow"})
     tickets = PlaygroundState(level_text_from_form({"workload": "tickets"}))
     assert "escrow" in [candidate.name for candidate in list_candidates(tickets)]
@@ -161,3 +170,28 @@ def test_a_click_on_a_working_link_cuts_it_once() -> None:
 def test_the_partition_key_cuts_off_the_last_region_or_a_minority(machines: str, cut: str) -> None:
     topology = PlaygroundState(level_text_from_form({"machines": machines})).config.topology
     assert toggle_partition(topology, ()) == StartFault("cut", cut)
+
+
+def test_a_newly_chosen_quorum_is_strict() -> None:
+    chosen = {"strategy": "quorum"}
+    by_form = apply_form(NEW, form_from_level(load_text(NEW)), chosen)
+    for text in (level_text_from_form(chosen), by_form, with_setting(NEW, StrategySetting("quorum"))):
+        assert "quorum: {sloppy: off}" in text
+
+
+def test_a_level_that_omits_sloppy_stays_sloppy_and_is_named_so() -> None:
+    text = NEW.replace("raft: {leader: n1}", "quorum: {}")
+    own, *others = list_candidates(PlaygroundState(text))
+    assert own.name == "quorum sloppy=on"
+    assert "quorum" in [candidate.name for candidate in others]
+    assert "quorum: {r: 1}" in apply_form(text, form_from_level(load_text(text)), {"r": "1"})
+
+
+@pytest.mark.parametrize("knobs", [{}, {"r": "1"}, {"sloppy": "off"}, {"w": "3", "sloppy": "off", "timeout": "2s"}])
+def test_a_pin_from_an_earlier_release_keeps_its_meaning(tmp_path: Path, knobs: dict[str, str]) -> None:
+    row = {"number": 1, "text": NEW, "moves": [], "at": 0, "pins": [{"strategy": "quorum", "knobs": knobs}]}
+    (tmp_path / "playground.json").write_text(json.dumps({"drafts": [row]}))
+    ((_, state),) = DraftStore(tmp_path)
+    assert dict(load_text(with_setting(NEW, state.pins[0])).offers[0].presets) == knobs
+    DraftStore(tmp_path, 1).save(state)
+    assert list(DraftStore(tmp_path)) == [(1, state)]

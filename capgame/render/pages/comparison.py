@@ -170,8 +170,9 @@ def _detail_paragraphs(row: ComparisonRow, costs: Sequence[FaultCost], fault_cou
     if setting is not None:
         strategy = STRATEGIES[setting.strategy]
         knobs = {name: knob.default for name, knob in strategy.knobs.items() if not (knob.needs or knob.opt_in)}
-        listed = [f"{name}={text}" for name, text in (knobs | dict(setting.knobs)).items() if text]
-        promises = strategy.promised(knobs | dict(setting.knobs))
+        knobs |= setting.presets
+        listed = [f"{name}={text}" for name, text in knobs.items() if text]
+        promises = strategy.promised(knobs)
         yield Span(tr("sandbox.strategy-help", promises=promises, fails=strategy.fails), "muted")
         yield Span(tr("display.knobs", knobs=join_names(listed, "")), "muted")
 
@@ -202,7 +203,7 @@ def _run_name(candidate: Candidate) -> str:
     name, setting = candidate.name, candidate.setting
     if setting is not None and setting.strategy in STRATEGIES:
         risky = filter(is_risky_by_default, STRATEGIES[setting.strategy].knobs.values())
-        name += "".join(f" {knob.name}={knob.default}" for knob in risky if knob.name not in dict(setting.knobs))
+        name += "".join(f" {knob.name}={knob.default}" for knob in risky if knob.name not in setting.presets)
     return tr("compare.with-moves", name=name, count=len(candidate.moves)) if candidate.moves else name
 
 
