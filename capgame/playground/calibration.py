@@ -17,6 +17,7 @@ from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys, written_choices
 from capgame.trials.plays import trial_of_play
 from capgame.trials.runner import Runner
+from capgame.views.experiment.steps import has_traffic
 
 CALIBRATION_SEEDS = 2
 
@@ -24,10 +25,12 @@ CALIBRATION_SEEDS = 2
 def calibrate_slos(text: str, name: str) -> tuple[str, str]:
     """Return the level's text with calibrated promises, lesson and plays, and a message for the author.
 
-    The text is unchanged if the level has several products, or no reference that can win.
+    The text is unchanged if the level has no traffic, several products, or no reference that can win.
     """
     level = load_text(text, name)
     play = reference_play(level)
+    if not has_traffic(level):
+        return text, tr("compare.saved-experiment")
     if level.products:
         return text, tr("building.products-promise")
     if play is None:

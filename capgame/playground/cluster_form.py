@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Set
+from contextlib import suppress
 from functools import cache
 from itertools import combinations
 from typing import Any
@@ -17,6 +18,7 @@ from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level
+from capgame.levels.loader import load_text
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.sections.workload import try_read_workload
 from capgame.levels.spellings import read_level_tree
@@ -28,6 +30,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import NodeName
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec
 from capgame.values.units import format_duration, format_rate
+from capgame.views.experiment.steps import has_traffic
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.tickets import TicketsWorkload
@@ -51,6 +54,12 @@ WORKLOAD_OVERRIDES = {
     "register": {"reads": "70%"}, "config": {"reads": "70%"}, "tickets": {"seats": "2500", "reserve": "100%"},
     "lock": {"locks": "24", "work": "100%"},
 }  # fmt: skip
+# Without traffic, a few requests must be able to compete for the last seat, the same money or the same lock.
+EXPERIMENT_WORKLOADS = {
+    "tickets": {"seats": "3", "reserve": "100%"},
+    "bank": {"accounts": "1", "balance": "60%", "deposit": "20%", "withdraw": "20%"},
+    "lock": {"locks": "1", "work": "100%"},
+}
 
 
 def level_text_from_form(form: Mapping[str, str]) -> str:
@@ -66,7 +75,26 @@ def level_text_from_form(form: Mapping[str, str]) -> str:
         "deadline": _default_deadline(form),
         "score": InlineMapping({**_model_keys(form), "uptime": "90%", "correctness": "99%"}),
     }
-    return "\n".join([*format_block({**head, **_keys_for_changes(form, {}), **rest}), ""])
+    return with_fitting_workload("\n".join([*format_block({**head, **_keys_for_changes(form, {}), **rest}), ""]))
+
+
+def with_fitting_workload(text: str) -> str:
+    """Swap the default workload section for traffic and the one for single requests, to suit the level's customers.
+
+    An edited section stays, and so does one that the level needs, as when a request names a second account.
+    """
+    written = read_yaml(text.encode(), "level").get("workload")
+    for kind, keys in EXPERIMENT_WORKLOADS.items():
+        busy, quiet = _default_workload_section(kind), {"kind": kind, **keys}
+        if written not in (busy, quiet):
+            continue
+        with suppress(BadInput):
+            fitting = busy if has_traffic(load_text(text, UNNAMED_LEVEL_ID)) else quiet
+            if fitting != written:
+                swapped = replace_keys(text, {"workload": InlineMapping(fitting)})
+                load_text(swapped, UNNAMED_LEVEL_ID)
+                return swapped
+    return text
 
 
 def _model_keys(form: Mapping[str, str]) -> dict[str, Any]:
@@ -120,7 +148,9 @@ def apply_form(text: str, before: Mapping[str, str], form: Mapping[str, str]) ->
         keys["strategies"] = keys["strategies"] | {
             name: offer for name, offer in _inline_mappings(offers).items() if name != form["strategy"]
         }
-    return drop_invalid_plays_and_requests(replace_keys(text, keys)) if keys else text
+    if keys:
+        text = drop_invalid_plays_and_requests(replace_keys(text, keys))
+    return with_fitting_workload(text) if "workload" in keys or form["customers"] != before["customers"] else text
 
 
 def _names_knobs(tree: Mapping[str, Any]) -> bool:
