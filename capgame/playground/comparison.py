@@ -74,6 +74,7 @@ class Measurement:
     broken_contracts: tuple[str, ...]
     read_latency: Latency | None  # None if no read was answered
     write_latency: Latency | None
+    latency: Latency | None  # of both
 
     @property
     def wrong(self) -> int:
@@ -204,15 +205,16 @@ def _measurement(run: HeadlessRun) -> Measurement:
         broken_contracts=tuple(name for name, state in result.contracts.items() if state == "broken"),
         read_latency=_latency(run, reads=True),
         write_latency=_latency(run, reads=False),
+        latency=_latency(run),
     )
 
 
-def _latency(run: HeadlessRun, *, reads: bool) -> Latency | None:
+def _latency(run: HeadlessRun, *, reads: bool | None = None) -> Latency | None:
     duration_us = run.config.level.duration_us  # later reads are the checker's own
     times = sorted(
         op.ended - op.at
         for op in run.service.judge.history.operations
         if op.completion is OK and op.ended is not None and op.at < duration_us
-        if not op.part_of and (op.f in READ_OPERATIONS) == reads
+        if not op.part_of and reads in (None, op.f in READ_OPERATIONS)
     )
     return Latency(sum(times) // len(times), times[len(times) * 99 // 100]) if times else None

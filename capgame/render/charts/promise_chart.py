@@ -103,6 +103,17 @@ def draw_promise_chart(
     line = _draw_staircase(canvas, plot, corners)
     cells = zip(place_points(points, x_axis, y_axis), points, strict=True)
     placed = [(plot.x + column, plot.bottom - 1 - row, point) for (column, row), point in cells]
+    taken = draw_markers(canvas, plot, placed)
+    taken.update(line)
+    word = tr("tradeoff.promised")
+    left = region.x + (region.width - text_width(word)) // 2
+    rows = sorted(range(region.y, region.bottom), key=lambda row: abs(2 * row + 1 - region.y - region.bottom))
+    _draw_label_if_free(canvas, region, taken, [(left, row) for row in rows], Span(word, palette.ok))
+
+
+def draw_markers(canvas: Canvas, plot: Rect, placed: Sequence[tuple[int, int, ChartPoint]]) -> set[tuple[int, int]]:
+    """Draw each point at its (x, y), with its label if there is room, and return the cells used."""
+    palette = canvas.palette
     for x, y, point in sorted(placed, key=lambda entry: entry[2].faint)[::-1]:
         marker = marker_span(canvas, point.marker, highlighted=point.highlighted)
         marker = Span(point.marker, palette.muted) if point.faint else marker
@@ -115,11 +126,7 @@ def draw_promise_chart(
         )
         label = Span(point.label, palette.you if point.highlighted else palette.text, meta=point.click_target)
         _draw_label_if_free(canvas, plot, taken, positions, label)
-    taken.update(line)
-    word = tr("tradeoff.promised")
-    left = region.x + (region.width - text_width(word)) // 2
-    rows = sorted(range(region.y, region.bottom), key=lambda row: abs(2 * row + 1 - region.y - region.bottom))
-    _draw_label_if_free(canvas, region, taken, [(left, row) for row in rows], Span(word, palette.ok))
+    return taken
 
 
 def place_points(points: Sequence[ChartPoint], x_axis: PromiseAxis, y_axis: PromiseAxis) -> list[tuple[int, int]]:

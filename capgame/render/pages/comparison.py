@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from capgame.checkers.anomaly import AnomalyKind
 from capgame.i18n import join_names, join_sentences, tr
 from capgame.nemesis.descriptions import fault_label
 from capgame.nemesis.faults import Fault
 from capgame.playground.comparison import Candidate, CandidateSource, FaultCost, Latency, Measurement, NotMeasured
 from capgame.render.canvas import Canvas, Rect, Span
+from capgame.render.charts.latency_chart import LatencyPoint, draw_latency_chart
 from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text, format_percent
@@ -58,19 +60,25 @@ def draw_comparison_chart(
     """Draw the chart. Runs close to others get no name, which could be taken for a neighbour's."""
     results = [row.result for row in rows if isinstance(row.result, Measurement)]
     points = [
-        ChartPoint(
-            row.marker,
-            row.candidate.name.partition(" ")[0] if _stands_alone(row.result, results) else "",
-            row.result.uptime_ppm,
-            row.result.correctness_ppm,
-            highlighted=index == selected,
-            click_target=("run", str(index)),
-        )
+        _chart_point(row, index, selected, named=_stands_alone(row.result, results))
         for index, row in enumerate(rows)
         if isinstance(row.result, Measurement)
     ]
     area = Rect(0, 0, canvas.width, canvas.height)
     draw_promise_chart(canvas, area, points, ChartAxes(*promised_ppm, model not in STRICT_MODELS, _scale(rows)))
+
+
+def draw_healthy_chart(canvas: Canvas, rows: Sequence[ComparisonRow], selected: int, model: str) -> None:
+    """Draw the chart for a night without faults, where every strategy is available and latency is the price."""
+    results = {index: row.result for index, row in enumerate(rows) if isinstance(row.result, Measurement)}
+    points = [
+        LatencyPoint(_chart_point(rows[index], index, selected, named=True), result.latency.mean_us, result.wrong)
+        for index, result in results.items()
+        if result.latency is not None
+    ]
+    kinds = {kind for result in results.values() for kind, _ in result.wrong_by_kind}
+    title = tr("compare.stale-answers" if kinds == {AnomalyKind.STALE_READ} else "compare.head-wrong")
+    draw_latency_chart(canvas, points, title, "" if model in STRICT_MODELS else tr("tradeoff.stale-allowed"))
 
 
 def table_cells(rows: Sequence[ComparisonRow], selected: int, *, brief: bool) -> list[list[StyledText]]:
@@ -92,6 +100,13 @@ def table_cells(rows: Sequence[ComparisonRow], selected: int, *, brief: bool) ->
 def run_details(row: ComparisonRow, costs: Sequence[FaultCost], fault_count: int) -> StyledText:
     """Return one run's figures and what each fault cost it. `costs` are those that are known so far."""
     return join_styled("\n", _detail_paragraphs(row, costs, fault_count))
+
+
+def _chart_point(row: ComparisonRow, index: int, selected: int, *, named: bool) -> ChartPoint:
+    assert isinstance(row.result, Measurement)
+    label = row.candidate.name.partition(" ")[0] if named else ""
+    position = row.result.uptime_ppm, row.result.correctness_ppm
+    return ChartPoint(row.marker, label, *position, highlighted=index == selected, click_target=("run", str(index)))
 
 
 def _name_cell(row: ComparisonRow, is_selected: bool) -> StyledText:

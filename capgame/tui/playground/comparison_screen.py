@@ -36,6 +36,7 @@ from capgame.render.pages.comparison import (
     ComparisonRow,
     describe_comparison,
     draw_comparison_chart,
+    draw_healthy_chart,
     run_details,
     table_cells,
 )
@@ -290,6 +291,9 @@ class StrategyComparisonScreen(WidgetScreen):
         self._is_measuring = False
 
     def _draw_chart(self, canvas: Canvas) -> None:
+        if not self._faults:
+            draw_healthy_chart(canvas, self.table, self.rows.cursor_row, self._model)
+            return
         view = self._backdrop.shift.view
         draw_comparison_chart(
             canvas, self.table, self.rows.cursor_row, (view.uptime.slo_ppm, view.truth.slo_ppm), self._model
