@@ -6,10 +6,10 @@ because most moves belong to one strategy.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from capgame.errors import BadInput, SimulationError
 from capgame.game.headless import HeadlessRun, RunChoices, run_level
@@ -30,7 +30,16 @@ from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.plays import canonical_choices
 from capgame.views.debrief.what_if import WhatIf
+from capgame.views.experiment.steps import has_traffic
 from capgame.views.wording.correctness import CorrectnessUsage
+from capgame.workloads import WORKLOADS
+
+T = TypeVar("T")
+# Further rows for a playground without traffic: the usual ways to trade fresh reads for quick ones.
+VARIANTS = (
+    StrategySetting("primary-backup", (("reads", "nearest"),)),
+    StrategySetting("quorum", (("r", "1"), ("w", "1"))),
+)
 
 
 class CandidateSource(Enum):
@@ -105,7 +114,10 @@ def list_candidates(state: PlaygroundState) -> list[Candidate]:
         own = Candidate(level.offers[0].name, CandidateSource.CURRENT, None, moves)
         return [own, *(Candidate(offer.name, CandidateSource.OFFERED, None) for offer in level.offers[not moves :])]
     current, *offered = (make_setting(level, offer.strategy, dict(offer.presets)) for offer in level.offers)
-    offered += [StrategySetting(name) for name in STRATEGIES if level.workload.kind in supported_workloads(name)]
+    variants = VARIANTS if WORKLOADS[level.workload.kind].final and not has_traffic(level) else ()  # locks have no read
+    for name in STRATEGIES:
+        if level.workload.kind in supported_workloads(name):
+            offered += [StrategySetting(name), *(variant for variant in variants if variant.strategy == name)]
     others = [setting for setting in dict.fromkeys((current, *state.pins, *offered)) if moves or setting != current]
     return [
         Candidate(current.name, CandidateSource.CURRENT, current, moves),
@@ -149,17 +161,25 @@ def faults_by_time(text: str) -> list[Fault]:
 
 def measure(text: str, candidate: Candidate, fault_count: int | None = None) -> Measurement | NotMeasured:
     """Run a candidate for the whole night, with all faults or with only the earliest `fault_count`."""
+
+    def run(level: Level, offer: str) -> Measurement:
+        if fault_count is not None:
+            faults = tuple(replace(fault, chance=None) for fault in faults_by_time(level.source)[:fault_count])
+            level = replace(level, faults=faults, pages=())
+        return _measurement(run_level(level, strategy=offer, moves=candidate.moves, traced=False))
+
+    return run_candidate(text, candidate, run)
+
+
+def run_candidate(text: str, candidate: Candidate, run: Callable[[Level, str], T]) -> T | NotMeasured:
+    """Call `run` with the candidate's level and the name of its offer."""
     if candidate.setting is not None and candidate.setting.strategy not in STRATEGIES:  # pinned under `--load`
         return NotMeasured(tr("compare.not-loaded", strategy=candidate.setting.strategy))
     try:
         if candidate.setting is not None and candidate.source is not CandidateSource.CURRENT:
             text = with_setting(text, candidate.setting)
-        level = with_unlimited_moves(PlaygroundState(text).level)
-        if fault_count is not None:
-            faults = tuple(replace(fault, chance=None) for fault in faults_by_time(text)[:fault_count])
-            level = replace(level, faults=faults, pages=())
         offer = candidate.name if candidate.setting is None else ""
-        return _measurement(run_level(level, strategy=offer, moves=candidate.moves, traced=False))
+        return run(with_unlimited_moves(PlaygroundState(text).level), offer)
     except BadInput as error:
         return NotMeasured(describe_first_problem(error))
     except SimulationError as error:

@@ -27,7 +27,7 @@ def test_the_default_workload_follows_the_traffic(kind: str, size: str) -> None:
 
 def test_a_workload_that_is_edited_or_needed_stays() -> None:
     text = without_traffic(level_text_from_form({"workload": "bank"}))
-    needed = with_request(text, {"at": "1s", "to": "n1", "op": "balance", "key": "a5"})
+    needed = with_request(text, {"at": "1s", "to": "n1", "op": "balance", "key": "k5"})
     for kept in (text.replace("accounts: 8", "accounts: 7"), needed):
         assert load_text(with_fitting_workload(kept)).source == kept
 

@@ -55,6 +55,35 @@ def draw_demo(
     return canvas
 
 
+def draw_message(
+    canvas: Canvas, y: int, start: int, end: int, label: str, *, lost: bool, progress: int = FRAMES_PER_ARROW
+) -> None:
+    """Draw an arrow between two columns. The label is next to the sender, so it never hides the arrowhead."""
+    palette = canvas.palette
+    direction = 1 if end > start else -1
+    length = (abs(end - start) - (not lost)) * progress // FRAMES_PER_ARROW
+    if not length:
+        return
+    tip = start + direction * length
+    arrived = progress == FRAMES_PER_ARROW
+    colour = palette.fault if lost and arrived else palette.you
+    canvas.put(min(start + direction, tip), y, "─" * length, colour)
+    if lost:
+        head = "✕"
+    elif direction > 0:
+        head = "▸"
+    else:
+        head = "◂"
+    canvas.put(tip, y, head if arrived else "●", colour, bold=True)
+    if not arrived:
+        return
+    label = f" {label} "
+    if text_width(label) + 2 <= length:
+        canvas.put(start + 2 if direction > 0 else start - 1 - text_width(label), y, label, palette.text)
+    else:  # behind the sender
+        canvas.put(start + 1 if direction < 0 else start - text_width(label), y, label, palette.text)
+
+
 def _draw_title_row(canvas: Canvas, offer: OfferCard) -> None:
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, 1, palette.panel)
@@ -148,32 +177,6 @@ class _DemoDiagram:
             self._canvas.put_spans(self._centre(lane) - (text_width(text) - 1) // 2, y, line._replace(text=text))
 
     def draw_arrow(self, y: int, arrow: DemoArrow, progress: int) -> None:
-        """Draw a message in flight. A lost message ends at the partition.
-
-        The label is next to the sender, so it never hides the arrowhead.
-        """
-        canvas = self._canvas
-        palette = self._canvas.palette
+        """A lost message ends at the partition."""
         start, end = self._centre(arrow.source), self._border if arrow.lost else self._centre(arrow.target)
-        direction = 1 if end > start else -1
-        length = (abs(end - start) - (not arrow.lost)) * progress // FRAMES_PER_ARROW
-        if not length:
-            return
-        tip = start + direction * length
-        arrived = progress == FRAMES_PER_ARROW
-        colour = palette.fault if arrow.lost and arrived else palette.you
-        canvas.put(min(start + direction, tip), y, "─" * length, colour)
-        if arrow.lost:
-            head = "✕"
-        elif direction > 0:
-            head = "▸"
-        else:
-            head = "◂"
-        canvas.put(tip, y, head if arrived else "●", colour, bold=True)
-        if not arrived:
-            return
-        label = f" {arrow.label} "
-        if text_width(label) + 2 <= length:
-            canvas.put(start + 2 if direction > 0 else start - 1 - text_width(label), y, label, palette.text)
-        else:  # behind the sender
-            canvas.put(start + 1 if direction < 0 else start - text_width(label), y, label, palette.text)
+        draw_message(self._canvas, y, start, end, arrow.label, lost=arrow.lost, progress=progress)

@@ -77,7 +77,7 @@ def draw_healthy_chart(canvas: Canvas, rows: Sequence[ComparisonRow], selected: 
         if result.latency is not None
     ]
     kinds = {kind for result in results.values() for kind, _ in result.wrong_by_kind}
-    title = tr("compare.stale-answers" if kinds == {AnomalyKind.STALE_READ} else "compare.head-wrong")
+    title = tr("compare.stale-answers" if kinds <= {AnomalyKind.STALE_READ} else "compare.stale-or-wrong")
     draw_latency_chart(canvas, points, title, "" if model in STRICT_MODELS else tr("tradeoff.stale-allowed"))
 
 
@@ -113,7 +113,7 @@ def _name_cell(row: ComparisonRow, is_selected: bool) -> StyledText:
     marker = (
         Span(row.marker, "you", True) if row.marker == PLAYER_MARKER else Span(row.marker, "background", True, "text")
     )
-    name = Span(_run_name(row.candidate), "text" if row.candidate.source is CandidateSource.OFFERED else "you")
+    name = Span(run_name(row.candidate), "text" if row.candidate.source is CandidateSource.OFFERED else "you")
     return [Span("▸" if is_selected else " ", "you"), COLUMN, marker, COLUMN, name]
 
 
@@ -162,7 +162,7 @@ def _stands_alone(result: Measurement, results: Sequence[Measurement]) -> bool:
 
 def _detail_paragraphs(row: ComparisonRow, costs: Sequence[FaultCost], fault_count: int) -> Iterator[StyledText]:
     result, setting = row.result, row.candidate.setting
-    yield Span(f"{row.marker} {_run_name(row.candidate)}", "you", bold=True)
+    yield Span(f"{row.marker} {run_name(row.candidate)}", "you", bold=True)
     if not isinstance(result, Measurement):
         yield Span(tr("tradeoff.running") if result is None else result.reason, "muted")
         return
@@ -214,7 +214,7 @@ def _cost_paragraphs(cost: FaultCost) -> Iterator[StyledText]:
     ]
 
 
-def _run_name(candidate: Candidate) -> str:
+def run_name(candidate: Candidate) -> str:
     name, setting = candidate.name, candidate.setting
     if setting is not None and setting.strategy in STRATEGIES:
         risky = filter(is_risky_by_default, STRATEGIES[setting.strategy].knobs.values())

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from typing import Generic, TypeVar
 
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.containers import Horizontal
 
+from capgame.game.requests import RequestReport
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.descriptions import fault_clause
 from capgame.playground.cluster_form import form_from_level
@@ -27,6 +29,7 @@ from capgame.playground.comparison import (
 )
 from capgame.playground.settings import StrategySetting, make_setting, setting_fields
 from capgame.playground.state import PlaygroundState
+from capgame.playground.step_table import StepReports, list_columns, run_steps
 from capgame.render.actions import EXPLAIN, WHAT_IF
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.flow import StyledText
@@ -40,6 +43,7 @@ from capgame.render.pages.comparison import (
     run_details,
     table_cells,
 )
+from capgame.render.pages.step_table import draw_lane_names, draw_messages, explain_answer, step_headings, step_row
 from capgame.render.shift.playground_top import MODEL_KEY
 from capgame.rewind.snapshots import TimedMoves
 from capgame.strategies import STRATEGIES
@@ -52,13 +56,18 @@ from capgame.tui.playground.form_screen import FormScreen
 from capgame.tui.playground.map_actions import PARTITION_KEY
 from capgame.tui.playground.setup_form import StrategyForm
 from capgame.tui.preferences.keys import bind
+from capgame.tui.widgets.cell_table import CellTable
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.table import Table
 from capgame.tui.widgets.text import Text, key_cap
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
+from capgame.views.experiment.steps import has_traffic
 from capgame.views.wording.models import model_in_brief
+
+Result = TypeVar("Result")
+RunKey = tuple[Candidate, int | None]  # with the number of faults; None stands for all of them
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +82,12 @@ class ComparisonActions:
     play_on: Callable[[StrategySetting, TimedMoves, int], object]  # from a time, after these moves
 
 
-class StrategyComparisonScreen(WidgetScreen):
+class CandidatesScreen(WidgetScreen, Generic[Result]):
+    """A table with a row for each candidate, which can be pinned and switched to."""
+
+    rows: Table
+    _details_area: ScrollArea
+
     BINDINGS = [
         Binding(
             "enter",
@@ -101,19 +115,8 @@ class StrategyComparisonScreen(WidgetScreen):
         self._stage, self._actions, self._backdrop = state, actions, backdrop
         self._model, self._faults = backdrop.shift.view.model, faults_by_time(state.text)
         self._candidates = list_candidates(state)
-        # By candidate and by the number of faults; None stands for all of them.
-        self._results: dict[tuple[Candidate, int | None], Measurement | NotMeasured] = {}
+        self._results: dict[RunKey, Result | NotMeasured] = {}
         self._is_measuring = False
-        self._summary, self._details = Text(id="summary"), Text()
-        self.rows = Table(figures=FIGURE_COLUMNS, selectable=True)
-        self._details_area = ScrollArea(self._details)
-
-    @property
-    def table(self) -> list[ComparisonRow]:
-        return [
-            ComparisonRow(MARKERS[min(index, len(MARKERS) - 1)], candidate, self._results.get((candidate, None)))
-            for index, candidate in enumerate(self._candidates)
-        ]
 
     @property
     def _selected(self) -> Candidate:
@@ -122,12 +125,6 @@ class StrategyComparisonScreen(WidgetScreen):
     @property
     def scroll_area(self) -> Table:
         return self.rows
-
-    def compose_body(self) -> ComposeResult:
-        self.update_body()
-        yield self._summary
-        yield Horizontal(Drawing(self._draw_chart, id="chart"), self._details_area, id="upper")
-        yield self.rows
 
     def layout_changed(self) -> None:
         self.repaint()
@@ -151,10 +148,10 @@ class StrategyComparisonScreen(WidgetScreen):
         candidate = self._selected
         match action:
             case "switch":
-                is_measured = isinstance(self._results.get((candidate, None)), Measurement)
+                is_measured = self._has_run(candidate)
                 return is_measured and candidate.setting is not None and candidate.source is not CandidateSource.CURRENT
             case "what_if":
-                return isinstance(self._results.get((candidate, None)), Measurement)
+                return self._has_run(candidate)
             case "pin":
                 return candidate.setting is not None and candidate.setting.strategy in STRATEGIES
             case "unpin":
@@ -164,33 +161,6 @@ class StrategyComparisonScreen(WidgetScreen):
             case "partition":
                 return not self._faults
         return True
-
-    def update_body(self) -> None:
-        self.rows.show(table_cells(self.table, self.rows.cursor_row, brief=not self.is_wide))
-        self._summary.update(describe_comparison(self.table, self._model, self._faults))
-        self._details.update(self._details_text())
-        if not self._is_measuring and self._next_run() is not None:
-            self._is_measuring = True
-            self.run_worker(self._measure_all(), exit_on_error=False)
-
-    async def on_key(self, event: events.Key) -> None:
-        """A run's digit selects it."""
-        if event.key.isdecimal() and 0 < int(event.key) < len(self._candidates):
-            self.rows.move_cursor(row=int(event.key))
-
-    def on_data_table_row_highlighted(self) -> None:
-        self._details_area.scroll_home(animate=False)
-        self.repaint()
-
-    def on_data_table_row_selected(self) -> None:
-        if self.app.screen is self:  # a double click selects twice
-            self.action_choose()
-
-    def handle_click(self, target: ClickTarget, clicks: int) -> None:
-        if target[0] == "run":
-            self.rows.move_cursor(row=int(target[1]))
-            if clicks > 1:
-                self.action_choose()
 
     def action_choose(self) -> None:
         """Switch the playground to the selected run. If it is on that one already, just go back."""
@@ -203,7 +173,7 @@ class StrategyComparisonScreen(WidgetScreen):
             self._close_and(self._actions.switch_to, candidate.setting)
 
     def action_what_if(self) -> None:
-        runnable = [row.candidate for row in self.table if isinstance(row.result, Measurement)]
+        runnable = list(filter(self._has_run, self._candidates))
 
         def play_on(played: PlayedRun, takeover: Takeover) -> None:
             config, moves, _ = played.past
@@ -274,21 +244,87 @@ class StrategyComparisonScreen(WidgetScreen):
         self.dismiss()
         self._backdrop.shift.call_later(action, *args)
 
-    def _next_run(self) -> tuple[Candidate, int | None] | None:
-        """Return the next run to make: a row of the table, or else one that prices a fault for the selected row."""
-        wanted: list[tuple[Candidate, int | None]] = [(candidate, None) for candidate in self._candidates]
-        if isinstance(self._results.get((self._selected, None)), Measurement):
-            wanted += [(self._selected, count) for count in range(len(self._faults))]
-        return next((run for run in wanted if run not in self._results), None)
+    def _has_run(self, candidate: Candidate) -> bool:
+        return not isinstance(self._results.get((candidate, None)), NotMeasured | None)
+
+    def _wanted_runs(self) -> list[RunKey]:
+        return [(candidate, None) for candidate in self._candidates]
+
+    async def _run(self, run: RunKey) -> Result | NotMeasured | None:
+        """Return None if the worker was lost."""
+        raise NotImplementedError
+
+    def _next_run(self) -> RunKey | None:
+        return next((run for run in self._wanted_runs() if run not in self._results), None)
+
+    def _start_runs(self) -> None:
+        if not self._is_measuring and self._next_run() is not None:
+            self._is_measuring = True
+            self.run_worker(self._measure_all(), exit_on_error=False)
 
     async def _measure_all(self) -> None:
         """Make one run at a time, so that little work is left behind when the page closes."""
         while (run := self._next_run()) is not None:
-            job = (self._stage.text, *run)
-            result = await self.game.analysis.run_cached(job, measure, *job)
-            self._results[run] = result or NotMeasured(tr("compare.worker-lost"))
+            self._results[run] = await self._run(run) or NotMeasured(tr("compare.worker-lost"))
             self.repaint()
         self._is_measuring = False
+
+
+class StrategyComparisonScreen(CandidatesScreen[Measurement]):
+    """With traffic: a chart, the figures of each run, and what each fault cost the selected one."""
+
+    def __init__(self, state: PlaygroundState, actions: ComparisonActions, backdrop: Backdrop) -> None:
+        super().__init__(state, actions, backdrop)
+        self._summary, self._details = Text(id="summary"), Text()
+        self.rows = Table(figures=FIGURE_COLUMNS, selectable=True)
+        self._details_area = ScrollArea(self._details)
+
+    @property
+    def table(self) -> list[ComparisonRow]:
+        return [
+            ComparisonRow(MARKERS[min(index, len(MARKERS) - 1)], candidate, self._results.get((candidate, None)))
+            for index, candidate in enumerate(self._candidates)
+        ]
+
+    def compose_body(self) -> ComposeResult:
+        self.update_body()
+        yield self._summary
+        yield Horizontal(Drawing(self._draw_chart, id="chart"), self._details_area, id="upper")
+        yield self.rows
+
+    def update_body(self) -> None:
+        self.rows.show(table_cells(self.table, self.rows.cursor_row, brief=not self.is_wide))
+        self._summary.update(describe_comparison(self.table, self._model, self._faults))
+        self._details.update(self._details_text())
+        self._start_runs()
+
+    async def on_key(self, event: events.Key) -> None:
+        """A run's digit selects it."""
+        if event.key.isdecimal() and 0 < int(event.key) < len(self._candidates):
+            self.rows.move_cursor(row=int(event.key))
+
+    def on_data_table_row_highlighted(self) -> None:
+        self._details_area.scroll_home(animate=False)
+        self.repaint()
+
+    def on_data_table_row_selected(self) -> None:
+        if self.app.screen is self:  # a double click selects twice
+            self.action_choose()
+
+    def handle_click(self, target: ClickTarget, clicks: int) -> None:
+        if target[0] == "run":
+            self.rows.move_cursor(row=int(target[1]))
+            if clicks > 1:
+                self.action_choose()
+
+    def _wanted_runs(self) -> list[RunKey]:
+        """After the rows, the runs that price each fault for the selected one."""
+        counts = range(len(self._faults)) if self._has_run(self._selected) else ()
+        return [*super()._wanted_runs(), *((self._selected, count) for count in counts)]
+
+    async def _run(self, run: RunKey) -> Measurement | NotMeasured | None:
+        job = (self._stage.text, *run)
+        return await self.game.analysis.run_cached(job, measure, *job)
 
     def _draw_chart(self, canvas: Canvas) -> None:
         if not self._faults:
@@ -308,3 +344,85 @@ class StrategyComparisonScreen(WidgetScreen):
             nights.append(night)
         costs = fault_costs(self._faults, nights)
         return run_details(self.table[self.rows.cursor_row], costs, len(self._faults))
+
+
+class StepComparisonScreen(CandidatesScreen[StepReports]):
+    """Without traffic: each run's answer to each request, and the messages of the selected answer."""
+
+    BINDINGS = [
+        Binding("left,h", "column(-1)", tr_lazy("compare.key-previous"), show=False, id="build.compare_left"),
+        Binding("right,l", "column(1)", tr_lazy("compare.key-next"), show=False, id="build.compare_right"),
+    ]
+
+    def __init__(self, state: PlaygroundState, actions: ComparisonActions, backdrop: Backdrop) -> None:
+        super().__init__(state, actions, backdrop)
+        self._columns = list_columns(state.config.level)
+        self.rows, self._verdict = CellTable(), Text(id="verdict")
+        self._lanes = Drawing(lambda canvas: draw_lane_names(self.report, canvas), id="lanes")
+        self._messages = Drawing(lambda canvas: draw_messages(self.report, canvas))
+        self._details_area = ScrollArea(self._messages, id="details")
+
+    @property
+    def report(self) -> RequestReport | None:
+        """The selected cell, if its run has ended."""
+        result = self._results.get((self._selected, None))
+        return result[self.rows.cursor_column - 1] if isinstance(result, tuple) else None
+
+    def compose_body(self) -> ComposeResult:
+        if self._columns:
+            self.update_body()
+            yield from (self.rows, self._verdict, self._lanes, self._details_area)
+        else:
+            yield Text(tr("compare.no-steps"), classes="section")
+
+    def page_title(self) -> str:
+        position = f"  {self.rows.cursor_column}/{len(self._columns)}" if self.rows.cursor_column else ""
+        return tr("compare.title-steps") + position
+
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        if binding.id == "page.down" and not self.check_action("switch", ()):
+            return "↑↓←→", tr("keys.choose")
+        return None if binding.action == "what_if" else super().key_hint(binding)
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool:
+        if not self._columns and action.startswith(("pin", "column", "scroll")):
+            return False
+        return action != "partition" and super().check_action(action, parameters)  # it would come after the requests
+
+    def update_body(self) -> None:
+        if not self._columns:
+            return
+        rows = (
+            step_row(candidate, self._results.get((candidate, None)), len(self._columns), brief=not self.is_wide)
+            for candidate in self._candidates
+        )
+        self.rows.show([step_headings(self._columns), *rows])
+        self._update_verdict()
+        self._start_runs()
+
+    def on_data_table_cell_highlighted(self) -> None:
+        self._details_area.scroll_home(animate=False)
+        self._update_verdict()
+        self._lanes.update()
+        self._messages.update()
+        self.repaint_frame()
+
+    def action_column(self, step: int) -> None:
+        self.rows.move_cursor(column=self.rows.cursor_column + step)
+
+    def _update_verdict(self) -> None:
+        result = self._results.get((self._selected, None))
+        reason = result.reason if isinstance(result, NotMeasured) else tr("tradeoff.running")
+        verdict = Span(reason, "muted") if self.report is None else explain_answer(self.report)
+        name = f"{self._selected.name} · {self._columns[self.rows.cursor_column - 1].label}"
+        self._verdict.update([Span(name, "you", bold=True), "  ", verdict])
+
+    async def _run(self, run: RunKey) -> StepReports | NotMeasured | None:
+        job = self._stage.text, run[0]
+        return await self.game.analysis.run_cached(job, run_steps, *job)
+
+
+def comparison_screen(state: PlaygroundState, actions: ComparisonActions, backdrop: Backdrop) -> WidgetScreen:
+    if has_traffic(state.level):
+        return StrategyComparisonScreen(state, actions, backdrop)
+    return StepComparisonScreen(state, actions, backdrop)

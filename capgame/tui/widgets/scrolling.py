@@ -20,7 +20,7 @@ SCROLLBAR_CSS = """
 class BlankScrollBarRender(ScrollBarRender):
     """Draws only spaces, which work in every render mode and add nothing to a share code copied with the mouse."""
 
-    VERTICAL_BARS = [" "]
+    VERTICAL_BARS = HORIZONTAL_BARS = [" "]
 
 
 class ScrollArea(VerticalScroll, can_focus=False, inherit_bindings=False):

@@ -1,0 +1,88 @@
+"""The same steps under every strategy: the comparison of a playground without traffic.
+
+A column is a request, and a row is one run. `run_steps` simulates, so the screen calls it in a worker.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
+
+from capgame.game.config import configure_run
+from capgame.game.headless import ScriptRunner, build_move_script
+from capgame.game.requests import RequestReport
+from capgame.game.session import Session
+from capgame.history.operation import OK
+from capgame.levels.level import Level
+from capgame.levels.sections.requests import ManualRequest
+from capgame.playground.comparison import Candidate, NotMeasured, run_candidate
+from capgame.sim.stepped import run_headless
+from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.units import SECOND_US
+from capgame.views.experiment.steps import Step, list_steps
+
+AFTERMATH_US = 12 * SECOND_US  # for the last request's timeouts and replication
+
+StepReports = tuple[RequestReport, ...]  # one for each column
+
+
+class StepColumn(NamedTuple):
+    step: Step
+    before: tuple[Step, ...]  # the faults and heals since the previous request
+    subject: str  # its key and product, if the requests differ in those
+
+    @property
+    def label(self) -> str:
+        return f"{self.step.label} ({self.subject})" if self.subject else self.step.label
+
+
+def list_columns(level: Level) -> list[StepColumn]:
+    subjects = [".".join(filter(None, (request.product, request.key))) for request in level.requests]
+    differ = len(set(subjects)) > 1
+    columns = []
+    before: tuple[Step, ...] = ()
+    for step in list_steps(level):
+        if isinstance(step.event, ManualRequest):
+            columns.append(StepColumn(step, before, subjects[step.position] if differ else ""))
+            before = ()
+        else:
+            before += (step,)
+    return columns
+
+
+def run_steps(text: str, candidate: Candidate) -> StepReports | NotMeasured:
+    """Return a candidate's row, with the verdicts of the final check."""
+    return run_candidate(text, candidate, partial(_run_steps, candidate.moves))
+
+
+def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
+    config = configure_run(level, offer=offer)
+    session = Session(config, traced=False)
+    runner = ScriptRunner(session, build_move_script(config, moves))
+    positions = [column.step.position for column in list_columns(config.level)]
+    last_us = max((step.at for step in list_steps(config.level)), default=0)
+    recovery_us = max(part.strategy.recovers_us(part.knobs) for part in config.parts)
+
+    def reports() -> StepReports:
+        return tuple(filter(None, map(session.request_report, positions)))
+
+    async def main() -> StepReports:
+        await runner.advance(last_us + recovery_us + AFTERMATH_US)
+        early = reports()  # the final check heals every fault, which would add messages that no step caused
+        if moves or any(_may_change(report, session) for report in early):
+            await runner.advance(session.duration)
+        await session.settle()
+        return tuple(
+            replace(final, path=report.path) if report.operation.completion else final
+            for report, final in zip(early, reports(), strict=True)
+        )
+
+    return run_headless(session.timeline, main)
+
+
+def _may_change(report: RequestReport, session: Session) -> bool:
+    """Return whether the rest of the shift matters: under a lasting fault, a late failover can still lose a write."""
+    operation = report.operation
+    is_acknowledged_update = operation.completion is OK and operation.f not in READ_OPERATIONS
+    return operation.completion is None or (is_acknowledged_update and bool(session.nemesis.active))
