@@ -42,7 +42,7 @@ from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop
-from capgame.tui.playground.comparison_screen import ComparisonActions, StrategyComparisonScreen
+from capgame.tui.playground.comparison_screen import ComparisonActions, comparison_screen
 from capgame.tui.playground.fault_form import answers_for_fault, fault_form, next_fault_time
 from capgame.tui.playground.fault_script import (
     adjacent_fault,
@@ -290,7 +290,7 @@ class Workshop:
             lambda setting, moves, at: screen.run_before_input(self._switch_to(setting, moves, at)),
         )
         if screen.app.screen is screen:
-            screen.app.push_screen(StrategyComparisonScreen(self._accepted_stage, actions, self.backdrop))
+            screen.app.push_screen(comparison_screen(self._accepted_stage, actions, self.backdrop))
 
     def open_model_menu(self, *, then_compare: bool = False) -> None:
         screen = self._screen
