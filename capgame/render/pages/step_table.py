@@ -17,7 +17,6 @@ from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.pages.comparison import run_name
 from capgame.render.text import clip, text_width
 from capgame.strategies.knob import FailureMode
-from capgame.strategies.progress import MessageKind
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import MILLISECOND_US, SECOND_US
 from capgame.views.experiment.answers import Answer, describe_answer
@@ -122,7 +121,7 @@ def _hop_label(report: RequestReport, hop: RequestHop) -> str:
         return describe_request(report.request)
     if hop.target is None and not hop.lost and hop is [other for other in report.path if other.target is None][-1]:
         return _answer(report).text
-    return message_label(MessageKind.OTHER, hop.class_name)
+    return message_label(hop.kind, hop.class_name)
 
 
 def _answer(report: RequestReport) -> Answer:
