@@ -43,9 +43,8 @@ products:
 
 
 def text_of(strategy="raft", workload="register", rate="0/s", **keys):
-    return replace_keys(
-        level_text_from_form({"strategy": strategy, "workload": workload, "customers": rate, "length": "8s"}), keys
-    )
+    text = level_text_from_form({"strategy": strategy, "workload": workload, "customers": "1/s", "length": "8s"})
+    return replace_keys(text.replace("1/s", rate), keys)  # keeps the workload with several accounts
 
 
 def session_of(text):

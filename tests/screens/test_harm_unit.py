@@ -57,5 +57,5 @@ def test_the_playgrounds_comparison_names_a_sloppy_quorum():
         row = ComparisonRow("1", Candidate(setting.name, CandidateSource.PINNED, setting), None)
         return Flow(table_cells([row], 1, brief=True)[1][0]).plain.split()[1:]
 
-    assert name(("r", "3")) == ["quorum", "r=3", "sloppy=on"]
-    assert name(("sloppy", "off")) == ["quorum", "sloppy=off"]
+    assert name(("r", "3"), ("sloppy", "on")) == ["quorum", "r=3", "sloppy=on"]
+    assert name() == ["quorum"]
