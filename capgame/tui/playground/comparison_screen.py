@@ -358,7 +358,7 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
         super().__init__(state, actions, backdrop)
         self._columns = list_columns(state.config.level)
         self.rows, self._verdict = CellTable(), Text(id="verdict")
-        self._lanes = Drawing(lambda canvas: draw_lane_names(self.report, canvas), id="lanes")
+        self._lanes = Drawing(lambda canvas: draw_lane_names(self.report, canvas))
         self._messages = Drawing(lambda canvas: draw_messages(self.report, canvas))
         self._details_area = ScrollArea(self._messages, id="details")
 
@@ -371,7 +371,7 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
     def compose_body(self) -> ComposeResult:
         if self._columns:
             self.update_body()
-            yield from (self.rows, self._verdict, self._lanes, self._details_area)
+            yield from (self.rows, self._verdict, ScrollArea(self._lanes, id="lanes"), self._details_area)
         else:
             yield Text(tr("compare.no-steps"), classes="section")
 
