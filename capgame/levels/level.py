@@ -328,3 +328,7 @@ class Level:
 
 PRODUCTS_KEY = "products"
 PER_PRODUCT_LEVEL_KEYS = ("workload", "strategies", "deadline", "score")
+
+
+def has_traffic(level: Level) -> bool:
+    return any(step.milli for region in level.cluster.regions for step in region.clients)

@@ -6,6 +6,7 @@ from capgame.game.headless import RunChoices, run_level
 from capgame.game.sweep import sweep_seeds
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
+from capgame.levels.level import has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.yaml.writer import InlineMapping
@@ -17,7 +18,6 @@ from capgame.search.targets import Obstacle
 from capgame.search.tuning import Tuner, score_keys, written_choices
 from capgame.trials.plays import trial_of_play
 from capgame.trials.runner import Runner
-from capgame.views.experiment.steps import has_traffic
 
 CALIBRATION_SEEDS = 2
 

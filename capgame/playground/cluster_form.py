@@ -17,7 +17,7 @@ from typing import Any
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
 from capgame.levels.editing.rewrite import replace_keys
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.schema.diagnostics import DiagnosticCollector
 from capgame.levels.sections.workload import try_read_workload
@@ -30,7 +30,6 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import NodeName
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec
 from capgame.values.units import format_duration, format_rate
-from capgame.views.experiment.steps import has_traffic
 from capgame.workloads import WORKLOADS
 from capgame.workloads.lock import LockWorkload
 from capgame.workloads.tickets import TicketsWorkload

@@ -124,6 +124,6 @@ def _opening_state(sent: PlaygroundState, name: str) -> PlaygroundState:
         raise MalformedCode
     for _, move in sent.moves:
         check_move(config, move)
-    pins = tuple(make_setting(level, pin.strategy, dict(pin.knobs)) for pin in sent.pins if pin.strategy in STRATEGIES)
+    pins = tuple(make_setting(level, pin.strategy, pin.presets) for pin in sent.pins if pin.strategy in STRATEGIES)
     before_end = min(sent.at, level.duration_us - TENTH_US)  # at the very end, the debrief would cover the playground
     return PlaygroundState(text, sent.moves, max(before_end, sent.moves[-1][0]) if sent.moves else 0, pins)

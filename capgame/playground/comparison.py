@@ -16,7 +16,7 @@ from capgame.game.headless import HeadlessRun, RunChoices, run_level
 from capgame.game.results.schema import standing_counts
 from capgame.history.operation import OK
 from capgame.i18n import tr
-from capgame.levels.level import Level, Offer
+from capgame.levels.level import Level, Offer, has_traffic
 from capgame.nemesis.faults import Fault
 from capgame.playground.cleanup import describe_first_problem
 from capgame.playground.cluster_form import supported_workloads
@@ -30,7 +30,6 @@ from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.plays import canonical_choices
 from capgame.views.debrief.what_if import WhatIf
-from capgame.views.experiment.steps import has_traffic
 from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.workloads import WORKLOADS
 

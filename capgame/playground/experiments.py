@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_file
 from capgame.playground.own_levels import list_own_levels
 from capgame.records.progress import Progress
-from capgame.views.experiment.steps import has_traffic
 
 FOLDER = Path(__file__).with_name("try")
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.levels.editing.rewrite import replace_keys
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.fault_list import raw_faults
@@ -14,7 +14,7 @@ from capgame.playground.quick_faults import FaultChange, apply_change
 from capgame.playground.request_list import with_request
 from capgame.playground.state import PlaygroundState
 from capgame.values.units import MINUTE_US, SECOND_US, format_duration
-from capgame.views.experiment.steps import has_traffic, list_steps
+from capgame.views.experiment.steps import list_steps
 
 NewStep = ManualRequest | FaultChange
 SPARE_US = AFTER_REPAIR_US + MAX_OVERRUN_US  # the time that an experiment keeps after its last step

@@ -42,10 +42,6 @@ def without_traffic(level: Level, groups: Collection[str]) -> Level:
     return replace(level, cluster=replace(level.cluster, regions=regions))
 
 
-def has_traffic(level: Level) -> bool:
-    return any(step.milli for region in level.cluster.regions for step in region.clients)
-
-
 def without_retries(level: Level) -> Level:
     requests = tuple(replace(request, retry=False) for request in level.requests)
     return replace(level, workload=replace(level.workload, retry=0, identity=True), requests=requests)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from capgame.game.config import configure_run
 from capgame.i18n import tr
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.puzzles.claims import ClaimViolation
-from capgame.soak.case import case_script, has_traffic
+from capgame.soak.case import case_script
 from capgame.views.sequence.listing import listing_lines
 from capgame.views.sequence.messages import proof_operations, record_messages
 

@@ -10,7 +10,8 @@ from typing import Any
 from capgame.game.config import RunConfig
 from capgame.history.operation import OK, Operation
 from capgame.i18n import tr
-from capgame.soak.case import case_moves, has_traffic
+from capgame.levels.level import has_traffic
+from capgame.soak.case import case_moves
 from capgame.soak.claims import broken_assumptions, claim_for, voiding_candidates, voiding_conditions
 from capgame.soak.liveness import recovery_window
 

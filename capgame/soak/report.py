@@ -10,10 +10,10 @@ from typing import Any, NamedTuple
 from capgame.game.config import configure_run
 from capgame.game.shared_state import shared_state_notice
 from capgame.i18n import join_names, tr
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.puzzles.claims import ClaimViolation
 from capgame.runtime import shell
-from capgame.soak.case import PLAY_NAME, has_traffic
+from capgame.soak.case import PLAY_NAME
 from capgame.soak.claims import claim_for, voiding_conditions
 from capgame.soak.counterexample import FEW_REQUESTS, is_small, message_lines, retry_lines
 from capgame.soak.level_file import to_level_file

@@ -19,10 +19,10 @@ from hashlib import sha256
 from itertools import count
 from typing import NamedTuple
 
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.puzzles.claims import ClaimViolation
 from capgame.runtime.pools.base import InlinePool, Pool, PoolUnavailable, submit_in_order
-from capgame.soak.case import has_traffic, without_retries
+from capgame.soak.case import without_retries
 from capgame.soak.coverage import Coverage
 from capgame.soak.generation.case import generate_case
 from capgame.soak.generation.combinations import generate_combination

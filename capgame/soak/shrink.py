@@ -18,12 +18,12 @@ from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
 from capgame.errors import BadInput
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.faults import Fault
 from capgame.puzzles.claims import ClaimViolation
-from capgame.soak.case import case_moves, has_traffic, with_moves
+from capgame.soak.case import case_moves, with_moves
 from capgame.soak.explicit import explicit_cases
 from capgame.soak.level_file import to_level_file
 from capgame.soak.liveness import STUCK

@@ -12,14 +12,14 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.errors import BadInput
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.sections.cluster import RateStep, RegionSpec
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.levels.validation.requests import workload_for
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import TargetKind
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
-from capgame.soak.case import case_moves, has_traffic, with_moves, without_retries
+from capgame.soak.case import case_moves, with_moves, without_retries
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, TENTH_US, WHOLE_PPM
 from capgame.workloads import WORKLOADS

@@ -13,7 +13,6 @@ from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.moves.parser import parse_immediate_move
 from capgame.playground.cluster_form import (
-    NEW_PLAYGROUND,
     apply_form,
     form_from_level,
     initial_knob_texts,
@@ -40,7 +39,7 @@ from capgame.strategies import STRATEGIES
 from capgame.strategies.knob import Choice, Switch
 from capgame.values.units import SECOND_US, WHOLE_PPM
 
-NEW = level_text_from_form({**NEW_PLAYGROUND, "length": "8s"})
+NEW = level_text_from_form({"machines": "3+2", "length": "8s"})
 CUT = apply_change(NEW, StartFault("cut", "eu | us"), 2 * SECOND_US)
 ONE_AND_ONE = StrategySetting("quorum", (("n", "5"), ("r", "1"), ("w", "1")))
 
@@ -69,7 +68,7 @@ def settings_of(strategy: str) -> list[StrategySetting]:
 @pytest.mark.slow
 @pytest.mark.parametrize("strategy", [name for name in STRATEGIES if not STRATEGIES[name].divides])
 def test_no_strategy_has_full_uptime_and_correctness_under_a_partition(strategy: str) -> None:
-    new = level_text_from_form({**NEW_PLAYGROUND, "strategy": strategy, "length": "8s"})
+    new = level_text_from_form({"machines": "3+2", "strategy": strategy, "length": "8s"})
     text = apply_change(new, StartFault("cut", "eu | us"), 2 * SECOND_US)
     assert load_text(text).workload.kind == "register"
     for setting in (*settings_of(strategy), *([ONE_AND_ONE] if strategy == "quorum" else [])):

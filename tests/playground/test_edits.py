@@ -4,6 +4,7 @@ import pytest
 from every_verb import run_until
 
 from capgame.game.config import build_topology
+from capgame.levels.level import has_traffic
 from capgame.levels.loader import load_text
 from capgame.moves import Move
 from capgame.playground.fault_list import add_fault, raw_faults
@@ -23,7 +24,6 @@ from capgame.playground.state import (
     without_overruled_tuning,
 )
 from capgame.playground.traffic import with_traffic, without_traffic
-from capgame.views.experiment.steps import has_traffic
 
 S = 1_000_000
 REGIONS = "us: {nodes: n1 n2, clients: 3/s}, eu: {nodes: n3, clients: 2/s}"

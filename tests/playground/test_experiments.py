@@ -1,11 +1,13 @@
 """An experiment plays each step, shows its mechanism, and is the same run as its level's text."""
 
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 from experiments import Experiment
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from same_steps import step_table_text
 
 import capgame
 from capgame.errors import BadInput
@@ -202,3 +204,14 @@ def test_the_players_key_is_named_beside_the_customers_keys():
     experiment.session.send("n1", "write", "mine", 7777, at=1_000_000)
     run_stepped(experiment.session.advance(3_000_000))
     assert [copy.values[0] for copy in experiment.view.copies] == 3 * ["mine = 7777"]
+
+
+@pytest.mark.parametrize("member", ["message_kind", "timer", "votes", "acknowledgements"])
+def test_an_inspector_that_raises_does_not_stop_the_run(monkeypatch, member):
+    monkeypatch.setattr(Crdt.inspector_class, member, lambda *_: 1 / 0)
+    assert answer(Experiment(strategy="crdt").do("write n3", "read n1"), "n1") == "1"
+
+
+def test_the_readme_has_the_table_of_the_manuals_five_steps():
+    level = Experiment().do("write n3", CUT, "write n1", "read n3", "write n3", "heal", "read n1").level
+    assert step_table_text(level.source) in (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")

@@ -6,6 +6,7 @@ from players import playing
 from capgame.moves import VERBS
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_new_playground
+from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.experiment.steps import list_steps
 
 pytestmark = pytest.mark.slow
@@ -102,3 +103,11 @@ async def test_one_key_adds_customers_with_their_meters_and_takes_them_away(tmp_
         assert all(word in player.text for word in ("UPTIME", "1:30", "x = 1"))
         await act(player, "G")
         assert (player.shift.view.is_experiment, labels(player)) == (True, ["n1: write 1"])
+
+
+async def test_the_headlines_tag_comes_back_after_a_replay(tmp_path):
+    options = PlayerOptions(reduced_motion=False, kernel="stepped")
+    async with playing(tmp_path, options=options, first_screen=open_new_playground) as player:
+        await act(player, "e", "1", "enter", "enter", "enter", "N", "c", "a", "enter")
+        await player.frames(10)
+        assert "STEP 3" in player.text

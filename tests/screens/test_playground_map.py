@@ -53,7 +53,7 @@ def active_faults(screen: PlaygroundScreen) -> list[str]:
     return [f"{active.fault.word} {active.target}" for active in screen.live.session.nemesis.active]
 
 
-async def test_thirteen_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_path):
+async def test_eleven_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
         await player.press("N", "q", "down", "5", "down", "1", "down", "1", "enter")
@@ -62,7 +62,7 @@ async def test_thirteen_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_p
         screen = await next_screen(player, screen)
         await player.press("V")
         nights = await compared(player)
-        quorum, raft = nights["quorum n=5 r=1 w=1 sloppy=off"], nights["raft"]
+        quorum, raft = nights["quorum n=5 r=1 w=1"], nights["raft"]
         assert quorum.correctness_ppm < quorum.uptime_ppm == WHOLE_PPM == raft.correctness_ppm > raft.uptime_ppm
         await player.until(lambda: quote("compare.cost-none") in player.text)
 
@@ -73,7 +73,7 @@ async def test_thirteen_keys_compare_a_partitioned_quorum_of_one_with_raft(tmp_p
             "linearizable",
             ["cut eu | us"],
         )
-        assert [pin.name for pin in screen.workshop.stage.pins] == ["quorum n=5 r=1 w=1 sloppy=off"]
+        assert [pin.name for pin in screen.workshop.stage.pins] == ["quorum n=5 r=1 w=1"]
         await player.press("N", "q")
         assert player.app.screen.form_state.answers["n"] == "5"
 

@@ -8,6 +8,7 @@ from capgame.game.headless import run_level
 from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.levels.catalogue import find_level
+from capgame.levels.level import has_traffic
 from capgame.levels.loader import load_file, load_text
 from capgame.playground.cleanup import describe_dropped
 from capgame.playground.cluster_form import apply_form, form_from_level, level_text_from_form, supported_workloads
@@ -23,7 +24,6 @@ from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_playground as playground
 from capgame.values.units import SECOND_US
-from capgame.views.experiment.steps import has_traffic
 
 QUIET = level_text_from_form({"customers": "0/s", "length": "6s"})
 CUT = add_fault(QUIET, {"at": "1s", "cut": "us | eu"})

@@ -12,7 +12,6 @@ from capgame.playground.drafts import DraftStore
 from capgame.playground.state import PlaygroundState
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.playground.screen import PlaygroundScreen
-from capgame.tui.playground.sharing import share_playground
 from capgame.tui.terminal.capabilities import Platform
 
 PLATFORM = Platform(lambda: SHARED_POOL, desktop=False)
@@ -32,7 +31,7 @@ async def test_pasted_playground_keeps_earlier_ones_and_can_be_shared_again(tmp_
     DraftStore(tmp_path).save(own)
     async with playing(tmp_path, home=True, platform=PLATFORM) as player:
         screen = await open_pasted(player, f"look: {SAMPLE_CODE}")
-        share_playground(screen, screen.workshop.stage)
+        await player.press("y")
         await player.until(lambda: player.app.clipboard.startswith("capgame try cap3:"))
         assert decode_playground(player.app.clipboard) == WITH_MOVES
         screen = await open_pasted(player, encode_playground(other._replace(at=5_000_000)))

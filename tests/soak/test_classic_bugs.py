@@ -16,9 +16,9 @@ from quotes import quote
 from sampling import soak_size
 
 from capgame.levels.hashing import compute_level_hash
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
-from capgame.soak.case import has_traffic, without_retries
+from capgame.soak.case import without_retries
 from capgame.soak.counterexample import message_lines
 from capgame.soak.generation.case import generate_case
 from capgame.soak.generation.sparse import generate_sparse_case

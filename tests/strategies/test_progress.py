@@ -76,7 +76,7 @@ def sent_kinds(session):
 
 def tallies(session):
     def read(inspector):
-        if sent := session.service.requests._sent.get(0):
+        if sent := session.service.requests.sent.get(0):
             return inspector.acknowledgements(sent[1], list(sent[2].messages))
         return None
 

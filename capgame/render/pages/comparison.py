@@ -188,7 +188,7 @@ def _detail_paragraphs(row: ComparisonRow, costs: Sequence[FaultCost], fault_cou
         knobs |= setting.presets
         listed = [f"{name}={text}" for name, text in knobs.items() if text]
         promises = strategy.promised(knobs)
-        yield Span(tr("sandbox.strategy-help", promises=promises, fails=strategy.fails), "muted")
+        yield Span(tr("sandbox.strategy-help", promises=promises, fails=strategy.describe_failures(knobs)), "muted")
         yield Span(tr("display.knobs", knobs=join_names(listed, "")), "muted")
 
 

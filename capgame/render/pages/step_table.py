@@ -18,8 +18,8 @@ from capgame.render.pages.comparison import run_name
 from capgame.render.text import clip, text_width
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import MILLISECOND_US, SECOND_US
-from capgame.views.experiment.answers import Answer, describe_answer
+from capgame.values.units import SECOND_US, format_ms, format_seconds
+from capgame.views.experiment.answers import Answer, describe_answer, describe_verdict
 from capgame.views.experiment.steps import describe_request
 from capgame.views.wording.messages import message_label
 
@@ -54,9 +54,7 @@ def step_row(
 def answer_cell(report: RequestReport, *, brief: bool = False) -> Span:
     """Return `ok, 84 ms`. With `brief`, a wrong answer's mark takes the place of its latency."""
     answer = _answer(report)
-    text = answer.marked
-    if answer.took_us is not None and not (brief and answer.verdict):
-        text = f"{text}, {_format_time(answer.took_us)}"
+    text = answer.marked if brief and answer.verdict else answer.wordings[0]
     return Span(text, HARM_COLOURS[answer.harm], bold=bool(answer.verdict))
 
 
@@ -65,7 +63,7 @@ def explain_answer(report: RequestReport) -> Span:
     operation = report.operation
     took = _format_time((operation.ended or operation.at) - operation.at)
     if report.anomaly is not None:
-        return Span(f"✕ {report.anomaly.sentence}", "wrong")
+        return Span(f"✕ {describe_verdict(report)}", "wrong")
     if operation.completion is OK:
         answer = tr_reason(operation.no) if operation.no else _answer(report).text
         return Span("✓ " + tr("compare.allowed", answer=answer, took=took), "ok")
@@ -129,4 +127,4 @@ def _answer(report: RequestReport) -> Answer:
 
 
 def _format_time(time_us: int) -> str:
-    return f"{time_us // MILLISECOND_US} ms" if time_us < SECOND_US else f"{time_us / SECOND_US:.1f} s"
+    return format_ms(time_us) if time_us < SECOND_US else format_seconds(time_us)

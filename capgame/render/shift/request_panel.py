@@ -15,8 +15,8 @@ from capgame.render.footer import key_hint_spans
 from capgame.render.palette import Palette
 from capgame.render.text import clip, pad, text_width, wrap
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import format_clock
-from capgame.views.experiment.answers import format_state
+from capgame.values.units import format_bare_ms, format_clock
+from capgame.views.experiment.answers import describe_verdict, format_state
 from capgame.views.wording.messages import message_label
 
 MIN_TWO_COLUMN_WIDTH = 70  # from this width on, the path gets its own column
@@ -102,7 +102,7 @@ def _answer_span(palette: Palette, report: RequestReport) -> Span:
     operation = report.operation
     if operation.completion is None or operation.ended is None:
         return Span(tr("requests.answer-waiting"), palette.muted)
-    ms = (operation.ended - operation.at) // 1000
+    ms = format_bare_ms(operation.ended - operation.at)
     if operation.completion is OK:
         answer = (
             format_state(operation.value) if operation.f in READ_OPERATIONS else operation.no or tr("requests.done")
@@ -122,7 +122,7 @@ def _answer_span(palette: Palette, report: RequestReport) -> Span:
 
 def _verdict_span(palette: Palette, report: RequestReport) -> Span:
     if report.anomaly is not None:
-        return Span(punctuate("✕ {}: {}", report.anomaly.kind, report.anomaly.sentence), palette.wrong)
+        return Span(punctuate("✕ {}: {}", report.anomaly.kind, describe_verdict(report)), palette.wrong)
     if report.operation.completion is not OK:
         return Span(tr("requests.verdict-none"), palette.muted)
     message_id = "requests.verdict-allowed" if report.operation.f in READ_OPERATIONS else "requests.verdict-so-far"

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, ClassVar
 
 from capgame.compat.members import aliased
-from capgame.history.operation import Operation
+from capgame.history.operation import OK, Operation
 from capgame.i18n import Reason, ReasonCode, tr, tr_lazy
 from capgame.sim.call import NoQuorum
 from capgame.sim.causality import SentMessage
@@ -43,7 +43,7 @@ from capgame.strategies.mechanisms import (
 from capgame.strategies.progress import Tally
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
-from capgame.values.sequential import CAS, Lock, Register, SequentialSpec, State
+from capgame.values.sequential import CAS, READ_OPERATIONS, Lock, Register, SequentialSpec, State
 from capgame.values.vector import actor_count
 from capgame.values.version import ZERO_VERSION, Version
 
@@ -77,6 +77,8 @@ class MajorityInspector(ReplicaInspector):
         exchange = Exchange(op, messages)
         if not (asks := exchange.caused(QueryRegister, StoreRegister)):
             return None
+        if op.f in READ_OPERATIONS and op.completion is OK:  # its value came from the first phase
+            asks = exchange.caused(QueryRegister)
         ask, nodes = asks[-1], self.cluster.members
         phase = [other for other in asks if other.body is ask.body]
         repliers = exchange.repliers(ask, lambda reply: reply.call in phase, VersionedValue, StoreAck)

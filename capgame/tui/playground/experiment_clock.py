@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from capgame.i18n import tr
+from capgame.levels.level import has_traffic
 from capgame.playground.pacing import Pacer
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.screen import ShiftScreen
-from capgame.views.experiment.steps import has_traffic
 
 
 class ExperimentClock:

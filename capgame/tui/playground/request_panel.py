@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from textual.geometry import Region
 
 from capgame.game.session import Session
+from capgame.levels.level import has_traffic
 from capgame.render.shift.request_panel import RequestView, draw_request_panel
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
-from capgame.views.experiment.steps import has_traffic
 
 
 @dataclass(slots=True)

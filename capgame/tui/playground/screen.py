@@ -19,6 +19,7 @@ from textual.binding import Binding
 from textual.message import Message
 
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.level import has_traffic
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.drafts import DraftStore
@@ -35,13 +36,13 @@ from capgame.tui.playground.menus import drafts_menu, try_menu
 from capgame.tui.playground.replaying import new_run_at, replay_draft
 from capgame.tui.playground.request_keys import REQUEST_BINDINGS, SHARE_KEY, TRY_KEY, footer_keys, own_actions
 from capgame.tui.playground.request_panel import RequestPanel
+from capgame.tui.playground.sharing import share_playground
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
-from capgame.views.experiment.steps import has_traffic
 from capgame.views.shift.view import ShiftView
 
 AUTOSAVE_INTERVAL_S = 5.0
@@ -254,6 +255,9 @@ class PlaygroundScreen(ShiftScreen):
             self.app.switch_screen(PlaygroundScreen(workshop, new_run_at(self.game, state)))
 
         self.app.push_screen(try_menu(self.workshop.backdrop, lambda text: self._leave(partial(open_level, text))))
+
+    def action_share(self) -> None:
+        share_playground(self, self.workshop.stage)
 
     def action_model(self) -> None:
         self.workshop.open_model_menu()

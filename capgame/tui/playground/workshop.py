@@ -10,7 +10,7 @@ from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
-from capgame.levels.level import Level
+from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.levels.sections.requests import ManualRequest
@@ -20,7 +20,7 @@ from capgame.playground.cleanup import (
     describe_first_problem,
     drop_invalid_plays_and_requests,
 )
-from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level
+from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level, with_fitting_workload
 from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
 from capgame.playground.extension import extend_session, extended_level
@@ -37,12 +37,13 @@ from capgame.playground.state import (
 )
 from capgame.playground.step_edits import NewStep, adds_step_soon, with_step, with_time_after
 from capgame.playground.traffic import with_traffic, without_traffic
+from capgame.render.animation import Animator
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop
-from capgame.tui.playground.comparison_screen import ComparisonActions, comparison_screen
+from capgame.tui.playground.comparison_screen import ComparisonActions, StrategyComparisonScreen
 from capgame.tui.playground.fault_form import answers_for_fault, fault_form, next_fault_time
 from capgame.tui.playground.fault_script import (
     adjacent_fault,
@@ -61,11 +62,11 @@ from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.request_panel import RequestSelection
 from capgame.tui.playground.saving import LevelSaver
 from capgame.tui.playground.setup_form import SetupForm, StrategyForm
+from capgame.tui.playground.step_comparison import StepComparisonScreen
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.values.units import SECOND_US, TENTH_US
-from capgame.views.experiment.steps import has_traffic
 from capgame.views.shift.view import Headline
 
 FAULT_SHIFT_US = {"earlier": -SECOND_US, "later": SECOND_US}
@@ -99,7 +100,7 @@ class Workshop:
     def attach(self, screen: ShiftScreen, open_next_screen: Callable[[ResumePoint], None]) -> None:
         """Move to a new screen. `state` is copied, because the previous screen may still write to its own."""
         self._screen, self._open_next_screen = screen, open_next_screen
-        self.state = replace(self.state, settling=False)
+        self.state = replace(self.state, settling=False, animator=Animator())  # each screen has its own clock
         self.stays_paused = False
         self.backdrop = Backdrop(screen, self.state)
         self.state.script = timeline_faults(screen.config.level, self.selected_fault)
@@ -290,7 +291,8 @@ class Workshop:
             lambda setting, moves, at: screen.run_before_input(self._switch_to(setting, moves, at)),
         )
         if screen.app.screen is screen:
-            screen.app.push_screen(comparison_screen(self._accepted_stage, actions, self.backdrop))
+            page = StrategyComparisonScreen if has_traffic(screen.config.level) else StepComparisonScreen
+            screen.app.push_screen(page(self._accepted_stage, actions, self.backdrop))
 
     def open_model_menu(self, *, then_compare: bool = False) -> None:
         screen = self._screen
@@ -327,7 +329,7 @@ class Workshop:
             self._text_with_traffic, text = self._text, without_traffic(self._text)
         else:
             text = with_traffic(self._text, self._text_with_traffic)
-        await self.apply_text(text)
+        await self.apply_text(with_fitting_workload(text))
 
     def select_fault(self, index: int | None) -> None:
         """Select a fault by index, or none."""

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.level import has_traffic
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cluster_form import apply_form, form_from_level
 from capgame.playground.state import PlaygroundState, only_adds_future_events
@@ -19,7 +20,6 @@ from capgame.tui.playground.request_form import RequestForm
 from capgame.tui.playground.setup_form import SETUP_HELP, SetupForm
 from capgame.values.sequential import CAS
 from capgame.values.units import TENTH_US, format_duration
-from capgame.views.experiment.steps import has_traffic
 
 if TYPE_CHECKING:
     from capgame.real.session import RealSession

@@ -13,6 +13,7 @@ from textual.screen import Screen
 from capgame.errors import BadInput, Problem
 from capgame.game.config import RunConfig
 from capgame.i18n import tr, tr_lazy
+from capgame.levels.level import has_traffic
 from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.kinds import FAULTS
 from capgame.playground.cleanup import describe_first_problem
@@ -39,7 +40,6 @@ from capgame.tui.real.starting import ScreenFactory, StartingScreen
 from capgame.tui.shift.footer_keys import TRAILING_KEYS
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.widgets.canvas_widget import click_target
-from capgame.views.experiment.steps import has_traffic
 
 OWN_ACTIONS = (
     ("W", tr_lazy("playground.key-cluster")),

@@ -18,6 +18,7 @@ from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
 from capgame.sim.causality import SentMessage
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind, Timer
+from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.steps import Step, list_steps
 
 MAX_MESSAGES = 200  # more than are ever in flight
@@ -102,14 +103,18 @@ class Activity:
         self._forget_after_change()
         inspector, machines = self.service.inspector, self.service.cluster.machines
         names = (name for name, machine in machines.items() if name not in self._candidates and not machine.paused)
-        timers = (timer for timer in map(inspector.timer, names) if timer and timer.is_overdue and timer.left_us > 0)
+        timers = (
+            timer
+            for timer in (ask(inspector.timer, name) for name in names)
+            if timer and timer.is_overdue and timer.left_us > 0
+        )
         return min(timers, key=lambda timer: timer.left_us, default=None)
 
     def _observe(self, message: SentMessage, paths: Sequence[RequestPath]) -> None:
         ends = {message.source, message.target}
         if len(ends & self.service.cluster.machines.keys()) < 2:
             return
-        shown = ShownMessage(message, self.service.inspector.message_kind(message.payload))
+        shown = ShownMessage(message, self._kind_of(message))
         if not (paths or self._matters_by_itself(shown)):
             return
         self._forget_after_change()
@@ -128,11 +133,14 @@ class Activity:
 
     def _matters_by_itself(self, message: ShownMessage) -> bool:
         question = message.sent.trigger if message.kind is MessageKind.ACK else message.sent
-        if question and self.service.inspector.message_kind(question.payload) is MessageKind.CONFIRM:
+        if question and self._kind_of(question) is MessageKind.CONFIRM:
             return self.unanswered > 0  # a path learns of this round only when it is over
         if message.kind in (MessageKind.HEARTBEAT, MessageKind.ACK):
             return False
         return message.kind in ELECTION_KINDS or self.follows_change
+
+    def _kind_of(self, message: SentMessage) -> MessageKind:
+        return ask(self.service.inspector.message_kind, message.payload) or MessageKind.OTHER
 
     def _count_changes(self) -> tuple[int, int]:
         return len(self.session.nemesis.changes), len(self.session.operator.records)

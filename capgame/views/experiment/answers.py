@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.checkers.messages.phrases import session_name
+from capgame.game.requests import RequestReport
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import punctuate, tr
 from capgame.strategies.knob import FailureMode
@@ -47,6 +50,19 @@ def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:
     if anomaly is None:
         return Answer(text, took_us=op.ended - op.at)
     return Answer(text, FailureMode.WRONG, _verdict(anomaly.kind), op.ended - op.at)
+
+
+def describe_verdict(report: RequestReport) -> str:
+    """Return the checker's sentence. It names sessions and versions (`eu2`, `v7`), but the player wrote values."""
+    sentence = str(report.anomaly.sentence) if report.anomaly else ""
+    names = report.request.key, *(replica.node for replica in report.replicas)
+
+    def plain(word: re.Match[str]) -> str:
+        if word[0] in names:
+            return word[0]
+        return tr("experiment.a-client") if word[0] == session_name(report.operation) else word[1] or word[0]
+
+    return re.sub(r"v(\d+)\b|[\w-]+", plain, sentence, flags=re.ASCII)
 
 
 def format_state(value: Any) -> str:

@@ -16,6 +16,7 @@ from capgame.views.copy_picture import Mark
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import Answer, describe_answer
 from capgame.views.experiment.headline import experiment_headline
+from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
 from capgame.views.experiment.steps import describe_request, operation_verb
 from capgame.views.experiment.view import (
@@ -109,7 +110,7 @@ def _answer(view: ShiftView, service: Service, sent: SentRequest) -> Answer:
 def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[str, NodeActivity]:
     service, inspector = activity.service, activity.service.inspector
     voted = (name for name, status in service.statuses().items() if name == activity.new_leader or not status.leads)
-    tallies = {name: inspector.votes(name) for name in voted}
+    tallies = {name: ask(inspector.votes, name) for name in voted}
     recent = service.requests.recent
     for sent in recent:
         is_current = sent.operation.completion is None or (sent is recent[-1] and not activity.follows_change)
@@ -118,7 +119,9 @@ def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[
     write, read = last_quorums(service)
     return {
         name: node._replace(
-            tally=tallies.get(name), timer=inspector.timer(name), quorums="W" * (name in write) + "R" * (name in read)
+            tally=tallies.get(name),
+            timer=ask(inspector.timer, name),
+            quorums="W" * (name in write) + "R" * (name in read),
         )
         for name, node in nodes.items()
     }

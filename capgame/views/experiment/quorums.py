@@ -9,6 +9,7 @@ from capgame.game.service import Service
 from capgame.history.operation import OK
 from capgame.strategies.progress import Tally
 from capgame.values.sequential import READ_OPERATIONS
+from capgame.views.experiment.inspection import ask
 
 
 class Quorums(NamedTuple):
@@ -17,7 +18,7 @@ class Quorums(NamedTuple):
 
 
 def acknowledgements(service: Service, sent: SentRequest) -> tuple[str, Tally] | None:
-    return service.inspector.acknowledgements(sent.operation, list(sent.path.messages))
+    return ask(service.inspector.acknowledgements, sent.operation, list(sent.path.messages))
 
 
 def last_quorums(service: Service) -> Quorums:

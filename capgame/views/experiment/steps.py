@@ -46,10 +46,6 @@ class Step(NamedTuple):
         return tr("experiment.heal") if self.is_heal else tr("playground.would-end", faults=label)
 
 
-def has_traffic(level: Level) -> bool:
-    return any(step.milli for region in level.cluster.regions for step in region.clients)
-
-
 def list_steps(level: Level) -> list[Step]:
     """Return the steps within the shift, in the order in which they happen."""
     faults, regions = list(enumerate(level.faults)), tuple(region.name for region in level.cluster.regions)

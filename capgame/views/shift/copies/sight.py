@@ -17,10 +17,11 @@ from capgame.game.holdings import Gap, Nodes
 from capgame.game.recovery import can_replay
 from capgame.game.replica_reports import ReplicaProbe, may_hold_more
 from capgame.game.session import Session
+from capgame.levels.level import has_traffic
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
-from capgame.views.experiment.steps import followed_key, has_traffic
+from capgame.views.experiment.steps import followed_key
 from capgame.views.shift.view import NodeView
 from capgame.views.wording.values import stored_keys
 
