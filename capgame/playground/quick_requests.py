@@ -7,7 +7,8 @@ from capgame.errors import BadInput, Problem
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest, RequestValue
-from capgame.views.experiment.steps import followed_key, operation_verb
+from capgame.views.experiment.steps import operation_verb
+from capgame.views.wording.values import followed_key
 from capgame.workloads.base import ArgumentKind
 
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.layout import MapLayout
 from capgame.render.text import clip, text_width
-from capgame.views.experiment.view import LabelledMessage
+from capgame.views.requests import LabelledMessage
 
 MAX_LABEL_WIDTH = 14
 LOST_AT = 0.5  # of the way

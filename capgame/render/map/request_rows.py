@@ -12,7 +12,7 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.text import clip, first_that_fits, text_width
 from capgame.strategies.knob import FailureMode
 from capgame.strategies.progress import Tally, Timer
-from capgame.views.experiment.view import NodeActivity, RequestsView
+from capgame.views.requests import NodeActivity, RequestsView
 
 MIN_TIMER_CELLS, MAX_TIMER_CELLS = 4, 16
 

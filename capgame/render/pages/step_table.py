@@ -19,8 +19,9 @@ from capgame.render.text import clip, text_width
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, format_ms, format_seconds
-from capgame.views.experiment.answers import Answer, describe_answer, describe_verdict
+from capgame.views.experiment.answers import describe_answer, describe_verdict
 from capgame.views.experiment.steps import describe_request
+from capgame.views.requests import Answer
 from capgame.views.wording.messages import message_label
 
 HARM_COLOURS = {FailureMode.NONE: "text", FailureMode.UNANSWERED: "unanswered", FailureMode.WRONG: "wrong"}

@@ -33,7 +33,7 @@ from capgame.tui.shift.move_draft import effective_verb
 from capgame.tui.shift.screen_state import INSPECT_DRAWER
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.builder import with_messages, with_requests
-from capgame.views.experiment.view import RequestsView
+from capgame.views.requests import RequestsView
 from capgame.views.shift.view import NodeView, ShiftView
 
 PARTITION_KEY, ALL_ACTIONS_KEY = "H", "A"

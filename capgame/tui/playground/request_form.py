@@ -16,7 +16,7 @@ from capgame.render.canvas import ClickTarget
 from capgame.tui.playground.form import FormRow
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import TENTH_US, format_duration
-from capgame.views.experiment.steps import DEFAULT_KEY
+from capgame.views.wording.values import DEFAULT_KEY
 from capgame.workloads.base import Workload
 
 MAX_LISTED_KEYS = 8

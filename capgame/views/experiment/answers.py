@@ -3,36 +3,18 @@
 from __future__ import annotations
 
 import re
-from typing import Any, NamedTuple
+from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.checkers.messages.phrases import session_name
 from capgame.game.requests import RequestReport
 from capgame.history.operation import FAIL, OK, Operation
-from capgame.i18n import punctuate, tr
+from capgame.i18n import tr
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS, LockState
-from capgame.values.units import format_ms
+from capgame.views.requests import Answer
 from capgame.views.wording.anomalies import anomaly_name
-
-
-class Answer(NamedTuple):
-    text: str  # "ok", "7", "refused"; empty while the client waits
-    harm: FailureMode = FailureMode.NONE
-    verdict: str = ""  # what is wrong with it: "stale"
-    took_us: int | None = None  # None unless it was served
-
-    @property
-    def marked(self) -> str:
-        """`7 ✕ stale`, which needs no colour."""
-        return f"{self.text} ✕ {self.verdict}" if self.verdict else self.text
-
-    @property
-    def wordings(self) -> tuple[str, ...]:
-        """`ok, 84 ms`, and then without the time."""
-        timed = () if self.took_us is None else (punctuate("{}, {}", self.marked, format_ms(self.took_us)),)
-        return *timed, self.marked
 
 
 def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:

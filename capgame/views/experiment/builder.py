@@ -14,15 +14,16 @@ from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
 from capgame.views.experiment.activity import Activity
-from capgame.views.experiment.answers import Answer, describe_answer
+from capgame.views.experiment.answers import describe_answer
 from capgame.views.experiment.headline import experiment_headline
 from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
 from capgame.views.experiment.steps import describe_request, operation_verb
-from capgame.views.experiment.view import (
+from capgame.views.requests import (
     OTHER_UPDATE_KEY,
     READ_KEY,
     WRITE_KEY,
+    Answer,
     Button,
     LabelledMessage,
     NodeActivity,

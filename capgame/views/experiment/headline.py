@@ -9,7 +9,7 @@ from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr
 from capgame.strategies.knob import FailureMode
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.quorums import last_quorums
-from capgame.views.experiment.view import NodeActivity
+from capgame.views.requests import NodeActivity
 from capgame.views.shift.view import Headline, ShiftView
 
 MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step

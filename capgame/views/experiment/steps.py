@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest, format_request_value
@@ -14,7 +13,6 @@ from capgame.nemesis.kinds import FaultKind
 from capgame.values.sequential import CANCEL, RESERVE
 from capgame.views.wording.regions import capitalize_regions
 
-DEFAULT_KEY = "x"  # customers never use it
 _VERBS = (
     "read", "write", "add", "remove", "view", "post", "deposit", "withdraw", "balance", "reserve", "cancel", "list",
     "work",
@@ -59,14 +57,6 @@ def list_steps(level: Level) -> list[Step]:
         *(Step(request.at, request, index) for index, request in enumerate(level.requests)),
     ]
     return sorted((step for step in steps if step.at < level.duration_us), key=lambda step: step.at)
-
-
-def followed_key(service: Service) -> str:
-    """Return the key of the last request, or else of the next. The buttons use it, and the replicas show it."""
-    if service.requests.recent:
-        return service.requests.recent[-1].request.key
-    scripted = (request.key for request in service.level.requests if request.product == service.name)
-    return next(scripted, (*service.workload.stocks, DEFAULT_KEY)[0])
 
 
 def operation_verb(operation: str) -> str:

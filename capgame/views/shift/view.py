@@ -21,9 +21,9 @@ from capgame.nemesis.kinds import FaultStyle
 from capgame.values.keyword import Keyword
 from capgame.views.claims import Claim
 from capgame.views.copy_picture import CopyPicture, CustomerView
-from capgame.views.experiment.view import RequestsView
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
+from capgame.views.requests import RequestsView
 
 
 class NodeState(Keyword):

@@ -14,6 +14,7 @@ from capgame.values.sequential import POST, SET_ACL, State
 from capgame.values.units import format_clock
 
 FIRST_PRICE = 100  # the price shown for an unwritten register
+DEFAULT_KEY = "x"  # of the player's requests; customers never use it
 FULL_STOCK = 999
 CART_ITEMS = ("tea", "jam", "milk", "eggs", "rice", "soap", "figs", "oil", "salt", "nuts", "peas", "ham", "corn")
 WRITE_COUNTS = {"order": "copies.orders", "payment": "ledger.payments", "scan": "copies.scans"}
@@ -81,6 +82,14 @@ def stored_keys(service: Service) -> list[str]:
     workload = service.workload
     names = (f"{workload.letter}{index}" for index in range(workload.demand.parameters[workload.words.keys] or 0))
     return [key for name in names for key in workload.sequential.keys(workload.final, name, None)]
+
+
+def followed_key(service: Service) -> str:
+    """Return the key of the last request, or else of the next. The buttons use it, and the replicas show it."""
+    if service.requests.recent:
+        return service.requests.recent[-1].request.key
+    scripted = (request.key for request in service.level.requests if request.product == service.name)
+    return next(scripted, (*service.workload.stocks, DEFAULT_KEY)[0])
 
 
 def describe_total(service: Service, amount: int) -> str:

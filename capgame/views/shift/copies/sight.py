@@ -21,9 +21,8 @@ from capgame.levels.level import has_traffic
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.values.units import SECOND_US
 from capgame.views.copy_picture import Mark
-from capgame.views.experiment.steps import followed_key
 from capgame.views.shift.view import NodeView
-from capgame.views.wording.values import stored_keys
+from capgame.views.wording.values import followed_key, stored_keys
 
 GRACE_US = SECOND_US
 

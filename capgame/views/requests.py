@@ -6,8 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from capgame.i18n import punctuate
+from capgame.strategies.knob import FailureMode
 from capgame.strategies.progress import Tally, Timer
-from capgame.views.experiment.answers import Answer
+from capgame.values.units import format_ms
 
 WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY = "w", "k", "r"
 
@@ -16,6 +18,24 @@ class Button(NamedTuple):
     key: str
     operation: str
     label: str
+
+
+class Answer(NamedTuple):
+    text: str  # "ok", "7", "refused"; empty while the client waits
+    harm: FailureMode = FailureMode.NONE
+    verdict: str = ""  # what is wrong with it: "stale"
+    took_us: int | None = None  # None unless it was served
+
+    @property
+    def marked(self) -> str:
+        """`7 ✕ stale`, which needs no colour."""
+        return f"{self.text} ✕ {self.verdict}" if self.verdict else self.text
+
+    @property
+    def wordings(self) -> tuple[str, ...]:
+        """`ok, 84 ms`, and then without the time."""
+        timed = () if self.took_us is None else (punctuate("{}, {}", self.marked, format_ms(self.took_us)),)
+        return *timed, self.marked
 
 
 class NodeActivity(NamedTuple):
