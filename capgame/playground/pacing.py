@@ -10,6 +10,7 @@ from math import inf
 
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
+from capgame.strategies.progress import ELECTION_KINDS
 from capgame.values.units import SECOND_US, TENTH_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.steps import Step
@@ -19,8 +20,8 @@ AFTER_FAULT_US = 6 * SECOND_US  # the default failure detectors take three secon
 AFTER_REPAIR_US = 12 * SECOND_US  # hints and anti-entropy come every ten
 MAX_OVERRUN_US = 10 * SECOND_US  # for messages and answers that are still due
 FIRST_STEP_US = SECOND_US  # the cluster has started by then
-MESSAGE_REAL_US, TIMER_REAL_US = 800_000, 2_500_000  # how long each takes on screen
-PATIENCE_US = 7 * SECOND_US  # of real time; a longer action speeds up
+MESSAGE_REAL_US, BALLOT_REAL_US, TIMER_REAL_US = 800_000, 1_300_000, 3_000_000  # how long each takes on screen
+PATIENCE_US = 10 * SECOND_US  # of real time; a longer action speeds up
 QUIET_SPEED = 40.0
 
 
@@ -31,6 +32,9 @@ class Pacer:
         self._rest_at: int | None = None  # None unless an action is under way
         self._watched_us = 0.0  # for how long it has been on screen
         self._limit = 0  # where that action ends at the latest
+        step = self.activity.last_step
+        if step is not None and (self._is_busy or step.at == session.now):  # a replay has ended in the middle of it
+            self._play_until(step.at + time_after(step), self.activity.steps[self.activity.steps_taken :])
 
     @property
     def is_playing(self) -> bool:
@@ -64,7 +68,7 @@ class Pacer:
         """Play for this much real time, and return whether an action has ended. Without one, the clock runs on."""
         if self.is_playing:
             self._watched_us += real_us
-            real_us *= 1 + max(0, self._watched_us - PATIENCE_US) / SECOND_US
+            real_us *= 1 + 5 * max(0, self._watched_us - PATIENCE_US) / SECOND_US
         while real_us > 0 and not self._has_ended():
             speed, since = self._speed(), self._session.now
             await self._advance_one_event(since + max(1.0, real_us * speed))
@@ -121,7 +125,9 @@ class Pacer:
 
     def _speed(self) -> float:
         if messages := self.activity.in_flight:
-            return min(own.sent.arrives_us - own.sent.sent_us for own in messages) / MESSAGE_REAL_US
+            is_election = any(own.kind in ELECTION_KINDS and not own.is_lost for own in messages)
+            shortest_us = min(own.sent.arrives_us - own.sent.sent_us for own in messages)
+            return shortest_us / (BALLOT_REAL_US if is_election else MESSAGE_REAL_US)
         if timer := self.activity.countdown():
             return timer.total_us / TIMER_REAL_US
         return QUIET_SPEED if self.is_playing and not self.activity.unanswered else 1.0

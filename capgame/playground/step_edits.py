@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from capgame.levels.editing.rewrite import replace_keys
 from capgame.levels.level import Level, has_traffic
+from capgame.levels.nights import varies_by_night
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.fault_list import raw_faults
@@ -27,7 +28,7 @@ def with_step(text: str, step: NewStep, at: int) -> str:
     if is_experiment or at >= level.duration_us:
         text = with_time_after(text, at)
     text = insert_step(text, step, at)
-    return _postpone(PlaygroundState(text).level, at) if is_experiment else text
+    return make_room(text, at) if is_experiment else text
 
 
 def insert_step(text: str, step: NewStep, at: int) -> str:
@@ -49,9 +50,13 @@ def adds_step_soon(old: Level, new: Level, now: int) -> bool:
     return after > before
 
 
-def _postpone(level: Level, at: int) -> str:
+def make_room(text: str, at: int) -> str:
+    """Move later steps back, so that the one at `at` can finish. Random times, and those beside pages, stay."""
+    level = PlaygroundState(text).level
+    if varies_by_night(level) or level.pages or level.forecast:
+        return text
     steps = list_steps(level)
-    later = [step.at for step in steps if step.at > at]
+    later = [step.at for step in steps if step.at > at and step.event.at != at]  # its own end stays
     needed_us = at + max((time_after(step) for step in steps if step.at == at), default=0)
     if not later or later[0] >= needed_us:
         return level.source
@@ -62,9 +67,10 @@ def _postpone(level: Level, at: int) -> str:
 
     faults = [{**keys} for keys in raw_faults(level.source)]
     for keys, fault in zip(faults, level.faults, strict=True):
-        keys["at"] = format_duration(moved(fault.at))
-        if fault.for_us:
-            keys["for"] = format_duration(moved(fault.at + fault.for_us) - moved(fault.at))
+        if fault.at > at:
+            keys["at"] = format_duration(fault.at + delay_us)
+        elif fault.for_us and fault.at < at < fault.at + fault.for_us:
+            keys["for"] = format_duration(fault.for_us + delay_us)
     requests = [replace(request, at=moved(request.at)).as_keys() for request in level.requests]
     return replace_keys(
         with_time_after(level.source, moved(later[-1])), {"faults": faults or None, "requests": requests or None}

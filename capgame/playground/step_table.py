@@ -31,6 +31,7 @@ class StepColumn(NamedTuple):
     step: Step
     before: tuple[Step, ...]  # the faults and heals since the previous request
     subject: str  # its key and product, if the requests differ in those
+    race_us: int | None = None  # the time since the previous step, if that may not have been over
 
     @property
     def label(self) -> str:
@@ -42,9 +43,11 @@ def list_columns(level: Level) -> list[StepColumn]:
     differ = len(set(subjects)) > 1
     columns = []
     before: tuple[Step, ...] = ()
-    for step in list_steps(level):
+    steps = list_steps(level)
+    for previous, step in zip([None, *steps], steps, strict=False):
         if isinstance(step.event, ManualRequest):
-            columns.append(StepColumn(step, before, subjects[step.position] if differ else ""))
+            race_us = step.at - previous.at if previous and step.at - previous.at < SECOND_US else None
+            columns.append(StepColumn(step, before, subjects[step.position] if differ else "", race_us))
             before = ()
         else:
             before += (step,)

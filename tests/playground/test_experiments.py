@@ -215,3 +215,20 @@ def test_an_inspector_that_raises_does_not_stop_the_run(monkeypatch, member):
 def test_the_readme_has_the_table_of_the_manuals_five_steps():
     level = Experiment().do("write n3", CUT, "write n1", "read n3", "write n3", "heal", "read n1").level
     assert step_table_text(level.source) in (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("fault", ["{at: 9s..10s, crash: n2}", "{at: fault 1 + 8s, crash: n2}"])
+def test_a_step_leaves_variable_times_as_they_are_written(fault):
+    assert fault in with_step(TRY["stale-read"].source.replace("requests:", f"  - {fault}\nrequests:"), READ, 8_500_000)
+
+
+def test_a_request_that_is_in_flight_at_the_start_plays_to_its_answer():
+    experiment = Experiment(TRY["cost-of-consistency"].source.replace("at: 1s", "at: 0s"))
+    run_stepped(experiment.pacer.finish())
+    assert (answer(experiment, "n1"), experiment.session.now) == ("ok", 2_900_000)
+
+
+def test_the_overlap_names_the_last_acknowledged_write_however_old():
+    experiment = Experiment(strategy="quorum").do("write n1", CUT, "write n3", *["read n2"] * 17)
+    assert "“write 1” used n1 n2" in experiment.view.headline.sentence
+    assert answer(experiment, "n1") == "ok"

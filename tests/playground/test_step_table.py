@@ -70,3 +70,4 @@ def test_columns_are_in_time_order_with_the_faults_before_them() -> None:
         [], [False], [], [], [True],
     ]  # fmt: skip
     assert [column.label for column in list_columns(load_text(RACE))][:2] == ["n1: write 1 (x)", "n3: read (x)"]
+    assert [column.race_us for column in list_columns(load_text(RACE))] == [None, 10_000, 1_000, None]

@@ -34,7 +34,7 @@ def labels(player):
 async def test_it_opens_stopped_on_one_value_without_budgets_or_a_time_limit(tmp_path, size):
     async with playground(tmp_path, size) as player:
         await player.frames(3, 1_000_000)
-        assert (player.shift.view.now, player.text.count("x = "), player.text.count(" write ")) == (0, 3, 3)
+        assert (player.shift.view.now, player.text.count("x = "), player.text.count(" write ")) == (0, 3, 4)
         assert not any(word in player.text for word in ("UPTIME", "1:30", "⌂"))
         assert all(word in player.text for word in ("y share", "G  customers", "e  try", "esc home"))
 
@@ -111,3 +111,10 @@ async def test_the_headlines_tag_comes_back_after_a_replay(tmp_path):
         await act(player, "e", "1", "enter", "enter", "enter", "N", "c", "a", "enter")
         await player.frames(10)
         assert "STEP 3" in player.text
+
+
+async def test_a_request_by_form_comes_before_the_end_of_a_fault_by_form(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w", "F", "enter", "R", "enter")
+        assert labels(player) == ["n1: write 1", "leader cut off", "n1: read", "heal"]
+        assert "read → refused" in player.text

@@ -2,7 +2,7 @@ capgame: 1
 id: election
 title: An election
 story: The leader crashes. Who takes over, and how do they know?
-teaches: A timer runs out, and a majority votes. Now crash a second node.
+teaches: A timer runs out, and a majority votes. One node alone can't win.
 cluster:
   regions:
     us: {nodes: n1 n2, clients: 0/s}

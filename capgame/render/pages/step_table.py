@@ -37,6 +37,8 @@ def step_headings(columns: Sequence[StepColumn]) -> list[StyledText]:
         if len(faults) > HEADING_FAULTS_MAX:
             faults[:-1] = [tr("compare.more-runs", count=len(faults) - 1)]
         lines = [*(Span(fault, "fault") for fault in faults), Span(column.label, "text", bold=True)]
+        if column.race_us is not None:
+            lines.insert(-1, Span(tr("experiment.races", time=format_ms(column.race_us)), "unanswered"))
         headings.append(join_styled("\n", lines))
     return headings
 

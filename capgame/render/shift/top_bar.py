@@ -28,13 +28,15 @@ _NARROW_COUNTS_WIDTH = 26  # at 80 columns, more would leave no bar
 
 def top_bar_height(view: ShiftView) -> int:
     if view.is_experiment:
-        return 1
+        return 1 + bool(view.products)
     return 2 + sum((view.shows_everything, _shows_model(view), view.ledger is not None, bool(view.products)))
 
 
 def draw_top_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     (draw_playground_title if view.is_playground else _draw_title_row)(canvas, view, state)
     if view.is_experiment:
+        if view.products:
+            _draw_products_row(canvas, 1, view, state)
         return
     area, gauges = Rect(1, 1, canvas.width - 2, 1), (_gauge(view, state, 0), _gauge(view, state, 1))
     draw_budgets(canvas, area, *gauges)
@@ -209,7 +211,7 @@ def _draw_products_row(canvas: Canvas, y: int, view: ShiftView, state: RenderSta
             for number, product in enumerate(view.products, 1)
             for span in _product_spans(canvas, number, product, verbosity, key_disabled=bool(state.targets))
         ]
-        for verbosity in (4, 3, 2, 1, 0)
+        for verbosity in ((0,) if view.is_experiment else (4, 3, 2, 1, 0))
     ]
     canvas.put_spans(
         1, y, *next((spans for spans in candidates if spans_width(spans) < canvas.width - 1), candidates[-1])

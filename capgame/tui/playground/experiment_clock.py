@@ -36,15 +36,13 @@ class ExperimentClock:
     async def press(self, key: str) -> bool:
         """Handle a key of `ShiftScreen.action_clock`. Return False to leave it to the shift."""
         pacer, live = self.attach(), self._screen.live
-        if pacer is None or key not in ("start", "step", "second", "take_back"):
+        if pacer is None or key not in ("start", "step", "second"):
             return False
-        if key == "take_back":
-            await self._workshop.run_command("undo")
-        elif not await self._workshop.apply_pending_edits():
-            self._screen.attempt.set_running(False)
-            self._screen.move_input.set_note("")
-            await (self._next_step(pacer) if key == "start" else live.run(pacer.step))
-            self._screen.repaint()
+        self._workshop.select_fault(None)  # also closes a banner
+        self._screen.attempt.set_running(False)
+        self._screen.move_input.set_note("")
+        await (self._next_step(pacer) if key == "start" else live.run(pacer.step))
+        self._screen.repaint()
         return True
 
     async def _next_step(self, pacer: Pacer) -> None:

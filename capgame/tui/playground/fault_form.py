@@ -136,6 +136,8 @@ def next_fault_time(live: LiveRun) -> int:
     """Return the instant just after the current time, or one early in the night if that is over."""
     if live.over:
         return min(DEFAULT_START_US, live.session.duration // 2)
+    if live.pacer is not None:
+        return live.pacer.time_for_action()
     return (live.session.now // TENTH_US + 1) * TENTH_US
 
 

@@ -29,8 +29,9 @@ class RequestForm:
 
     title, submit_label = tr_lazy("requests.form-title"), tr_lazy("requests.form-send")
 
-    def __init__(self, text: str, session: Session, focus: str) -> None:
+    def __init__(self, text: str, session: Session, focus: str, at: int | None = None) -> None:
         self._text, self._session, self._focus = text, session, focus
+        self._at = at or (session.now // TENTH_US + 1) * TENTH_US
 
     def rows(self, answers: Mapping[str, str]) -> tuple[FormRow, ...]:
         session = self._session
@@ -75,7 +76,7 @@ class RequestForm:
             rows.append(
                 FormRow("product", tr("requests.product-help"), session.service.name, products, choices_only=True)
             )
-        next_us = min((session.now // TENTH_US + 1) * TENTH_US, session.duration - TENTH_US)
+        next_us = min(self._at, session.duration - TENTH_US)
         return (*rows, FormRow("at", tr("requests.at-help"), format_duration(next_us)))
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:

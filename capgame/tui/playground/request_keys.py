@@ -35,7 +35,7 @@ def own_actions(view: ShiftView) -> KeyHints:
 def footer_keys(view: ShiftView, *, running: bool, offers_drafts: bool, narrow: bool) -> KeyHints:
     clock = ("space", tr("keys.pause" if running else "experiment.run"))
     speed, step = ("-+", tr("keys.speed")), ("→", tr("experiment.step-key"))
-    menu = () if view.products else ((f"1–{min(9, len(view.nodes))}", tr("experiment.node-menu")),)
+    menu = () if view.products else ((f"1–{min(9, len(view.nodes))}".removesuffix("–1"), tr("experiment.node-menu")),)
     undo = ("E", tr("playground.earlier")) if offers_drafts else ("ctrl+z", tr("keys.undo"))
     wide = () if narrow else (("W", tr("keys.the-cluster")), ("ctrl+s", tr("keys.save")))
     share = SHARE_KEY, tr("experiment.key-share")

@@ -305,6 +305,8 @@ class PlaygroundScreen(ShiftScreen):
         """Apply pending edits before resuming. Enter edits the selected fault, or with traffic opens a node's menu."""
         if key == "start" and self.workshop.selected_fault is not None:
             await self.workshop.run_command("change")
+        elif key == "take_back" and self.view.is_experiment:
+            await self.workshop.run_command("undo")
         elif self.live.over:
             self.action_again()
         elif await self._clock.press(key):

@@ -35,7 +35,7 @@ from capgame.playground.state import (
     with_unlimited_moves,
     without_overruled_tuning,
 )
-from capgame.playground.step_edits import NewStep, adds_step_soon, with_step, with_time_after
+from capgame.playground.step_edits import NewStep, adds_step_soon, make_room, with_step, with_time_after
 from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.render.animation import Animator
 from capgame.rewind.snapshots import TimedMoves
@@ -167,16 +167,18 @@ class Workshop:
             case _ if self.selected_fault is not None:
                 await self._edit_fault(command, self.selected_fault)
 
+    @property
+    def _time_for_step(self) -> int:
+        live = self._screen.live
+        return live.session.duration + TENTH_US if live.over else next_fault_time(live)
+
     async def add_step(self, step: NewStep) -> None:
         """Send a request, or start or end faults, now. At the end of the night, that makes it longer."""
         await self._pause()
         live = self._screen.live
         if live.pacer is not None:
             await live.run(live.pacer.skip_quiet)
-        at = (
-            live.pacer.time_for_action() if live.pacer and not live.over else (self.stage.at // TENTH_US + 1) * TENTH_US
-        )
-        self.selected_fault = None
+        at, self.selected_fault = self._time_for_step, None
         if at >= DURATION_MAX_US:
             self._set_note(tr("experiment.out-of-time"), refused=True)
         elif self._extend_run(step, at):
@@ -187,7 +189,7 @@ class Workshop:
     def _extend_run(self, step: NewStep, at: int) -> bool:
         """Add a step to an experiment without a replay, if that is possible."""
         screen, live = self._screen, self._screen.live
-        if live.pacer is None or live.over or self._stale:
+        if live.pacer is None or live.over:
             return False
         if self._written.source != self._text:
             self._written = self.stage.level
@@ -322,7 +324,10 @@ class Workshop:
         self.state.clear_focus()
         if not self._was_running and self._screen.live.pacer is None:
             self.requests.awaited = len(PlaygroundState(text).level.requests) - 1
-        await self.apply_text(text)
+        await self._add_by_form(text)
+
+    async def _add_by_form(self, text: str) -> None:
+        await self.apply_text(text if self._screen.live.pacer is None else make_room(text, self._time_for_step))
 
     async def _toggle_traffic(self) -> None:
         if has_traffic(self._screen.config.level):
@@ -353,7 +358,7 @@ class Workshop:
     @property
     def _level(self) -> Level:
         """The current level, with its faults resolved for this night."""
-        return self.stage.config.level
+        return self.stage.config.level if self._stale or self._replaying else self._screen.config.level
 
     def _update_script(self) -> None:
         """Update the timeline's faults and the selected fault's banner."""
@@ -375,7 +380,7 @@ class Workshop:
             await self._apply_fault_edit(*remove_fault(self._text, self._level, index))
 
     async def _apply_fault_edit(self, text: str, since: int) -> None:
-        """Apply an edit that affects the run from `since` on. An edit in the future is replayed only on resume.
+        """Apply an edit that matters from `since` on. With traffic, a future one is replayed only on resume.
 
         The text is validated first, because other parts of the file may refer to the fault.
         """
@@ -384,7 +389,7 @@ class Workshop:
         except BadInput as error:
             self._set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
             return
-        if since <= self._screen.live.session.now:
+        if since <= self._screen.live.session.now or self._screen.live.pacer is not None:
             await self.apply_text(text)
             return
         warning = banners.plays_removed_banner(describe_dropped(self._text, text))
@@ -410,10 +415,13 @@ class Workshop:
         match command:
             case "fault":
                 fault = fault_form(screen, self._text, self.state.focused_node)
-                self._show_form(fault, preset, lambda answers: self.apply_text(fault.updated_text(answers)))
+                self._show_form(fault, preset, lambda answers: self._add_by_form(fault.updated_text(answers)))
             case "request":
                 request = RequestForm(
-                    self._text, screen.live.session, self.state.focused_node or self.state.request_node
+                    self._text,
+                    screen.live.session,
+                    self.state.focused_node or self.state.request_node,
+                    self._time_for_step,
                 )
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
             case "setup" | "strategy":
@@ -490,12 +498,13 @@ class Workshop:
         self._screen.repaint()
 
     async def apply_text(self, text: str) -> None:
-        """Continue with another level text, at the same time or at one where the change is visible."""
+        """Continue with another level text, at the same time or, with traffic, at one where the change is visible."""
         unread = (
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet
         stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or unread
-        edited = PlaygroundState(text, without_overruled_tuning(stage, text), resume_time_after_edit(stage, text))
+        at = resume_time_after_edit(stage, text) if self._screen.live.pacer is None else stage.at
+        edited = PlaygroundState(text, without_overruled_tuning(stage, text), at)
         self._plays_next = adds_step_soon(stage.level, edited.level, edited.at)
         await self._replay(edited, (*self._undo_stack, stage), banner=banner)
 

@@ -13,7 +13,7 @@ from capgame.tui.widgets.table import Table
 from capgame.tui.widgets.text import WrappedText
 
 NARROW_NAME_WIDTH, WIDE_NAME_WIDTH = 17, 31
-CELL_WIDTH_MIN, CELL_WIDTH_MAX = 11, 24
+CELL_WIDTH_MIN, CELL_WIDTH_MAX = 11, 19
 
 
 class CellTable(Table):
@@ -41,6 +41,7 @@ class CellTable(Table):
             needed = max(CELL_WIDTH_MIN, title.cell_len, *(cell.flow.width for cell in column))
             widths.append(min(CELL_WIDTH_MAX, needed) + is_wide)
         widths[0] = WIDE_NAME_WIDTH if is_wide else NARROW_NAME_WIDTH
+        widths = _whole_columns(widths, self.scrollable_content_region.width)
         cursor, offset = self.cursor_coordinate, self.scroll_offset
         with self.prevent(DataTable.CellHighlighted):
             self.clear(columns=True)
@@ -68,3 +69,13 @@ class CellTable(Table):
             ruled = (line + " " * (width - line.cell_len) + rule for line in padded)
             cells.append(RichText("\n", no_wrap=True).join(ruled))
         return cells, height
+
+
+def _whole_columns(widths: list[int], room: int) -> list[int]:
+    """If the table scrolls, give its columns one width that fills the room, so that none is cut off."""
+    name, *others = (width + 1 for width in widths)  # with their rules
+    visible = (room - name) // max(others)
+    if name + sum(others) <= room or visible < 1:
+        return widths
+    width, rest = divmod(room - name, visible)
+    return [name + rest - 1, *[width - 1] * len(others)]

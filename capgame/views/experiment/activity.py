@@ -83,9 +83,12 @@ class Activity:
 
     @property
     def new_leader(self) -> str:
-        """The node that has taken over since the last step or move, if any."""
+        """The node that has taken over since the last step or move and still leads, if any."""
         action, takeovers = self.last_move or self.last_step, self.service.cluster.takeovers
-        return takeovers[-1].node if action and takeovers and takeovers[-1].at > action.at else ""
+        if not (action and takeovers and takeovers[-1].at > action.at):
+            return ""
+        status = self.service.statuses().get(takeovers[-1].node)
+        return takeovers[-1].node if status and status.leads else ""
 
     @property
     def in_flight(self) -> list[ShownMessage]:

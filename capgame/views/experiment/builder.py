@@ -39,14 +39,16 @@ RECENT_US = 5 * SECOND_US
 def with_requests(view: ShiftView, session: Session, target: str, activity: Activity | None = None) -> ShiftView:
     """`activity` is that of an experiment. If `target` takes no requests, the first node that does is chosen."""
     service, members = session.service, session.cluster.members
-    sent = service.requests.recent
+    sent = list(service.requests.sent.values())
+    has_one_key = len({own.request.key for own in sent}) == 1
     since_us = session.now - RECENT_US
     if activity is not None and activity.last_step is not None:
         since_us = activity.last_step.at
     nodes = {node.name: NodeActivity(takes_requests=node.name in members) for node in view.nodes}
     for name, own in {own.request.node: own for own in sent}.items():
         is_recent = own.operation.ended is None or own.operation.ended >= since_us
-        nodes[name] = NodeActivity(describe_request(own.request), _answer(view, service, own), is_recent)
+        label = describe_request(own.request) + ("" if has_one_key else f" ({own.request.key})")
+        nodes[name] = NodeActivity(label, _answer(view, service, own), is_recent)
     requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
     if activity is None:
         if sent and nodes[name := sent[-1].request.node].is_recent:  # its chip may be too small for the answer
@@ -62,7 +64,7 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
         view,
         requests=requests,
         nodes=tuple(replace(node, status=ReplicaStatus.IDLE) for node in view.nodes),  # its answer says more
-        headline=experiment_headline(view, activity, nodes),
+        headline=experiment_headline(view, activity, requests),
         customer=None,
     )
     return with_messages(view, activity)
@@ -117,7 +119,7 @@ def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[
         is_current = sent.operation.completion is None or (sent is recent[-1] and not activity.follows_change)
         if is_current and (collected := acknowledgements(service, sent)):
             tallies[collected[0]] = collected[1]
-    write, read = last_quorums(service)
+    write, read, _ = last_quorums(service)
     return {
         name: node._replace(
             tally=tallies.get(name),

@@ -8,58 +8,85 @@ from capgame.history.operation import OK
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.strategies.knob import FailureMode
 from capgame.views.experiment.activity import Activity
+from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.quorums import last_quorums
-from capgame.views.requests import NodeActivity
-from capgame.views.shift.view import Headline, ShiftView
+from capgame.views.requests import NodeActivity, RequestsView
+from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step
 
 
-def experiment_headline(view: ShiftView, activity: Activity, nodes: Mapping[str, NodeActivity]) -> Headline:
-    level, taken, total = activity.session.level, activity.steps_taken, len(activity.steps)
+def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsView) -> Headline:
+    taken, total = activity.steps_taken, len(activity.steps)
     if not (taken or activity.follows_change):
-        invitation = tr("experiment.scripted", total=total) if total else tr("experiment.welcome")
-        return Headline(tr("playground.welcome-tag"), "you", _lines(tr_prose(level.story) if total else "", invitation))
-    is_over = taken == total and not (activity.in_flight or activity.unanswered or activity.countdown())
-    question = level.teaches if is_over and level.teaches else level.story
-    outcome = _describe_change(activity) if activity.follows_change else _describe_request(activity, nodes)
-    tag = (
-        tr("experiment.step", number=f"{taken}/{total}" if taken < total else taken)
-        if taken
-        else tr("playground.heading-moves")
+        return _invitation(activity, requests)
+    outcome = (
+        _describe_change(view, activity) if activity.follows_change else _describe_request(activity, requests.nodes)
     )
-    is_wrong = any(node.is_recent and node.answer.harm is FailureMode.WRONG for node in nodes.values())
-    if leader := activity.new_leader:
-        outcome = join_sentences(outcome, tr("experiment.took-over", node=leader))
-    if view.differing_pairs and activity.follows_change:
-        outcome = join_sentences(outcome, tr("experiment.copies-differ"))
-    text = _lines(tr_prose(question) if len(question) <= MAX_QUESTION_LENGTH else "", outcome)
-    return Headline(tag, "trouble" if is_wrong else "you", text)
+    question = _question(activity)
+    number = f"{taken}/{total}" if taken < total else taken
+    tag = tr("playground.heading-moves") if activity.last_move else tr("experiment.step", number=number)
+    harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
+    keys = (KeySuggestion("V", tr("experiment.others")),) if harms and not question else ()
+    text = _lines(question, join_sentences(outcome, _describe_takeover(activity)))
+    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, keys)
+
+
+def _invitation(activity: Activity, requests: RequestsView) -> Headline:
+    tag, story = tr("playground.welcome-tag"), tr_prose(activity.session.level.story)
+    if activity.steps:
+        return Headline(tag, "you", _lines(story, tr("experiment.scripted", total=len(activity.steps))))
+    keys = tuple(KeySuggestion(button.key, button.label) for button in requests.buttons)
+    return Headline(tag, "you", tr("experiment.welcome"), keys)
+
+
+def _question(activity: Activity) -> str:
+    """Return the level's story until its last step, and what it teaches once that is over."""
+    level = activity.session.level
+    if activity.next_step is not None or not level.teaches:
+        text = level.story
+    else:
+        text = "" if activity.in_flight or activity.unanswered or activity.countdown() else level.teaches
+    return tr_prose(text) if len(text) <= MAX_QUESTION_LENGTH else ""
+
+
+def _describe_takeover(activity: Activity) -> str:
+    if not (leader := activity.new_leader):
+        return ""
+    if votes := ask(activity.service.inspector.votes, leader):
+        return tr("experiment.elected", node=leader, voters=join_names(sorted(votes.replied)))
+    return tr("experiment.took-over", node=leader)
 
 
 def _lines(*lines: str) -> str:
     return "\n".join(" ".join(line.split()) for line in lines if line)
 
 
-def _describe_change(activity: Activity) -> str:
+def _describe_change(view: ShiftView, activity: Activity) -> str:
     if move := activity.last_move:
-        return punctuate("{}.", move.move.text)
-    step = activity.steps[activity.steps_taken - 1]
-    return punctuate("{}.", tr("experiment.healed") if step.is_heal else step.label)
+        labels = [move.move.text]
+    else:
+        steps = (step for step in activity.steps if step.at == activity.steps[activity.steps_taken - 1].at)
+        labels = [tr("experiment.healed") if step.is_heal else step.label for step in steps]
+    sentences = (punctuate("{}.", label) for label in dict.fromkeys(labels))
+    return join_sentences(*sentences, tr("experiment.copies-differ") if view.differing_pairs else "")
 
 
 def _describe_request(activity: Activity, nodes: Mapping[str, NodeActivity]) -> str:
-    if not (recent := activity.service.requests.recent):  # the step was another product's
-        return ""
-    request, op, _ = recent[-1]
+    step = activity.steps[activity.steps_taken - 1]
+    if (sent := activity.service.requests.sent.get(step.position)) is None:
+        return punctuate("{} ({}).", step.label, activity.session.level.requests[step.position].product)
+    request, op, _ = sent
     outcome = tr("experiment.step-request", node=request.node, request=nodes[request.node].wordings[0])
     if op.completion is None:
         return outcome
-    write, read = last_quorums(activity.service)
+    write, read, update = last_quorums(activity.service)
     if write and read:
         both = [name for name in read if name in write]
         overlap = tr("experiment.overlap", nodes=join_names(both)) if both else tr("experiment.no-overlap")
-        return join_sentences(tr("experiment.quorums", write=" ".join(write), read=" ".join(read)), overlap)
+        return join_sentences(
+            tr("experiment.quorums", update=update, write=" ".join(write), read=" ".join(read)), overlap
+        )
     if op.completion is OK and not op.no:
         return punctuate("{}.", outcome)
     return punctuate("{} ({}).", outcome, tr_reason(op.no or op.why) or tr("requests.timed-out"))

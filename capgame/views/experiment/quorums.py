@@ -10,11 +10,13 @@ from capgame.history.operation import OK
 from capgame.strategies.progress import Tally
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.experiment.inspection import ask
+from capgame.views.experiment.steps import describe_request
 
 
 class Quorums(NamedTuple):
     write: tuple[str, ...] = ()
     read: tuple[str, ...] = ()
+    update: str = ""  # that write: "write 7"
 
 
 def acknowledgements(service: Service, sent: SentRequest) -> tuple[str, Tally] | None:
@@ -27,13 +29,21 @@ def last_quorums(service: Service) -> Quorums:
     if not (recent and service.inspector.reads_from_quorum):
         return Quorums()
     last = recent[-1]
-    served = [sent for sent in recent if sent.operation.completion is OK and sent.request.key == last.request.key]
+    served = [
+        sent
+        for sent in service.requests.sent.values()
+        if sent.operation.completion is OK and sent.request.key == last.request.key
+    ]
     writes = [sent for sent in served if sent.operation.f not in READ_OPERATIONS and not sent.operation.no]
     read: tuple[str, ...] = ()
     if last.operation.f in READ_OPERATIONS and last.operation.completion is OK:
         read = _replied(service, last)
         writes = [sent for sent in writes if (sent.operation.ended or 0) <= last.operation.at]  # it may miss the others
-    return Quorums(_replied(service, writes[-1]) if writes else (), read)
+    return (
+        Quorums(_replied(service, writes[-1]), read, describe_request(writes[-1].request))
+        if writes
+        else Quorums(read=read)
+    )
 
 
 def _replied(service: Service, sent: SentRequest) -> tuple[str, ...]:

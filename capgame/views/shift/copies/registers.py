@@ -124,6 +124,8 @@ def _names(sight: Sight, key: str, copies: KeyCopies) -> dict[str, tuple[str, ..
 def _name(sight: Sight, key: str, value: State) -> str:
     """Return `$104` for a register, and `post 0:12` for a part of a feed."""
     if sight.service.workload.reader.stores_argument:
+        if key == sight.named_key or not sight.has_traffic:
+            return f"{key}={value}"
         return "{}{}".format(*displayed_number(sight.service, value)) if type(value) is int else str(value)
     write = sight.tracker.indexes[key].writer(value) if key in sight.tracker.indexes else None
     if write is None:
