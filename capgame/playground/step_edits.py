@@ -44,12 +44,6 @@ def with_time_after(text: str, at: int) -> str:
     return text if duration_us == level.duration_us else replace_keys(text, {"duration": format_duration(duration_us)})
 
 
-def adds_step_soon(old: Level, new: Level, now: int) -> bool:
-    """Return whether `new` has more steps than `old` in the second after `now`."""
-    before, after = (sum(0 < step.at - now <= SECOND_US for step in list_steps(level)) for level in (old, new))
-    return after > before
-
-
 def make_room(text: str, at: int) -> str:
     """Move later steps back, so that the one at `at` can finish. Random times, and those beside pages, stay."""
     level = PlaygroundState(text).level

@@ -56,6 +56,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     monkeypatch.setattr(catalogues, "CATALOGUE_FOLDER", tmp_path)
     monkeypatch.setattr(words, "load_all_levels", tuple)
     monkeypatch.setattr(words, "load_all_puzzles", tuple)
+    monkeypatch.setattr(words, "shipped_experiments", tuple)
     forget()
     yield tmp_path
     forget()

@@ -43,7 +43,7 @@ async def test_clicks_explain_a_cell_and_switch_to_its_strategy(tmp_path):
         assert (screen.rows.max_scroll_x, screen.rows.max_scroll_y) == (0, 0)
         assert len({drawing.size.width for drawing in screen.query("Drawing")}) == 1  # names stand over their lanes
         await player.click("1 ✕ stale")
-        assert "reads=nearest · n3: read  ✕ a client read x=1 from n3" in player.text
+        assert "reads=nearest · n3: read  ✕ n3 answered x = 1, although n1 had" in player.text
         assert "─ read ─" in player.text
         await player.click("quorum r=1 w=1")
         assert "quorum r=1 w=1 · n3: read" in player.text

@@ -4,8 +4,10 @@ import pytest
 from players import playing
 
 from capgame.moves import VERBS
+from capgame.render.glyphs import RenderMode
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.start import open_new_playground
+from capgame.tui.preferences.keys import Keymap
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.views.experiment.steps import list_steps
 
@@ -118,3 +120,10 @@ async def test_a_request_by_form_comes_before_the_end_of_a_fault_by_form(tmp_pat
         await act(player, "w", "F", "enter", "R", "enter")
         assert labels(player) == ["n1: write 1", "leader cut off", "n1: read", "heal"]
         assert "read → refused" in player.text
+
+
+async def test_a_rebound_key_keeps_its_place(tmp_path):
+    options = PlayerOptions(ink=RenderMode.FULL, kernel="stepped", keymap=Keymap({"w": "j"}))
+    async with playing(tmp_path, options=options, first_screen=open_new_playground) as player:
+        await act(player, "j")
+        assert (labels(player), " j  write" in player.text) == (["n1: write 1"], True)

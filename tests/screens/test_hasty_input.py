@@ -146,7 +146,7 @@ async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
 async def test_a_playground_that_cannot_be_kept_is_not_left_unasked(tmp_path):
     (tmp_path / "playground.json").mkdir()
     async with playing(tmp_path, won=True) as player:
-        await write(player, "b", "h", "escape")
+        await write(player, "b", "c", "escape")
         assert stack(player) == ["Playground", "Confirm"]
         await write(player, "y")
         assert stack(player) == ["Home"]

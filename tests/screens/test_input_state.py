@@ -60,7 +60,7 @@ async def test_unpinning_keeps_the_other_pins_of_the_same_strategy(tmp_path):
     async with playing(tmp_path) as player:
         player.app.switch_screen(open_playground(player.app, PlaygroundState(level_text_from_form({"length": "10s"}))))
         await built(player)
-        await player.frames(15, real_us=1_000_000)
+        await player.press("V")
         await player.until(lambda: isinstance(player.app.screen, StrategyComparisonScreen))
         screen = player.app.screen
         screen._set_pins((first, second), second)

@@ -314,7 +314,7 @@ async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, s
         await wait(player, clock, 1)
         write, read = (session.request_report(index).operation for index in (0, 1))
         assert (write.f, read.f, read.value) == ("write", "read", write.value)
-        assert "read(mine)" in player.text
+        assert "read(x)" in player.text
         assert quote("requests.key-remove") not in player.text
 
         await player.press("X", "enter")
@@ -324,6 +324,15 @@ async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, s
         await debriefed(player, clock)
         assert quote("servers.unavailable") not in player.text
         assert servers.is_clean
+
+
+async def test_the_buttons_send_requests_to_real_servers(tmp_path, clock):
+    async with opened(tmp_path, playground()) as player:
+        for keys in ("", "w", "3r"):
+            await player.press(*keys)
+            await wait(player, clock, 1)
+        write, _ = player.shift.session.level.requests
+        assert f"n3: read → {write.value}" in player.text
 
 
 async def test_the_playground_offers_only_what_the_backend_supports(tmp_path, clock):
@@ -364,7 +373,7 @@ async def test_one_key_cuts_and_heals_real_servers_and_the_level_records_it(tmp_
         await player.press("H")
         await wait(player, clock, 2)
         (active,) = session.nemesis.active
-        await player.click(tr("playground.heal"))
+        await player.click(tr("experiment.heal"))
         await wait(player, clock, 1)
         (fault,) = session.simulated_config.level.faults
         assert (fault.target, fault.at + fault.for_us) == ("eu | us", active.ended)
@@ -446,7 +455,7 @@ async def test_a_request_by_hand_reaches_a_real_server(tmp_path, servers, backen
         await player.until(lambda: (report := screen.session.request_report(0)) and report.operation.completion)
         await player.frames(3)
         assert screen.session.server in player.text
-        assert "write(mine" in player.text
+        assert "write(x" in player.text
         await player.press("l")
         await player.until(lambda: any(name in str(player.text).lower() for name in ("etcdserver", "raft", "sync")))
     assert servers.is_clean

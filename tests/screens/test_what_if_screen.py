@@ -86,7 +86,7 @@ async def test_the_playgrounds_what_if_agrees_with_its_comparison_and_can_be_pla
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         await player.press("b")
         await player.until(lambda: isinstance(player.app.screen, PlaygroundScreen))
-        await player.press("H", "enter", "V")
+        await player.press("G", "H", "V")
         comparison = player.app.screen
         await player.until(lambda: comparison.table[1].result)
         await player.press("1", "i")

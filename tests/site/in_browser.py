@@ -14,10 +14,13 @@ from pathlib import Path
 
 import pytest
 from command import capgame
+from shared_playground import FIVE_STEPS
 
 from capgame.i18n import set_language, tr
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
+from capgame.playground.codes import encode_playground
+from capgame.playground.state import PlaygroundState
 from capgame.render.text import text_width
 from tests.site.browser import CHROMIUM, Visitor, profile, served
 
@@ -159,3 +162,16 @@ def test_a_reload_returns_to_the_linked_level_and_seed(site: Path) -> None:
         player.page.wait_for_function("() => !location.hash")
         player.page.reload()
         player.until("FERN7")
+
+
+def test_an_experiment_is_stepped_compared_and_shared(site: Path) -> None:
+    with profile() as context, served(site) as address:
+        player = Visitor(context, f"{address}#{encode_playground(PlaygroundState(FIVE_STEPS))}")
+        player.until("next: n3: write 1")
+        for keys, words in (("e", "A stale read"), ("1", "next: EU"), ("w", "write 2 → ok"), ("V", "✕ stale")):
+            player.press(keys)
+            player.until(words)
+        player.press("Escape")
+        player.until("next: EU")
+        player.press("y")
+        player.until("#cap3:")

@@ -61,12 +61,13 @@ def answer_cell(report: RequestReport, *, brief: bool = False) -> Span:
     return Span(text, HARM_COLOURS[answer.harm], bold=bool(answer.verdict))
 
 
-def explain_answer(report: RequestReport) -> Span:
+def explain_answer(report: RequestReport, row: StepReports) -> Span:
     """Return the checker's verdict, or why there was no answer."""
     operation = report.operation
     took = _format_time((operation.ended or operation.at) - operation.at)
     if report.anomaly is not None:
-        return Span(f"✕ {describe_verdict(report)}", "wrong")
+        operations = (other.operation for other in row if other.request.product == report.request.product)
+        return Span(f"✕ {describe_verdict(report, operations)}", "wrong")
     if operation.completion is OK:
         answer = tr_reason(operation.no) if operation.no else _answer(report).text
         return Span("✓ " + tr("compare.allowed", answer=answer, took=took), "ok")

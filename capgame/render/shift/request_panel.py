@@ -16,7 +16,7 @@ from capgame.render.palette import Palette
 from capgame.render.text import clip, pad, text_width, wrap
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_bare_ms, format_clock
-from capgame.views.experiment.answers import describe_verdict, format_state
+from capgame.views.experiment.answers import format_state
 from capgame.views.wording.messages import message_label
 
 MIN_TWO_COLUMN_WIDTH = 70  # from this width on, the path gets its own column
@@ -32,6 +32,7 @@ class RequestView:
     number: int  # from 1, in the order of sending
     count: int
     traffic: bool
+    verdict: str = ""  # why the answer is wrong
     editable: bool = True  # whether the run can be replayed without this request, or without traffic
 
 
@@ -94,7 +95,9 @@ def _summary_lines(palette: Palette, view: RequestView, width: int, rows: int) -
 
     lines += section(labels[0], wrapped(_answer_span(palette, report), 4))
     replicas = section(labels[2], _replica_lines(palette, report.replicas, width - indent))
-    verdict = section(labels[1], wrapped(_verdict_span(palette, report), rows - len(lines) - len(replicas)))
+    verdict = section(
+        labels[1], wrapped(_verdict_span(palette, report, view.verdict), rows - len(lines) - len(replicas))
+    )
     return [*lines, *verdict, *replicas]
 
 
@@ -120,9 +123,9 @@ def _answer_span(palette: Palette, report: RequestReport) -> Span:
     return Span(tr(message_id, why=reason, ms=ms), palette.unanswered)
 
 
-def _verdict_span(palette: Palette, report: RequestReport) -> Span:
+def _verdict_span(palette: Palette, report: RequestReport, verdict: str) -> Span:
     if report.anomaly is not None:
-        return Span(punctuate("✕ {}: {}", report.anomaly.kind, describe_verdict(report)), palette.wrong)
+        return Span(punctuate("✕ {}: {}", report.anomaly.kind, verdict), palette.wrong)
     if report.operation.completion is not OK:
         return Span(tr("requests.verdict-none"), palette.muted)
     message_id = "requests.verdict-allowed" if report.operation.f in READ_OPERATIONS else "requests.verdict-so-far"

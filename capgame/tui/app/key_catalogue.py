@@ -41,6 +41,7 @@ SCREEN_MODULES = (
     "playground.screen",
     "playground.menu_screen",
     "playground.comparison_screen",
+    "playground.step_comparison",
     "week.screens",
     "widgets.confirm_screen",
     "sharing.share_screen",

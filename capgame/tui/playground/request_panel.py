@@ -14,6 +14,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
+from capgame.views.experiment.answers import describe_verdict
 
 
 @dataclass(slots=True)
@@ -48,7 +49,9 @@ class RequestSelection:
             return None
         level = session.level
         number, report = _indexes_by_time(session).index(self.index) + 1, session.request_report(self.index)
-        return RequestView(level.requests[self.index], report, number, len(level.requests), has_traffic(level))
+        service = next(own for own in session.services if own.name == level.requests[self.index].product)
+        verdict = describe_verdict(report, service.judge.history.operations) if report else ""
+        return RequestView(level.requests[self.index], report, number, len(level.requests), has_traffic(level), verdict)
 
 
 class RequestPanel(CanvasWidget):

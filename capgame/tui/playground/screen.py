@@ -37,6 +37,7 @@ from capgame.tui.playground.replaying import new_run_at, replay_draft
 from capgame.tui.playground.request_keys import REQUEST_BINDINGS, SHARE_KEY, TRY_KEY, footer_keys, own_actions
 from capgame.tui.playground.request_panel import RequestPanel
 from capgame.tui.playground.sharing import share_playground
+from capgame.tui.playground.step_adder import StepAdder
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
@@ -163,7 +164,7 @@ class PlaygroundScreen(ShiftScreen):
         workshop.attach(self, switch_to_run)
         self._state = workshop.state
         self._request_panel = RequestPanel()
-        self._map = actions = MapActions(workshop.backdrop, FAULTS, workshop.add_step)
+        self._map = actions = MapActions(workshop.backdrop, FAULTS, StepAdder(self, workshop).add)
         self.action_send, self.action_next_node = actions.send_by_key, actions.choose_next_node
         self.action_cut, self.action_heal, self.action_partition = actions.cut, actions.heal, actions.toggle_partition
         self._clock = ExperimentClock(self, workshop)

@@ -89,7 +89,9 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
     def _update_verdict(self) -> None:
         result = self._results.get((self._selected, None))
         reason = result.reason if isinstance(result, NotMeasured) else tr("tradeoff.running")
-        verdict = Span(reason, "muted") if self.report is None else explain_answer(self.report)
+        verdict = (
+            explain_answer(self.report, result) if self.report and isinstance(result, tuple) else Span(reason, "muted")
+        )
         name = f"{self._selected.name} · {self._columns[self.rows.cursor_column - 1].label}"
         self._verdict.update([Span(name, "you", bold=True), "  ", verdict])
 

@@ -7,15 +7,11 @@ from dataclasses import replace
 from functools import partial
 
 from capgame.errors import BadInput
-from capgame.game.config import configure_run
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
-from capgame.levels.schema.value_types import DURATION_MAX_US
-from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.cleanup import (
-    UNNAMED_LEVEL_ID,
     describe_dropped,
     describe_first_problem,
     drop_invalid_plays_and_requests,
@@ -23,7 +19,6 @@ from capgame.playground.cleanup import (
 from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from_level, with_fitting_workload
 from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
-from capgame.playground.extension import extend_session, extended_level
 from capgame.playground.fault_list import raw_faults
 from capgame.playground.own_levels import register_own_level
 from capgame.playground.quick_faults import apply_change, toggle_partition
@@ -32,15 +27,13 @@ from capgame.playground.settings import StrategySetting, with_setting
 from capgame.playground.state import (
     PlaygroundState,
     resume_time_after_edit,
-    with_unlimited_moves,
     without_overruled_tuning,
 )
-from capgame.playground.step_edits import NewStep, adds_step_soon, make_room, with_step, with_time_after
+from capgame.playground.step_edits import make_room, with_time_after
 from capgame.playground.traffic import with_traffic, without_traffic
 from capgame.render.animation import Animator
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.attempt import ResumePoint
-from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.playground import banners
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.comparison_screen import ComparisonActions, StrategyComparisonScreen
@@ -67,6 +60,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.help_screen import HelpScreen
 from capgame.values.units import SECOND_US, TENTH_US
+from capgame.views.experiment.steps import list_steps
 from capgame.views.shift.view import Headline
 
 FAULT_SHIFT_US = {"earlier": -SECOND_US, "later": SECOND_US}
@@ -83,8 +77,7 @@ class Workshop:
         self._text, self._drafts, self._pins = text, drafts, pins
         self.shows_everything = False  # the player has asked for all details
         self.stays_paused = False  # the next screen opens paused, although it has no banner to be read
-        self._plays_next = False  # the next screen begins with the step that was added
-        self._written = PlaygroundState(text).level  # of `_text`, unless its `source` says otherwise
+        self.plays_next = False  # the next screen begins with the step that was added
         self._text_with_traffic = ""  # from before the traffic was last turned off
         self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
@@ -108,8 +101,8 @@ class Workshop:
     async def finish_replay(self) -> None:
         """Continue on the new screen, once it is mounted."""
         self._replaying = False
-        if self._plays_next:
-            self._plays_next = False
+        if self.plays_next:
+            self.plays_next = False
             await self.play_next_step()
         if self._compares_next:
             self._compares_next = False
@@ -136,15 +129,16 @@ class Workshop:
         """Whether the run on screen is about to be replaced."""
         return self._replaying
 
-    async def _pause(self) -> None:
-        """Pause the clock and wait for the session."""
+    async def pause(self) -> bool:
+        """Pause the clock and wait for the session. Return whether it was running."""
         screen, self._was_running = self._screen, self._screen.live.running
         screen.attempt.set_running(False)
         await screen.live.wait_idle()
+        return self._was_running
 
     async def run_command(self, command: str, fault_kind: str = "", at: str = "", row: str = "") -> None:
         """Pause and carry out a command. `row` is the row at which a form opens."""
-        await self._pause()
+        await self.pause()
         match command:
             case "compare" | "help" | "survivors":
                 self._open_page(command)
@@ -168,62 +162,15 @@ class Workshop:
                 await self._edit_fault(command, self.selected_fault)
 
     @property
-    def _time_for_step(self) -> int:
+    def time_for_step(self) -> int:
         live = self._screen.live
         return live.session.duration + TENTH_US if live.over else next_fault_time(live)
 
-    async def add_step(self, step: NewStep) -> None:
-        """Send a request, or start or end faults, now. At the end of the night, that makes it longer."""
-        await self._pause()
-        live = self._screen.live
-        if live.pacer is not None:
-            await live.run(live.pacer.skip_quiet)
-        at, self.selected_fault = self._time_for_step, None
-        if at >= DURATION_MAX_US:
-            self._set_note(tr("experiment.out-of-time"), refused=True)
-        elif self._extend_run(step, at):
-            await self.play_next_step()
-        else:
-            await self._replay_with_step(step, at)
-
-    def _extend_run(self, step: NewStep, at: int) -> bool:
-        """Add a step to an experiment without a replay, if that is possible."""
-        screen, live = self._screen, self._screen.live
-        if live.pacer is None or live.over:
-            return False
-        if self._written.source != self._text:
-            self._written = self.stage.level
-        if (level := extended_level(self._written, step, at)) is None:
-            return False
+    def adopt(self, text: str) -> None:
+        """Take on a text whose additions the run on screen already has."""
         self.remember(self.stage)
-        self._written, self._text = level, level.source
-        screen.config = configure_run(with_unlimited_moves(level))
-        extend_session(live.session, screen.config, step, at)
-        screen.attempt.rewind = RewindHistory(screen.config, live.autopause.copy())
-        self.state.script = timeline_faults(level, None)
-        return True
-
-    async def _replay_with_step(self, step: NewStep, at: int) -> None:
-        """With traffic, a paused clock stays paused: at a request's answer, or where a fault can be seen."""
-        stage, live = self.stage, self._screen.live
-        try:
-            text = with_step(self._text, step, at)
-            load_text(text, UNNAMED_LEVEL_ID)
-        except BadInput as error:
-            text = self._text
-            self._set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
-        if text == self._text:
-            self._screen.attempt.set_running(self._was_running)
-            return
-        self._plays_next = live.pacer is not None
-        if not (self._plays_next or self._was_running or live.over):
-            if isinstance(step, ManualRequest):
-                self.requests.awaited = len(stage.level.requests)
-            else:
-                self.stays_paused = True
-        changed = stage._replace(text=text, at=at if self.stays_paused else stage.at)
-        warning = banners.plays_removed_banner(describe_dropped(self._text, text))
-        await self._replay(changed, (*self._undo_stack, stage), banner=warning)
+        self._text = text
+        self._update_script()
 
     async def lengthen(self) -> None:
         """Go on with an experiment that has reached the end of its shift."""
@@ -237,7 +184,7 @@ class Workshop:
             if not banners.is_plays_removed_banner(self.state.banner):
                 self.state.banner = None
             self._screen.attempt.set_running(True)
-            self._set_note("")
+            self.set_note("")
 
     def remember(self, stage: PlaygroundState) -> None:
         """Make `stage` the one that undo returns to."""
@@ -245,11 +192,11 @@ class Workshop:
 
     async def set_model(self, model: str, *, then_compare: bool = False) -> None:
         """Judge the same night by another consistency model."""
-        await self._pause()
+        await self.pause()
         answers = form_from_level(self.stage.level)
         problem = SetupForm(self._text, answers, title="", does="").validate({"model": model})
         if problem or model == answers["model"]:
-            self._set_note(tr("sandbox.unchanged", bad=problem) if problem else "", refused=True)
+            self.set_note(tr("sandbox.unchanged", bad=problem) if problem else "", refused=True)
             self._screen.attempt.set_running(self._was_running)
             if then_compare and not problem:
                 await self.run_command("compare")
@@ -277,12 +224,9 @@ class Workshop:
         async def add_partition() -> None:
             if change := toggle_partition(screen.config.topology, ()):
                 self._compares_next = True
-                if screen.live.over:  # the same night, with an early cut
-                    await self.apply_text(apply_change(self._text, change, next_fault_time(screen.live)))
-                else:
-                    await self.add_step(change)
-                if not self._replaying and screen is self._screen:  # it was refused
-                    self._compares_next = False
+                await self.apply_text(
+                    apply_change(self._text, change, min(next_fault_time(screen.live), screen.view.duration - 1))
+                )
 
         actions = ComparisonActions(
             self._set_pins,
@@ -309,7 +253,7 @@ class Workshop:
 
     async def _switch_to(self, setting: StrategySetting, moves: TimedMoves = (), at: int | None = None) -> None:
         """Continue with a point of the comparison or of its what-if. The player's own knobs become a pin."""
-        await self._pause()
+        await self.pause()
         stage, text = self.stage, with_setting(self._text, setting)
         if (own := tuned_setting(self._accepted_stage)).knobs:
             self._pins = tuple(dict.fromkeys((*self._pins, own)))
@@ -327,7 +271,12 @@ class Workshop:
         await self._add_by_form(text)
 
     async def _add_by_form(self, text: str) -> None:
-        await self.apply_text(text if self._screen.live.pacer is None else make_room(text, self._time_for_step))
+        at = self.time_for_step
+        if self._screen.live.pacer is not None and any(
+            step.at == at for step in list_steps(PlaygroundState(text).level)
+        ):
+            self.plays_next, text = True, make_room(text, at)
+        await self.apply_text(text)
 
     async def _toggle_traffic(self) -> None:
         if has_traffic(self._screen.config.level):
@@ -387,7 +336,7 @@ class Workshop:
         try:
             load_text(text, "playground")
         except BadInput as error:
-            self._set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
+            self.set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
             return
         if since <= self._screen.live.session.now or self._screen.live.pacer is not None:
             await self.apply_text(text)
@@ -399,7 +348,7 @@ class Workshop:
         if warning is not None:
             self.state.banner = warning
             self._screen.live.mark_unread()
-        self._set_note("")
+        self.set_note("")
 
     async def apply_pending_edits(self) -> bool:
         """Replay the edits made while paused. Return whether a replay has taken over."""
@@ -421,7 +370,7 @@ class Workshop:
                     self._text,
                     screen.live.session,
                     self.state.focused_node or self.state.request_node,
-                    self._time_for_step,
+                    self.time_for_step,
                 )
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
             case "setup" | "strategy":
@@ -459,7 +408,7 @@ class Workshop:
 
     async def _save(self, answers: dict[str, str]) -> None:
         screen = self._screen
-        self._text = await self._saver.save(self._accepted_stage, answers, self._set_note)
+        self._text = await self._saver.save(self._accepted_stage, answers, self.set_note)
         if self._saver.file is None:
             screen.attempt.set_running(self._was_running)
             return
@@ -476,7 +425,7 @@ class Workshop:
             screen.app.notify(self._saver.status, title=file.name, markup=False)
             return
         if self.selected_fault is not None:  # the banner is in use
-            self._set_note(f"{file.name}: {self._saver.status}")  # a toast would cover the footer
+            self.set_note(f"{file.name}: {self._saver.status}")  # a toast would cover the footer
             return
         self.state.banner = banners.saved_banner(file, self._saver.status, web=not screen.game.platform.desktop)
         screen.repaint()
@@ -485,27 +434,27 @@ class Workshop:
         """Play, edit or lint the saved file."""
         screen, file = self._screen, self._saver.file
         if file is None:
-            self._set_note(tr("sandbox.nothing-saved"), refused=True)
+            self.set_note(tr("sandbox.nothing-saved"), refused=True)
             screen.attempt.set_running(self._was_running)
         elif command == "play":
             play_file(screen, file)
         else:
             edit_file(screen, file, lints=command == "lint")
 
-    def _set_note(self, note: str, *, refused: bool = False) -> None:
+    def set_note(self, note: str, *, refused: bool = False) -> None:
         """Show a note on the current screen."""
         self._screen.move_input.set_note(note, refused=refused)
         self._screen.repaint()
 
-    async def apply_text(self, text: str) -> None:
-        """Continue with another level text, at the same time or, with traffic, at one where the change is visible."""
+    async def apply_text(self, text: str, at: int | None = None) -> None:
+        """Continue with another text. `at` defaults to now or, with traffic, to where the change is visible."""
         unread = (
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet
         stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or unread
-        at = resume_time_after_edit(stage, text) if self._screen.live.pacer is None else stage.at
+        if at is None:
+            at = resume_time_after_edit(stage, text) if self._screen.live.pacer is None else stage.at
         edited = PlaygroundState(text, without_overruled_tuning(stage, text), at)
-        self._plays_next = adds_step_soon(stage.level, edited.level, edited.at)
         await self._replay(edited, (*self._undo_stack, stage), banner=banner)
 
     async def _undo_or_redo(self, command: str) -> None:
@@ -518,7 +467,7 @@ class Workshop:
         elif command == "redo" and redo_stack:
             await self._replay(redo_stack[0], (*undo_stack, current), redo_stack[1:])
         else:
-            self._set_note(tr(f"sandbox.nothing-to-{command}"))
+            self.set_note(tr(f"sandbox.nothing-to-{command}"))
             self._screen.attempt.set_running(self._was_running)
 
     async def _replay(

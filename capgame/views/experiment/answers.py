@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import re
+from collections.abc import Iterable
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
-from capgame.checkers.messages.phrases import session_name
 from capgame.game.requests import RequestReport
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import tr
 from capgame.strategies.knob import FailureMode
-from capgame.values.sequential import READ_OPERATIONS, LockState
+from capgame.values.sequential import READ, READ_OPERATIONS, WRITE, LockState
 from capgame.views.requests import Answer
 from capgame.views.wording.anomalies import anomaly_name
 
@@ -34,17 +33,20 @@ def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:
     return Answer(text, FailureMode.WRONG, _verdict(anomaly.kind), op.ended - op.at)
 
 
-def describe_verdict(report: RequestReport) -> str:
-    """Return the checker's sentence. It names sessions and versions (`eu2`, `v7`), but the player wrote values."""
-    sentence = str(report.anomaly.sentence) if report.anomaly else ""
-    names = report.request.key, *(replica.node for replica in report.replicas)
-
-    def plain(word: re.Match[str]) -> str:
-        if word[0] in names:
-            return word[0]
-        return tr("experiment.a-client") if word[0] == session_name(report.operation) else word[1] or word[0]
-
-    return re.sub(r"v(\d+)\b|[\w-]+", plain, sentence, flags=re.ASCII)
+def describe_verdict(report: RequestReport, operations: Iterable[Operation]) -> str:
+    """Return why an answer is wrong. A checker speaks of versions, so a register's usual anomalies are reworded."""
+    op, anomaly = report.operation, report.anomaly
+    if anomaly is None:
+        return ""
+    if anomaly.kind is AnomalyKind.LOST_WRITE and op.f == WRITE:
+        return tr("experiment.lost-write", node=op.node, key=op.key, value=op.value)
+    for write in operations if anomaly.kind is AnomalyKind.STALE_READ and op.f == READ else ():
+        is_earlier = write.f == WRITE and write.completion is OK and (write.returned or 0) < op.called
+        if is_earlier and write.id in anomaly.operations and write.value != op.value:
+            return tr(
+                "experiment.missed-write", node=op.node, key=op.key, seen=op.value, other=write.node, value=write.value
+            )
+    return str(anomaly.sentence)
 
 
 def format_state(value: Any) -> str:

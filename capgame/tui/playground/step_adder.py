@@ -1,0 +1,76 @@
+"""Carries out a request, or the start or end of faults, that one key or click has asked for."""
+
+from __future__ import annotations
+
+from capgame.errors import BadInput
+from capgame.game.config import configure_run
+from capgame.i18n import tr
+from capgame.levels.level import Level
+from capgame.levels.loader import load_text
+from capgame.levels.schema.value_types import DURATION_MAX_US
+from capgame.levels.sections.requests import ManualRequest
+from capgame.playground.cleanup import (
+    UNNAMED_LEVEL_ID,
+    describe_first_problem,
+)
+from capgame.playground.extension import extend_session, extended_level
+from capgame.playground.state import (
+    with_unlimited_moves,
+)
+from capgame.playground.step_edits import NewStep, with_step
+from capgame.tui.engine.rewind_history import RewindHistory
+from capgame.tui.playground.workshop import Workshop
+from capgame.tui.shift.screen import ShiftScreen
+
+
+class StepAdder:
+    def __init__(self, screen: ShiftScreen, workshop: Workshop) -> None:
+        self._screen, self._workshop = screen, workshop
+        self._level: Level | None = None  # the last one that was extended, which spares parsing its text
+
+    async def add(self, step: NewStep) -> None:
+        """Take the step now. At the end of the night, that makes the night longer."""
+        workshop, live = self._workshop, self._screen.live
+        was_running = await workshop.pause()
+        if live.pacer is not None:
+            await live.run(live.pacer.skip_quiet)
+        at, workshop.selected_fault = workshop.time_for_step, None
+        if at >= DURATION_MAX_US:
+            workshop.set_note(tr("experiment.out-of-time"), refused=True)
+        elif live.pacer is not None and not live.over and self._extend_run(step, at):
+            await workshop.play_next_step()
+        else:
+            await self._replay_with(step, at, was_running=was_running)
+
+    def _extend_run(self, step: NewStep, at: int) -> bool:
+        """Return False if the step needs a replay."""
+        screen, stage = self._screen, self._workshop.stage
+        level = self._level if self._level is not None and self._level.source == stage.text else stage.level
+        self._level = extended_level(level, step, at)
+        if self._level is None:
+            return False
+        screen.config = configure_run(with_unlimited_moves(self._level))
+        extend_session(screen.live.session, screen.config, step, at)
+        screen.attempt.rewind = RewindHistory(screen.config, screen.live.autopause.copy())
+        self._workshop.adopt(self._level.source)
+        return True
+
+    async def _replay_with(self, step: NewStep, at: int, *, was_running: bool) -> None:
+        """With traffic, a paused clock stays paused: at a request's answer, or where a fault can be seen."""
+        workshop, stage, live = self._workshop, self._workshop.stage, self._screen.live
+        try:
+            text = with_step(stage.text, step, at)
+            load_text(text, UNNAMED_LEVEL_ID)
+        except BadInput as error:
+            text = stage.text
+            workshop.set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
+        if text == stage.text:
+            self._screen.attempt.set_running(was_running)
+            return
+        workshop.plays_next = live.pacer is not None
+        if not (workshop.plays_next or was_running or live.over):
+            if isinstance(step, ManualRequest):
+                workshop.requests.awaited = len(stage.level.requests)
+            else:
+                workshop.stays_paused = True
+        await workshop.apply_text(text, at if workshop.stays_paused else stage.at)
