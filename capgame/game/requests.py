@@ -128,7 +128,7 @@ class RequestSender:
         self.recent.append(self.sent[index])
 
     def listen(self, listener: MessageListener) -> None:
-        """Pass on the requests' messages that are in flight, and every message from now on."""
+        """Pass on the messages of the requests that are still traced, and every message from now on."""
         self._listener = listener
         self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
         for path in self._open_paths:

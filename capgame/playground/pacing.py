@@ -22,6 +22,7 @@ MAX_OVERRUN_US = 10 * SECOND_US  # for messages and answers that are still due
 FIRST_STEP_US = SECOND_US  # the cluster has started by then
 MESSAGE_REAL_US, BALLOT_REAL_US, TIMER_REAL_US = 800_000, 1_300_000, 3_000_000  # how long each takes on screen
 PATIENCE_US = 10 * SECOND_US  # of real time; a longer action speeds up
+SPEED_UP_PER_S = 5
 QUIET_SPEED = 40.0
 
 
@@ -68,7 +69,7 @@ class Pacer:
         """Play for this much real time, and return whether an action has ended. Without one, the clock runs on."""
         if self.is_playing:
             self._watched_us += real_us
-            real_us *= 1 + 5 * max(0, self._watched_us - PATIENCE_US) / SECOND_US
+            real_us *= 1 + SPEED_UP_PER_S * max(0, self._watched_us - PATIENCE_US) / SECOND_US
         while real_us > 0 and not self._has_ended():
             speed, since = self._speed(), self._session.now
             await self._advance_one_event(since + max(1.0, real_us * speed))

@@ -232,3 +232,19 @@ def test_the_overlap_names_the_last_acknowledged_write_however_old():
     experiment = Experiment(strategy="quorum").do("write n1", CUT, "write n3", *["read n2"] * 17)
     assert "“write 1” used n1 n2" in experiment.view.headline.sentence
     assert answer(experiment, "n1") == "ok"
+
+
+def test_a_cut_stops_the_messages_that_are_on_their_way():
+    experiment = Experiment(strategy="crdt").begin("write n3")
+    assert [message.lost for message in next(experiment.frames()).requests.messages] == [False, False]
+    assert [message.lost for message in experiment.begin(CUT).view.requests.messages] == [True, True]
+    run_stepped(experiment.pacer.finish())
+    assert experiment.view.copy_at("n1").values[0] == "x = 0"
+
+
+def test_a_move_that_fails_says_why():
+    experiment = Experiment().do(CUT)
+    assert experiment.session.submit("transfer n3").accepted
+    experiment.pacer.begin_move()
+    run_stepped(experiment.pacer.finish())
+    assert "aborted the handoff" in experiment.view.headline.sentence

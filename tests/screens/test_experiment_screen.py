@@ -118,7 +118,7 @@ async def test_the_headlines_tag_comes_back_after_a_replay(tmp_path):
 async def test_a_request_by_form_comes_before_the_end_of_a_fault_by_form(tmp_path):
     async with playground(tmp_path) as player:
         await act(player, "w", "F", "enter", "R", "enter")
-        assert labels(player) == ["n1: write 1", "leader cut off", "n1: read", "heal"]
+        assert labels(player) == ["n1: write 1", "n1 cut off", "n1: read", "heal"]
         assert "read → refused" in player.text
 
 

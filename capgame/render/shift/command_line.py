@@ -15,7 +15,10 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
     """Draw one row, such as `: route eu n1        costs ◆   takes 0.5 s`."""
     palette = canvas.palette
     line = state.command
-    if not (line.text or line.completion or line.open or line.note) and (view.is_simple or not view.verbs or view.now):
+    # A short note leaves room for the button of the next step.
+    has_button = view.requests and view.requests.next_step and 2 * text_width(line.note) < canvas.width
+    is_idle = not (line.text or line.completion or line.open) and (has_button or not line.note)
+    if is_idle and (view.is_simple or not view.verbs or view.now):
         _draw_legend(canvas, view, state)
         return
     max_width = max(0, canvas.width - 4)
@@ -48,7 +51,11 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if requests is not None and requests.next_step:
         label = clip(tr("experiment.next", step=requests.next_step), canvas.width // 2)
         right = canvas.put_right(canvas.width - 1, 0, *action_spans(canvas.palette, "↵", label))
-    if requests is not None and requests.caption:
+    if note := state.command.note:
+        canvas.put(
+            1, 0, clip(note, right - 3), canvas.palette.unanswered if state.command.refused else canvas.palette.muted
+        )
+    elif requests is not None and requests.caption:
         canvas.put(1, 0, clip(requests.caption, right - 3), canvas.palette.you, bold=True)
     else:
         canvas.put_spans(1, 0, *legend_spans(canvas, view, right - 3, state.merge))

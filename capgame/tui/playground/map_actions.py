@@ -68,8 +68,7 @@ class MapActions:
         if not is_new and view.requests is not None:
             return with_messages(view, activity) if activity else view
         verbs = tuple(verb._replace(key=ALL_ACTIONS_KEY) if verb.key in TAKEN_KEYS else verb for verb in view.verbs)
-        target = self._state.focused_node or self._state.request_node
-        return with_requests(replace(view, verbs=verbs), self._shift.live.session, target, activity)
+        return with_requests(replace(view, verbs=verbs), self._shift.live.session, self._state.chosen_node, activity)
 
     def common_actions(self, *others: tuple[str, str]) -> KeyHints:
         """Return the action bar: the cut or the heal, the nodes, `others`, and the key for everything else."""

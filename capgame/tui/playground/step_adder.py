@@ -9,14 +9,9 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.levels.sections.requests import ManualRequest
-from capgame.playground.cleanup import (
-    UNNAMED_LEVEL_ID,
-    describe_first_problem,
-)
+from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
 from capgame.playground.extension import extend_session, extended_level
-from capgame.playground.state import (
-    with_unlimited_moves,
-)
+from capgame.playground.state import with_unlimited_moves
 from capgame.playground.step_edits import NewStep, with_step
 from capgame.tui.engine.rewind_history import RewindHistory
 from capgame.tui.playground.workshop import Workshop

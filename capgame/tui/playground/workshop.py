@@ -12,6 +12,7 @@ from capgame.i18n import tr
 from capgame.levels.level import Level, has_traffic
 from capgame.levels.loader import load_text
 from capgame.playground.cleanup import (
+    UNNAMED_LEVEL_ID,
     describe_dropped,
     describe_first_problem,
     drop_invalid_plays_and_requests,
@@ -166,6 +167,15 @@ class Workshop:
         live = self._screen.live
         return live.session.duration + TENTH_US if live.over else next_fault_time(live)
 
+    def check_text(self, text: str) -> bool:
+        """Return whether an edited text is a valid level, and tell the player if it isn't."""
+        try:
+            load_text(text, UNNAMED_LEVEL_ID)
+        except BadInput as error:
+            self.set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
+            return False
+        return True
+
     def adopt(self, text: str) -> None:
         """Take on a text whose additions the run on screen already has."""
         self.remember(self.stage)
@@ -223,10 +233,10 @@ class Workshop:
 
         async def add_partition() -> None:
             if change := toggle_partition(screen.config.topology, ()):
-                self._compares_next = True
-                await self.apply_text(
-                    apply_change(self._text, change, min(next_fault_time(screen.live), screen.view.duration - 1))
-                )
+                text = apply_change(self._text, change, next_fault_time(screen.live))
+                if self.check_text(text):
+                    self._compares_next = True
+                    await self.apply_text(text)
 
         actions = ComparisonActions(
             self._set_pins,
@@ -280,7 +290,7 @@ class Workshop:
 
     async def _toggle_traffic(self) -> None:
         if has_traffic(self._screen.config.level):
-            self._text_with_traffic, text = self._text, without_traffic(self._text)
+            text = without_traffic(self._text)
         else:
             text = with_traffic(self._text, self._text_with_traffic)
         await self.apply_text(with_fitting_workload(text))
@@ -333,10 +343,7 @@ class Workshop:
 
         The text is validated first, because other parts of the file may refer to the fault.
         """
-        try:
-            load_text(text, "playground")
-        except BadInput as error:
-            self.set_note(tr("sandbox.unchanged", bad=describe_first_problem(error)), refused=True)
+        if not self.check_text(text):
             return
         if since <= self._screen.live.session.now or self._screen.live.pacer is not None:
             await self.apply_text(text)
@@ -363,15 +370,10 @@ class Workshop:
         screen = self._screen
         match command:
             case "fault":
-                fault = fault_form(screen, self._text, self.state.focused_node)
+                fault = fault_form(screen, self._text, self.state.chosen_node)
                 self._show_form(fault, preset, lambda answers: self._add_by_form(fault.updated_text(answers)))
             case "request":
-                request = RequestForm(
-                    self._text,
-                    screen.live.session,
-                    self.state.focused_node or self.state.request_node,
-                    self.time_for_step,
-                )
+                request = RequestForm(self._text, screen.live.session, self.state.chosen_node, self.time_for_step)
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
             case "setup" | "strategy":
                 self._open_setup_form(SetupForm if command == "setup" else StrategyForm, row)
@@ -452,6 +454,8 @@ class Workshop:
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet
         stage, banner = self.stage, banners.plays_removed_banner(describe_dropped(self._text, text)) or unread
+        if has_traffic(self._screen.config.level):
+            self._text_with_traffic = self._text
         if at is None:
             at = resume_time_after_edit(stage, text) if self._screen.live.pacer is None else stage.at
         edited = PlaygroundState(text, without_overruled_tuning(stage, text), at)

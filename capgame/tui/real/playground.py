@@ -111,11 +111,11 @@ class RealPlaygroundScreen(RealShiftScreen):
         return action != "hint" and super().check_action(action, parameters)
 
     def action_fault(self, kind: str = "cut") -> None:
-        form = fault_form(self, self.session.level.source, self._state.focused_node)
+        form = fault_form(self, self.session.level.source, self._state.chosen_node)
         self._open_form(EventForm(form, self.session), {"fault": kind}, self._add_event)
 
     def action_request(self) -> None:
-        form = RequestForm(self.session.level.source, self.session, self._state.focused_node)
+        form = RequestForm(self.session.level.source, self.session, self._state.chosen_node)
         self._open_form(EventForm(form, self.session), {}, self._add_event)
 
     def action_cluster(self, row: str = "") -> None:

@@ -44,6 +44,10 @@ class ShiftScreenState:
     recalled_page: int = 0  # the number, from 1, of a page that is being read again
 
     @property
+    def chosen_node(self) -> str:
+        return self.focused_node or self.request_node
+
+    @property
     def can_read_more(self) -> bool:
         return self.offers_help or self.cut_headline is not None or self.expanded_headline is not None
 
@@ -89,7 +93,7 @@ class ShiftScreenState:
         if self.drawer == INSPECT_DRAWER:
             self.drawer = self.focused_node = ""
         else:
-            self.focused_node = self.focused_node or candidates[0]
+            self.focused_node = self.chosen_node or candidates[0]
             self.drawer = INSPECT_DRAWER
 
     def clear_focus(self) -> bool:

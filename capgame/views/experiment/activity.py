@@ -101,6 +101,12 @@ class Activity:
     def unanswered(self) -> int:
         return sum(sent.operation.completion is None for sent in self.service.requests.recent)
 
+    def will_be_lost(self, message: ShownMessage) -> bool:
+        """A fault may also have begun since it was sent."""
+        cluster, sent = self.service.cluster, message.sent
+        is_down = cluster.machines[sent.target].node is None
+        return bool(sent.dropped or is_down or cluster.network.links[sent.source, sent.target].down)
+
     def countdown(self) -> Timer | None:
         """Return the first timer to run out because of the last fault or move, unless its node has already acted."""
         self._forget_after_change()

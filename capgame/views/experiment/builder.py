@@ -77,7 +77,7 @@ def with_messages(view: ShiftView, activity: Activity) -> ShiftView:
     messages = tuple(
         LabelledMessage(
             own.sent.source, own.sent.target, message_label(own.kind, own.class_name),
-            (view.now - own.sent.sent_us) / (own.sent.arrives_us - own.sent.sent_us), own.is_lost,
+            (view.now - own.sent.sent_us) / (own.sent.arrives_us - own.sent.sent_us), activity.will_be_lost(own),
         )
         for own in shown
     )  # fmt: skip

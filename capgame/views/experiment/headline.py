@@ -11,7 +11,7 @@ from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.quorums import last_quorums
 from capgame.views.requests import NodeActivity, RequestsView
-from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
+from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
 
 MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step
 
@@ -63,12 +63,16 @@ def _lines(*lines: str) -> str:
 
 
 def _describe_change(view: ShiftView, activity: Activity) -> str:
+    """The pager is out of sight, so its line on a move's result or on a fault without effect is shown here."""
     if move := activity.last_move:
         labels = [move.move.text]
+        reported_at = [move.due, *(line.at for line in view.log if line.kind == PagerKind.YOU and line.at > move.due)]
     else:
-        steps = (step for step in activity.steps if step.at == activity.steps[activity.steps_taken - 1].at)
-        labels = [tr("experiment.healed") if step.is_heal else step.label for step in steps]
-    sentences = (punctuate("{}.", label) for label in dict.fromkeys(labels))
+        at = activity.steps[activity.steps_taken - 1].at
+        labels = [tr("experiment.healed") if step.is_heal else step.label for step in activity.steps if step.at == at]
+        reported_at = [at for active in activity.session.nemesis.begun if active.in_vain and active.began == at]
+    sentences = [line.text for line in view.log if line.at in reported_at][:1]
+    sentences = sentences or [punctuate("{}.", label) for label in dict.fromkeys(labels)]
     return join_sentences(*sentences, tr("experiment.copies-differ") if view.differing_pairs else "")
 
 

@@ -10,6 +10,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence, Set
+from functools import cached_property
 from typing import NamedTuple
 
 from capgame.checkers.events import took_effect
@@ -83,7 +84,7 @@ class Sight:
             dict.fromkeys((*(stored_keys(self.service) if self.has_traffic else followed), *self.tracker.indexes))
         )
 
-    @property
+    @cached_property
     def named_key(self) -> str:
         """The register whose value each replica spells out, if the player is sending requests."""
         is_playground = self._session.level.moves.budget == UNLIMITED_ATTENTION
