@@ -107,12 +107,12 @@ async def test_one_key_adds_customers_with_their_meters_and_takes_them_away(tmp_
         assert (player.shift.view.is_experiment, labels(player)) == (True, ["n1: write 1"])
 
 
-async def test_the_headlines_tag_comes_back_after_a_replay(tmp_path):
-    options = PlayerOptions(reduced_motion=False, kernel="stepped")
-    async with playing(tmp_path, options=options, first_screen=open_new_playground) as player:
-        await act(player, "e", "1", "enter", "enter", "enter", "N", "c", "a", "enter")
-        await player.frames(10)
-        assert "STEP 3" in player.text
+async def test_a_screen_after_a_replay_starts_its_animations_afresh(tmp_path):
+    """Its clock starts at 0, so a tag that slid in later on the old one would be missing."""
+    async with playground(tmp_path) as player:
+        animator = player.shift.workshop.state.animator
+        await act(player, "w", "ctrl+z")
+        assert player.shift.workshop.state.animator is not animator
 
 
 async def test_a_request_by_form_comes_before_the_end_of_a_fault_by_form(tmp_path):
