@@ -24,6 +24,7 @@ from capgame.strategies import STRATEGIES
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.app.key_catalogue import SCREEN_MODULES
 from capgame.tui.lookback.screen import LookBackScreen
+from capgame.tui.playground.request_keys import TAKEN_KEYS
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.views.preview.dispatch import PREVIEWERS
 from capgame.views.preview.risks import RISKS
@@ -134,6 +135,7 @@ def other_bindings() -> dict[str, str]:
         for binding in Binding.make_bindings(owner.BINDINGS)
         for key in binding.key.split(",")
         if not binding.action.startswith("move('")
+        if not (key in TAKEN_KEYS and str(binding.id).startswith("build."))  # such a move is in the playground's menu
     }
 
 
