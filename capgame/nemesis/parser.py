@@ -379,7 +379,7 @@ def _with_earliest_times(
 def _target_alternatives(mapping: FaultMapping, topology: Topology) -> tuple[str, list[Alternative]]:
     """Return the fault's keyword and its alternative targets; the list is empty unless there are several."""
     kind = next((key for key in mapping if key in FAULTS), "")
-    text = mapping.get(kind)
+    text = mapping[kind] if kind else None
     if not isinstance(text, str) or FAULTS[kind].target is TargetKind.INSTANT or "or" in topology.names:
         return kind, []
     alternatives = list(_split_alternatives(text))

@@ -36,6 +36,7 @@ def test_random_bytes_load_or_raise_bad_input(data: bytes) -> None:
 
 @given(st.lists(st.sampled_from(PIECES), max_size=24))
 @example(['"', "\\UFFFFFFFF", '"'])
+@example(["faults:\n  - ", ": "])
 def test_random_yaml_fragments_load_or_raise_bad_input(pieces: list[str]) -> None:
     loads_or_is_refused("".join(pieces).encode())
 
