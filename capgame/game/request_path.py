@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from capgame.checkers.registers.durability import stored_value
+from capgame.game.inspection import message_kind
 from capgame.history.operation import FAIL, Operation
 from capgame.sim.auditor import AUDITOR_ENDPOINT
 from capgame.sim.causality import SentMessage
@@ -183,7 +184,7 @@ class RequestPath:
 
     def _hop(self, message: SentMessage) -> RequestHop:
         cls = type(message.payload)
-        kind = (self._inspector or ReplicaInspector(self._cluster)).message_kind(message.payload)
+        kind = message_kind(self._inspector or ReplicaInspector(self._cluster), message.payload)
         ends, times = (_node_name(message.source), _node_name(message.target)), (message.sent_us, message.arrives_us)
         return RequestHop(
             *ends, *times, wire_name(cls), self._is_lost(message), self.messages[message], cls.__name__, kind

@@ -209,7 +209,9 @@ def test_the_players_key_is_named_beside_the_customers_keys():
 @pytest.mark.parametrize("member", ["message_kind", "timer", "votes", "acknowledgements"])
 def test_an_inspector_that_raises_does_not_stop_the_run(monkeypatch, member):
     monkeypatch.setattr(Crdt.inspector_class, member, lambda *_: 1 / 0)
-    assert answer(Experiment(strategy="crdt").do("write n3", "read n1"), "n1") == "1"
+    experiment = Experiment(strategy="crdt").do("write n3", "read n1")
+    assert answer(experiment, "n1") == "1"
+    assert {hop.target for hop in experiment.session.request_report(0).path} == {None, "n1", "n2", "n3"}
 
 
 def test_the_readme_has_the_table_of_the_manuals_five_steps():

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from itertools import takewhile
 
+from capgame.game.inspection import message_kind
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.sim.stream import StreamSegment
@@ -60,12 +61,12 @@ def describe_step(session: Session, view: ShiftView, since: int) -> str:
 def _describe_messages(session: Session, flights: list[FlightView]) -> str:
     """Describe the first message that is not routine, if any, with others of its kind from the same sender."""
     visible = {(flight.source, flight.target, flight.sent, flight.arrives): flight for flight in flights}
-    kind_of = session.service.inspector.message_kind
     groups: dict[tuple[MessageKind, str, str], list[FlightView]] = {}
     for source, target, sent, arrives, _, _, body in session.service.recent_messages:
         if flight := visible.get((source, target, sent, arrives)):
             payload = body.body if type(body) is StreamSegment else body
-            groups.setdefault((kind_of(payload), type(payload).__name__, source), []).append(flight)
+            kind = message_kind(session.service.inspector, payload)
+            groups.setdefault((kind, type(payload).__name__, source), []).append(flight)
     if not groups:
         return tr("game.step-nothing")
     first = min(groups, key=lambda group: group[0] in _ROUTINE_KINDS)

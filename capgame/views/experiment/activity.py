@@ -12,13 +12,13 @@ from collections import deque
 from collections.abc import Hashable, Sequence
 from typing import NamedTuple
 
+from capgame.game.inspection import ask, message_kind
 from capgame.game.operator.console import MoveRecord
 from capgame.game.request_path import RequestPath
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
 from capgame.sim.causality import SentMessage
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind, Timer
-from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.steps import Step, list_steps
 
 MAX_MESSAGES = 200  # more than are ever in flight
@@ -149,7 +149,7 @@ class Activity:
         return message.kind in ELECTION_KINDS or self.follows_change
 
     def _kind_of(self, message: SentMessage) -> MessageKind:
-        return ask(self.service.inspector.message_kind, message.payload) or MessageKind.OTHER
+        return message_kind(self.service.inspector, message.payload)
 
     def _count_changes(self) -> tuple[int, int]:
         return len(self.session.nemesis.changes), len(self.session.operator.records)

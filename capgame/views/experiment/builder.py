@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from capgame.game.inspection import ask
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.requests import SentRequest
 from capgame.game.service import Service
@@ -16,7 +17,6 @@ from capgame.views.copy_picture import Mark
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import describe_answer
 from capgame.views.experiment.headline import experiment_headline
-from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
 from capgame.views.experiment.steps import describe_request, operation_verb
 from capgame.views.requests import (

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from capgame.game.inspection import ask
 from capgame.history.operation import OK
 from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.strategies.knob import FailureMode
 from capgame.views.experiment.activity import Activity
-from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.quorums import last_quorums
 from capgame.views.requests import NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView

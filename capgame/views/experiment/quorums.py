@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from capgame.game.inspection import ask
 from capgame.game.requests import SentRequest
 from capgame.game.service import Service
 from capgame.history.operation import OK
 from capgame.strategies.progress import Tally
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.views.experiment.inspection import ask
 from capgame.views.experiment.steps import describe_request
 
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 from capgame.checkers.messages.phrases import session_name
+from capgame.game.inspection import message_kind
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import punctuate, tr
@@ -30,7 +32,7 @@ class LogBuilder:
 
     def __init__(self, session: Session, service: Service, attempts: Attempts, *, for_player: bool) -> None:
         self._session, self._cluster, self._attempts = session, service.cluster, attempts
-        self._kind_of = service.inspector.message_kind
+        self._kind_of = partial(message_kind, service.inspector)
         self._visibility = visibility = VisibilityFilter(session) if for_player else None
         self._hides_peers = visibility is not None and not visibility.shows_messages
         self._hides_losses = visibility is not None and (self._hides_peers or bool(visibility.unseen_faults))
