@@ -5,6 +5,7 @@ from __future__ import annotations
 import shutil
 import subprocess
 import sys
+from importlib import import_module
 from itertools import takewhile
 from pathlib import Path
 
@@ -43,7 +44,9 @@ def test_an_incompatible_signature_is_noticed(current: str) -> None:
 
 
 @pytest.mark.slow
-def test_promised_signatures_accept_every_released_call() -> None:
+def test_promised_signatures_accept_every_released_call(monkeypatch) -> None:
+    # `judge` was a module before it was a function. If another test has imported the module, that hides the function.
+    monkeypatch.delitem(vars(import_module("capgame.checkers.transactions")), "judge", raising=False)
     broken = []
     for line in (HERE / "signatures.txt").read_text("utf-8").splitlines():
         name, released = line.removesuffix(")").split("(")

@@ -76,7 +76,7 @@ async def test_every_prefix_of_a_knobs_value(tmp_path, strategy, way):
         for knob, choices in legal.knobs.items():
             for value in (*(choices or legal.examples.get(knob, ()))[-1:], *ODD_VALUES[: 1 if choices else None]):
                 await send(player, "t" if way == "keys" else f":tune {knob} ")
-                if way == "keys":
+                if way == "keys" and len(legal.knobs) > 1:  # a sole knob is chosen without a key
                     await send(player, move_input.state.draft.shortcuts[knob])
                 trials += await type_with_trials(player, value)
                 await send(player, ["escape"])
