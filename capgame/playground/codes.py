@@ -13,6 +13,7 @@ from capgame.errors import BadInput, Problem
 from capgame.game.operator.rules import check_move
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
+from capgame.levels.level import Level
 from capgame.moves.parser import parse_immediate_move
 from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.settings import StrategySetting, make_setting
@@ -67,7 +68,7 @@ score: {uptime: 90%, correctness: 99%}
 def encode_playground(state: PlaygroundState) -> str:
     """Raises BadInput if it is too large for a code."""
     content = PLAYGROUND_FLAG + deflate(_write_body(state), _ZLIB_DICTIONARY)
-    if len(content) > CONTENT_BYTES_MAX:
+    if len(content) > CONTENT_BYTES_MAX or len(state.pins) > PINS_MAX:
         raise BadInput(Problem("code", state.level.id, tr("records.a-small-level"), tr("records.share-level-file")))
     return encode_frame(content, RULES_VERSION, PLAYGROUND_CODE_FORMAT)
 
@@ -75,7 +76,7 @@ def encode_playground(state: PlaygroundState) -> str:
 def decode_playground(text: str, name: str = "code") -> PlaygroundState:
     """Return the state in which the first code in a text opens: at 0:00, or at the sender's time if it has moves.
 
-    Pins of strategies that are not loaded are left out. Raises BadInput, or Undecided if a newer capgame wrote it.
+    Raises BadInput, or Undecided if a newer capgame wrote it.
     """
     _, content = decode_frame(text, name, PLAYGROUND_CODE_FORMAT)
     try:
@@ -87,7 +88,7 @@ def decode_playground(text: str, name: str = "code") -> PlaygroundState:
 
 
 def _write_body(state: PlaygroundState) -> bytes:
-    past, pins, strings = state.past, state.pins[:PINS_MAX], StringTable()
+    past, pins, strings = state.past, state.pins, StringTable()
     moves = [(at, move) for at, move in past.moves if at <= past.until]  # an edit may have shortened the shift
     body, previous = encode_varint(len(moves)), 0
     for at, move in moves:
@@ -124,6 +125,15 @@ def _opening_state(sent: PlaygroundState, name: str) -> PlaygroundState:
         raise MalformedCode
     for _, move in sent.moves:
         check_move(config, move)
-    pins = tuple(make_setting(level, pin.strategy, pin.presets) for pin in sent.pins if pin.strategy in STRATEGIES)
+    pins = tuple(_checked_pin(level, pin) for pin in sent.pins)
     before_end = min(sent.at, level.duration_us - TENTH_US)  # at the very end, the debrief would cover the playground
     return PlaygroundState(text, sent.moves, max(before_end, sent.moves[-1][0]) if sent.moves else 0, pins)
+
+
+def _checked_pin(level: Level, pin: StrategySetting) -> StrategySetting:
+    """A strategy that is not loaded keeps its pin, and the comparison says what is missing."""
+    if pin.strategy in STRATEGIES:
+        return make_setting(level, pin.strategy, pin.presets)
+    if not pin.name.isprintable():
+        raise MalformedCode
+    return pin

@@ -38,9 +38,9 @@ def test_moves_open_at_the_senders_time_but_before_the_end(sent_at, opens_at):
     assert decode_playground(encode_playground(WITH_MOVES._replace(at=sent_at))) == WITH_MOVES._replace(at=opens_at)
 
 
-def test_pin_of_a_strategy_that_is_not_loaded_is_left_out():
+def test_pin_of_a_strategy_that_is_not_loaded_is_kept():
     sent = WITH_MOVES._replace(pins=(StrategySetting("mine"), *WITH_MOVES.pins))
-    assert decode_playground(encode_playground(sent)) == WITH_MOVES
+    assert decode_playground(encode_playground(sent)) == sent
 
 
 def test_level_too_large_for_a_code_is_refused(monkeypatch):
@@ -79,6 +79,7 @@ BAD_CODES = {
     "escape": (code_of(b"\0\0\0" + LEVEL.replace(b"90s", b'"\\e[2J"')), 2, quote("records.its-level", name="code")),
     "illegal move": (code_of(b"\1\0\x16route eu n9\0\0" + LEVEL), 2, "'n9'"),
     "invalid pin": (code_of(b"\0\0\1\x0cquorum\1\2r\2z" + LEVEL), 2, "'z'"),
+    "escape in a pin": (code_of(b"\0\0\1\x08\x1b[2J\0" + LEVEL), 2, quote("records.of-a-playground")),
     "after the end": (code_of(b"\0\xff\xff\xff\x7f\0" + LEVEL), 2, quote("records.of-a-playground")),
     "not UTF-8": (code_of(b"\0\0\0\xff"), 2, quote("records.of-a-playground")),
     "too large": (code_of(b"\0\0\0" + LEVEL + b" " * 2_000_000), 2, quote("records.of-a-playground")),
