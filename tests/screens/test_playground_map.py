@@ -103,7 +103,9 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
 async def test_node_menu_works_by_keys_and_keeps_the_clock_paused(tmp_path):
     async with playing(tmp_path, size=SMALL) as player:
         screen = await begin(player)
-        await player.press("space", "asterisk", "4", "5")
+        await player.press("space", "asterisk", "4")
+        choices = [entry.label for entry in player.app.screen.entries if entry.run]
+        await player.press(*["down"] * choices.index(tr("playground.link-to", node="n5")), "enter")
         screen = await next_screen(player, screen)
         assert (active_faults(screen), screen.live.running) == (["cut n4 | n5"], False)
         assert not screen.view.is_simple

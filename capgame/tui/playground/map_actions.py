@@ -148,13 +148,15 @@ class MapActions:
         else:
             self._refuse(tr("playground.nothing-to-cut"))
 
-    def open_numbered_node(self, number: int) -> None:
-        """Open the menu of the node called n1, n2…, or else of the one in that place."""
+    @property
+    def _numbered_nodes(self) -> dict[int, str]:
+        """For each digit, the node called n1, n2…, or else the one in that place."""
         names = [node.name for node in self._shift.view.nodes]
-        if f"n{number}" in names:
-            self.open_node_menu(f"n{number}")
-        elif number <= len(names):
-            self.open_node_menu(names[number - 1])
+        return dict(enumerate(names[:9], 1)) | {digit: f"n{digit}" for digit in range(1, 10) if f"n{digit}" in names}
+
+    def open_numbered_node(self, number: int) -> None:
+        if name := self._numbered_nodes.get(number):
+            self.open_node_menu(name)
 
     def open_node_menu(self, name: str) -> None:
         node = next((node for node in self._shift.view.nodes if node.name == name), None)
@@ -165,6 +167,7 @@ class MapActions:
                 *self._node_faults(name),
                 *self._node_queries(name),
                 *self._node_links(name),
+                *self._other_nodes(name),
                 *self._node_moves(node),
             ]
             self.open_menu(name, entries, focus=name)
@@ -239,15 +242,23 @@ class MapActions:
         ]
 
     def _node_links(self, node: str) -> list[MenuEntry]:
-        """Return an entry for each of the node's links that is up. Its key is the other end's digit."""
+        """Return an entry for each of the node's links that is up."""
         entries = []
         for peer in (end for link in self._shift.view.links if node in link for end in link if end != node):
             change = change_for_click("link", " | ".join(sorted((node, peer))), self._active)
             if change is not None and not isinstance(change, EndFaults) and FaultKind.CUT in self._kinds:
-                key = peer[1] if len(peer) == 2 and peer[0] == "n" else ""
                 label, description = tr("playground.link-to", node=peer), tr("playground.link-help")
-                entries.append(MenuEntry(label, partial(self._apply, change), key, description))
+                entries.append(MenuEntry(label, partial(self._apply, change), "", description))
         return [MenuEntry(tr("playground.heading-links")), *entries] if entries else []
+
+    def _other_nodes(self, node: str) -> list[MenuEntry]:
+        """A digit does what it does on the map, so a wrong one is easily corrected."""
+        entries = [
+            MenuEntry(other, partial(self.open_node_menu, other), str(number))
+            for number, other in self._numbered_nodes.items()
+            if other != node
+        ]
+        return [MenuEntry(tr("playground.heading-nodes")), *entries] if entries else []
 
     def _node_moves(self, node: NodeView) -> list[MenuEntry]:
         verbs = (VERBS[verb.verb] for verb in self._shift.view.verbs if not verb.undoes)
