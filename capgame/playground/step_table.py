@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import partial
+from itertools import takewhile
 from typing import NamedTuple
 
 from capgame.game.config import configure_run
@@ -52,6 +53,11 @@ def list_columns(level: Level) -> list[StepColumn]:
         else:
             before += (step,)
     return columns
+
+
+def list_closing_steps(level: Level) -> list[Step]:
+    """Return the faults and heals after the last request. They have no column, but can lose a write."""
+    return list(takewhile(lambda step: not isinstance(step.event, ManualRequest), reversed(list_steps(level))))[::-1]
 
 
 def run_steps(text: str, candidate: Candidate) -> StepReports | NotMeasured:

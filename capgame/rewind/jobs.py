@@ -11,9 +11,11 @@ from capgame.game.headless import finish_run
 from capgame.game.results.projection import RunProjection
 from capgame.game.service import Service
 from capgame.game.session import Session
+from capgame.levels.level import has_traffic
 from capgame.rewind.snapshots import KeeperJob, TimedMoves, advance_with_moves
 from capgame.sim.network import MessageInFlight
 from capgame.views.debrief.plays import PlayPoint, play_point
+from capgame.views.experiment.builder import as_past_experiment
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.view import ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -26,7 +28,8 @@ def shift_view_job(shown: int, known: tuple[RunProjection, ...] = ()) -> KeeperJ
 
 async def _build_view(session: Session, shown: int, known: tuple[RunProjection, ...]) -> ShiftView:
     session.shown = shown
-    return build_shift_view(session, lambda at: max((p for p in known if p.at <= at), key=lambda p: p.at, default=None))
+    view = build_shift_view(session, lambda at: max((p for p in known if p.at <= at), key=lambda p: p.at, default=None))
+    return as_past_experiment(view, session) if view.is_playground and not has_traffic(session.level) else view
 
 
 def play_point_job(moves: TimedMoves, product: str) -> KeeperJob[PlayPoint]:

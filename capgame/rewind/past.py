@@ -88,5 +88,7 @@ def moments_of_kind(
         moments |= {past.moment(at) for at in wrong_times}
     if kind is MomentKind.EVENT:
         moments |= {past.moment(fault.begins) for fault in final_view.faults if fault.begins <= past.until}
+        if final_view.is_experiment:
+            moments |= {past.moment(request.at) for request in past.config.level.requests if request.at <= past.until}
         moments |= {*moves, past.moment(0), past.last}
     return sorted(moments)

@@ -250,3 +250,7 @@ def test_a_move_that_fails_says_why():
     experiment.pacer.begin_move()
     run_stepped(experiment.pacer.finish())
     assert "aborted the handoff" in experiment.view.headline.sentence
+
+
+def test_three_buttons_keep_their_keys_in_sight_at_80_columns():
+    assert "k  deposit" in Experiment(workload="bank").do("withdraw n1").screen()

@@ -8,6 +8,7 @@ from same_steps import FIVE_STEPS, NO_STEPS, with_more_requests
 
 from capgame.i18n import tr
 from capgame.playground.cluster_form import level_text_from_form
+from capgame.playground.fault_list import add_fault
 from capgame.playground.settings import StrategySetting
 from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.comparison_screen import CandidatesScreen
@@ -94,3 +95,9 @@ async def test_without_faults_consensus_is_slower_and_gossip_is_staler(tmp_path)
         assert raft_x > crdt_x
         assert raft_y > crdt_y
         assert tr("compare.stale-answers") in player.text
+
+
+async def test_only_faults_after_the_last_request_are_named_below_the_table(tmp_path):
+    async with playing(tmp_path, size=SMALL) as player:
+        await compare(player, add_fault(FIVE_STEPS, {"at": "80s", "crash": "n2"}))
+        assert "After the last request: n2 down  " in str(player.text).replace("\n", "  ")

@@ -127,3 +127,38 @@ async def test_a_rebound_key_keeps_its_place(tmp_path):
     async with playing(tmp_path, options=options, first_screen=open_new_playground) as player:
         await act(player, "j")
         assert (labels(player), " j  write" in player.text) == (["n1: write 1"], True)
+
+
+async def test_a_second_digit_corrects_the_choice_of_node(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, *"23w")
+        assert labels(player) == ["n3: write 1"]
+
+
+async def test_looking_back_stops_at_requests_and_shows_no_budgets_or_buttons(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, *"wrc")
+        await player.press("left", "home")
+        await player.until(lambda: "0.000 s" in player.text)
+        await player.press("right_square_bracket")
+        await player.until(lambda: "n1: write 1 …" in player.text)
+        assert not any(word in player.text for word in ("UPTIME", "⌂", " read ", "next:"))
+        assert all(word in player.text for word in ("looking back", "election timer", "0:30"))
+
+
+async def test_the_panel_agrees_with_the_node_about_a_lost_write(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "e", "5", *["enter"] * 5)
+        assert "write 2 → ok ✕ lost" in player.text
+        await act(player, *["left_square_bracket"] * 2)
+        assert "✕ n1 acknowledged" in player.text
+        await act(player, "left_square_bracket")
+        assert "✓ ok" in player.text
+
+
+async def test_escape_closes_a_notice_before_it_leaves(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w", "right_square_bracket", "delete")
+        assert "was removed" in player.text
+        await act(player, "escape")
+        assert ("was removed" in player.text, type(player.app.screen)) == (False, PlaygroundScreen)

@@ -65,12 +65,12 @@ async def test_a_request_runs_a_paused_clock_until_its_answer(tmp_path, size):
         assert screen.live.session.request_report(0).operation.completion is OK
         assert "n3: write 1 → ok" in player.text
         await player.press("right_square_bracket")
-        for words in ("write(x, 1)", "ok, from n1", "no anomaly so far", "n1=1", "n3  → n1  forward"):
+        for words in ("write 1 (x)", "✓ ok, after", "n1=1", "─ forward ─"):
             assert words in player.text
         await player.click(quote("keys.close"))
-        assert "write(x, 1)" not in player.text
+        assert "write 1 (x)" not in player.text
         await player.press("right_square_bracket")
-        assert "write(x, 1)" in player.text
+        assert "write 1 (x)" in player.text
 
 
 @pytest.mark.slow
@@ -79,16 +79,16 @@ async def test_requests_survive_another_strategy_a_rewind_and_saving(tmp_path, m
     async with playing(tmp_path) as player:
         await open_playground(player, with_request(with_request(CUT, WRITE), READ))
         await player.press("enter", "enter", "enter", "enter", "right_square_bracket")
-        assert "failed after" in player.text
+        assert "Refused after" in player.text
         await form(player, "W", "c", "r")
-        for words in ("0, from n3", "stale-read", "n1=7  n2=7  n3=0"):
+        for words in ("✕ n3", "─ 0 ─", "n1=7  n2=7  n3=0"):
             assert words in player.text
         await player.press("ctrl+r")
         await settled(player)
         assert "It is sent when" in player.text
         await player.press("enter", "enter", "enter", "enter")
         await player.frames(1)
-        assert "stale-read" in player.text
+        assert "✕ n3" in player.text
         await form(player, "ctrl+s")
         await player.until((tmp_path / "my-shift.yaml").exists)
     assert run_level(load_file(tmp_path / "my-shift.yaml")).result.counts == {"stale-read": 1}

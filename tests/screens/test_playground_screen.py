@@ -138,7 +138,7 @@ def test_playground_is_saved_as_a_level_and_resumed_from_its_draft(
             await built(player)
             await player.press("ctrl+s", *"Dead", "enter")
             await player.pilot.pause()
-            await player.press("plus", "escape")
+            await player.press("plus", "escape", "escape")
             await player.pilot.pause()
             assert isinstance(player.app.screen, HomeScreen)
             await player.press("b")

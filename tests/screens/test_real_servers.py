@@ -314,7 +314,10 @@ async def test_the_playground_adds_requests_and_faults_while_it_runs(tmp_path, s
         await wait(player, clock, 1)
         write, read = (session.request_report(index).operation for index in (0, 1))
         assert (write.f, read.f, read.value) == ("write", "read", write.value)
-        assert "read(x)" in player.text
+        assert f"read → {write.value}" in player.text
+        await player.press("right_square_bracket")
+        await wait(player, clock, 1)
+        assert "read (x)" in player.text
         assert quote("requests.key-remove") not in player.text
 
         await player.press("X", "enter")

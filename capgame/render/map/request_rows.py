@@ -21,6 +21,8 @@ def request_row_count(requests: RequestsView | None, height: int) -> int:
     """Return how many of a chip's `height` rows these take. With traffic, its picture needs more of them."""
     if requests is None:
         return 0
+    if not requests.buttons:
+        return min(2, height - 1)
     return min(3, height - 1) if requests.is_experiment else min(2, height // 3)
 
 
@@ -37,7 +39,8 @@ def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsV
         buttons = _button_spans(canvas, name, requests, 0)
         room = rect.width - spans_width(buttons)
         buttons += [_answer_span(canvas, node, room)] if status is answer else _wait_spans(canvas, node, room)
-    rows = [wait, answer, buttons] if rect.height == 3 else [status, buttons][-rect.height :]
+    last = [buttons] if requests.buttons else []
+    rows = [wait, answer, *last] if rect.height == 2 + len(last) else [status, *last][-rect.height :]
     for y, spans in enumerate(rows, rect.y):
         canvas.put_spans(rect.x, y, *spans)
 

@@ -1,33 +1,23 @@
-"""The parts of the comparison without traffic: the table of answers, and one answer's verdict and messages."""
+"""The cells of the comparison without traffic."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.game.request_path import RequestHop
 from capgame.game.requests import RequestReport
-from capgame.history.operation import FAIL, OK
-from capgame.i18n import join_sentences, tr, tr_reason
+from capgame.i18n import tr
 from capgame.playground.comparison import Candidate, CandidateSource, NotMeasured
 from capgame.playground.step_table import StepColumn, StepReports
-from capgame.render.briefing.demo import LANE_WIDTH_MAX, draw_message
-from capgame.render.canvas import Canvas, Span
+from capgame.render.canvas import Span
 from capgame.render.charts.promise_chart import PLAYER_MARKER
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.pages.comparison import run_name
-from capgame.render.text import clip, text_width
 from capgame.strategies.knob import FailureMode
-from capgame.values.sequential import READ_OPERATIONS
-from capgame.values.units import SECOND_US, format_ms, format_seconds
-from capgame.views.experiment.answers import describe_answer, describe_verdict
-from capgame.views.experiment.steps import describe_request
-from capgame.views.requests import Answer
-from capgame.views.wording.messages import message_label
+from capgame.values.units import format_ms
+from capgame.views.experiment.answers import describe_answer
 
 HARM_COLOURS = {FailureMode.NONE: "text", FailureMode.UNANSWERED: "unanswered", FailureMode.WRONG: "wrong"}
 HEADING_FAULTS_MAX = 2
-IDLE_LANES_MAX = 5  # a larger cluster has lanes only for the nodes that took part
-TIME_WIDTH = 7
 
 
 def step_headings(columns: Sequence[StepColumn]) -> list[StyledText]:
@@ -56,79 +46,6 @@ def step_row(
 
 def answer_cell(report: RequestReport, *, brief: bool = False) -> Span:
     """Return `ok, 84 ms`. With `brief`, a wrong answer's mark takes the place of its latency."""
-    answer = _answer(report)
+    answer = describe_answer(report.operation, report.anomaly)
     text = answer.marked if brief and answer.verdict else answer.wordings[0]
     return Span(text, HARM_COLOURS[answer.harm], bold=bool(answer.verdict))
-
-
-def explain_answer(report: RequestReport, row: StepReports) -> Span:
-    """Return the checker's verdict, or why there was no answer."""
-    operation = report.operation
-    took = _format_time((operation.ended or operation.at) - operation.at)
-    if report.anomaly is not None:
-        operations = (other.operation for other in row if other.request.product == report.request.product)
-        return Span(f"✕ {describe_verdict(report, operations)}", "wrong")
-    if operation.completion is OK:
-        answer = tr_reason(operation.no) if operation.no else _answer(report).text
-        return Span("✓ " + tr("compare.allowed", answer=answer, took=took), "ok")
-    if operation.why:
-        message_id = "demo.refused" if operation.completion is FAIL else "compare.gave-up"
-        reason = tr(message_id, took=took, why=tr_reason(operation.why))
-    else:
-        reason = tr("demo.no-answer", took=took)
-    may_apply = operation.completion is not FAIL and operation.f not in READ_OPERATIONS
-    return Span(join_sentences(reason, tr("demo.may-apply") if may_apply else ""), "unanswered")
-
-
-def draw_lane_names(report: RequestReport | None, canvas: Canvas) -> int:
-    if report is not None:
-        lanes, width = _lanes(report, canvas)
-        for node, x in lanes.items():
-            name = clip(node or tr("compare.you"), width - 1)
-            canvas.put(x - (text_width(name) - 1) // 2, 0, name, canvas.palette.text, bold=True)
-    return 1
-
-
-def draw_messages(report: RequestReport | None, canvas: Canvas) -> int:
-    """Draw a sequence diagram, with the time from the request to the sending of each message. Return its height."""
-    if report is None:
-        return 0
-    lanes, width = _lanes(report, canvas)
-    for y, hop in enumerate(report.path):
-        canvas.put_right(TIME_WIDTH - 1, y, Span(_format_time(hop.sent_us - report.operation.at), canvas.palette.muted))
-        for x in lanes.values():
-            canvas.put(x, y, "│", canvas.palette.dim)
-        start, end = lanes[hop.source], lanes[hop.target]
-        if hop.lost:
-            end += width // 6 * (1 if end < start else -1)
-        behind = start - TIME_WIDTH if start < end else canvas.width - start - 1
-        label = clip(_hop_label(report, hop), max(abs(end - start) - 3, behind) - 2)
-        draw_message(canvas, y, start, end, label, lost=hop.lost)
-    return len(report.path)
-
-
-def _lanes(report: RequestReport, canvas: Canvas) -> tuple[dict[str | None, int], int]:
-    """Return the column of the client (None) and of each node, and the distance between columns."""
-    ends = [end for hop in report.path for end in (hop.source, hop.target)]
-    nodes = [copy.node for copy in report.replicas if copy.node in ends or len(report.replicas) <= IDLE_LANES_MAX]
-    names: list[str | None] = [*dict.fromkeys(filter(None, (*nodes, *ends)))]
-    names.insert(len(names) if report.request.node in names[(len(names) + 1) // 2 :] else 0, None)
-    width = min(LANE_WIDTH_MAX, (canvas.width - TIME_WIDTH) // len(names))
-    return {name: TIME_WIDTH + index * width + width // 2 for index, name in enumerate(names)}, width
-
-
-def _hop_label(report: RequestReport, hop: RequestHop) -> str:
-    """A retry or a job under a lock has several exchanges with the client, of which only the last has the answer."""
-    if hop.source is None:
-        return describe_request(report.request)
-    if hop.target is None and not hop.lost and hop is [other for other in report.path if other.target is None][-1]:
-        return _answer(report).text
-    return message_label(hop.kind, hop.class_name)
-
-
-def _answer(report: RequestReport) -> Answer:
-    return describe_answer(report.operation, report.anomaly)
-
-
-def _format_time(time_us: int) -> str:
-    return format_ms(time_us) if time_us < SECOND_US else format_seconds(time_us)

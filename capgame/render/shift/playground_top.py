@@ -30,6 +30,8 @@ def draw_playground_title(canvas: Canvas, view: ShiftView, state: RenderState) -
     if view.is_experiment:  # messages take milliseconds, and the shift is made longer as needed
         speed = "" if state.speed == RenderState().speed else f"  {state.speed}"
         right[1:] = [Span(f"{format_milliseconds(min(view.now, view.duration))} s{speed}", palette.muted)]
+        if state.playhead is not None:
+            right.append(Span(f"  {state.pause_reason}", palette.you, bold=True))
     elif not state.scored:
         right.append(Span("  " + tr("servers.stalled-tag"), palette.muted))
     elif not view.is_simple:

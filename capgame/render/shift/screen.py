@@ -55,7 +55,8 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     tall = height >= TALL_ROWS
     wide = width >= WIDE_COLUMNS
     top_rows, timeline_rows = top_bar_height(view), 5 if tall else 3
-    if view.is_experiment and view.is_simple and not any(fault.selected for fault in state.script or ()):
+    uses_timeline = state.playhead is not None or any(fault.selected for fault in state.script or ())
+    if view.is_experiment and view.is_simple and not uses_timeline:
         timeline_rows = 0
     min_headline_rows = MAX_TEXT_ROWS
     if not view.is_playground:

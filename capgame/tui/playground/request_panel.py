@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from textual.geometry import Region
 
 from capgame.game.session import Session
+from capgame.i18n import tr
 from capgame.levels.level import has_traffic
 from capgame.render.shift.request_panel import RequestView, draw_request_panel
 from capgame.tui.shift.input_state import InputMode
@@ -14,7 +15,8 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
-from capgame.views.experiment.answers import describe_verdict
+from capgame.views.experiment.answers import describe_verdict, is_seen_lost
+from capgame.views.shift.view import ShiftView
 
 
 @dataclass(slots=True)
@@ -44,13 +46,15 @@ class RequestSelection:
         elif order:
             self.index = order[0] if self._sent is None else self._sent
 
-    def view(self, session: Session) -> RequestView | None:
+    def view(self, session: Session, shift: ShiftView) -> RequestView | None:
         if self.index is None:
             return None
         level = session.level
         number, report = _indexes_by_time(session).index(self.index) + 1, session.request_report(self.index)
         service = next(own for own in session.services if own.name == level.requests[self.index].product)
         verdict = describe_verdict(report, service.judge.history.operations) if report else ""
+        if report and not verdict and is_seen_lost(shift, service, report.operation):
+            verdict = tr("experiment.lost-update", node=report.operation.node)
         return RequestView(level.requests[self.index], report, number, len(level.requests), has_traffic(level), verdict)
 
 
@@ -61,10 +65,9 @@ class RequestPanel(CanvasWidget):
         self._painted: tuple[RequestView, Region, Appearance] | None = None
 
     def show_over(self, shift: ShiftScreen, view: RequestView | None, state: ShiftScreenState) -> None:
-        """Show a request over the side panel, or over the map if there is none, unless that area is in use."""
-        parts = shift.renderer.picture.parts
-        covered = parts["side"] if parts["side"].display else parts["map"]
-        in_use = state.drawer or (covered is parts["map"] and shift.move_input.state.mode is not InputMode.IDLE)
+        """Show a request over the map, unless a drawer or a move needs that."""
+        covered = shift.renderer.picture.parts["map"]
+        in_use = state.drawer or shift.move_input.state.mode is not InputMode.IDLE
         self.update(None if in_use or not covered.display else view, covered.region, shift.game.appearance)
 
     def update(self, view: RequestView | None, region: Region, appearance: Appearance) -> None:

@@ -206,7 +206,7 @@ class PlaygroundScreen(ShiftScreen):
             return
         selection = self.workshop.requests
         selection.follow(self.live.session)
-        view = selection.view(self.live.session)
+        view = selection.view(self.live.session, self.view)
         sent = None if selection.awaited is None else self.live.session.service.requests.sent.get(selection.awaited)
         if sent is not None and sent.operation.completion:
             selection.awaited = None
@@ -333,7 +333,7 @@ class PlaygroundScreen(ShiftScreen):
 
     async def action_back(self) -> None:
         """Close one thing at a time, then go home."""
-        if self.workshop.deselect_fault():
+        if self.workshop.close_banner():
             self.repaint()
         elif self._request_panel.display and self.move_input.state.mode is InputMode.IDLE:
             self.workshop.requests.index = None

@@ -6,20 +6,22 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from capgame.game.requests import RequestReport
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import join_names, tr, tr_lazy
 from capgame.playground.comparison import (
     NotMeasured,
 )
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_table import StepReports, list_columns, run_steps
+from capgame.playground.step_table import StepReports, list_closing_steps, list_columns, run_steps
 from capgame.render.canvas import Span
-from capgame.render.pages.step_table import draw_lane_names, draw_messages, explain_answer, step_headings, step_row
+from capgame.render.charts.request import draw_lane_names, draw_messages, explain_answer
+from capgame.render.pages.step_table import step_headings, step_row
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.comparison_screen import CandidatesScreen, ComparisonActions, RunKey
 from capgame.tui.widgets.cell_table import CellTable
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.scrolling import ScrollArea
 from capgame.tui.widgets.text import Text
+from capgame.views.experiment.answers import describe_verdict
 
 
 class StepComparisonScreen(CandidatesScreen[StepReports]):
@@ -47,7 +49,10 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
     def compose_body(self) -> ComposeResult:
         if self._columns:
             self.update_body()
-            yield from (self.rows, self._verdict, ScrollArea(self._lanes, id="lanes"), self._details_area)
+            yield self.rows
+            if closing := [step.label for step in list_closing_steps(self._stage.config.level)]:
+                yield Text(Span(tr("compare.afterwards", steps=join_names(closing, "")), "fault"))
+            yield from (self._verdict, ScrollArea(self._lanes, id="lanes"), self._details_area)
         else:
             yield Text(tr("compare.no-steps"), classes="section")
 
@@ -88,10 +93,11 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
 
     def _update_verdict(self) -> None:
         result = self._results.get((self._selected, None))
-        reason = result.reason if isinstance(result, NotMeasured) else tr("tradeoff.running")
-        verdict = (
-            explain_answer(self.report, result) if self.report and isinstance(result, tuple) else Span(reason, "muted")
-        )
+        if (report := self.report) and isinstance(result, tuple):
+            operations = (other.operation for other in result if other.request.product == report.request.product)
+            verdict = explain_answer(report, describe_verdict(report, operations))
+        else:
+            verdict = Span(result.reason if isinstance(result, NotMeasured) else tr("tradeoff.running"), "muted")
         name = f"{self._selected.name} · {self._columns[self.rows.cursor_column - 1].label}"
         self._verdict.update([Span(name, "you", bold=True), "  ", verdict])
 

@@ -307,12 +307,12 @@ class Workshop:
         if index != self.selected_fault:
             self.select_fault(index)
 
-    def deselect_fault(self) -> bool:
-        """Clear the selection and return whether there was one."""
-        had_selection = self.selected_fault is not None
-        if had_selection:
+    def close_banner(self) -> bool:
+        """Deselect the fault or dismiss the notice, and return whether there was one. The night's result stays."""
+        is_open = self.selected_fault is not None or not (self.state.banner is None or self._screen.live.over)
+        if is_open:
             self.select_fault(None)
-        return had_selection
+        return is_open
 
     @property
     def _level(self) -> Level:

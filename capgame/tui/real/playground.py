@@ -100,7 +100,7 @@ class RealPlaygroundScreen(RealShiftScreen):
 
     def _show_request(self) -> None:
         self._requests.follow(self.session)
-        view = self._requests.view(self.session)
+        view = self._requests.view(self.session, self.view)
         self._request_panel.show_over(self, None if view is None else replace(view, editable=False), self._state)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
@@ -126,12 +126,8 @@ class RealPlaygroundScreen(RealShiftScreen):
         self._open_form(form, dict(form.initial_answers), restart, row)
 
     def _add_event(self, config: RunConfig) -> None:
-        is_request = config.level.requests != self.session.level.requests
         self.session.extend(config)
         self._state.script = timeline_faults(self.session.level, None)
-        if is_request:
-            self._state.clear_focus()
-            self._requests.index = len(config.level.requests) - 1
 
     def _open_form(
         self, form: ClusterForm | EventForm, answers: dict[str, str], apply: Callable[[RunConfig], None], row: str = ""

@@ -7,12 +7,16 @@ from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.game.ledger.entries import UpdateState
 from capgame.game.requests import RequestReport
+from capgame.game.service import Service
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import tr
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE, LockState
+from capgame.views.copy_picture import Mark
 from capgame.views.requests import Answer
+from capgame.views.shift.view import ShiftView
 from capgame.views.wording.anomalies import anomaly_name
 
 
@@ -47,6 +51,12 @@ def describe_verdict(report: RequestReport, operations: Iterable[Operation]) -> 
                 "experiment.missed-write", node=op.node, key=op.key, seen=op.value, other=write.node, value=write.value
             )
     return str(anomaly.sentence)
+
+
+def is_seen_lost(view: ShiftView, service: Service, op: Operation) -> bool:
+    """The checkers report a lost update only at the end, so the ledger is asked once the replicas show one."""
+    shows_loss = any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies)
+    return shows_loss and service.live_ledger().states.get(op.id) in (UpdateState.LOST, UpdateState.WAITING)
 
 
 def format_state(value: Any) -> str:

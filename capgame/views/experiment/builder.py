@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.inspection import ask
-from capgame.game.ledger.entries import UpdateState
 from capgame.game.requests import SentRequest
 from capgame.game.service import Service
 from capgame.game.session import Session
@@ -13,9 +12,8 @@ from capgame.i18n import tr
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
 from capgame.values.units import SECOND_US
-from capgame.views.copy_picture import Mark
 from capgame.views.experiment.activity import Activity
-from capgame.views.experiment.answers import describe_answer
+from capgame.views.experiment.answers import describe_answer, is_seen_lost
 from capgame.views.experiment.headline import experiment_headline
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
 from capgame.views.experiment.steps import describe_request, operation_verb
@@ -70,6 +68,21 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
     return with_messages(view, activity)
 
 
+def as_past_experiment(view: ShiftView, session: Session) -> ShiftView:
+    """Return an earlier moment, in which nothing can be sent. Only the messages of requests have labels there."""
+    activity = Activity(session)
+    past = with_requests(view, session, "", activity)
+    assert past.requests is not None
+    return replace(
+        past,
+        requests=replace(past.requests, buttons=(), target="", next_step=""),
+        headline=(past.headline if activity.steps_taken or activity.last_move else view.headline)._replace(
+            suggestions=()
+        ),
+        flights=() if past.requests.messages else view.flights,
+    )
+
+
 def with_messages(view: ShiftView, activity: Activity) -> ShiftView:
     """Update only the messages in flight. They replace the unlabelled ones, unless the player has asked for all."""
     assert view.requests is not None, "`with_requests` comes first"
@@ -102,10 +115,8 @@ def list_buttons(workload: Workload) -> tuple[Button, ...]:
 
 
 def _answer(view: ShiftView, service: Service, sent: SentRequest) -> Answer:
-    """The checkers report a lost update only at the end, so the ledger is asked once the replicas show one."""
     answer = describe_answer(sent.operation, service.requests.anomaly_of(sent.operation))
-    shows_loss = any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies)
-    if shows_loss and service.live_ledger().states.get(sent.operation.id) in (UpdateState.LOST, UpdateState.WAITING):
+    if is_seen_lost(view, service, sent.operation):
         return answer._replace(harm=FailureMode.WRONG, verdict=tr("requests.lost"))
     return answer
 

@@ -13,6 +13,7 @@ from capgame.views.experiment.quorums import last_quorums
 from capgame.views.requests import NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
 
+BUTTONS_WITH_KEYS_MAX = 2  # with more, a node has no room for their keys at 80 columns
 MAX_QUESTION_LENGTH = 67  # a longer story is shown only before the first step
 
 
@@ -27,17 +28,22 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
     number = f"{taken}/{total}" if taken < total else taken
     tag = tr("playground.heading-moves") if activity.last_move else tr("experiment.step", number=number)
     harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
-    keys = (KeySuggestion("V", tr("experiment.others")),) if harms and not question else ()
+    keys = _button_keys(requests) if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX else ()
+    if harms:
+        keys = (KeySuggestion("V", tr("experiment.others")),)
     text = _lines(question, join_sentences(outcome, _describe_takeover(activity)))
-    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, keys)
+    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, () if question else keys)
 
 
 def _invitation(activity: Activity, requests: RequestsView) -> Headline:
     tag, story = tr("playground.welcome-tag"), tr_prose(activity.session.level.story)
     if activity.steps:
         return Headline(tag, "you", _lines(story, tr("experiment.scripted", total=len(activity.steps))))
-    keys = tuple(KeySuggestion(button.key, button.label) for button in requests.buttons)
-    return Headline(tag, "you", tr("experiment.welcome"), keys)
+    return Headline(tag, "you", tr("experiment.welcome"), _button_keys(requests))
+
+
+def _button_keys(requests: RequestsView) -> tuple[KeySuggestion, ...]:
+    return tuple(KeySuggestion(button.key, button.label) for button in requests.buttons)
 
 
 def _question(activity: Activity) -> str:

@@ -1,0 +1,96 @@
+"""One manual request: its verdict, and a sequence diagram of its messages."""
+
+from __future__ import annotations
+
+from capgame.game.request_path import RequestHop
+from capgame.game.requests import RequestReport
+from capgame.history.operation import FAIL, OK
+from capgame.i18n import join_sentences, tr, tr_reason
+from capgame.render.briefing.demo import LANE_WIDTH_MAX, draw_message
+from capgame.render.canvas import Canvas, Span
+from capgame.render.text import clip, text_width
+from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.units import SECOND_US, format_ms, format_seconds
+from capgame.views.experiment.answers import describe_answer
+from capgame.views.experiment.steps import describe_request
+from capgame.views.requests import Answer
+from capgame.views.wording.messages import message_label
+
+IDLE_LANES_MAX = 5  # a larger cluster has lanes only for the nodes that took part
+TIME_WIDTH = 7
+
+
+def explain_answer(report: RequestReport, verdict: str) -> Span:
+    """Return what came of the request. `verdict` says why its answer is wrong, if it is."""
+    operation = report.operation
+    if operation.completion is None:
+        return Span(tr("requests.answer-waiting"), "muted")
+    took = _format_time((operation.ended or operation.at) - operation.at)
+    if verdict:
+        return Span(f"✕ {verdict}", "wrong")
+    if operation.completion is OK:
+        answer = tr_reason(operation.no) if operation.no else _answer(report).text
+        if not operation.in_time:
+            return Span(tr("requests.answer-late", answer=answer, took=took), "unanswered")
+        return Span("✓ " + tr("compare.allowed", answer=answer, took=took), "ok")
+    if operation.why:
+        message_id = "demo.refused" if operation.completion is FAIL else "compare.gave-up"
+        reason = tr(message_id, took=took, why=tr_reason(operation.why))
+    else:
+        reason = tr("demo.no-answer", took=took)
+    may_apply = operation.completion is not FAIL and operation.f not in READ_OPERATIONS
+    return Span(join_sentences(reason, tr("demo.may-apply") if may_apply else ""), "unanswered")
+
+
+def draw_lane_names(report: RequestReport | None, canvas: Canvas) -> int:
+    if report is not None:
+        lanes, width = _lanes(report, canvas)
+        for node, x in lanes.items():
+            name = clip(node or tr("compare.you"), width - 1)
+            canvas.put(x - (text_width(name) - 1) // 2, 0, name, canvas.palette.text, bold=True)
+    return 1
+
+
+def draw_messages(report: RequestReport | None, canvas: Canvas) -> int:
+    """Draw a sequence diagram, with the time from the request to the sending of each message. Return its height."""
+    if report is None:
+        return 0
+    lanes, width = _lanes(report, canvas)
+    for y, hop in enumerate(report.path):
+        canvas.put_right(TIME_WIDTH - 1, y, Span(_format_time(hop.sent_us - report.operation.at), canvas.palette.muted))
+        for x in lanes.values():
+            canvas.put(x, y, "│", canvas.palette.dim)
+        start, end = lanes[hop.source], lanes[hop.target]
+        if hop.lost:
+            end += width // 6 * (1 if end < start else -1)
+        behind = start - TIME_WIDTH if start < end else canvas.width - start - 1
+        label = clip(_hop_label(report, hop), max(abs(end - start) - 3, behind) - 2)
+        draw_message(canvas, y, start, end, label, lost=hop.lost)
+    return len(report.path)
+
+
+def _lanes(report: RequestReport, canvas: Canvas) -> tuple[dict[str | None, int], int]:
+    """Return the column of the client (None) and of each node, and the distance between columns."""
+    ends = [end for hop in report.path for end in (hop.source, hop.target)]
+    nodes = [copy.node for copy in report.replicas if copy.node in ends or len(report.replicas) <= IDLE_LANES_MAX]
+    names: list[str | None] = [*dict.fromkeys(filter(None, (*nodes, *ends)))]
+    names.insert(len(names) if report.request.node in names[(len(names) + 1) // 2 :] else 0, None)
+    width = min(LANE_WIDTH_MAX, (canvas.width - TIME_WIDTH) // len(names))
+    return {name: TIME_WIDTH + index * width + width // 2 for index, name in enumerate(names)}, width
+
+
+def _hop_label(report: RequestReport, hop: RequestHop) -> str:
+    """A retry or a job under a lock has several exchanges with the client, of which only the last has the answer."""
+    if hop.source is None:
+        return describe_request(report.request)
+    if hop.target is None and not hop.lost and hop is [other for other in report.path if other.target is None][-1]:
+        return _answer(report).text
+    return message_label(hop.kind, hop.class_name)
+
+
+def _answer(report: RequestReport) -> Answer:
+    return describe_answer(report.operation, report.anomaly)
+
+
+def _format_time(time_us: int) -> str:
+    return format_ms(time_us) if time_us < SECOND_US else format_seconds(time_us)
