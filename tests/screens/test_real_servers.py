@@ -458,7 +458,7 @@ async def test_a_request_by_hand_reaches_a_real_server(tmp_path, servers, backen
         await player.until(lambda: (report := screen.session.request_report(0)) and report.operation.completion)
         await player.frames(3)
         assert screen.session.server in player.text
-        assert "write(x" in player.text
+        assert ": write " in player.text
         await player.press("l")
         await player.until(lambda: any(name in str(player.text).lower() for name in ("etcdserver", "raft", "sync")))
     assert servers.is_clean
