@@ -6,12 +6,13 @@ from dataclasses import replace
 
 from capgame.errors import BadInput, CapgameError
 from capgame.game.session import Session
-from capgame.i18n import tr
+from capgame.i18n import join_sentences, tr
 from capgame.playground.codes import decode_playground, encode_playground
 from capgame.playground.state import PlaygroundState
 from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.share_text import homepage_lines
+from capgame.strategies.user_strategies import is_built_in
 from capgame.tui.engine.rewind_history import CatchUpRun
 from capgame.tui.messages import OpenPlayground
 from capgame.tui.sharing.code_screen import CodeScreen
@@ -31,6 +32,8 @@ def share_playground(screen: GameScreen, state: PlaygroundState) -> None:
         screen.notify(str(error), severity="warning", markup=False)
         return
     opens = tr("shared.playground-with-moves" if state.past.moves else "shared.playground-from-start")
+    if not all(is_built_in(part.strategy) for part in state.config.parts):
+        opens = join_sentences(opens, tr("shared.playground-own-strategy"))
     view = CodeView(
         tr("shared.playground-title"), CodeState.SHARED, (SENDING_TEXT, opens), line=line, heading=tr("shared.to-send")
     )
