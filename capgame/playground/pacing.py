@@ -52,15 +52,11 @@ class Pacer:
         return at if step is None or at < step.at else (now + step.at + 1) // 2
 
     async def begin_step(self) -> None:
-        """Take the level's next step. Those that follow within a tenth of a second race with it."""
-        steps, first = self.activity.steps, self.activity.steps_taken
-        if first == len(steps):
-            return
-        last = first
-        while last + 1 < len(steps) and steps[last + 1].at - steps[last].at <= TENTH_US:
-            last += 1
-        self._play_until(max(step.at + time_after(step) for step in steps[first : last + 1]), steps[last + 1 :])
-        await self._session.advance(steps[first].at)
+        """Take the level's next step, and any that race with it."""
+        if steps := self.activity.next_steps:
+            later = self.activity.steps[self.activity.steps_taken + len(steps) :]
+            self._play_until(max(step.at + time_after(step) for step in steps), later)
+            await self._session.advance(steps[0].at)
 
     def begin_move(self) -> None:
         self._play_until(self._session.now + AFTER_REPAIR_US, self.activity.steps[self.activity.steps_taken :])

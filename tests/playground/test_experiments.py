@@ -254,3 +254,10 @@ def test_a_move_that_fails_says_why():
 
 def test_three_buttons_keep_their_keys_in_sight_at_80_columns():
     assert "k  deposit" in Experiment(workload="bank").do("withdraw n1").screen()
+
+
+@pytest.mark.parametrize(("at", "label"), [("1100ms", "n1: write 1 + n3: write 2"), ("1101ms", "n1: write 1")])
+def test_the_button_names_every_step_that_it_takes(at, label):
+    experiment = Experiment(TRY["cost-of-consistency"].source.replace("at: 3s", f"at: {at}"))
+    assert experiment.view.requests.next_step == label
+    assert len(experiment.do("next").session.judge.history.operations) == label.count("write")

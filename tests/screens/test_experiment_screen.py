@@ -162,3 +162,25 @@ async def test_escape_closes_a_notice_before_it_leaves(tmp_path):
         assert "was removed" in player.text
         await act(player, "escape")
         assert ("was removed" in player.text, type(player.app.screen)) == (False, PlaygroundScreen)
+
+
+async def test_looking_back_opens_on_the_messages_of_the_last_step(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, *"c3r")
+        await player.press("left")
+        await player.until(lambda: "7.500 s" in player.text)
+        await player.press("tab")
+        await player.until(lambda: player.app.screen.view)
+        assert "read x" in [row.text for row in player.app.screen.view.log.rows]
+
+
+async def test_undo_in_a_prompt_closes_it_and_keeps_the_steps(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w", "v", "ctrl+z", "r")
+        assert labels(player) == ["n1: write 1", "n1: read"]
+
+
+async def test_an_earlier_playground_is_listed_with_its_steps(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, *"3we4E")
+        assert "n3: write 1" in player.text

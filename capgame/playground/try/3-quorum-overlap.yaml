@@ -2,7 +2,7 @@ capgame: 1
 id: quorum-overlap
 title: R + W > N
 story: A write needs 2 of 3 nodes, and a read 1. Must they meet?
-teaches: With R + W > N they always meet. Set r to 2 or 1 under "strategy".
+teaches: R + W = 3 can miss; R + W > 3 must meet. Change r under "strategy".
 cluster:
   regions:
     us: {nodes: n1 n2, clients: 0/s}

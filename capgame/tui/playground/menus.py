@@ -11,8 +11,10 @@ from capgame.playground.state import PlaygroundState
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.menu_screen import MenuEntry, MenuScreen
 from capgame.values.units import format_clock
+from capgame.views.experiment.steps import list_steps
 from capgame.views.wording.models import describe_model, model_in_brief
 
+MAX_LISTED_STEPS = 6  # enough to recognise an earlier playground
 SHORTCUTS = "123456789"
 
 
@@ -57,6 +59,7 @@ def drafts_menu(
             workload=level.workload.kind,
             count=len(level.cluster.nodes),
         )
+        description = "\n".join([description, *(step.label for step in list_steps(level)[:MAX_LISTED_STEPS])])
         entries.append(MenuEntry(label, partial(choose, number, state), SHORTCUTS[index : index + 1], description))
     if older is not None:
         entries.append(MenuEntry(tr("terminal.older-drafts"), older))

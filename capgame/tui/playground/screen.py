@@ -27,6 +27,8 @@ from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
+from capgame.rewind.past import Moment
+from capgame.rewind.space_time import WINDOW_US
 from capgame.tui.engine.attempt import ResumePoint
 from capgame.tui.messages import GoHome, ShiftOver
 from capgame.tui.playground.banners import draft_restored_banner, replaying_banner
@@ -146,7 +148,7 @@ class PlaygroundScreen(ShiftScreen):
         Binding("f5", "build('play')", tr_lazy("keys.play-what-was-saved"), id="build.play"),
         Binding("f2", "build('edit')", tr_lazy("keys.edit-what-was-saved"), id="build.edit"),
         Binding("f4", "build('lint')", tr_lazy("keys.lint-what-was-saved"), id="build.lint"),
-        Binding("ctrl+z", "build('undo')", tr_lazy("keys.undo"), id="build.undo"),
+        Binding("ctrl+z", "undo", tr_lazy("keys.undo"), id="build.undo"),
         Binding("ctrl+y", "build('redo')", tr_lazy("keys.redo"), id="build.redo"),
         Binding("question_mark", "build('help')", tr_lazy("keys.help"), id="build.help"),
     ]
@@ -298,6 +300,19 @@ class PlaygroundScreen(ShiftScreen):
     def on_mouse_move(self, event: events.MouseMove) -> None:
         self._map.hover(click_target(event.style))
 
+    async def action_look(self, at: str, begin: int | Moment | None = None) -> None:
+        """An experiment's past opens just after its last step, so that the list of messages begins with that."""
+        if at == "past" and begin is None and self.live.pacer and (step := self.live.pacer.activity.last_step):
+            begin = self.workshop.stage.past.moment(step.at + WINDOW_US)
+        await super().action_look(at, begin)
+
+    async def action_undo(self) -> None:
+        """While a move is being entered, take back a part of that instead of a step."""
+        if self.move_input.state.mode is InputMode.IDLE:
+            await self.workshop.run_command("undo")
+        else:
+            await self.action_back()
+
     def action_again(self) -> None:
         """Restart the same night from 0:00, without the moves made in it."""
         self.run_before_input(self.workshop.run_command("again"))
@@ -307,7 +322,7 @@ class PlaygroundScreen(ShiftScreen):
         if key == "start" and self.workshop.selected_fault is not None:
             await self.workshop.run_command("change")
         elif key == "take_back" and self.view.is_experiment:
-            await self.workshop.run_command("undo")
+            await self.action_undo()
         elif self.live.over:
             self.action_again()
         elif await self._clock.press(key):

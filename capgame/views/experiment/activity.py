@@ -10,6 +10,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections import deque
 from collections.abc import Hashable, Sequence
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from capgame.game.inspection import ask, message_kind
@@ -19,6 +20,7 @@ from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
 from capgame.sim.causality import SentMessage
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind, Timer
+from capgame.values.units import TENTH_US
 from capgame.views.experiment.steps import Step, list_steps
 
 MAX_MESSAGES = 200  # more than are ever in flight
@@ -67,6 +69,13 @@ class Activity:
     @property
     def next_step(self) -> Step | None:
         return self.steps[taken] if (taken := self.steps_taken) < len(self.steps) else None
+
+    @property
+    def next_steps(self) -> list[Step]:
+        """The next step, and those that race with it: each within a tenth of a second of the one before."""
+        steps = self.steps[self.steps_taken :]
+        racing = takewhile(lambda pair: pair[1].at - pair[0].at <= TENTH_US, pairwise(steps))
+        return [*steps[:1], *(step for _, step in racing)]
 
     @property
     def last_move(self) -> MoveRecord | None:

@@ -54,10 +54,8 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
                 requests, caption=tr("experiment.step-request", node=name, request=nodes[name].wordings[0])
             )
         return replace(view, requests=requests)
-    step = activity.next_step
-    requests = replace(
-        requests, nodes=_with_mechanism(nodes, activity), is_experiment=True, next_step=step.label if step else ""
-    )
+    next_step = " + ".join(step.label for step in activity.next_steps)
+    requests = replace(requests, nodes=_with_mechanism(nodes, activity), is_experiment=True, next_step=next_step)
     view = replace(
         view,
         requests=requests,

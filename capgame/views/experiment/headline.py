@@ -25,7 +25,7 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
         _describe_change(view, activity) if activity.follows_change else _describe_request(activity, requests.nodes)
     )
     question = _question(activity)
-    number = f"{taken}/{total}" if taken < total else taken
+    number = f"{taken}/{total}" if taken < total or activity.session.level.story else taken
     tag = tr("playground.heading-moves") if activity.last_move else tr("experiment.step", number=number)
     harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
     keys = _button_keys(requests) if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX else ()
