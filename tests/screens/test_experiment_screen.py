@@ -184,3 +184,17 @@ async def test_an_earlier_playground_is_listed_with_its_steps(tmp_path):
     async with playground(tmp_path) as player:
         await act(player, *"3we4E")
         assert "n3: write 1" in player.text
+
+
+async def test_looking_back_opens_on_a_move_that_followed_the_last_step(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w", "colon", *"fence", "space", *"n3", "enter")
+        await player.press("left")
+        await player.until(lambda: "looking back" in player.text)
+        assert "Done: fence n3" in player.text
+
+
+async def test_undo_closes_a_prompt_under_a_notice(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w", "r", "right_square_bracket", "delete", "v", "ctrl+z", "w")
+        assert labels(player) == ["n1: write 1", "n1: write 2"]

@@ -301,17 +301,21 @@ class PlaygroundScreen(ShiftScreen):
         self._map.hover(click_target(event.style))
 
     async def action_look(self, at: str, begin: int | Moment | None = None) -> None:
-        """An experiment's past opens just after its last step, so that the list of messages begins with that."""
-        if at == "past" and begin is None and self.live.pacer and (step := self.live.pacer.activity.last_step):
-            begin = self.workshop.stage.past.moment(step.at + WINDOW_US)
+        """An experiment's past opens just after its last step or move, so the list of messages begins with that."""
+        if at == "past" and begin is None and self.live.pacer:
+            activity, past = self.live.pacer.activity, self.workshop.stage.past
+            if move := activity.last_move:
+                begin = past.moment(move.due + WINDOW_US)
+            elif step := activity.last_step:
+                begin = past.moment(step.at + WINDOW_US)
         await super().action_look(at, begin)
 
     async def action_undo(self) -> None:
-        """While a move is being entered, take back a part of that instead of a step."""
-        if self.move_input.state.mode is InputMode.IDLE:
-            await self.workshop.run_command("undo")
+        """While a move is being entered, cancel that instead of a step."""
+        if self.move_input.back():
+            self.move_input.update_hold()
         else:
-            await self.action_back()
+            await self.workshop.run_command("undo")
 
     def action_again(self) -> None:
         """Restart the same night from 0:00, without the moves made in it."""
