@@ -56,9 +56,17 @@ def draw_demo(
 
 
 def draw_message(
-    canvas: Canvas, y: int, start: int, end: int, label: str, *, lost: bool, progress: int = FRAMES_PER_ARROW
+    canvas: Canvas,
+    y: int,
+    start: int,
+    end: int,
+    label: str,
+    *,
+    lost: bool,
+    progress: int = FRAMES_PER_ARROW,
+    label_ahead: bool = False,
 ) -> None:
-    """Draw an arrow between two columns. The label is next to the sender, so it never hides the arrowhead."""
+    """Draw an arrow between two columns. The label is next to the sender or past the arrowhead, never over it."""
     palette = canvas.palette
     direction = 1 if end > start else -1
     length = (abs(end - start) - (not lost)) * progress // FRAMES_PER_ARROW
@@ -78,7 +86,9 @@ def draw_message(
     if not arrived:
         return
     label = f" {label} "
-    if text_width(label) + 2 <= length:
+    if label_ahead:
+        canvas.put(end + 1 if direction > 0 else end - text_width(label), y, label, palette.text)
+    elif text_width(label) + 2 <= length:
         canvas.put(start + 2 if direction > 0 else start - 1 - text_width(label), y, label, palette.text)
     else:  # behind the sender
         canvas.put(start + 1 if direction < 0 else start - text_width(label), y, label, palette.text)

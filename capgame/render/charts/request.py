@@ -64,8 +64,10 @@ def draw_messages(report: RequestReport | None, canvas: Canvas) -> int:
         if hop.lost:
             end += width // 6 * (1 if end < start else -1)
         behind = start - TIME_WIDTH if start < end else canvas.width - start - 1
-        label = clip(_hop_label(report, hop), max(abs(end - start) - 3, behind) - 2)
-        draw_message(canvas, y, start, end, label, lost=hop.lost)
+        ahead = canvas.width - end - 1 if start < end else end - TIME_WIDTH
+        room, label = max(abs(end - start) - 3, behind), _hop_label(report, hop)
+        is_ahead = text_width(label) + 2 > room and ahead > room
+        draw_message(canvas, y, start, end, clip(label, max(room, ahead) - 2), lost=hop.lost, label_ahead=is_ahead)
     return len(report.path)
 
 
@@ -83,9 +85,9 @@ def _hop_label(report: RequestReport, hop: RequestHop) -> str:
     """A retry or a job under a lock has several exchanges with the client, of which only the last has the answer."""
     if hop.source is None:
         return describe_request(report.request)
-    if hop.target is None and not hop.lost and hop is [other for other in report.path if other.target is None][-1]:
-        return _answer(report).text
-    return message_label(hop.kind, hop.class_name)
+    replies = [other for other in report.path if other.target is None]
+    has_answer = not hop.lost and hop in replies[-1:] and report.operation.completion is not None
+    return _answer(report).text if has_answer else message_label(hop.kind, hop.class_name)
 
 
 def _answer(report: RequestReport) -> Answer:

@@ -53,7 +53,8 @@ class RequestSelection:
         number, report = _indexes_by_time(session).index(self.index) + 1, session.request_report(self.index)
         service = next(own for own in session.services if own.name == level.requests[self.index].product)
         verdict = describe_verdict(report, service.judge.history.operations) if report else ""
-        if report and not verdict and is_seen_lost(shift, service, report.operation):
+        own_view = shift if service is session.service else None
+        if report and not verdict and is_seen_lost(own_view, service, report.operation):
             verdict = tr("experiment.lost-update", node=report.operation.node)
         return RequestView(level.requests[self.index], report, number, len(level.requests), has_traffic(level), verdict)
 

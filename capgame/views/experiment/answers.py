@@ -53,10 +53,14 @@ def describe_verdict(report: RequestReport, operations: Iterable[Operation]) -> 
     return str(anomaly.sentence)
 
 
-def is_seen_lost(view: ShiftView, service: Service, op: Operation) -> bool:
-    """The checkers report a lost update only at the end, so the ledger is asked once the replicas show one."""
-    shows_loss = any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies)
-    return shows_loss and service.live_ledger().states.get(op.id) in (UpdateState.LOST, UpdateState.WAITING)
+def is_seen_lost(view: ShiftView | None, service: Service, op: Operation) -> bool:
+    """The checkers report a lost update only at the end, so the ledger is asked.
+
+    That is slow, so it is skipped if there is a `view` of this product and its replicas show no loss.
+    """
+    if view and not any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies):
+        return False
+    return service.live_ledger().states.get(op.id) in (UpdateState.LOST, UpdateState.WAITING)
 
 
 def format_state(value: Any) -> str:

@@ -1,0 +1,71 @@
+"""The panel for one request: before its answer, with several products, and in a large cluster."""
+
+import pytest
+from experiments import Experiment
+
+from capgame.playground.cluster_form import supported_workloads
+from capgame.render.canvas import Canvas
+from capgame.render.palette import DARK_PALETTE
+from capgame.render.shift.request_panel import draw_request_panel
+from capgame.sim.stepped import run_stepped
+from capgame.tui.playground.request_panel import RequestSelection
+
+TWO_PRODUCTS = """
+capgame: 1
+id: two-products
+title: Two products
+cluster:
+  regions:
+    us: {nodes: n1 n2 n3, clients: 0/s}
+  rtt: {inside: 2ms}
+products:
+  safe:
+    share: 50%
+    workload: {kind: register, reads: 70%}
+    strategies: {raft: {}}
+    deadline: 400ms
+    score: {uptime: 90%, correctness: 99%}
+  fast:
+    share: 50%
+    workload: {kind: register, reads: 70%}
+    strategies: {primary-backup: {primary: n1, failover: auto}}
+    deadline: 400ms
+    score: {uptime: 90%, correctness: 99%}
+duration: 90s
+faults:
+  - {at: 3s, for: 10s, cut: n1 | *}
+requests:
+  - {at: 3.5s, product: fast, to: n1, op: write, key: x, value: 2}
+"""
+
+
+def panel_rows(experiment):
+    canvas = Canvas(80, 18, DARK_PALETTE)
+    draw_request_panel(canvas, RequestSelection(0).view(experiment.session, experiment.view))
+    return canvas.text().splitlines()
+
+
+def test_a_reply_in_flight_has_a_label():
+    experiment = Experiment(strategy="crdt").begin("read n1")
+    session = experiment.session
+    run_stepped(session.advance(session.request_report(0).path[0].arrives_us + 100))
+    report = session.request_report(0)
+    assert (report.operation.completion, report.path[-1].target) == (None, None)
+    assert "answer" in panel_rows(experiment)[6]
+
+
+def test_a_lost_write_is_marked_while_another_product_is_shown():
+    experiment = Experiment(TWO_PRODUCTS).do("next", "next")
+    assert "✓ ok" in panel_rows(experiment)[2]
+    assert experiment.do("next").session.service.name == "safe"
+    assert "✕ n1 acknowledged" in panel_rows(experiment)[2]
+
+
+@pytest.mark.parametrize("workload", supported_workloads("raft"))
+def test_nine_nodes_leave_room_for_the_request_and_its_answer(workload):
+    experiment = Experiment(machines="5+4", workload=workload)
+    button = experiment.view.requests.buttons[0]
+    rows = panel_rows(experiment.do(f"{button.operation} n9"))
+    arrows = [row for row in rows if "▸" in row or "◂" in row]
+    assert (button.label in arrows[0], sum(" ok " in row for row in arrows), "left out" in rows[0]) == (True, 1, True)
+    assert not any("…" in row for row in arrows)
