@@ -67,8 +67,12 @@ score: {uptime: 90%, correctness: 99%}
 
 def encode_playground(state: PlaygroundState) -> str:
     """Raises BadInput if it is too large for a code."""
+    if len(state.pins) > PINS_MAX:
+        raise BadInput(
+            Problem("pins", str(len(state.pins)), tr("records.few-pins", limit=PINS_MAX), tr("records.unpin"))
+        )
     content = PLAYGROUND_FLAG + deflate(_write_body(state), _ZLIB_DICTIONARY)
-    if len(content) > CONTENT_BYTES_MAX or len(state.pins) > PINS_MAX:
+    if len(content) > CONTENT_BYTES_MAX:
         raise BadInput(Problem("code", state.level.id, tr("records.a-small-level"), tr("records.share-level-file")))
     return encode_frame(content, RULES_VERSION, PLAYGROUND_CODE_FORMAT)
 

@@ -254,6 +254,7 @@ def test_a_move_that_fails_says_why():
 
 def test_three_buttons_keep_their_keys_in_sight_at_80_columns():
     assert "k  deposit" in Experiment(workload="bank").do("withdraw n1").screen()
+    assert "k  deposit" in Experiment(workload="bank").do(CUT, "withdraw n3").screen()
 
 
 @pytest.mark.parametrize(("at", "label"), [("1100ms", "n1: write 1 + n3: write 2"), ("1101ms", "n1: write 1")])

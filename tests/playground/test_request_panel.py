@@ -9,6 +9,7 @@ from capgame.render.palette import DARK_PALETTE
 from capgame.render.shift.request_panel import draw_request_panel
 from capgame.sim.stepped import run_stepped
 from capgame.tui.playground.request_panel import RequestSelection
+from capgame.views.experiment.short_path import shorten_path
 
 TWO_PRODUCTS = """
 capgame: 1
@@ -69,3 +70,21 @@ def test_nine_nodes_leave_room_for_the_request_and_its_answer(workload):
     arrows = [row for row in rows if "▸" in row or "◂" in row]
     assert (button.label in arrows[0], sum(" ok " in row for row in arrows), "left out" in rows[0]) == (True, 1, True)
     assert not any("…" in row for row in arrows)
+
+
+@pytest.mark.parametrize("limit", [6, 8, 10])
+@pytest.mark.parametrize(("machines", "node"), [("3+2", "n5"), ("5+4", "n9")])
+def test_a_short_diagram_still_shows_that_the_leader_waits_for_an_ack(machines, node, limit):
+    hops = shorten_path(Experiment(machines=machines).do(f"write {node}").session.request_report(0).path, limit)
+    links = [(hop.source, hop.target) for hop in hops]
+    assert (len(links), links[:2], links[-2:]) == (limit, [(None, node), (node, "n1")], [("n1", node), (node, None)])
+    acks = [hop for hop in hops if hop.kind == "ack"]
+    assert acks
+    assert all(("n1", ack.source) in links and ack.arrives_us <= hops[-2].sent_us for ack in acks)
+
+
+def test_a_late_answer_is_marked_at_the_node_too():
+    text = Experiment().level.source.replace("deadline: 400ms", "deadline: 50ms")
+    experiment = Experiment(text).do("write n3", "write n1")
+    assert [experiment.view.requests.nodes[name].answer.marked for name in ("n3", "n1")] == ["ok ✕ late", "ok"]
+    assert "past the deadline" in panel_rows(experiment)[2]

@@ -198,3 +198,20 @@ async def test_undo_closes_a_prompt_under_a_notice(tmp_path):
     async with playground(tmp_path) as player:
         await act(player, "w", "r", "right_square_bracket", "delete", "v", "ctrl+z", "w")
         assert labels(player) == ["n1: write 1", "n1: write 2"]
+
+
+async def test_escape_closes_the_panel_before_an_older_notice(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "w", "w", "right_square_bracket", "delete", "right_square_bracket")
+        assert "REQUEST 1/1" in player.text
+        await act(player, "escape")
+        assert ("REQUEST 1/1" in player.text, "was removed" in player.text) == (False, True)
+
+
+async def test_the_panel_leaves_the_map_in_sight_where_there_is_a_side_panel(tmp_path):
+    async with playground(tmp_path, (140, 30)) as player:
+        await act(player, "w")
+        await player.press("G")
+        await player.until(lambda: "PAGER" in player.text)
+        await player.press("right_square_bracket")
+        assert ("REQUEST 1/1" in player.text, "♛ n1" in player.text, "PAGER" in player.text) == (True, True, False)

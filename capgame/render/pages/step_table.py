@@ -15,18 +15,27 @@ from capgame.render.pages.comparison import run_name
 from capgame.strategies.knob import FailureMode
 from capgame.values.units import format_ms
 from capgame.views.experiment.answers import describe_answer
+from capgame.views.experiment.steps import Step
 
 HARM_COLOURS = {FailureMode.NONE: "text", FailureMode.UNANSWERED: "unanswered", FailureMode.WRONG: "wrong"}
 HEADING_FAULTS_MAX = 2
 
 
+def fault_labels(steps: Sequence[Step]) -> list[str]:
+    """Of many faults and heals, only the last is named."""
+    labels = [step.label for step in steps]
+    if len(labels) > HEADING_FAULTS_MAX:
+        labels[:-1] = [tr("compare.more-runs", count=len(labels) - 1)]
+    return labels
+
+
 def step_headings(columns: Sequence[StepColumn]) -> list[StyledText]:
     headings: list[StyledText] = [tr("compare.head-strategy")]
     for column in columns:
-        faults = [step.label for step in column.before]
-        if len(faults) > HEADING_FAULTS_MAX:
-            faults[:-1] = [tr("compare.more-runs", count=len(faults) - 1)]
-        lines = [*(Span(fault, "fault") for fault in faults), Span(column.label, "text", bold=True)]
+        lines = [
+            *(Span(fault, "fault") for fault in fault_labels(column.before)),
+            Span(column.label, "text", bold=True),
+        ]
         if column.race_us is not None:
             lines.insert(-1, Span(tr("experiment.races", time=format_ms(column.race_us)), "unanswered"))
         headings.append(join_styled("\n", lines))

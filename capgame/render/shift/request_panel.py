@@ -9,15 +9,17 @@ from capgame.game.requests import ReplicaValue, RequestReport
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
-from capgame.render.charts.request import draw_lane_names, draw_messages, explain_answer
+from capgame.render.charts.request import TIME_WIDTH, draw_lane_names, draw_messages, explain_answer
 from capgame.render.footer import key_hint_spans
 from capgame.render.palette import Palette
 from capgame.render.text import clip, text_width, wrap
 from capgame.values.units import format_clock
 from capgame.views.experiment.answers import format_state
+from capgame.views.experiment.short_path import shorten_path
 from capgame.views.experiment.steps import describe_request
 
 MIN_DIAGRAM_ROWS = 3  # the names, the request and its answer
+MIN_LANE_WIDTH = 5
 
 _SpanRow = Sequence[Span]
 
@@ -31,6 +33,10 @@ class RequestView:
     traffic: bool
     verdict: str = ""  # why the answer is wrong
     editable: bool = True  # whether the run can be replayed without this request, or without traffic
+
+
+def min_panel_width(node_count: int) -> int:
+    return 4 + TIME_WIDTH + MIN_LANE_WIDTH * (node_count + 1)
 
 
 def draw_request_panel(canvas: Canvas, view: RequestView) -> None:
@@ -94,11 +100,7 @@ def _replica_lines(palette: Palette, replicas: Sequence[ReplicaValue], width: in
 
 
 def _draw_diagram(canvas: Canvas, area: Rect, report: RequestReport) -> None:
-    """If the messages do not all fit, leave out the acknowledgements between nodes first."""
-    hops = list(report.path)
-    acknowledgements = [hop for hop in hops if not hop.carries_request and None not in (hop.source, hop.target)]
-    while len(hops) >= area.height:
-        hops.remove(acknowledgements.pop() if acknowledgements else hops[len(hops) // 2])
+    hops = shorten_path(report.path, area.height - 1)
     shown = replace(report, path=tuple(hops))
     for y, height, draw in ((area.y, 1, draw_lane_names), (area.y + 1, len(hops), draw_messages)):
         part = Canvas(area.width, height, canvas.palette, canvas.mode)

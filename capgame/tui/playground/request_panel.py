@@ -9,7 +9,7 @@ from textual.geometry import Region
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.level import has_traffic
-from capgame.render.shift.request_panel import RequestView, draw_request_panel
+from capgame.render.shift.request_panel import RequestView, draw_request_panel, min_panel_width
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
@@ -66,9 +66,11 @@ class RequestPanel(CanvasWidget):
         self._painted: tuple[RequestView, Region, Appearance] | None = None
 
     def show_over(self, shift: ShiftScreen, view: RequestView | None, state: ShiftScreenState) -> None:
-        """Show a request over the map, unless a drawer or a move needs that."""
-        covered = shift.renderer.picture.parts["map"]
-        in_use = state.drawer or shift.move_input.state.mode is not InputMode.IDLE
+        """Show a request over the side panel, or over the map if that is too narrow, unless the area is in use."""
+        parts = shift.renderer.picture.parts
+        fits_side = parts["side"].display and parts["side"].region.width >= min_panel_width(len(shift.view.nodes))
+        covered = parts["side" if fits_side else "map"]
+        in_use = state.drawer or (not fits_side and shift.move_input.state.mode is not InputMode.IDLE)
         self.update(None if in_use or not covered.display else view, covered.region, shift.game.appearance)
 
     def update(self, view: RequestView | None, region: Region, appearance: Appearance) -> None:

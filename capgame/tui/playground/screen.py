@@ -352,10 +352,10 @@ class PlaygroundScreen(ShiftScreen):
 
     async def action_back(self) -> None:
         """Close one thing at a time, then go home."""
-        if self.workshop.close_banner():
-            self.repaint()
-        elif self._request_panel.display and self.move_input.state.mode is InputMode.IDLE:
+        if self._request_panel.display and self.move_input.state.mode is InputMode.IDLE:
             self.workshop.requests.index = None
+            self.repaint()
+        elif self.workshop.close_banner():
             self.repaint()
         elif self.move_input.state.mode is InputMode.IDLE and not (self._state.drawer or self._state.focused_node):
             self._leave(lambda: self._end(GoHome()))

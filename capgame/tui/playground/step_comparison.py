@@ -14,7 +14,7 @@ from capgame.playground.state import PlaygroundState
 from capgame.playground.step_table import StepReports, list_closing_steps, list_columns, run_steps
 from capgame.render.canvas import Span
 from capgame.render.charts.request import draw_lane_names, draw_messages, explain_answer
-from capgame.render.pages.step_table import step_headings, step_row
+from capgame.render.pages.step_table import fault_labels, step_headings, step_row
 from capgame.tui.playground.backdrop import Backdrop
 from capgame.tui.playground.comparison_screen import CandidatesScreen, ComparisonActions, RunKey
 from capgame.tui.widgets.cell_table import CellTable
@@ -50,7 +50,7 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
         if self._columns:
             self.update_body()
             yield self.rows
-            if closing := [step.label for step in list_closing_steps(self._stage.config.level)]:
+            if closing := fault_labels(list_closing_steps(self._stage.config.level)):
                 yield Text(Span(tr("compare.afterwards", steps=join_names(closing, "")), "fault"))
             yield from (self._verdict, ScrollArea(self._lanes, id="lanes"), self._details_area)
         else:

@@ -32,9 +32,12 @@ def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:
         text = format_state(op.value)
     else:
         text = tr("experiment.declined" if op.no else "experiment.ok")
-    if anomaly is None:
-        return Answer(text, took_us=op.ended - op.at)
-    return Answer(text, FailureMode.WRONG, _verdict(anomaly.kind), op.ended - op.at)
+    took_us = op.ended - op.at
+    if anomaly is not None:
+        return Answer(text, FailureMode.WRONG, _verdict(anomaly.kind), took_us)
+    if not op.in_time:
+        return Answer(text, FailureMode.UNANSWERED, tr("experiment.late"), took_us)
+    return Answer(text, took_us=took_us)
 
 
 def describe_verdict(report: RequestReport, operations: Iterable[Operation]) -> str:

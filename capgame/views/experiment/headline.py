@@ -30,7 +30,7 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
     harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
     keys = _button_keys(requests) if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX else ()
     if harms:
-        keys = (KeySuggestion("V", tr("experiment.others")),)
+        keys = (KeySuggestion("V", tr("experiment.others")), *keys)
     text = _lines(question, join_sentences(outcome, _describe_takeover(activity)))
     return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, () if question else keys)
 
