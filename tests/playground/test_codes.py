@@ -105,3 +105,10 @@ def test_commands_for_scored_runs_say_what_opens_it(words):
 def test_playground_refuses_a_runs_code_and_options_that_it_would_ignore():
     assert "capgame try CODE" in capgame("playground", encode_frame(b"\0", RULES_VERSION)).stderr
     assert quote("cli.with-code") in capgame("playground", SAMPLE_CODE, "--strategy", "crdt").stderr
+
+
+def test_too_many_pins_are_refused_with_advice():
+    pins = tuple(StrategySetting(f"mine{number}") for number in range(101))
+    assert decode_playground(encode_playground(WITH_MOVES._replace(pins=pins[:100]))).pins == pins[:100]
+    with pytest.raises(BadInput, match="unpin some"):
+        encode_playground(WITH_MOVES._replace(pins=pins))
