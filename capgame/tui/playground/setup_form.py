@@ -101,11 +101,11 @@ class SetupForm:
         for row_name, default in defaults.items():
             knob = STRATEGIES[name].knobs[row_name]
             if not knob.needs or (knob.needs == "locks" and workload == LockWorkload.id):  # else it has no effect
-                description = tr("sandbox.knob-help", help=knob.help, takes=knob.takes)
                 cap = {**defaults, **answers}.get(knob.at_most) if isinstance(knob, Count) else None
-                yield FormRow(
-                    row_name, description, default, knob.steps(nodes[: int(cap)] if cap in _DIGITS else nodes)
-                )
+                if isinstance(knob, Count) and cap in _DIGITS:
+                    knob = replace(knob, high=max(knob.low, min(knob.high, int(cap))))
+                description = tr("sandbox.knob-help", help=knob.help, takes=knob.takes)
+                yield FormRow(row_name, description, default, knob.steps(nodes))
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
         """A new workload brings its own model. A new strategy brings its own knobs, and a workload only if it must."""

@@ -40,7 +40,8 @@ class CellTable(Table):
             title = heading.to_rich(CELL_WIDTH_MAX, "left").split()[-1]  # the lines above it may wrap
             needed = max(CELL_WIDTH_MIN, title.cell_len, *(cell.flow.width for cell in column))
             widths.append(min(CELL_WIDTH_MAX, needed) + is_wide)
-        widths[0] = WIDE_NAME_WIDTH if is_wide else NARROW_NAME_WIDTH
+        has_room = WIDE_NAME_WIDTH + (len(widths) - 1) * (CELL_WIDTH_MAX + 1) < self.size.width
+        widths[0] = WIDE_NAME_WIDTH if is_wide or has_room else NARROW_NAME_WIDTH
         widths = _whole_columns(widths, self.scrollable_content_region.width)
         cursor, offset = self.cursor_coordinate, self.scroll_offset
         with self.prevent(DataTable.CellHighlighted):
