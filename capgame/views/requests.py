@@ -12,6 +12,7 @@ from capgame.strategies.progress import Tally, Timer
 from capgame.values.units import format_ms
 
 WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY = "w", "k", "r"
+TRY_KEY = "e"
 
 
 class Button(NamedTuple):

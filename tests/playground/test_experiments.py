@@ -262,3 +262,25 @@ def test_the_button_names_every_step_that_it_takes(at, label):
     experiment = Experiment(TRY["cost-of-consistency"].source.replace("at: 3s", f"at: {at}"))
     assert experiment.view.requests.next_step == label
     assert len(experiment.do("next").session.judge.history.operations) == label.count("write")
+
+
+@pytest.mark.parametrize(
+    ("knobs", "rule"),
+    [
+        ("n: 5, r: 2, w: 4", "R + W > N: any 2 and any 4 of 5 nodes overlap."),
+        ("n: 5, r: 2, w: 3", "R + W = N: a read from 2 of 5 nodes can miss a write to 3."),
+        ("n: 4, r: 1, w: 2", "R + W < N: a read from 1 of 4 nodes can miss a write to 2."),
+    ],
+)
+def test_a_fresh_quorum_read_says_whether_it_had_to_be(knobs, rule):
+    text = Experiment(strategy="quorum", machines="3+2").level.source.replace("sloppy:", f"{knobs}, sloppy:")
+    experiment = Experiment(text).do("write n1")
+    assert "R + W" not in experiment.screen()
+    assert rule in experiment.do("read n5").screen()
+    assert answer(experiment, "n5") == "1"
+    assert "R + W" not in experiment.do(CUT).screen()
+
+
+@pytest.mark.parametrize("workload", ["register", "bank"])
+def test_the_first_screen_points_to_the_examples(workload):
+    assert "e  follow a guided example" in Experiment(workload=workload).screen()

@@ -7,10 +7,10 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.render.shift.playground_top import STRATEGY_KEY
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
-from capgame.views.requests import OTHER_UPDATE_KEY, READ_KEY, WRITE_KEY
+from capgame.views.requests import OTHER_UPDATE_KEY, READ_KEY, TRY_KEY, WRITE_KEY
 from capgame.views.shift.view import ShiftView
 
-CUT_KEY, HEAL_KEY, TRY_KEY, SHARE_KEY = "c", "h", "e", "y"
+CUT_KEY, HEAL_KEY, SHARE_KEY = "c", "h", "y"
 TAKEN_KEYS = (WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY, CUT_KEY, HEAL_KEY, TRY_KEY, SHARE_KEY)
 
 REQUEST_BINDINGS = (

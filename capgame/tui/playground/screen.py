@@ -36,7 +36,7 @@ from capgame.tui.playground.experiment_clock import ExperimentClock
 from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
 from capgame.tui.playground.menus import drafts_menu, try_menu
 from capgame.tui.playground.replaying import new_run_at, replay_draft
-from capgame.tui.playground.request_keys import REQUEST_BINDINGS, SHARE_KEY, TRY_KEY, footer_keys, own_actions
+from capgame.tui.playground.request_keys import REQUEST_BINDINGS, SHARE_KEY, footer_keys, own_actions
 from capgame.tui.playground.request_panel import RequestPanel
 from capgame.tui.playground.sharing import share_playground
 from capgame.tui.playground.step_adder import StepAdder
@@ -46,6 +46,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
+from capgame.views.requests import TRY_KEY
 from capgame.views.shift.view import ShiftView
 
 AUTOSAVE_INTERVAL_S = 5.0

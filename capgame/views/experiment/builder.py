@@ -128,7 +128,7 @@ def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[
         is_current = sent.operation.completion is None or (sent is recent[-1] and not activity.follows_change)
         if is_current and (collected := acknowledgements(service, sent)):
             tallies[collected[0]] = collected[1]
-    write, read, _ = last_quorums(service)
+    write, read, *_ = last_quorums(service)
     return {
         name: node._replace(
             tally=tallies.get(name),

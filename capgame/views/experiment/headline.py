@@ -10,7 +10,7 @@ from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose, tr
 from capgame.strategies.knob import FailureMode
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.quorums import last_quorums
-from capgame.views.requests import NodeActivity, RequestsView
+from capgame.views.requests import TRY_KEY, NodeActivity, RequestsView
 from capgame.views.shift.view import Headline, KeySuggestion, PagerKind, ShiftView
 
 BUTTONS_WITH_KEYS_MAX = 2  # with more, a node has no room for their keys at 80 columns
@@ -24,22 +24,23 @@ def experiment_headline(view: ShiftView, activity: Activity, requests: RequestsV
     outcome = (
         _describe_change(view, activity) if activity.follows_change else _describe_request(activity, requests.nodes)
     )
-    question = _question(activity)
+    lesson = _question(activity) or _quorum_rule(activity)
     number = f"{taken}/{total}" if taken < total or activity.session.level.story else taken
     tag = tr("playground.heading-moves") if activity.last_move else tr("experiment.step", number=number)
     harms = {node.answer.harm for node in requests.nodes.values() if node.is_recent} - {FailureMode.NONE}
     keys = _button_keys(requests) if len(requests.buttons) > BUTTONS_WITH_KEYS_MAX else ()
     if harms:
         keys = (KeySuggestion("V", tr("experiment.others")), *keys)
-    text = _lines(question, join_sentences(outcome, _describe_takeover(activity)))
-    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, () if question else keys)
+    text = _lines(lesson, join_sentences(outcome, _describe_takeover(activity)))
+    return Headline(tag, "trouble" if FailureMode.WRONG in harms else "you", text, () if lesson else keys)
 
 
 def _invitation(activity: Activity, requests: RequestsView) -> Headline:
     tag, story = tr("playground.welcome-tag"), tr_prose(activity.session.level.story)
     if activity.steps:
         return Headline(tag, "you", _lines(story, tr("experiment.scripted", total=len(activity.steps))))
-    return Headline(tag, "you", tr("experiment.welcome"), _button_keys(requests))
+    keys = *_button_keys(requests), KeySuggestion(TRY_KEY, tr("experiment.examples"))
+    return Headline(tag, "you", tr("experiment.welcome"), keys)
 
 
 def _button_keys(requests: RequestsView) -> tuple[KeySuggestion, ...]:
@@ -54,6 +55,16 @@ def _question(activity: Activity) -> str:
     else:
         text = "" if activity.in_flight or activity.unanswered or activity.countdown() else level.teaches
     return tr_prose(text) if len(text) <= MAX_QUESTION_LENGTH else ""
+
+
+def _quorum_rule(activity: Activity) -> str:
+    """On a healthy network a read is fresh even without an overlap, which would suggest that none is needed."""
+    if activity.follows_change or (sizes := last_quorums(activity.service).sizes) is None:
+        return ""
+    r, w, n = sizes
+    if r + w > n:
+        return tr("experiment.must-overlap", r=r, w=w, n=n)
+    return tr("experiment.may-miss", sign="=" if r + w == n else "<", r=r, w=w, n=n)
 
 
 def _describe_takeover(activity: Activity) -> str:
@@ -90,7 +101,7 @@ def _describe_request(activity: Activity, nodes: Mapping[str, NodeActivity]) -> 
     outcome = tr("experiment.step-request", node=request.node, request=nodes[request.node].wordings[0])
     if op.completion is None:
         return outcome
-    write, read, update = last_quorums(activity.service)
+    write, read, update, _ = last_quorums(activity.service)
     if write and read:
         both = [name for name in read if name in write]
         overlap = tr("experiment.overlap", nodes=join_names(both)) if both else tr("experiment.no-overlap")

@@ -17,6 +17,7 @@ class Quorums(NamedTuple):
     write: tuple[str, ...] = ()
     read: tuple[str, ...] = ()
     update: str = ""  # that write: "write 7"
+    sizes: tuple[int, int, int] | None = None  # R, W and N, if both requests could use the same nodes
 
 
 def acknowledgements(service: Service, sent: SentRequest) -> tuple[str, Tally] | None:
@@ -35,17 +36,22 @@ def last_quorums(service: Service) -> Quorums:
         if sent.operation.completion is OK and sent.request.key == last.request.key
     ]
     writes = [sent for sent in served if sent.operation.f not in READ_OPERATIONS and not sent.operation.no]
-    read: tuple[str, ...] = ()
+    read = None
     if last.operation.f in READ_OPERATIONS and last.operation.completion is OK:
-        read = _replied(service, last)
+        read = _tally(service, last)
         writes = [sent for sent in writes if (sent.operation.ended or 0) <= last.operation.at]  # it may miss the others
-    return (
-        Quorums(_replied(service, writes[-1]), read, describe_request(writes[-1].request))
-        if writes
-        else Quorums(read=read)
-    )
+    if not writes:
+        return Quorums(read=_replied(read))
+    write, sizes = _tally(service, writes[-1]), None
+    if read and write and set(read.nodes) == set(write.nodes):
+        sizes = read.needed, write.needed, len(read.nodes)
+    return Quorums(_replied(write), _replied(read), describe_request(writes[-1].request), sizes)
 
 
-def _replied(service: Service, sent: SentRequest) -> tuple[str, ...]:
+def _tally(service: Service, sent: SentRequest) -> Tally | None:
     collected = acknowledgements(service, sent)
-    return tuple(sorted(collected[1].replied)) if collected else ()
+    return collected[1] if collected else None
+
+
+def _replied(tally: Tally | None) -> tuple[str, ...]:
+    return tuple(sorted(tally.replied)) if tally else ()
