@@ -3,6 +3,7 @@
 import pytest
 from experiments import Experiment
 
+from capgame.game.request_path import RequestHop
 from capgame.playground.cluster_form import supported_workloads
 from capgame.render.canvas import Canvas
 from capgame.render.palette import DARK_PALETTE
@@ -88,3 +89,16 @@ def test_a_late_answer_is_marked_at_the_node_too():
     experiment = Experiment(text).do("write n3", "write n1")
     assert [experiment.view.requests.nodes[name].answer.marked for name in ("n3", "n1")] == ["ok ✕ late", "ok"]
     assert "past the deadline" in panel_rows(experiment)[2]
+
+
+def test_an_ack_that_was_still_on_its_way_at_the_answer_is_left_out_first():
+    messages = [
+        (None, "n1", 0, 1, "Write"),
+        ("n1", "n2", 1, 2, "Copy"),
+        ("n1", "n3", 1, 3, "Copy"),
+        ("n2", "n1", 2, 5, "Ack"),
+        ("n3", "n1", 3, 6, "Ack"),
+        ("n1", None, 5, 6, "Ok"),
+    ]
+    path = [RequestHop(*message, lost=False, carries_request=message[-1] in ("Write", "Copy")) for message in messages]
+    assert shorten_path(path, 4) == [hop for hop in path if "n3" not in (hop.source, hop.target)]
