@@ -2,7 +2,7 @@ capgame: 1
 id: quorum-overlap
 title: R + W > N
 story: A write needs 2 of 3 nodes, and a read 1. Must they meet?
-teaches: R + W = 3 can miss; R + W > 3 must meet. Change r under "strategy".
+teaches: r = 1 can miss a write. r = 2 (see "strategy") can't, as 2 + 2 > 3.
 cluster:
   regions:
     us: {nodes: n1 n2, clients: 0/s}
