@@ -281,3 +281,9 @@ def test_no_offer_of_a_shipped_level_shows_a_gap_before_the_first_fault(level):
         game = capgame.start(level, strategy=offer.name)
         for step in range(1, 12 * (until_s > 0)):
             assert not view_at(game, until_s * step / 12).differing_pairs, offer.name
+
+
+@pytest.mark.parametrize("strategy", ["raft: {}", "majority: {}", "primary-backup: {replication: async}"])
+def test_a_write_that_lost_a_race_leaves_no_gap_while_the_next_one_spreads(strategy):
+    game = start("prices", strategy, faults="", far=14)
+    assert [step for step in range(1, 400) if view_at(game, step / 20).differing_pairs] == []

@@ -3,7 +3,8 @@
 1. Only the running replicas in sight are read. While any other is out of sight, an update that none of them holds is
    left out, because its gap would reveal it.
 2. For a second after its acknowledgement, an update counts as held by a replica that hears one of its holders. Without
-   that, a healthy cluster would flicker under traffic. So does an element whose removal is not acknowledged yet.
+   that, a healthy cluster would flicker under traffic. So does an element whose removal is not acknowledged yet,
+   and a write that lost a race, while the next write spreads.
 3. An update is lost only if it can be nowhere else: not on a stopped disk, nor in a hint.
 """
 
@@ -111,12 +112,33 @@ class Sight:
                 continue
             if hides_writes:
                 ids = self._seen_writes(gap)
-            if recent := ids & self._recent | ids & self.tracker.indexes[key].doubtful:
+            index = self.tracker.indexes[key]
+            recent = ids & self._recent | ids & index.doubtful
+            if len(index.updates) > 2 and self._lost_a_race(gap):
+                recent = ids
+            if recent:
                 ids = ids - recent
                 parted = frozenset(name for name in lacking if holders.isdisjoint(self.nodes[name].hears))
                 if parted:
                     yield Standing(Mark.MISSING, holders | lacking - parted, parted), key, recent
             yield Standing(Mark.MISSING, holders, lacking), key, ids
+
+    def _lost_a_race(self, gap: Gap) -> bool:
+        """Whether the gap's older writes may have been replaced everywhere by a concurrent one.
+
+        A replica that gets the next write seems to hold them again, since a newer value stands for all earlier ones.
+        """
+        index, values = self.tracker.indexes[gap.key], self.tracker.copies[gap.key].values
+        for name in gap.holders:
+            write = index.writer(values[name])
+            if write is None or not (write.completion is None or write.id in self._recent):
+                return False
+        older = gap.ids - self._recent
+        if not (older and self.has_traffic):
+            return False
+        last = self.service.judge.history.operations[max(older) - 1]
+        rivals = (index.writer(values[name]) for name in gap.lacking)
+        return all(rival and last.called < (rival.returned or 0) for rival in rivals)
 
     def _seen_writes(self, gap: Gap) -> Set[int]:
         """A newer value stands for all earlier writes, including those that only a hidden replica ever had."""
