@@ -268,8 +268,8 @@ def test_the_button_names_every_step_that_it_takes(at, label):
     ("knobs", "rule"),
     [
         ("n: 5, r: 2, w: 4", "R + W > N: any 2 and any 4 of 5 nodes overlap."),
-        ("n: 5, r: 2, w: 3", "R + W = N: a read from 2 of 5 nodes can miss a write to 3."),
-        ("n: 4, r: 1, w: 2", "R + W < N: a read from 1 of 4 nodes can miss a write to 2."),
+        ("n: 5, r: 2, w: 3", "R + W = N: a read from 2 of 5 nodes can miss a write to 3 of them."),
+        ("n: 4, r: 1, w: 2", "R + W < N: a read from 1 of 4 nodes can miss a write to 2 of them."),
     ],
 )
 def test_a_fresh_quorum_read_says_whether_it_had_to_be(knobs, rule):

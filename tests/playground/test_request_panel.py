@@ -102,3 +102,17 @@ def test_an_ack_that_was_still_on_its_way_at_the_answer_is_left_out_first():
     ]
     path = [RequestHop(*message, lost=False, carries_request=message[-1] in ("Write", "Copy")) for message in messages]
     assert shorten_path(path, 4) == [hop for hop in path if "n3" not in (hop.source, hop.target)]
+
+
+def test_the_quorum_rule_does_not_head_another_products_request():
+    text = (
+        TWO_PRODUCTS.replace("raft", "quorum").split("faults:")[0]
+        + """requests:
+  - {at: 1s, product: safe, to: n1, op: write, key: x, value: 1}
+  - {at: 3s, product: safe, to: n1, op: read, key: x}
+  - {at: 5s, product: fast, to: n1, op: read, key: x}
+"""
+    )
+    experiment = Experiment(text).do("next", "next")
+    assert "R + W" in experiment.screen()
+    assert "R + W" not in experiment.do("next").screen()

@@ -59,7 +59,10 @@ def _question(activity: Activity) -> str:
 
 def _quorum_rule(activity: Activity) -> str:
     """On a healthy network a read is fresh even without an overlap, which would suggest that none is needed."""
-    if activity.follows_change or (sizes := last_quorums(activity.service).sizes) is None:
+    step, service = activity.last_step, activity.service
+    if activity.follows_change or step is None or step.position not in service.requests.sent:
+        return ""
+    if (sizes := last_quorums(service).sizes) is None:
         return ""
     r, w, n = sizes
     if r + w > n:
