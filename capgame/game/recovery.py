@@ -64,16 +64,10 @@ def estimate_recovery(judge: Judge, charges: Sequence[Charge], verbs: RecoveryVe
 def _is_affordable(session: Session, verbs: RecoveryVerbs) -> bool:
     """Attention refills, so each move is made as soon as it can be, the one with the earliest deadline first."""
     attention, now = session.operator.attention, session.now
-    for last, first, cost in sorted((*_window(session, verb)[::-1], VERBS[verb].cost) for verb in verbs):
+    windows = ((session.operator.times_for(VERBS[verb], 0), VERBS[verb].cost) for verb in verbs)
+    for end, first, cost in sorted((times.stop, times.start, cost) for times, cost in windows):
         at = attention.affords_at(cost, max(now, first))
-        if at is None or at > last:
+        if at is None or at >= end:
             return False
         attention, now = attention.spend(cost, at), at
     return True
-
-
-def _window(session: Session, verb: MoveKind) -> tuple[int, int]:
-    """Return the first and the last time at which the move can be made."""
-    last = session.duration - VERBS[verb].takes_us
-    window = session.level.moves.refund_window if verb == MoveKind.REFUND else None
-    return (0, last) if window is None else (window.from_us, min(last, window.until_us))

@@ -72,6 +72,16 @@ def forecast_at(level: Level, now: int) -> Forecast:
     return Forecast(tuple(faults), _crowds(level, made, causes), causes, _expected_requests(level, made, causes))
 
 
+def is_foretold(level: Level, fault: Fault, now: int) -> bool:
+    """Return whether the forecast at `now` gives a fault's kind, its target and its exact start."""
+    return any(
+        announced.certain
+        and announced.begins == TimeRange(fault.at, fault.at)
+        and [(variant.word, variant.target) for variant in announced.variants] == [(fault.word, fault.target)]
+        for announced in forecast_at(level, now).faults
+    )
+
+
 def reveals_night(level: Level) -> bool:
     """Return whether the choice page's forecast may depend on the night, which must then be drawn before it."""
     made = [announcement for announcement in level.forecast if not announcement.page]

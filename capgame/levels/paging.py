@@ -35,14 +35,14 @@ def page_calls(level: Level) -> tuple[PageCall, ...]:
     for page in level.pages:
         authored.setdefault(page.at, []).append(page.say)
     for fault in level.faults:
+        if (at := fault_page_time(fault)) is None:
+            continue
         if fault.warn_us is not None:
-            generated.setdefault(fault.at - fault.warn_us, []).append((fault.spec.symptom, None))
-        elif fault.say or not fault.unseen_us:  # generated text would give away an unseen fault
-            at = fault.at + (fault.page_us or PAGE_DELAY_US)
-            if fault.say:
-                authored_in_faults.setdefault(at, []).append(fault.say)
-            else:
-                generated.setdefault(at, []).append((fault_pager_text(fault), fault))
+            generated.setdefault(at, []).append((fault.spec.symptom, None))
+        elif fault.say:
+            authored_in_faults.setdefault(at, []).append(fault.say)
+        else:
+            generated.setdefault(at, []).append((fault_pager_text(fault), fault))
     # Order lines by their first occurrence in the file: a cause may have its own variant of a fault further down.
     file_order = [fault.say for fault in with_all_causes(level).faults]
     for at, lines in authored_in_faults.items():
@@ -51,6 +51,13 @@ def page_calls(level: Level) -> tuple[PageCall, ...]:
     calls = {at: PageCall(at, *zip(*lines, strict=True)) for at, lines in generated.items()}
     calls |= {at: PageCall(at, tuple(lines)) for at, lines in authored.items()}
     return tuple(calls[at] for at in sorted(calls) if at < level.duration_us)
+
+
+def fault_page_time(fault: Fault) -> int | None:
+    """Return when the pager mentions a fault; None for an unseen one, which generated text would give away."""
+    if fault.warn_us is not None:
+        return fault.at - fault.warn_us
+    return fault.at + (fault.page_us or PAGE_DELAY_US) if fault.say or not fault.unseen_us else None
 
 
 def page_times(level: Level) -> tuple[int, ...]:

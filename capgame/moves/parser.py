@@ -6,6 +6,7 @@ Only the verb and the number of arguments are checked here; `validation.py` chec
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -24,7 +25,7 @@ def parse_move(text: str, thing: str = "move") -> Move:
     if not words:
         raise BadInput(Problem(thing, text, tr("moves.empty"), tr("moves.for-example", example=EXAMPLE_MOVE)))
     at = None
-    if words[0].lstrip("+-.")[:1].isdigit():
+    if split_time(text)[0]:
         at = parse_instant(words.pop(0), tr("moves.time-of", thing=thing))
     if not words:
         raise BadInput(Problem(thing, text, tr("moves.no-verb"), tr("moves.for-example", example=EXAMPLE_MOVE)))
@@ -52,9 +53,15 @@ def parse_timed_move(text: str, thing: str = "move") -> Move:
     return move
 
 
+def split_time(text: str) -> tuple[str, str]:
+    """Return a command's time with the space after it, or an empty string, and the rest. Nothing is checked."""
+    match = re.match(r"\s*[-+.]*\d\S*\s*", text)
+    return (match[0], text[match.end() :]) if match else ("", text)
+
+
 def split_command(text: str) -> tuple[str, tuple[str, ...]]:
-    """Return the verb and arguments of an untimed command that is still being typed. Nothing is checked."""
-    verb, *args = text.split() or [""]
+    """Return the verb and arguments of a command that is still being typed. Nothing is checked."""
+    verb, *args = split_time(text)[1].split() or [""]
     return verb, tuple(args)
 
 

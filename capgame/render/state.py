@@ -19,6 +19,7 @@ from capgame.render.palette import DARK_PALETTE, Palette
 if TYPE_CHECKING:
     from capgame.render.copies.merge import MergeFrame
     from capgame.rewind.race import RivalSample
+    from capgame.views.shift.plan import PlanView
     from capgame.views.shift.view import Headline, ShiftView
 
 SHIFT_KEYS = (
@@ -110,6 +111,8 @@ class RenderState:
     keys: tuple[tuple[str, str], ...] = SHIFT_KEYS
     rival: RivalSample | None = None  # the run being compared with, at this time
     script: tuple[PlannedFault, ...] | None = None  # the playground's whole fault script
+    plan: PlanView | None = None
+    picks_time: bool = False  # a click anywhere on the timeline gives the move being entered its time
     actions: tuple[tuple[str, str], ...] = ()  # the playground's common actions, as (key, label)
     scored: bool = True  # False once a run on real servers has lost its score
     no_decision_left: bool = False  # the move bar says so, and offers to skip to the result

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from capgame.levels.level import Level
     from capgame.playground.state import PlaygroundState
     from capgame.rewind.race import Opponent
+    from capgame.rewind.snapshots import TimedMoves
     from capgame.tui.lookback.played_run import PlayedRun
     from capgame.tui.lookback.screen import Takeover
 
@@ -68,6 +69,7 @@ class ShiftOver(Message):
     left: bool = False
     played: PlayedRun | None = None  # for the look-back screen
     went_back: bool = False  # the run was resumed from an earlier moment
+    moves: TimedMoves = ()  # those accepted, and those that were still planned
 
 
 @dataclass

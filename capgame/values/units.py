@@ -149,6 +149,11 @@ def format_clock(us: int, *, tenths: bool = True) -> str:
     return f"{text}.{rest // TENTH_US}" if tenths else text
 
 
+def format_instant(us: int) -> str:
+    """Like `format_clock`, with tenths only between whole seconds."""
+    return format_clock(us, tenths=bool(us % SECOND_US))
+
+
 def format_rate(milli: int) -> str:
     """Format operations per 1,000 seconds as a rate: `20/s`, `0.5/s`."""
     return f"{_format_decimal(milli, PER_SECOND_MILLI)}/s"

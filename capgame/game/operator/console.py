@@ -30,10 +30,10 @@ from capgame.game.service import Service
 from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.paging import console_opens_at
 from capgame.moves import Attention, LegalMoves, Move, MoveKind, MoveStatus
-from capgame.moves.verbs import RepeatEffect
+from capgame.moves.verbs import RepeatEffect, Verb
 from capgame.nemesis.runner import Nemesis
 from capgame.sim.timeline import RANK_MOVE, Timeline
-from capgame.values.units import SECOND_US, TENTH_US, format_clock, format_duration, format_seconds
+from capgame.values.units import TENTH_US, format_duration, format_instant, format_seconds
 
 TOO_SOON = tr_lazy("console.too-soon")
 
@@ -157,8 +157,17 @@ class Operator:
             return describe_unsupported_verb(self.config.parts, move.verb)
         if why := self.too_soon(now) or self.outside_window(move.verb, now):
             return why
-        if why := self._why_pointless(move) or self.moot(move):
-            return why
+        return self._why_pointless(move) or self.moot(move) or self.too_late(move, now)
+
+    def times_for(self, verb: Verb, now: int) -> range:
+        """Return the times from `now` on at which a verb is neither outside its window nor too late."""
+        last = self.config.level.duration_us - verb.takes_us
+        if verb.name == MoveKind.REFUND and (window := self.config.level.moves.refund_window):
+            now, last = max(now, window.from_us), min(last, window.until_us)
+        return range(now, last + 1)
+
+    def too_late(self, move: Move, now: int) -> str:
+        """Return a refusal if the move would take effect after the shift, else an empty string."""
         if now + move.row.takes_us > self.config.level.duration_us:
             return tr("console.too-late", verb=move.verb, takes=format_duration(move.row.takes_us))
         return ""
@@ -175,7 +184,7 @@ class Operator:
         window = self.config.level.moves.refund_window
         if verb != MoveKind.REFUND or window is None or window.from_us <= now <= window.until_us:
             return ""
-        start, end = (format_clock(at, tenths=bool(at % SECOND_US)) for at in (window.from_us, window.until_us))
+        start, end = (format_instant(at) for at in (window.from_us, window.until_us))
         return tr("console.refunds-from", at=start) if now < window.from_us else tr("console.refunds-closed", at=end)
 
     def _why_pointless(self, move: Move) -> str:

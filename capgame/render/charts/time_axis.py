@@ -80,6 +80,11 @@ def second_at(duration: int, width: int, x: int) -> int:
     return min(at, duration) // SECOND_US
 
 
+def marker_time(duration: int, width: int, x: int) -> int:
+    """Return the last whole second whose marker is in column `x` or before it, in microseconds."""
+    return (x * duration - 1) // max(1, width - 3) // SECOND_US * SECOND_US
+
+
 def sum_outcomes(seconds: tuple[SecondView, ...]) -> tuple[int, int, int]:
     """Return the totals (ok, late or refused, wrong)."""
     return (

@@ -4,10 +4,10 @@
     ▄▄▄▄▄▄▄▄▄▄▄▄╱╱╱╱┃                          request outcomes; failures are bright
     ████████████████┃······················
     0:00──────┬─────┃──0:30──────┬─────────
-             tune scope
+    ──────▲tune scope─────────▲route eu n1─    moves, made and planned
 
-Only warnings and the level's forecast are drawn in the future. Its crowds continue the rows of the outcomes. With fewer
-than five rows, moves have no labels.
+Only warnings, the plan and the level's forecast are drawn in the future. Its crowds continue the rows of the outcomes.
+With fewer than five rows and no plan, moves are only marked on the axis.
 """
 
 from __future__ import annotations
@@ -17,16 +17,18 @@ from functools import lru_cache
 from itertools import groupby
 
 from capgame.i18n import tr
+from capgame.moves.parser import parse_move
 from capgame.render.canvas import Canvas, ClickTarget, Rect, Span
 from capgame.render.charts.forecast import draw_coming_crowds, draw_coming_faults, draw_forecast_times, forecast_height
+from capgame.render.charts.move_lane import draw_move_lane
 from capgame.render.charts.time_axis import (
     FAULT_GLYPHS,
-    MOVE_SEPARATOR,
     TimeAxis,
     draw_outcome_column,
     fault_labels,
     fault_pattern,
     label_that_fits,
+    marker_time,
     second_at,
     simultaneous_faults,
     sum_outcomes,
@@ -35,7 +37,8 @@ from capgame.render.charts.time_axis import (
 from capgame.render.state import PlannedFault, RenderState
 from capgame.render.text import text_width
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.shift.view import FaultSpan, MoveMark, ShiftView, fit_faults_in_one_lane
+from capgame.views.shift.plan import MarkerKind, MoveMarker, PlanView
+from capgame.views.shift.view import FaultSpan, ShiftView, fit_faults_in_one_lane
 
 _MIN_LABEL_SPACING = 8  # minimum cells between time labels
 
@@ -49,8 +52,8 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if canvas.width < 12:
         return
     latest_view = state.latest_view or view
-    names_moves = canvas.height >= 5
-    rows = max(1, canvas.height - 2 - names_moves)
+    has_lane = canvas.height >= (5 if state.plan is None else 3)
+    rows = max(1, canvas.height - 2 - has_lane)
     playhead_x = _view_column(view, canvas.width, view.now if state.playhead is None else state.playhead)
     _draw_faults(canvas, latest_view, playhead_x)
     for index, fault in enumerate(state.script or ()):
@@ -60,8 +63,15 @@ def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     _draw_axis(canvas, latest_view, axis_y, playhead_x)
     if not state.script:  # the playground draws its whole script instead
         _draw_forecast(canvas, latest_view, axis_y)
-    _draw_moves(canvas, latest_view, axis_y, named=names_moves)
+    for move in () if has_lane else latest_view.moves:
+        canvas.put(_view_column(view, canvas.width, move.at), axis_y, "▲", canvas.palette.you, bold=True)
     _draw_playhead(canvas, playhead_x, axis_y)
+    if has_lane:
+        _draw_moves(canvas, latest_view, state.plan)
+    if state.picks_time:
+        times = [("time", str(marker_time(view.duration, canvas.width, x))) for x in range(canvas.width)]
+        for y in range(canvas.height):
+            canvas.set_click_targets(0, y, times)
 
 
 def _draw_forecast(canvas: Canvas, view: ShiftView, axis_y: int) -> None:
@@ -268,38 +278,15 @@ def _is_label_covered(canvas: Canvas, view: ShiftView, x: int, length: int, play
     return any(x - 1 <= mark <= x + length for mark in [*marks, playhead_x])
 
 
-def _draw_moves(canvas: Canvas, view: ShiftView, axis: int, *, named: bool) -> None:
-    palette = canvas.palette
-    for move in view.moves:
-        canvas.put(_view_column(view, canvas.width, move.at), axis, "▲", palette.you, bold=True)
-    for start, moves in _group_move_labels(view, canvas.width) if named else ():
-        dots = Span(MOVE_SEPARATOR, palette.muted)
-        labels = [Span(move.label, palette.you if move.done else palette.muted) for move in moves]
-        canvas.put_spans(start, axis + 1, *[span for label in labels for span in (dots, label)][1:])
-
-
-def _group_move_labels(view: ShiftView, width: int) -> list[tuple[int, list[MoveMark]]]:
-    """Return `(start column, moves)` for each label. Moves whose labels would overlap share one."""
-    groups: list[tuple[int, int, list[MoveMark]]] = []  # (start column, end column, moves)
-    for move in view.moves:
-        moves: list[MoveMark] = [move]
-        begin, end = _label_extent(view, width, moves)
-        while groups and begin <= groups[-1][1] + 1:
-            moves = [*groups.pop()[2], *moves]
-            begin, end = _label_extent(view, width, moves)
-            while end >= width and len(moves) > 1:  # drop the oldest moves first
-                moves = moves[1:]
-                begin, end = _label_extent(view, width, moves)
-        groups.append((begin, end, moves))
-    return [(begin, moves) for begin, _, moves in groups]
-
-
-def _label_extent(view: ShiftView, width: int, moves: list[MoveMark]) -> tuple[int, int]:
-    """Return the start and end columns of the shared label for `moves`."""
-    length = text_width(MOVE_SEPARATOR.join(move.label for move in moves))
-    middle = (_view_column(view, width, moves[0].at) + _view_column(view, width, moves[-1].at)) // 2
-    begin = max(1, min(middle - length // 2, width - 1 - length))
-    return begin, begin + length
+def _draw_moves(canvas: Canvas, view: ShiftView, plan: PlanView | None) -> None:
+    markers = [
+        MoveMarker(move.at, parse_move(move.label), MarkerKind.DONE if move.done else MarkerKind.PENDING)
+        for move in view.moves
+    ]
+    if markers or plan:
+        axis = TimeAxis(1, canvas.width - 3, view.duration)
+        planned, caption = (plan.markers, plan.attention) if plan else ((), "")
+        draw_move_lane(canvas, canvas.height - 1, axis, [*markers, *planned], caption)
 
 
 def _draw_playhead(canvas: Canvas, x: int, axis: int) -> None:

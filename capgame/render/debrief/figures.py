@@ -26,12 +26,16 @@ def title_text(report: DebriefView) -> StyledText:
     return [Span(tr("screens.debrief"), bold=True), f"  {report.title}  ", Span(run, "muted")]
 
 
-def score_text(report: DebriefView) -> StyledText:
+def score_text(report: DebriefView, last_score: int | None = None) -> StyledText:
     """Return the level's number, the stars and the score. An abandoned shift has a note instead of stars."""
     number = Span(f"{report.level_number}  ", "muted")
     if not report.is_finished:
         return [number, Span(f"{tr('screens.not-counted')} {report.score}", "muted")]
-    return [number, stars_text(report.stars, hollow=report.rewound), Span(f" {report.score}", bold=True)]
+    score = [number, stars_text(report.stars, hollow=report.rewound), Span(f" {report.score}", bold=True)]
+    if last_score is None:
+        return score
+    gain = report.score - last_score
+    return [*score, Span("  " + tr("planner.since-last", points=f"{gain:+}"), "unanswered" if gain < 0 else "ok")]
 
 
 def offers_text(offers: Sequence[OfferView], label: str) -> StyledText:

@@ -54,18 +54,10 @@ def has_side_panel(width: int, view: ShiftView) -> bool:
 def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -> ShiftLayout:
     tall = height >= TALL_ROWS
     wide = width >= WIDE_COLUMNS
-    top_rows, timeline_rows = top_bar_height(view), 5 if tall else 3
-    uses_timeline = state.playhead is not None or any(fault.selected for fault in state.script or ())
-    if view.is_experiment and view.is_simple and not uses_timeline:
-        timeline_rows = 0
+    top_rows, timeline_rows = top_bar_height(view), _timeline_height(view, state, tall=tall)
     min_headline_rows = MAX_TEXT_ROWS
     if not view.is_playground:
         min_headline_rows += 1  # for an alert's keys, so that the map stays where it is
-        if not tall and len(view.regions) > 2 and not view.forecast:  # stacked regions need the axis's row
-            timeline_rows -= 1
-    if view.forecast:  # a row for each crowd, as far as the map can spare them
-        crowd_count = len(view.forecast.crowds)
-        timeline_rows += min(2, max(0, crowd_count - 2)) if tall else crowd_count > 1
     has_side = has_side_panel(width, view)
     full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
@@ -74,10 +66,18 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     map_top = top_rows + min_headline_rows  # a longer prompt covers the map, which must not move while picking on it
     action_rows = int(bool(state.actions))
     map_bottom = height - timeline_rows - action_rows - move_rows - command_rows - 1
+    needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
+    if state.plan is not None and not tall:  # its lane takes a row from the map, or else from the controls
+        timeline_rows += 1
+        if map_bottom - map_top > needed or move_rows + command_rows < 2:
+            map_bottom -= 1
+        elif not command_rows or state.command.open or state.command.text or state.command.refused:
+            move_rows -= 1
+        else:
+            command_rows = 0
     makes_room = state.headline is not None and state.headline.makes_room
     # The map matters more.
     spare_rows = max(0, timeline_rows - 1) if not tall and (state.selected or makes_room) else 0
-    needed = max(MIN_MAP_HEIGHT, min_map_height(tuple((region.name, region.nodes) for region in view.regions)))
     if makes_room:
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
     if view.forecast:  # the player is planning from it, so it gives up only what the map can't do without
@@ -101,6 +101,18 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         command=Rect(0, y + timeline_rows + action_rows + move_rows, width, 1) if command_rows else None,
         keys=Rect(0, height - 1, width, 1),
     )
+
+
+def _timeline_height(view: ShiftView, state: RenderState, *, tall: bool) -> int:
+    uses_timeline = state.playhead is not None or any(fault.selected for fault in state.script or ())
+    if view.is_experiment and view.is_simple and not uses_timeline:
+        return 0
+    crowd_count = len(view.forecast.crowds) if view.forecast else 0  # each gets a row, as far as the map can spare it
+    if tall:
+        return 5 + min(2, max(0, crowd_count - 2))
+    if len(view.regions) > 2 and not (view.forecast or view.is_playground):  # stacked regions need the axis's row
+        return 2
+    return 3 + (crowd_count > 1)
 
 
 def with_risk_note(view: ShiftView, state: RenderState) -> RenderState:

@@ -42,6 +42,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import record_tutorial
+from capgame.tui.progress.last_attempts import LastAttempt, LastAttempts
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
@@ -70,6 +71,7 @@ class Navigator:
         self.campaign = self._player_campaign = campaign
         self.home_screen = home_screen
         self._skip_home = skip_home
+        self._attempts = LastAttempts()
         self._placeholder: Level | None = None  # selected only because a command opened on another screen
         self._briefing: Screen[None] | None = None  # the briefing opened last
         self._watching = False  # the current or last shift was only watched
@@ -197,6 +199,7 @@ class Navigator:
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
             race=None if watch else campaign.race(seed), lesson=lesson,
+            last_moves=self._attempts.get(campaign.level, seed, campaign.offer).moves,
         )  # fmt: skip
 
     async def follow_link(self, text: str) -> None:
@@ -367,7 +370,9 @@ class Navigator:
             self.campaign = self._campaign_for_recorded(past.config.level)
         elif message.is_other_run:
             self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
-        shift = ShiftScreen(self.campaign.level, past.config.offer.name, race=race, start=start)
+        level, offer = self.campaign.level, past.config.offer.name
+        last_moves = self._attempts.get(level, past.config.seed, offer).moves
+        shift = ShiftScreen(level, offer, race=race, start=start, last_moves=last_moves)
         previous_screen, points = self._app.screen, rewind.points
 
         def restore_earlier_run(_: None) -> None:
@@ -487,11 +492,15 @@ class Navigator:
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             self._show_save_warning()
+        last_score = self._attempts.get(campaign.level, result.seed, result.offer).score
+        if not (message.watched or self._borrowed):
+            attempt = LastAttempt(message.moves, None if message.left else result.score)
+            self._attempts.record(campaign.level, result.seed, result.offer, attempt)
         next_level, opponent = campaign.next_level(), campaign.opponent
         analysis = DebriefAnalysis(
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
-            went_back=message.went_back, earlier=earlier,
+            went_back=message.went_back, earlier=earlier, last_score=last_score,
             opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once

@@ -49,7 +49,7 @@ class DebriefAnalysis:
 
     `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
     what the run would have come to. `earlier` are the player's previous attempts, and `opponent` is a shared run of
-    this night that they tried to beat.
+    this night that they tried to beat. `last_score` is that of the last attempt at this night with this strategy.
     """
 
     def __init__(
@@ -66,11 +66,12 @@ class DebriefAnalysis:
         went_back: bool = False,
         earlier: Sequence[RecentRun] = (),
         opponent: Opponent | None = None,
+        last_score: int | None = None,
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
-        self._went_back = went_back
+        self._went_back, self.last_score = went_back, last_score
         self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None

@@ -126,7 +126,7 @@ class DebriefScreen(WidgetScreen):
         return title_text(self.report)
 
     def title_note(self) -> StyledText:
-        return score_text(self.report)
+        return score_text(self.report, self._findings.last_score)
 
     def compose_body(self) -> ComposeResult:
         if self.page is DebriefPage.DETAILS:
@@ -218,7 +218,7 @@ class DebriefScreen(WidgetScreen):
             return name in ("go_on", "down", "case", "share", "help", "back") or name.startswith("page.")
         can_go_back = self._played is not None and bool(level.moves.allow) and self._result.stars < 3
         return {
-            "same_night": self._returns_to_move,
+            "same_night": self._returns_to_move or (can_go_back and bool(self._result.moves_done)),
             "again": bool(level.causes),
             "look_back": can_go_back and not self._returns_to_move,
             "plan": bool(level.plan_knobs) and not self._returns_to_choice,

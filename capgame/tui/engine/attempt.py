@@ -2,6 +2,9 @@
 
 Every session starts in `_open_run`, every move passes through `submit`, and every pause calls `_on_pause`; subclasses
 hook in there. Rewinding discards what came later: the run that continues is defined by the seed and the moves kept.
+
+A planned move is submitted when the clock leaves its time, so it can still be changed during a pause at that time. A
+rewind makes it wait again.
 """
 
 from __future__ import annotations
@@ -15,10 +18,11 @@ from capgame.game.operator.console import MoveResponse
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.moves import Move
+from capgame.moves.plan import MovePlan
 from capgame.rewind.past import Moment, RewindableRun, submitted_moves
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.abilities import RunAbility
-from capgame.tui.engine.autopause import AutoPause
+from capgame.tui.engine.autopause import AutoPause, PauseReason
 from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.rewind_history import RewindHistory, RewindPoint, current_moment
 from capgame.tui.engine.run_host import RunHost
@@ -49,6 +53,7 @@ class SuspendedRun(NamedTuple):
     live: LiveRun
     points: tuple[RewindPoint, ...]
     rewound_to: Moment
+    plan: MovePlan
 
 
 class ShiftAttempt:
@@ -56,6 +61,8 @@ class ShiftAttempt:
 
     `start` is a moment to resume from, or a run that is already open.
     """
+
+    plan = MovePlan()
 
     def __init__(
         self,
@@ -93,11 +100,40 @@ class ShiftAttempt:
     async def frame(self, real_us: int, limit_us: int | None = None) -> None:
         """Advance by one frame of `real_us`, but not beyond the simulated time `limit_us`."""
         live, was_running = self.live, self.live.running
-        await live.frame(real_us, limit_us)
+        if was_running and not live.busy:
+            await self._submit_planned()
+        await live.frame(real_us, min(filter(None, (limit_us, self.plan.next_time)), default=None))
         if live.busy or live is not self.live:
             return
         if was_running and live.paused:
             self._on_pause()
+
+    async def step(self) -> None:
+        """Advance to the next visible event or planned move."""
+        if await self._submit_planned():
+            await self.live.step(self.plan.next_time)
+
+    def set_plan(self, plan: MovePlan) -> None:
+        self._discard_suspended()
+        self.plan = plan
+
+    @property
+    def intended_moves(self) -> TimedMoves:
+        """The accepted moves, and then those that are still planned."""
+        accepted = ((record.at, record.move) for record in self.live.session.operator.records if record.accepted)
+        return *accepted, *self.plan.waiting.values()
+
+    async def _submit_planned(self) -> bool:
+        """Submit the moves that are planned for now. If one is refused, pause and return False."""
+        session = self.live.session
+        while self.plan.next_time == session.now:
+            self.plan, move = self.plan.take(len(session.operator.records))
+            response = await self.submit(move)
+            if not response.accepted:
+                message = tr("planner.refused", move=move.text, why=response.why)
+                self.live.pause_with(PauseReason("refused", session.now, message))
+                return False
+        return True
 
     def prepare_rewind(self, deadline: float) -> bool:
         """Prepare rewind points until `deadline` (`time.perf_counter`). Return whether work remains."""
@@ -119,7 +155,7 @@ class ShiftAttempt:
         `loss` describes what is lost if the run ends now, and `split` the split brain; each is empty if there is none.
         `loss` is None while it is unknown. A loss that becomes known during a split-brain pause updates that pause.
         """
-        if self.live.skips_to_result or not (self.live.running or self.live.paused_for("split")):
+        if self.live.skips_to_result or self.live.runs_plan or not (self.live.running or self.live.paused_for("split")):
             return False
         conditions = {"split": split} if loss is None else {"split": split, "loss": loss}  # the last entry wins
         reasons = [
@@ -202,7 +238,7 @@ class ShiftAttempt:
         """
         await self.live.wait_idle()
         if tentative and self._suspended is None:
-            self._suspended = SuspendedRun(self.live, self.rewind.points, moment)
+            self._suspended = SuspendedRun(self.live, self.rewind.points, moment, self.plan)
         elif not tentative:
             self._discard_suspended()
         return await self._rewind_to_point(self.rewind.point_at(moment))
@@ -219,7 +255,7 @@ class ShiftAttempt:
         suspended, self._suspended = self.suspended, None
         if suspended is not None:
             self._run_host.close(self.live)
-            self.live = suspended.live
+            self.live, self.plan = suspended.live, suspended.plan
             self.rewind.restore(suspended.points)
 
     def _discard_suspended(self) -> None:
@@ -238,6 +274,7 @@ class ShiftAttempt:
         undone = [record.move.text for record in later_records if record.accepted]
         old, session = self.live, self.rewind.take_session(point, self._moves)
         session.shown = old.session.shown
+        self.plan = self.plan.rewound(len(session.operator.records))
         self._settled = False
         self.live = self._open_run(session, point.autopause.copy())
         self.live.speed, self.live.holds = old.speed, old.holds  # keep the player's playback state

@@ -25,11 +25,10 @@ from dataclasses import dataclass, field, replace
 
 from capgame.game.session import Session
 from capgame.i18n import join_sentences, tr
-from capgame.levels.forecast import forecast_at
+from capgame.levels.forecast import is_foretold
 from capgame.levels.paging import may_hide_fault
 from capgame.moves import MoveKind
 from capgame.moves.verbs import NodeDuty
-from capgame.nemesis.variation import TimeRange
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import SECOND_US
 from capgame.views.forecast.builder import forecast_view
@@ -52,8 +51,8 @@ PERSISTENT_OUTAGE_US = 8_000_000
 class PauseReason:
     """Why the clock paused automatically.
 
-    `kind` is "page", "found" (a finding), "failed" (a move), "fall" (an outage), "split", "loss", "aftermath" or
-    "forecast". `message` is the text to show or, for an outage, the group's name.
+    `kind` is "page", "found" (a finding), "failed" (a move), "fall" (an outage), "split", "loss", "aftermath",
+    "forecast" or "refused" (a planned move). `message` is the text to show or, for an outage, the group's name.
     """
 
     kind: str
@@ -256,12 +255,8 @@ def _refuses_by_choice(session: Session) -> bool:
 
 def _was_announced(session: Session) -> bool:
     """Return whether faults are active, and the forecast gave the exact start of each beforehand."""
-    starts = [active.began for active in session.nemesis.active] if session.level.forecast else []
-    return bool(starts) and all(
-        sum(fault.certain and fault.begins == TimeRange(at, at) for fault in forecast_at(session.level, at - 1).faults)
-        >= starts.count(at)
-        for at in starts
-    )
+    faults = [active.fault for active in session.nemesis.active]
+    return bool(faults) and all(is_foretold(session.level, fault, fault.at - 1) for fault in faults)
 
 
 def _event_count(session: Session) -> int:

@@ -57,6 +57,7 @@ class LiveRun:
         self.holds: set[str] = set()
         self.stop_at_us: int | None = None  # a moment that the player chose; any earlier pause cancels it
         self.skipping = False  # until the next pause
+        self.runs_plan = False  # during this skip, only findings and moves that go wrong cause a pause
         self._paused_us = MIN_READING_US  # real time since the last message appeared
         self._paused_unexpectedly = False  # paused automatically, with no pause key since
         self._absorbed_after: int | None = None  # how many moves had been made when the pause key was absorbed
@@ -141,9 +142,9 @@ class LiveRun:
         self._paused_unexpectedly = False
         self._absorbed_after = None
 
-    def skip(self, until: int | None) -> None:
+    def skip(self, until: int | None, *, runs_plan: bool = False) -> None:
         """Skip to the time `until` or an earlier pause. With None, skip to the end without pausing."""
-        self.skipping, self.stop_at_us = True, until
+        self.skipping, self.stop_at_us, self.runs_plan = True, until, runs_plan
 
     @property
     def skips_to_result(self) -> bool:
@@ -151,7 +152,7 @@ class LiveRun:
 
     def _end_skip(self) -> None:
         if self.skipping:
-            self.skipping, self._carried_us = False, 0
+            self.skipping, self.runs_plan, self._carried_us = False, False, 0
 
     def pause_with(self, reason: PauseReason) -> None:
         """Pause automatically, and show the affected product if the reason names one."""
@@ -182,8 +183,8 @@ class LiveRun:
         deadline = time.perf_counter() + real_us * SIMULATION_FRAME_SHARE / 1_000_000
         await self._run_and_wait(lambda: self._advance(until, deadline))
 
-    async def step(self) -> None:
-        await self.run(lambda: step_to_next_event(self.session))
+    async def step(self, limit_us: int | None = None) -> None:
+        await self.run(lambda: step_to_next_event(self.session, limit_us))
 
     async def run(self, job: SessionJob) -> None:
         """Run a job that advances the session, unless the run is over or busy."""
@@ -224,7 +225,7 @@ class LiveRun:
     async def _advance(self, until: int, deadline: float) -> None:
         """Advance to `until`, stopping early at a page or when the real-time `deadline` passes."""
         session, since = self.session, self.session.now
-        page_us = None if self.skips_to_result else self.autopause.next_page_time(session, until)
+        page_us = self._next_page_time(until)
         until = until if page_us is None else page_us
         while session.now < until:
             await session.advance(min(session.now + ADVANCE_SLICE_US, until))
@@ -233,12 +234,21 @@ class LiveRun:
         if self.skips_to_result:
             return
         reason = self.autopause.check_page(session) if session.now == page_us else None
-        reason = self.autopause.check_outage(session) or reason
-        reason = reason or self.autopause.check_failed_move(session, since) or self.autopause.check_aftermath(session)
+        if self.runs_plan:
+            reason = reason or self.autopause.check_failed_move(session, since)
+        else:
+            reason = self.autopause.check_outage(session) or reason or self.autopause.check_failed_move(session, since)
+            reason = reason or self.autopause.check_aftermath(session)
         if reason is not None:  # otherwise keep any manual pause made meanwhile
             self.pause_with(reason)
         elif session.now == self.stop_at_us and session.now < session.duration:
             self.set_running(False)
+
+    def _next_page_time(self, until: int) -> int | None:
+        if self.runs_plan:
+            page = [until] if until == self.stop_at_us and until < self.session.duration else []
+            return min(page + self.session.discovery.reports(self.session.now, until), default=None)
+        return None if self.skips_to_result else self.autopause.next_page_time(self.session, until)
 
     async def _settle(self, deadline: float) -> None:
         """Go on settling until the real-time `deadline` passes."""

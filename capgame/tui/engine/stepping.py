@@ -23,9 +23,9 @@ MAX_STEP_US = 1_000_000
 _ROUTINE_KINDS = (MessageKind.HEARTBEAT, MessageKind.ACK)
 
 
-async def step_to_next_event(session: Session) -> None:
+async def step_to_next_event(session: Session, limit_us: int | None = None) -> None:
     """Advance until a fault starts, the pager shows a line or a new message is halfway to its target."""
-    since, until = session.now, min(session.now + MAX_STEP_US, session.duration)
+    since, until = session.now, min(session.now + MAX_STEP_US, limit_us or session.duration)
     while session.now < until and not _has_visible_event(session, since):
         await session.advance(min(session.now + STEP_US, until))
         until = min([until, *_message_midpoints(session, since)])

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from capgame.i18n import tr, tr_lazy
+from dataclasses import replace
+
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.nemesis.descriptions import fault_label, fault_tag
 from capgame.nemesis.faults import Fault
@@ -10,16 +12,9 @@ from capgame.nemesis.kinds import FAULTS
 from capgame.playground import fault_list
 from capgame.playground.fault_list import raw_faults, replace_fault
 from capgame.render.state import PlannedFault
+from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.values.units import SECOND_US, format_clock, format_duration
-from capgame.views.shift.view import Headline, KeySuggestion
-
-FAULT_KEYS = (
-    ("↵", tr_lazy("keys.change-it")),
-    ("<", tr_lazy("keys.earlier")),
-    (">", tr_lazy("keys.later")),
-    ("del", tr_lazy("keys.remove-it")),
-    ("esc", tr_lazy("keys.cancel")),
-)
+from capgame.views.shift.view import Headline
 
 
 def timeline_faults(level: Level, selected: int | None) -> tuple[PlannedFault, ...]:
@@ -42,7 +37,7 @@ def selected_fault_banner(fault: PlannedFault) -> Headline:
     description = (
         tr("sandbox.from-on", begins=begins) if fault.ends is None else tr("sandbox.from-to", begins=begins, ends=ends)
     )
-    return Headline(fault.label.upper(), "you", description, tuple(KeySuggestion(*key) for key in FAULT_KEYS))
+    return Headline(fault.label.upper(), "you", description, MARKER_SUGGESTIONS)
 
 
 def adjacent_fault(level: Level, selected: int | None, delta: int) -> int | None:
@@ -51,10 +46,16 @@ def adjacent_fault(level: Level, selected: int | None, delta: int) -> int | None
     return order[(order.index(selected if selected in order else None) + delta) % len(order)]
 
 
+def with_moved_fault(level: Level, index: int, by_us: int) -> Level:
+    faults = list(level.faults)
+    faults[index] = replace(faults[index], at=max(0, min(level.duration_us - SECOND_US, faults[index].at + by_us)))
+    return replace(level, faults=tuple(faults))
+
+
 def move_fault(text: str, level: Level, index: int, by_us: int) -> tuple[str, int]:
     """Return the level's text with a fault moved, and the earliest time that this affects."""
     old_us = level.faults[index].at
-    at = max(0, min(level.duration_us - SECOND_US, old_us + by_us))
+    at = with_moved_fault(level, index, by_us).faults[index].at
     return replace_fault(text, index, {**raw_faults(text)[index], "at": format_duration(at)}), min(old_us, at)
 
 

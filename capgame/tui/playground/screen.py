@@ -99,37 +99,6 @@ class PlaygroundScreen(ShiftScreen):
             )
             for word in _FAULT_SPECS
         ),
-        Binding(
-            "up",
-            "build('before')",
-            tr_lazy("keys.previous-fault"),
-            tooltip=tr_lazy("keys.choose-a-fault"),
-            id="build.before",
-        ),
-        Binding(
-            "down", "build('next')", tr_lazy("keys.next-fault"), tooltip=tr_lazy("keys.choose-a-fault"), id="build.next"
-        ),
-        Binding(
-            "less_than_sign",
-            "build('earlier')",
-            tr_lazy("keys.a-second-earlier"),
-            tooltip=tr_lazy("keyhelp.shift-fault"),
-            id="build.earlier",
-        ),
-        Binding(
-            "greater_than_sign",
-            "build('later')",
-            tr_lazy("keys.a-second-later"),
-            tooltip=tr_lazy("keyhelp.shift-fault"),
-            id="build.later",
-        ),
-        Binding(
-            "delete",
-            "build('drop')",
-            tr_lazy("keys.remove-it"),
-            tooltip=tr_lazy("keyhelp.remove-fault"),
-            id="build.drop",
-        ),
         Binding("E", "drafts", tr_lazy("playground.key-drafts"), id="build.drafts"),
         Binding(ALL_ACTIONS_KEY, "all_actions", tr_lazy("playground.key-all"), id="build.all"),
         Binding(
@@ -239,6 +208,8 @@ class PlaygroundScreen(ShiftScreen):
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         if action == "product" and self.is_mounted:  # with a single product, the digits open the nodes' menus
             action = "node"
+        if action == "marker":  # here they are faults
+            action = "build"
         return action != "hint" and super().check_action(action, parameters)
 
     def listed_bindings(self) -> list[Binding]:
@@ -249,6 +220,12 @@ class PlaygroundScreen(ShiftScreen):
     def action_details(self) -> None:
         super().action_details()
         self.workshop.shows_everything = self._live_view.shows_everything
+
+    async def action_marker(self, command: str) -> None:
+        await self.workshop.run_command(command)
+
+    async def drag_marker(self, index: int, by_us: int, *, drops: bool) -> None:
+        await self.workshop.drag_fault(index, by_us, drops=drops)
 
     def action_try(self) -> None:
         """Open an experiment as a new playground. This one is kept among the earlier ones."""

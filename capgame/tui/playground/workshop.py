@@ -45,6 +45,7 @@ from capgame.tui.playground.fault_script import (
     remove_fault,
     selected_fault_banner,
     timeline_faults,
+    with_moved_fault,
 )
 from capgame.tui.playground.form import FormDefinition, FormState
 from capgame.tui.playground.form_screen import FormScreen
@@ -57,14 +58,13 @@ from capgame.tui.playground.request_panel import RequestSelection
 from capgame.tui.playground.saving import LevelSaver
 from capgame.tui.playground.setup_form import SetupForm, StrategyForm
 from capgame.tui.playground.step_comparison import StepComparisonScreen
+from capgame.tui.shift.markers import NUDGES_US
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.help_screen import HelpScreen
-from capgame.values.units import SECOND_US, TENTH_US
+from capgame.values.units import TENTH_US
 from capgame.views.experiment.steps import list_steps
 from capgame.views.shift.view import Headline
-
-FAULT_SHIFT_US = {"earlier": -SECOND_US, "later": SECOND_US}
 
 
 class Workshop:
@@ -307,6 +307,18 @@ class Workshop:
         if index != self.selected_fault:
             self.select_fault(index)
 
+    async def drag_fault(self, index: int, by_us: int, *, drops: bool) -> None:
+        """Show a fault away from its time or, with `drops`, leave it there."""
+        await self.pause()
+        if not drops:
+            self.state.script = timeline_faults(with_moved_fault(self._level, index, by_us), index)
+            self.selected_fault, self.state.banner = index, selected_fault_banner(self.state.script[index])
+            self._screen.repaint()
+            return
+        self.select_fault(index)
+        if by_us:
+            await self._apply_fault_edit(*move_fault(self._text, self._level, index, by_us))
+
     def close_banner(self) -> bool:
         """Deselect the fault or dismiss the notice, and return whether there was one. The night's result stays."""
         is_open = self.selected_fault is not None or not (self.state.banner is None or self._screen.live.over)
@@ -333,8 +345,8 @@ class Workshop:
             keys = raw_faults(self._text)[index]
             form = fault_form(self._screen, self._text, self.state.focused_node, index)
             self._show_form(form, answers_for_fault(keys), lambda answers: self.apply_text(form.updated_text(answers)))
-        elif command in FAULT_SHIFT_US:
-            await self._apply_fault_edit(*move_fault(self._text, self._level, index, FAULT_SHIFT_US[command]))
+        elif command in NUDGES_US:
+            await self._apply_fault_edit(*move_fault(self._text, self._level, index, NUDGES_US[command]))
         elif command == "drop":
             await self._apply_fault_edit(*remove_fault(self._text, self._level, index))
 

@@ -11,9 +11,16 @@ from textual.widgets import Input
 
 from capgame.i18n import tr, tr_lazy
 from capgame.moves import LegalMoves, Move
+from capgame.moves.parser import split_time
 from capgame.moves.validation import complete_command
 from capgame.tui.messages import CodePasted
 from capgame.values.units import SECOND_US
+
+
+def complete_line(text: str, legal_moves: LegalMoves) -> list[str]:
+    """Return the completions of a command, which may follow a time."""
+    time, command = split_time(text)
+    return [time + line for line in complete_command(command, legal_moves)] if not time[-1:].strip() else []
 
 
 class MoveSuggester(Suggester):
@@ -24,7 +31,7 @@ class MoveSuggester(Suggester):
         self._legal_moves = legal_moves
 
     async def get_suggestion(self, value: str) -> str | None:
-        return next(iter(complete_command(value, self._legal_moves())), None) if value else None
+        return next(iter(complete_line(value, self._legal_moves())), None) if value else None
 
 
 class MoveCommandLine(Input, inherit_bindings=True):
@@ -77,7 +84,7 @@ class MoveCommandLine(Input, inherit_bindings=True):
         move = self._parse(self.value)
         if move is not None:
             return tr("game.price", price="◆" * move.cost or tr("game.nothing"), seconds=move.row.takes_us / SECOND_US)
-        return " · ".join(line.rpartition(" ")[2] for line in complete_command(self.value, self.legal_moves))
+        return " · ".join(line.rpartition(" ")[2] for line in complete_line(self.value, self.legal_moves))
 
     def on_paste(self, event: events.Paste) -> None:
         """Pass a pasted share code to the app instead of inserting it."""
@@ -106,7 +113,7 @@ class MoveCommandLine(Input, inherit_bindings=True):
 
     def action_complete(self) -> None:
         """Insert the first completion and a space."""
-        completions = complete_command(self.value, self.legal_moves)
+        completions = complete_line(self.value, self.legal_moves)
         if completions:
             self.value = completions[0] + " "
             self.cursor_position = len(self.value)

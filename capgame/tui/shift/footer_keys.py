@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from capgame.i18n import tr_lazy
-from capgame.render.actions import HINT, INSPECT, SKIP, STEP
+from capgame.render.actions import ADOPT, HINT, INSPECT, RUN_PLAN, SKIP, STEP
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
+from capgame.views.shift.plan import PlanView
 from capgame.views.shift.view import ShiftView
 
 REWIND_KEY, AGAIN_KEY = ("backspace", tr_lazy("keys.rewind")), ("ctrl+r", tr_lazy("keys.again"))
@@ -49,6 +50,14 @@ PICKING_KEYS = (
     ("esc", tr_lazy("keys.take-back")),
     HELP_KEY,
 )
+LATER_KEY = ("→", tr_lazy("planner.key-later"))
+TIME_KEYS = (
+    ("↵", tr_lazy("planner.key-plan")),
+    ("←→", tr_lazy("planner.key-second")),
+    ("↑↓", tr_lazy("planner.key-five")),
+    ("0–9", tr_lazy("planner.key-type")),
+    *PICKING_KEYS[2:],
+)
 TYPING_KEYS = (
     ("↵", tr_lazy("keys.run")),
     ("tab", tr_lazy("keys.complete")),
@@ -81,6 +90,14 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool
         keys.append(RECALL_KEY)
     details = ("*", tr_lazy("display.show-all" if view.is_simple else "display.show-less"))
     return (*keys, *(() if shows_both and narrow else (details,)), *TRAILING_KEYS)
+
+
+def with_plan_keys(keys: KeyHints, plan: PlanView) -> KeyHints:
+    """Put the plan's keys after the first hint, in place of those for stepping through the night."""
+    own: list[tuple[str, str]] = [ADOPT] if plan.has_outlines else []
+    own += [RUN_PLAN, ("↑↓", tr_lazy("planner.key-edit"))] if plan.has_moves else []
+    replaced = (SKIP, STEP, RECALL_KEY) if plan.has_moves else ()
+    return (keys[0], *own, *(key for key in keys[1:] if key not in replaced))
 
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:

@@ -25,11 +25,13 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.live_view import describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.introduction import introduction_headline
+from capgame.tui.shift.markers import MARKER_SUGGESTIONS
 from capgame.tui.shift.move_draft import NUMERIC_ARGUMENTS, MoveDraft
-from capgame.values.units import format_clock, format_seconds
+from capgame.values.units import format_clock, format_instant, format_seconds
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.pager import read_page
+from capgame.views.shift.plan import PlanView, describe_timed_move
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 BACK_SUGGESTION, HINT_SUGGESTION = (
@@ -37,6 +39,7 @@ BACK_SUGGESTION, HINT_SUGGESTION = (
     KeySuggestion(*HINT),
 )
 CONFIRM_SUGGESTION = KeySuggestion("↵", tr_lazy("game.do-it"))
+_TROUBLE_TAGS = {"aftermath": "aftermath.tag", "failed": "game.move-failed", "refused": "game.refused"}
 _MAX_SUGGESTIONS = 5
 _KNOBS_PER_PAGE = 7
 _MAX_ALTERNATIVES = 2  # candidates that stay beside the key that confirms
@@ -89,6 +92,25 @@ def choose_headline(
         return _opening_headline(view, width, new_details, coach=coach)
     stopped = _paused_headline(view, run, brief=brief)
     return add_move_suggestions(stopped, view, run, width) if offers_moves and stopped.mood == "trouble" else stopped
+
+
+def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Headline | None:
+    """Describe the planned move that is being entered or is selected, if there is one."""
+    if entered := input_state.timed_move:
+        (at, move), suggestions = entered, () if problem else (KeySuggestion("↵", tr("planner.key-plan")),)
+        return _planned_move_headline(at, move, plan, problem)._replace(suggestions=suggestions)
+    if (marker := plan.selected) and input_state.mode is InputMode.IDLE:
+        return _planned_move_headline(marker.at, marker.move, plan, "")._replace(suggestions=MARKER_SUGGESTIONS)
+    return None
+
+
+def _planned_move_headline(at: int, move: Move, plan: PlanView, problem: str) -> Headline:
+    sentence = join_sentences(
+        tr("planner.takes-effect", at=format_instant(at + move.row.takes_us)),
+        plan.shortage or (plan.attention and tr("planner.plan-needs", needs=plan.attention)),
+        tr("preview.risk-general", updates=tr("preview.updates")) if move.row.irreversible else "",
+    )
+    return Headline(describe_timed_move(at, move).upper(), "you", problem or sentence)
 
 
 def has_prompt(input_state: InputState) -> bool:
@@ -166,14 +188,12 @@ def _paused_headline(view: ShiftView, run: LiveRun, *, brief: bool) -> Headline:
             suggestions,
             makes_room=PARAGRAPH_BREAK in reason.message,  # a probe's findings arrived with the page
         )
-    if reason is not None and reason.kind == "aftermath":
-        return Headline(tr("aftermath.tag"), "trouble", reason.message, suggestions)
+    if reason is not None and reason.kind in _TROUBLE_TAGS:
+        return Headline(tr(_TROUBLE_TAGS[reason.kind]), "trouble", reason.message, suggestions)
     if reason is not None and reason.kind == "forecast":
         return Headline(tr("forecast.title"), "you", join_sentences(reason.message, view.aftermath), suggestions)
     if reason is not None and reason.kind == "found":
         return Headline(tr("game.found"), "you", reason.message, suggestions, makes_room=True)
-    if reason is not None and reason.kind == "failed":
-        return Headline(tr("game.move-failed"), "trouble", reason.message, suggestions)
     if reason is not None and reason.kind == "fall":
         explanation = tr("game.under-half-explanation", who=reason.message)
         if headline.mood != "trouble":

@@ -16,11 +16,13 @@ from capgame.game.operator.console import MoveRecord
 from capgame.game.operator.rules import check_move
 from capgame.i18n import tr
 from capgame.moves import VERBS, LegalMoves, Move, MoveKind, MoveStatus, parse_move
-from capgame.moves.parser import split_command
+from capgame.moves.parser import split_command, split_time
+from capgame.moves.plan import TimedMove
 from capgame.moves.validation import complete_command, parse_legal_move, validate_move
 from capgame.moves.verbs import MoveArgument
 from capgame.render.actions import HINT
 from capgame.render.state import RoutePreview, TargetHint
+from capgame.tui.shift.draft_time import DraftTime
 from capgame.tui.shift.move_draft import MoveDraft, begin_draft
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.view import ShiftView
@@ -29,6 +31,7 @@ HINT_KEY = HINT.key  # in a level with `show` it asks for a hint, even while a t
 MARK_STEPS = {"left": -1, "up": -1, "shift+tab": -1, "right": 1, "down": 1, "tab": 1}
 
 
+NodeFlags = Mapping[str, Sequence[str]]
 PreviewProvider = Callable[[str, tuple[str, ...]], MovePreview | None]
 
 
@@ -50,6 +53,7 @@ class InputState:
     preview: PreviewProvider  # gets only what `problem` has passed
     mode: InputMode = InputMode.IDLE
     draft: MoveDraft | None = None
+    time: DraftTime = field(default_factory=DraftTime)  # the draft's
     note: str = ""
     refused: bool = False  # the note is a refusal
     advice: str = ""  # the part of the note that says what to type instead
@@ -78,6 +82,21 @@ class InputState:
         """Why Enter would be refused, once the draft has all its arguments."""
         return None if self.draft is None or self.draft.ready_move is None else self.problem(self.draft.ready_move)
 
+    @property
+    def timed_move(self) -> TimedMove | None:
+        """The move that Enter would add to the plan."""
+        if self.draft is None:
+            move, at = self.typed_move, self.typed_move.at if self.typed_move else None
+        else:
+            move, at = None if self.draft_problem else self.draft.ready_move, self.time.at
+        return None if move is None or at is None else (at, move)
+
+    def set_time(self, time: DraftTime, flags: NodeFlags) -> None:
+        """`flags` are those at that time, and decide between a verb and its inverse."""
+        if self.draft is not None:
+            self.time = time
+            self._set_draft(replace(self.draft, flags=flags))
+
     def parse(self, text: str) -> Move | None:
         """Return the move if the text is a complete and valid one."""
         move = parse_legal_move(text, self.legal_moves)
@@ -102,6 +121,8 @@ class InputState:
     def considered_moves(self) -> list[Move]:
         """Return the legal moves whose previews are on screen, starting with the one that Enter would make."""
         draft = self.draft
+        if self.time.at is not None or self.timed_move:
+            return []
         if draft is None:
             return [] if self.typed_move is None else [self.typed_move]
         moves = [draft.previewed_move]
@@ -129,11 +150,14 @@ class InputState:
         )
 
     def _preview_or_none(self, verb: str, args: tuple[str, ...]) -> MovePreview | None:
+        """A preview is about the present, so a move for later has none."""
+        if self.time.at is not None or self.timed_move:
+            return None
         return self.preview(verb, args) if args and not self.problem(Move(verb, args)) else None
 
-    def begin_move(self, name: str, view: ShiftView, focused_node: str = "") -> None:
+    def begin_move(self, name: str, view: ShiftView, focused_node: str = "", flags: NodeFlags | None = None) -> None:
         """Start picking a verb's arguments, if there are any to pick from."""
-        draft = begin_draft(name, self.legal_moves, node_flags(view))
+        draft = begin_draft(name, self.legal_moves, flags or node_flags(view))
         draft = replace(draft, focused_node=focused_node).mark_focused_node()
         # Don't ask which knob if there is one, nor for a key on a screen that never names any.
         is_settled = draft.argument is MoveArgument.KNOB or (draft.argument is MoveArgument.KEY and view.is_simple)
@@ -149,6 +173,15 @@ class InputState:
         self._set_draft(
             replace(begin_draft(move.verb, self.legal_moves, node_flags(view)), args=move.args, ended=move.row.repeats)
         )
+
+    def change_planned(self, move: Move, time: DraftTime) -> None:
+        """Reopen a planned move at its last argument."""
+        self.clear()
+        self.time, draft = time, MoveDraft(move.row, self.legal_moves, move.args)
+        if not move.row.repeats:
+            draft = replace(draft, args=move.args[:-1])
+            draft = replace(draft, typed=move.args[-1]) if draft.accepts_text else draft.mark(move.args[-1])
+        self._set_draft(draft)
 
     def press(self, key: str, character: str = "") -> tuple[bool, Move | None]:
         """Handle a key while picking. Return whether it was used, and the move that it made, if any."""
@@ -211,6 +244,8 @@ class InputState:
         self._previews = {name: self._preview_or_none(move.verb, move.args) for name, move in moves.items()}
         selected = {draft.marked_candidate, *(draft.args if draft.verb.repeats else ())}
         self.targets = {name: _target_hint(keys[name], preview) for name, preview in self._previews.items()}
+        if self.time.has_focus:  # digits now type the time
+            self.targets = {}
         self.selected = frozenset(selected - {""})
 
     @property
@@ -260,6 +295,7 @@ class InputState:
     def clear(self) -> None:
         self.mode, self.draft, self.typed_move, self.targets = InputMode.IDLE, None, None, {}
         self.typed_draft, self.syntax_advice, self.selected = None, "", frozenset()
+        self.time = DraftTime()
         self.set_note("")
 
     def report_failures(self, records: Sequence[MoveRecord]) -> bool:
@@ -302,7 +338,11 @@ def _partial_draft(text: str, legal_moves: LegalMoves) -> MoveDraft | None:
 def _syntax_advice(text: str, legal_moves: LegalMoves) -> str:
     """Say what to type instead, once a verb has all its arguments and they cannot be completed to a move."""
     name, args = split_command(text)
-    if name not in VERBS or len(args) < len(VERBS[name].arguments) or complete_command(text, legal_moves):
+    if (
+        name not in VERBS
+        or len(args) < len(VERBS[name].arguments)
+        or complete_command(split_time(text)[1], legal_moves)
+    ):
         return ""
     try:
         validate_move(parse_move(text), legal_moves)

@@ -3,7 +3,8 @@
 Rules:
 1. Nodes are picked by digit, `home` by 0, and other candidates by the first free letter of their name.
 2. Nothing is marked at first, except an only candidate or the node that has the focus. Arrows and Tab move the mark and
-   Enter accepts it, so no particular keyboard layout is needed.
+   Enter accepts it, so no particular keyboard layout is needed. In a level, once the move is ready, left and right
+   set its time instead (`draft_time.py`).
 3. Only Enter makes a move. The key of the last argument, or a click, marks it, so that its preview can be read first.
 4. A verb and its inverse share a key: on a frozen node, `z` thaws.
 5. Where any number or word is allowed, it can be typed, and the candidates are only examples.

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from capgame.errors import BadInput
 from capgame.game.operator.console import TOO_SOON
 from capgame.i18n import as_sentence, tr
 from capgame.moves import VERBS, Move
-from capgame.moves.parser import parse_immediate_move, split_command
+from capgame.moves.parser import parse_immediate_move, parse_move, split_command
 from capgame.moves.verbs import MoveArgument
 from capgame.render.canvas import ClickTarget
 from capgame.tui.engine.attempt import ShiftAttempt
@@ -16,11 +17,14 @@ from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.shift.command_line import MoveCommandLine
-from capgame.tui.shift.input_state import InputMode, InputState
+from capgame.tui.shift.draft_time import DraftTime
+from capgame.tui.shift.input_state import InputMode, InputState, NodeFlags, node_flags
+from capgame.tui.shift.planner import Planner
 from capgame.values.units import SECOND_US, format_seconds
 from capgame.views.preview.dispatch import preview_move, wants_trial
 from capgame.views.preview.known import KnownState
 from capgame.views.preview.view import MovePreview
+from capgame.views.shift.plan import describe_timed_move
 from capgame.views.shift.view import ShiftView
 
 NOTE_DURATION_US = 5_000_000  # real time for which a note stays
@@ -35,6 +39,7 @@ class MoveInput:
     """Connects the input state and the command line to an attempt.
 
     `holds_clock` says whether to hold the clock during input, and `on_change` is called when a repaint is needed.
+    Without a `planner`, every move is made at once.
     """
 
     def __init__(
@@ -46,11 +51,13 @@ class MoveInput:
         holds_clock: Callable[[], bool],
         focused_node: Callable[[], str],
         on_change: Callable[[], None],
+        planner: Planner | None = None,
     ) -> None:
+        self.planner = planner
         self._attempt, self._live_view, self._trials = attempt, live_view, trials
         self._holds_clock, self._focused_node, self._on_change = holds_clock, focused_node, on_change
         self._note_us = 0  # how long the note has been shown
-        self._note_while_paused = False
+        self._note_clock: bool | None = None  # for a note that follows the clock: whether that was paused
         self._prompt_us = 0  # how long the prompt has been shown
         self._unconfirmed: Move | None = None  # awaiting confirmation when the command line was opened
         legal_moves = attempt.live.session.legal_moves
@@ -92,25 +99,79 @@ class MoveInput:
         if view.now >= view.duration or live.over:
             return
         await live.wait_idle()
-        operator = live.session.operator
-        reason = (
-            operator.too_soon(view.now) or operator.outside_window(name, view.now) or _unaffordable_reason(name, view)
-        )
-        if reason:
+        too_soon = live.session.operator.too_soon(view.now)
+        reason = too_soon or self._why_not_now(name)
+        if too_soon or (reason and not (self.planner and self.planner.can_afford_later(VERBS[name]))):
             self.state.clear()
             self.set_note(reason, refused=True)
             self.update_hold()
             return
         live.session.show_service_for(name)
         self._on_change()  # the candidates depend on the product now shown
-        self.state.begin_move(_affordable_verb(name, view), self._live_view.view, self._focused_node())
+        verb = name if reason else _affordable_verb(name, view)
+        self.state.begin_move(verb, self._live_view.view, self._focused_node(), self._flags)
+        self.set_note(reason, refused=bool(reason))
         await self._continue_with(None)
+
+    def _why_not_now(self, name: str) -> str:
+        view = self._live_view.view
+        operator = self._attempt.live.session.operator
+        return operator.outside_window(name, view.now) or _unaffordable_reason(name, view, self._flags)
+
+    @property
+    def _flags(self) -> NodeFlags:
+        view = self._live_view.view
+        return self.planner.flags_at(view, None) if self.planner else node_flags(view)
+
+    @property
+    def picks_time(self) -> bool:
+        """Whether the move being picked is ready to be given a time."""
+        return self.planner is not None and self.state.draft is not None and self.state.draft.ready_move is not None
+
+    @property
+    def time_problem(self) -> str:
+        """Why the move being entered can't be planned for its time; empty if it can, or has no time."""
+        time, entered = self.state.time, self.state.timed_move
+        if time.is_unreadable:
+            return tr("planner.unreadable", text=time.typed)
+        return self.planner.problem(*entered, time.replaces) if self.planner and entered else ""
+
+    def change_planned(self, index: int) -> None:
+        at, move = self._attempt.plan.moves[index]
+        self._attempt.live.session.show_service_for(move.verb)
+        self.state.change_planned(move, DraftTime(at, replaces=index))
+        self.update_hold()
+
+    def _edit_time(self, edit: Callable[[int, range], DraftTime | None]) -> bool:
+        """Apply `edit(now, allowed times)` to a move that is ready. Return whether it gave a time."""
+        if self.planner is None or self.state.draft is None or not self.picks_time:
+            return False
+        time = edit(self._attempt.live.session.now, self.planner.times_for(self.state.draft.verb))
+        if time is not None:
+            self.state.set_time(time, self.planner.flags_at(self._live_view.view, time.at, time.replaces))
+            self._on_change()
+        return time is not None
+
+    async def _plan(self, planner: Planner, at: int, move: Move) -> None:
+        await self._attempt.live.wait_idle()
+        if problem := self.time_problem or planner.problem(at, move):
+            self.set_note(problem, refused=True)
+        else:
+            planner.put(at, move, self.state.time.replaces)
+            self.state.clear()
+            self.set_note(tr("planner.planned", move=describe_timed_move(at, move)), follows_clock=True)
+        self.update_hold()
 
     async def press(self, key: str, character: str) -> bool:
         """Handle a key while picking and return whether it was used.
 
         An Enter that is held down, or was sent together with the key before it, doesn't confirm a warning.
         """
+        if self._edit_time(partial(self.state.time.press, key, character)):
+            return True
+        if key == "enter" and self.planner and self.state.timed_move:
+            await self._plan(self.planner, *self.state.timed_move)
+            return True
         if key == "enter" and self._prompt_us < KEY_REPEAT_US and self._shows_warning:
             self._prompt_us = 0
             self.set_note(tr("game.too-fast"))
@@ -143,6 +204,8 @@ class MoveInput:
             await self.show_product([product.name for product in self._live_view.view.products].index(name) + 1)
         elif draft is None:
             return False
+        elif kind == "time":
+            self._edit_time(partial(self.state.time.set, int(name)))
         elif kind == "target" or kind in CLICKABLE_KINDS.get(draft.argument or MoveArgument.NODE, {"node"}):
             self.state.select(name)
             await self._continue_with(None)
@@ -194,7 +257,7 @@ class MoveInput:
             self.update_hold()
             return
         try:
-            await self.confirm_or_submit(parse_immediate_move(text))
+            await self._run_typed(parse_move(text) if self.planner else parse_immediate_move(text))
         except BadInput as error:
             self.set_note(str(error), refused=True, advice=error.problems[0].advice)
         if self.state.refused and self.state.mode is InputMode.IDLE:
@@ -208,9 +271,17 @@ class MoveInput:
             self._ask_confirmation(unconfirmed, tr("game.still-asked", move=text, asked=unconfirmed.text))
         self.update_hold()
 
+    async def _run_typed(self, move: Move) -> None:
+        if self.planner is None or move.at is None:
+            await self.confirm_or_submit(move)
+        elif error := self.state.problem(move):
+            raise error
+        else:
+            await self._plan(self.planner, move.at, move)
+
     def _would_starve(self, typed: Move | None, pending: Move) -> bool:
         """Return whether `typed` would spend attention needed by `pending`, which is awaiting confirmation."""
-        if typed is None or typed.verb == pending.verb:
+        if typed is None or typed.at is not None or typed.verb == pending.verb:
             return False
         return pending.cost <= self._live_view.view.attention.have < pending.cost + typed.cost
 
@@ -233,7 +304,7 @@ class MoveInput:
 
     async def confirm_or_submit(self, move: Move) -> None:
         """Submit a typed or palette move. One whose preview is harmful needs confirmation first."""
-        is_legal = self.state.parse(move.text) is not None and not _unaffordable_reason(move.verb, self._live_view.view)
+        is_legal = self.state.parse(move.text) is not None and not self._why_not_now(move.verb)
         preview = self._preview(move.verb, move.args) if is_legal else None
         if preview is None or not preview.harmful:
             await self.submit(move)
@@ -254,7 +325,7 @@ class MoveInput:
             return
         response = await self._attempt.submit(move)
         if response.accepted and self._attempt.live.paused and not response.why:
-            self.set_note(tr("evidence.accepted-standing", move=move.text), while_paused=True)
+            self.set_note(tr("evidence.accepted-standing", move=move.text), follows_clock=True)
         elif response.accepted:
             caution = tr("screens.semicolon") + response.why if response.why else ""
             self.set_note(tr("game.accepted", caution=caution, move=move.text, seconds=move.row.takes_us / SECOND_US))
@@ -265,14 +336,16 @@ class MoveInput:
     def update_hold(self) -> None:
         """Hold or release the clock according to the input mode, and repaint."""
         mode = self.state.mode
+        if self.planner and mode is not InputMode.IDLE:
+            self.planner.select(None)
         holds_clock = mode is InputMode.LEAVING or (mode is not InputMode.IDLE and self._holds_clock())
         self._attempt.live.hold("player", holds_clock)
         self._on_change()
 
-    def set_note(self, note: str, *, refused: bool = False, advice: str = "", while_paused: bool = False) -> None:
-        """Show a note on the command row. With `while_paused`, it is cleared when the clock resumes."""
+    def set_note(self, note: str, *, refused: bool = False, advice: str = "", follows_clock: bool = False) -> None:
+        """Show a note on the command row. With `follows_clock`, it is cleared when the clock stops or resumes."""
         self.state.set_note(note, refused=refused, advice=advice)
-        self._note_us, self._note_while_paused = 0, while_paused
+        self._note_us, self._note_clock = 0, self._attempt.live.paused if follows_clock else None
 
     def tick(self, real_us: int) -> None:
         """Account for `real_us` of real time: poll trials, report finished moves and expire old notes."""
@@ -281,17 +354,17 @@ class MoveInput:
             self._poll_trials()
         session = self._attempt.live.session
         moves_now_allowed = self.state.note is TOO_SOON and not session.operator.too_soon(session.now)
-        if moves_now_allowed or (self._note_while_paused and self._attempt.live.running):
+        if moves_now_allowed or self._note_clock not in (None, self._attempt.live.paused):
             self.set_note("")
             self._on_change()
         if self.state.report_failures(session.operator.records):
-            self._note_us, self._note_while_paused = 0, False
+            self._note_us, self._note_clock = 0, None
             # Pause so that the failure is noticed. An automatic pause keeps its own reason.
             if self._holds_clock() and not self._attempt.watched and self._attempt.live.pause_reason is None:
                 self._attempt.set_running(False)
             self._on_change()
         elif self.state.report_knob_changes(session.operator.records):
-            self._note_us, self._note_while_paused = 0, False
+            self._note_us, self._note_clock = 0, None
             self._on_change()
         if self.state.mode is InputMode.IDLE and self.state.note and not self._attempt.watched:
             self._note_us += real_us
@@ -300,10 +373,10 @@ class MoveInput:
                 self._on_change()
 
 
-def _unaffordable_reason(name: str, view: ShiftView) -> str:
+def _unaffordable_reason(name: str, view: ShiftView, flags: NodeFlags) -> str:
     """Say why a verb cannot be afforded; empty if it can, or if its key could undo something for free."""
     verb_view = next((verb for verb in view.verbs if verb.verb == name), None)
-    if verb_view is None or verb_view.affordable or name in _undoable_verbs(view):
+    if verb_view is None or verb_view.affordable or name in _undoable_verbs(view, flags):
         return ""
     attention = view.attention
     wait = "" if attention.refill_in_us is None else tr("game.one-more-in", wait=format_seconds(attention.refill_in_us))
@@ -317,8 +390,8 @@ def _affordable_verb(name: str, view: ShiftView) -> str:
     return undo.name if undo is not None and not is_affordable else name
 
 
-def _undoable_verbs(view: ShiftView) -> tuple[str, ...]:
+def _undoable_verbs(view: ShiftView, by_node: NodeFlags) -> tuple[str, ...]:
     """Return the verbs that currently have something to undo, which is free."""
-    flags = {flag for node in view.nodes for flag in node.flags}
+    flags = {flag for names in by_node.values() for flag in names}
     shed = any(group.shed for group in view.groups)
     return tuple(verb.name for verb in VERBS.values() if verb.sets in flags or (shed and verb.free_reset))

@@ -33,20 +33,24 @@ from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.footer_keys import (
     DEBRIEF_KEY,
     IDLE_KEYS,
+    LATER_KEY,
     LEAVING_KEYS,
     LOST_KEYS,
     NARROW_KEYS,
     RECALL_KEY,
+    TIME_KEYS,
     TYPING_KEYS,
     WATCHING_KEYS,
     picking_keys,
     simple_keys,
+    with_plan_keys,
 )
 from capgame.tui.shift.headlines import (
     add_move_suggestions,
     choose_headline,
     has_prompt,
     loss_alert,
+    plan_headline,
     recalled_page_headline,
 )
 from capgame.tui.shift.input_state import InputMode, InputState
@@ -55,6 +59,7 @@ from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
+from capgame.values.units import format_duration
 from capgame.views.shift.decisions import may_skip, no_decision_left, timing_matters
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
@@ -111,6 +116,7 @@ class ShiftPicture:
             return
         view = live_view.view
         render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
+        render_state = _with_plan(render_state, move_input, state)
         render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
         if state.stepping or view.is_experiment:
             render_state = replace(render_state, dots=None)
@@ -253,6 +259,25 @@ class ShiftPicture:
         return keys if running else (("space", tr_lazy("keys.resume")), *keys[1:])
 
 
+def _with_plan(render_state: RenderState, move_input: MoveInput, state: ShiftScreenState) -> RenderState:
+    """Add the plan's lane, its keys, and the headline of the move that is being planned."""
+    planner, input_state = move_input.planner, move_input.state
+    if planner is None:
+        return render_state
+    plan, keys = planner.view(input_state.timed_move, input_state.time.replaces), render_state.keys
+    if move_input.picks_time:
+        keys = TIME_KEYS if input_state.time.has_focus else (keys[0], LATER_KEY, *keys[1:])
+    elif plan is None:
+        return render_state
+    elif input_state.mode is InputMode.IDLE:
+        keys = with_plan_keys(keys, plan)
+    render_state = replace(render_state, plan=plan, keys=keys, picks_time=move_input.picks_time)
+    headline = (
+        None if plan is None or state.recalled_page else plan_headline(plan, input_state, move_input.time_problem)
+    )
+    return render_state if headline is None else replace(render_state, headline=headline, headline_is_prompt=True)
+
+
 def _pause_label(reason: PauseReason | None, view: ShiftView) -> str:
     """Return the label for an automatic pause; empty if there is none or its loss has since been averted."""
     return "" if reason is None or (reason.kind == "loss" and not describe_loss(view)) else reason.summary
@@ -310,6 +335,8 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
     input_state, line = move_input.state, move_input.line
     if input_state.draft is not None:
         shown = draft_command_row(input_state.draft, is_valid=input_state.draft_problem is None)
+        if entered := input_state.timed_move:
+            shown = replace(shown, text=f"{input_state.time.typed or format_duration(entered[0])} {entered[1].text}")
         if view.shows(ScreenDetail.ATTENTION) and not view.is_playground:
             return shown
         return replace(shown, note=tr("display.takes", seconds=input_state.draft.verb.takes_us / 1_000_000))

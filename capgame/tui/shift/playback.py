@@ -20,7 +20,7 @@ from capgame.tui.engine.live_view import LiveView, cannot_be_won
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.shift.decisions import may_skip, next_decision_time, no_decision_left
+from capgame.views.shift.decisions import may_skip, next_decision_time, next_unannounced_page, no_decision_left
 from capgame.views.shift.findings import has_active_probe
 from capgame.views.shift.quiet import DECISION_WINDOW_US, has_just_changed, is_quiet
 
@@ -99,14 +99,20 @@ class PlaybackControls:
         """Run to the result if no decision is left, and otherwise to the next event that may call for a move."""
         live = self._attempt.live
         await live.wait_idle()
-        if not may_skip(live.session, self._live_view.view):
+        if not (self._attempt.plan.waiting or may_skip(live.session, self._live_view.view)):
             return tr("display.no-skipping")
         self._skip_to(None if no_decision_left(live.session) else next_decision_time(live.session))
         return ""
 
-    def _skip_to(self, until_us: int | None) -> None:
+    async def run_plan(self) -> str:
+        """Run to the next unannounced page, or to the end."""
+        await self._attempt.live.wait_idle()
+        self._skip_to(next_unannounced_page(self._attempt.live.session), runs_plan=True)
+        return ""
+
+    def _skip_to(self, until_us: int | None, *, runs_plan: bool = False) -> None:
         self._attempt.set_running(True)
-        self._attempt.live.skip(until_us)
+        self._attempt.live.skip(until_us, runs_plan=runs_plan)
         self._state.banner, self._state.stepping = None, False
         self._set_speed()
 
@@ -116,7 +122,7 @@ class PlaybackControls:
         live = self._attempt.live
         await live.wait_idle()
         since = live.session.now
-        await live.step()
+        await self._attempt.step()
         self._state.stepping = True
         self._live_view.refresh(live.session, everything=True)
         return describe_step(live.session, self._live_view.view, since)
@@ -206,7 +212,7 @@ class PlaybackControls:
         live = self._attempt.live
         session = live.session
         if live.skipping:
-            return SKIP_TO_RESULT_SPEED if live.skips_to_result else FAST_FORWARD_SPEED
+            return SKIP_TO_RESULT_SPEED if live.skips_to_result or live.runs_plan else FAST_FORWARD_SPEED
         if self._state.fast_forwarding:
             has_page_ahead = session.pages_between(session.now, session.duration)
             return FAST_FORWARD_SPEED_BEFORE_PAGE if has_page_ahead else FAST_FORWARD_SPEED

@@ -4,7 +4,8 @@ Rules:
 1. The screen holds a `ShiftAttempt` and draws views of its run; it never reaches into the cluster.
 2. Each frame advances the run, takes a view and paints it, in that order.
 3. The clock is held while the screen is covered or the window is too small.
-4. Keys are delegated: the clock's to `PlaybackControls`, moves to `MoveInput`, and focus to `ShiftScreenState`.
+4. Keys are delegated: the clock's to `PlaybackControls`, moves to `MoveInput`, markers to `Planner`, and focus to
+   `ShiftScreenState`.
 """
 
 from __future__ import annotations
@@ -23,10 +24,12 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.moves import VERBS
-from capgame.render.actions import HINT, INSPECT, SKIP, STEP
+from capgame.render.actions import ADOPT, HINT, INSPECT, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
+from capgame.render.charts.time_axis import marker_time
 from capgame.rewind.past import Moment
 from capgame.rewind.race import Race
+from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.compat.common import free_closed_screens
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
@@ -42,8 +45,10 @@ from capgame.tui.preferences.keys import bind, key_for_label
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.shift.headlines import HintSequence
 from capgame.tui.shift.input_state import HINT_KEY, InputMode
+from capgame.tui.shift.markers import MARKER_BINDINGS, NUDGES_US, MarkerDrag
 from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.picture import ShiftPicture
+from capgame.tui.shift.planner import Planner
 from capgame.tui.shift.playback import PlaybackControls
 from capgame.tui.shift.renderer import RepaintScope, ShiftRenderer
 from capgame.tui.shift.screen_state import INSPECT_DRAWER, ShiftScreenState
@@ -68,6 +73,7 @@ _CLOCK_ACTIONS: dict[str, Callable[[PlaybackControls], Awaitable[str]]] = {
     "step": PlaybackControls.step,
     "second": PlaybackControls.run_one_more_second,
     "skip": PlaybackControls.skip,
+    "run_plan": PlaybackControls.run_plan,
     "take_back": PlaybackControls.undo,
 }
 _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
@@ -79,6 +85,8 @@ _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
     "take_back": RunAbility.REWIND,
     "past": RunAbility.REWIND,
 }
+# While a planned move is selected, these keys edit it. Some keyboards have no Delete.
+_SELECTION_COMMANDS = {"enter": "change", "left": "earlier", "right": "later", "backspace": "drop", "escape": "close"}
 _RECALL_KEY = "exclamation_mark"
 _NON_TARGET_KEYS = frozenset({"escape", "question_mark", _RECALL_KEY})
 _BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)
@@ -110,6 +118,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("full_stop", "clock('step')", tr_lazy("keys.next-visible-change"), id="shift.step"),
         bind(STEP, "clock('second')", "shift.second", tooltip=tr_lazy("balance.second-help")),
         bind(SKIP, "clock('skip')", "shift.skip", tooltip=tr_lazy("keyhelp.skip")),
+        bind(RUN_PLAN, "clock('run_plan')", "shift.run_plan", tooltip=tr_lazy("planner.help-run")),
+        bind(ADOPT, "adopt", "shift.adopt", tooltip=tr_lazy("planner.help-adopt")),
+        *MARKER_BINDINGS,
         Binding(
             "backspace",
             "clock('take_back')",
@@ -164,13 +175,14 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def __init__(
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",
         coach: bool = False, watch: bool = False, running: bool = False, race: Race | None = None,
-        start: ResumePoint | None = None, lesson: str = "",
+        start: ResumePoint | None = None, lesson: str = "", last_moves: TimedMoves = (),
     ) -> None:  # fmt: skip
         super().__init__()
         self.config = configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.config
         self._start, self._race = start, race or Race()
         self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one
-        self._offer = offer
+        self._offer, self._last_moves = offer, last_moves
+        self._drag = MarkerDrag()
         self._watch, self._starts_running = watch, running or watch
         self._manual_clock = False  # no automatic pauses and no fast-forwarding
         self._projects = True  # whether to work out how the shift would end
@@ -207,6 +219,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             holds_clock=lambda: options.stop_while_typing,
             focused_node=lambda: self._state.focused_node,
             on_change=self.repaint,
+            planner=Planner(self.attempt, self._last_moves) if self._state.offers_help else None,
         )
         self.renderer = ShiftRenderer(
             self.attempt, self._live_view, self.move_input, self._state, options, picture, lambda: self.game.appearance
@@ -257,7 +270,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             if result is not None:
                 played = PlayedRun.from_attempt(self.game, self.attempt, self._live_view)
                 went_back = self._start is not None or self._live_view.race is not self._race
-                self._end(ShiftOver(result, watched=self._watch, left=left, played=played, went_back=went_back))
+                self._end(ShiftOver(result, self._watch, left, played, went_back, self.attempt.intended_moves))
             elif self.live.error is not None:
                 self._state.settling = False
                 self.repaint()
@@ -300,6 +313,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     async def on_key(self, event: events.Key) -> None:
         """Give the key to the open prompt, if there is one, before the bindings."""
         self.playback.on_any_key()
+        self._drag.release()  # a key may change the markers' indexes
         input_state, key = self.move_input.state, self.resolve_key(event.key)
         if key != _RECALL_KEY and self._stop_reading() and key == "escape":
             event.stop().prevent_default()
@@ -327,7 +341,18 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 event.stop()
                 event.prevent_default()
                 return
-        await super().on_key(event)
+        if await self._edit_selection(key):
+            event.stop().prevent_default()
+        else:
+            await super().on_key(event)
+
+    async def _edit_selection(self, key: str) -> bool:
+        """Return whether a selected planned move has used the key. A key that is not about it ends the selection."""
+        planner = self.move_input.planner
+        if planner is None or planner.selected is None or key in (binding.key for binding in MARKER_BINDINGS):
+            return False
+        await self.action_marker(_SELECTION_COMMANDS.get(key, "close"))
+        return key in _SELECTION_COMMANDS
 
     async def _answer_leave_prompt(self, key: str) -> None:
         await self.action_back()
@@ -366,15 +391,17 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             return False
         if action == "recall_page":
             return self._state.can_read_more
-        if parameters == ("skip",):
+        if parameters in (("skip",), ("run_plan",)) or action == "marker":
             return self._state.offers_help
+        if action == "adopt":
+            return bool(self.move_input.planner and self.move_input.planner.outlines)
         if action == "product":
             return len(self.view.products) > 1
         return action != "move" or not parameters or self.move_input.has_verb(str(parameters[0]))
 
     async def action_clock(self, key: str) -> None:
         if note := await _CLOCK_ACTIONS[key](self.playback):
-            self.move_input.set_note(note, while_paused=self.live.paused)
+            self.move_input.set_note(note, follows_clock=True)
         self.repaint()
 
     async def action_look(self, at: str, begin: int | Moment | None = None) -> None:
@@ -407,6 +434,45 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             await self.move_input.begin_move(verb)
         else:
             self.move_input.open_command_line()
+
+    async def action_marker(self, command: str) -> None:
+        """Select the planned move "before" or "next", or apply a command to the selected one."""
+        await self.live.wait_idle()
+        planner = self.move_input.planner
+        if planner is None or self.move_input.state.mode is not InputMode.IDLE:
+            return
+        self.move_input.set_note("")
+        if not planner.plan.waiting:
+            self.move_input.set_note(tr("planner.none"), refused=True)
+        elif command in ("before", "next") or planner.selected is None:
+            planner.select_adjacent(-1 if command == "before" else 1)
+        elif command in NUDGES_US:
+            planner.nudge(NUDGES_US[command])
+        elif command == "drop":
+            planner.remove()
+        else:
+            if command == "change":
+                self.move_input.change_planned(planner.selected)
+            planner.select(None)
+        self.repaint()
+
+    async def drag_marker(self, index: int, by_us: int, *, drops: bool) -> None:
+        """Show a marker away from its time or, with `drops`, leave it there."""
+        await self.live.wait_idle()
+        if planner := self.move_input.planner:
+            planner.select(index)
+            planner.dragged_us = by_us
+            if drops:
+                planner.nudge(by_us)
+            self.repaint()
+
+    async def action_adopt(self) -> None:
+        await self.live.wait_idle()
+        if too_soon := self.live.session.operator.too_soon(self.live.session.now):
+            self.move_input.set_note(too_soon, refused=True)
+        elif self.move_input.planner:
+            self.move_input.set_note(self.move_input.planner.adopt())
+        self.repaint()
 
     async def action_product(self, number: int) -> None:
         await self.move_input.show_product(number)
@@ -441,7 +507,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def on_click(self, event: events.Click) -> None:
         """Textual calls the base class's handler as well, which passes a clicked key hint to `on_key`."""
         target = click_target(event.style)
-        if target is None or target[0] != "key":
+        if self._drag.has_moved:
+            event.prevent_default()
+        elif target is None or target[0] != "key":
             self._stop_reading()
 
     def _stop_reading(self) -> bool:
@@ -478,15 +546,31 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 self.move_input.update_hold()
                 await self.action_look("past", suspended.rewound_to)
                 return
-            if idle and start is not None and start.tentative and current_moment(self.live.session) <= start.moment:
+            is_untouched = idle and not self.attempt.plan.moves
+            if is_untouched and start and start.tentative and current_moment(self.live.session) <= start.moment:
                 self.dismiss()
                 return
             if not stepped:
                 self.move_input.state.ask_to_leave()
         self.move_input.update_hold()
 
+    def on_mouse_down(self, event: events.MouseDown) -> None:
+        is_idle = self.move_input.state.mode is InputMode.IDLE
+        self._drag.press(click_target(event.style) if is_idle else None, self._time_under(event))
+
+    def on_mouse_up(self) -> None:
+        if (index := self._drag.release()) is not None:
+            self.run_before_input(self.drag_marker(index, self._drag.by_us, drops=True))
+
+    def _time_under(self, event: events.MouseEvent) -> int:
+        return marker_time(self.view.duration, self.size.width, event.screen_x)
+
     def on_mouse_move(self, event: events.MouseMove) -> None:
-        """Preview the candidate under the pointer."""
+        """Drag the marker that is held, or preview the candidate under the pointer."""
+        if not event.button:  # it may have been released outside the window
+            self.on_mouse_up()
+        elif self._drag.index is not None and self._drag.move(self._time_under(event)):
+            self.run_before_input(self.drag_marker(self._drag.index, self._drag.by_us, drops=False))
         target = click_target(event.style)
         if target is not None and self.move_input.state.hover(target[1]):
             self.repaint()
@@ -497,6 +581,11 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         async def click() -> None:
             if self.move_input.state.mode is InputMode.LEAVING or await self.move_input.click(target):
                 return
+            if target[0] == "planned" and (planner := self.move_input.planner):
+                if planner.selected == int(target[1]):
+                    await self.action_marker("change")
+                else:
+                    await self.drag_marker(int(target[1]), 0, drops=False)
             is_past = target[0] == "second" and int(target[1]) * SECOND_US < self.view.now
             if is_past and self.check_action("look", ("past",)):
                 await self.action_look("past", int(target[1]))

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr
-from capgame.moves import Move
+from capgame.moves.plan import switch_ends
 
 NAMED_FAILOVERS_MAX = 2  # a cluster that flaps would fill the page with labels
 
@@ -27,24 +27,16 @@ class Lane:
 
 
 def lane_marks(result: RunResult, duration_us: int) -> tuple[LaneMark, ...]:
-    marks: list[LaneMark] = []
-    switches: dict[tuple[str, ...], int] = {}  # the index of each mark that is still open
-    for played in result.moves_done:
-        move = played.move
-        if (index := switches.pop(_switch(move), None)) is not None:
-            marks[index] = replace(marks[index], until_us=played.at_us)
-            if not move.cost:
-                continue
-        is_switch = bool(move.cost and (move.row.sets or move.row.free_reset))
-        if is_switch:
-            switches[_switch(move)] = len(marks)
-        marks.append(LaneMark(played.at_us, move.text, (result.stopped_us or duration_us) if is_switch else None))
+    played = result.moves_done
+    times = {index: move.at_us for index, move in enumerate(played)} | {None: result.stopped_us or duration_us}
+    ends = switch_ends([entry.move for entry in played])
+    marks = [
+        LaneMark(entry.at_us, entry.move.text, times[ends[index]] if index in ends else None)
+        for index, entry in enumerate(played)
+        if entry.move.cost or index not in ends.values()
+    ]
     failovers = [change for change in result.takeovers if change.automatic]
     for index, change in enumerate(failovers):
         label = tr("diagnosis.lane-failover", node=change.node) if index < NAMED_FAILOVERS_MAX else ""
         marks.append(LaneMark(change.at_us, label, is_automatic=True))
     return tuple(marks)
-
-
-def _switch(move: Move) -> tuple[str, ...]:
-    return move.row.origin.name, *move.args[:1]

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from capgame.i18n import tr
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.nemesis.variation import TimeRange
-from capgame.values.units import SECOND_US, format_clock
+from capgame.values.units import format_instant
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,4 +35,4 @@ class ForecastView:
 
 
 def format_times(times: TimeRange) -> str:
-    return "–".join(format_clock(at, tenths=bool(at % SECOND_US)) for at in dict.fromkeys((times.low, times.high)))
+    return "–".join(format_instant(at) for at in dict.fromkeys((times.low, times.high)))

@@ -9,8 +9,8 @@ from __future__ import annotations
 import math
 
 from capgame.game.session import Session
-from capgame.levels.forecast import forecast_at
-from capgame.levels.paging import PAGE_DELAY_US
+from capgame.levels.forecast import forecast_at, is_foretold
+from capgame.levels.paging import PAGE_DELAY_US, fault_page_time
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import MoveKind, Verb
 from capgame.values.units import SECOND_US
@@ -44,7 +44,8 @@ def may_skip(session: Session, view: ShiftView) -> bool:
     if view.forecast and view.forecast.faults:
         return True
     has_moved = any(record.done or record.pending for record in session.operator.records)
-    has_trouble = bool(view.aftermath) or any(fault.ends is None for fault in view.faults)
+    is_recovering = any(record.pending and record.move.row.recovers for record in session.operator.records)
+    has_trouble = (bool(view.aftermath) and not is_recovering) or any(fault.ends is None for fault in view.faults)
     return (has_moved and not has_trouble) or not (view.stars or view.savable) or not timing_matters(session)
 
 
@@ -71,6 +72,12 @@ def next_decision_time(session: Session) -> int:
     return min([*ahead, session.duration])
 
 
+def next_unannounced_page(session: Session) -> int:
+    """Return the time of the next page that the forecast has not foretold, or the end of the shift."""
+    ahead = ((number, page.at) for number, page in enumerate(session.pages, 1) if page.at > session.now)
+    return next((at for number, at in ahead if not _is_announced(session, number)), session.duration)
+
+
 def forecast_lead_us(session: Session) -> int:
     """Return how long before an announced fault the clock stops: enough for any move that can prepare for it."""
     verbs = (verb for verb in session.legal_moves.verbs if verb.name != MoveKind.MEND)
@@ -87,15 +94,20 @@ def forecast_stops(session: Session) -> list[int]:
 
 
 def _can_still_use(session: Session, verb: Verb) -> bool:
-    last_chance = session.duration - verb.takes_us
-    if verb.name == MoveKind.REFUND and (window := session.level.moves.refund_window):
-        last_chance = min(last_chance, window.until_us)
-    if session.now > last_chance:
+    if not (times := session.operator.times_for(verb, session.now)):
         return False
     if verb.undoes:
         machines = (machine for service in session.services for machine in service.cluster.machines.values())
         return any(getattr(machine, verb.origin.sets) for machine in machines)
     if verb.free_reset and any(clients.shed_ppm for clients in session.clients.values()):
         return True
-    affordable_at = session.operator.attention.affords_at(verb.cost, session.now)
-    return affordable_at is not None and affordable_at <= last_chance
+    return session.operator.attention.affords(verb.cost, times[-1])
+
+
+def _is_announced(session: Session, number: int) -> bool:
+    """Return whether a page, counted from 1, only reports faults that are in the forecast, and adds nothing to it."""
+    level, at = session.level, session.pages[number - 1].at
+    if any(page.at == at for page in level.pages) or any(entry.page == number for entry in level.forecast):
+        return False
+    reported = [fault for fault in level.faults if fault_page_time(fault) == at]
+    return all(is_foretold(level, fault, min(at, fault.at) - 1) for fault in reported)

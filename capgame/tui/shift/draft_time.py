@@ -1,0 +1,56 @@
+"""The time of a move that is being confirmed. It is now, until an arrow or a click puts it in the future.
+
+The first arrow gives the time the focus. Digits then type it, as `31` or `1:05`, and Backspace leads back to the
+move's arguments.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+
+from capgame.values.units import SECOND_US
+
+STEPS_US = {"left": -SECOND_US, "right": SECOND_US, "less_than_sign": -SECOND_US, "greater_than_sign": SECOND_US}
+LONG_STEPS_US = {"down": -5 * SECOND_US, "up": 5 * SECOND_US}  # only with the focus; otherwise they pick a target
+_TYPED_TIME = re.compile(r"(?:(\d{1,3}):(?=[0-5]\d(?!\d)))?(\d{1,5})(?:\.(\d))?s?", re.ASCII)
+
+
+@dataclass(frozen=True, slots=True)
+class DraftTime:
+    at: int | None = None  # None means now
+    typed: str = ""
+    has_focus: bool = False
+    replaces: int | None = None  # the index of the planned move that is being changed
+
+    @property
+    def is_unreadable(self) -> bool:
+        return bool(self.typed) and not _TYPED_TIME.fullmatch(self.typed)
+
+    def press(self, key: str, character: str, now: int, allowed: range) -> DraftTime | None:
+        """Return the time after a key, or None if the key is not about the time."""
+        if step := STEPS_US.get(key) or (LONG_STEPS_US.get(key) if self.has_focus else None):
+            return self.set((now if self.at is None else self.at) // SECOND_US * SECOND_US + step, now, allowed)
+        if not self.has_focus:
+            return None
+        if key == "backspace":
+            return self._with_text(self.typed[:-1]) if self.typed else replace(self, has_focus=False)
+        # A slip stays, to be refused: dropping it would turn `3o` into 3.
+        is_text = character.isdigit() or bool(self.typed and character.strip() and character.isprintable())
+        return self._with_text(self.typed + character) if is_text else None
+
+    def set(self, at: int, now: int, allowed: range) -> DraftTime:
+        """Return the allowed time that is nearest to `at`. A new move that goes back to the present is made at once."""
+        if self.replaces is None and at <= now:
+            return DraftTime()
+        return DraftTime(nearest_time(at, allowed), has_focus=True, replaces=self.replaces)
+
+    def _with_text(self, text: str) -> DraftTime:
+        if not (match := _TYPED_TIME.fullmatch(text)):
+            return replace(self, typed=text)
+        minutes, seconds, tenths = map(int, match.groups("0"))
+        return replace(self, at=(600 * minutes + 10 * seconds + tenths) * SECOND_US // 10, typed=text)
+
+
+def nearest_time(at: int, allowed: range) -> int:
+    return max(allowed.start, min(at, allowed.stop - 1))
