@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from capgame.levels.forecast import AnnouncedFault, forecast_at
+from capgame.levels.forecast import AnnouncedFault, FaultSchedule, pages_rung, standing_forecast
 from capgame.levels.level import Level
 from capgame.levels.sections.forecast import CrowdStep
 from capgame.nemesis.variation import TimeRange
+from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
 
 
@@ -35,9 +36,17 @@ class ObservedForecast:
 
 
 def observe_forecast(level: Level, now_us: int) -> ObservedForecast:
-    forecast = forecast_at(level, now_us)
+    crowds, schedule = _standing_observation(level, pages_rung(level, now_us))
+    return ObservedForecast(schedule.at(now_us), dict(crowds))
+
+
+@cached_by_identity
+def _standing_observation(
+    level: Level, rung: int
+) -> tuple[Mapping[str, tuple[ExpectedCrowd, ...]], FaultSchedule[ExpectedFault]]:
+    forecast, schedule = standing_forecast(level, rung)
     crowds = {region: tuple(map(_expected_crowd, steps)) for region, steps in forecast.crowds.items()}
-    return ObservedForecast(tuple(map(_expected_fault, forecast.faults)), crowds)
+    return crowds, schedule.convert(_expected_fault)
 
 
 def _expected_fault(fault: AnnouncedFault) -> ExpectedFault:

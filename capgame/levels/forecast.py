@@ -7,20 +7,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
+from typing import Generic, TypeVar
 
 from capgame.levels.level import Level
-from capgame.levels.nights import with_all_causes
+from capgame.levels.nights import as_written, draw_night, with_all_causes
 from capgame.levels.paging import page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.levels.sections.forecast import Announcement, CrowdStep, Precision
 from capgame.nemesis.faults import Fault, start_ranges
 from capgame.nemesis.variation import FaultVariation, TimeRange
+from capgame.runtime.identity_cache import cached_by_identity
 from capgame.values.units import PER_SECOND_MILLI, SECOND_US
 
+T = TypeVar("T")
+U = TypeVar("U")
+
 BEFORE_SHIFT = -1  # the time of the choice page
+_NEVER = 1 << 62
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +47,22 @@ class Forecast:
 
 
 @dataclass(frozen=True, slots=True)
+class FaultSchedule(Generic[T]):
+    """Each announcement of a fault, earliest fault first, with the times at which the forecast shows it.
+
+    Those times are tonight's, so nothing but `at` may reach the player.
+    """
+
+    entries: tuple[tuple[range, T], ...] = ()
+
+    def at(self, now: int) -> tuple[T, ...]:
+        return tuple([fault for times, fault in self.entries if now in times])
+
+    def convert(self, function: Callable[[T], U]) -> FaultSchedule[U]:
+        return FaultSchedule(tuple((times, function(fault)) for times, fault in self.entries))
+
+
+@dataclass(frozen=True, slots=True)
 class _CoveredFault:
     drawn: Fault
     precisions: frozenset[str]
@@ -55,11 +78,23 @@ class _CoveredFault:
 
 def forecast_at(level: Level, now: int) -> Forecast:
     """Return what the player knows at `now` of the night that `level` is drawn for."""
-    rung = sum(at <= now for at in page_times(level)) if level.forecast else 0
+    forecast, schedule = standing_forecast(level, pages_rung(level, now))
+    return replace(forecast, faults=schedule.at(now))
+
+
+def pages_rung(level: Level, now: int) -> int:
+    """Return the number of the latest page that has added to the forecast, or 0."""
+    rung = bisect_right(_page_times(level), now) if any(entry.page for entry in level.forecast) else 0
+    return max((entry.page for entry in level.forecast if entry.page <= rung), default=0)
+
+
+@cached_by_identity
+def standing_forecast(level: Level, rung: int) -> tuple[Forecast, FaultSchedule[AnnouncedFault]]:
+    """Return what holds from a page until the next announcement: the forecast without faults, and their schedule."""
     made = [announcement for announcement in level.forecast if announcement.page <= rung]
     causes = tuple(cause.name for cause in level.causes) or (level.cause,)
     if not made:
-        return Forecast((), {}, causes)
+        return Forecast((), {}, causes), FaultSchedule()
     covered = list(_covered_faults(level, made))
     exact = [announcement for announcement in made if announcement.crowds == Precision.EXACT]
     tonight = _crowds(level, exact, [level.cause])
@@ -68,8 +103,9 @@ def forecast_at(level: Level, now: int) -> Forecast:
         for cause in causes
         if _crowds(level, exact, [cause]) == tonight and _could_announce_the_same(level, covered, cause)
     )
-    faults = sorted(_announced_faults(level, covered, causes, now), key=lambda fault: fault.begins.low)
-    return Forecast(tuple(faults), _crowds(level, made, causes), causes, _expected_requests(level, made, causes))
+    entries = sorted(_announced_faults(level, covered, causes), key=lambda entry: entry[1].begins.low)
+    forecast = Forecast((), _crowds(level, made, causes), causes, _expected_requests(level, made, causes))
+    return forecast, FaultSchedule(tuple(entry for entry in entries if entry[0]))
 
 
 def is_foretold(level: Level, fault: Fault, now: int) -> bool:
@@ -80,6 +116,12 @@ def is_foretold(level: Level, fault: Fault, now: int) -> bool:
         and [(variant.word, variant.target) for variant in announced.variants] == [(fault.word, fault.target)]
         for announced in forecast_at(level, now).faults
     )
+
+
+def as_announced(level: Level, seed: str) -> Level:
+    """Return the level as written, with only the causes that this night's first forecast leaves possible."""
+    possible = forecast_at(draw_night(level, seed), BEFORE_SHIFT).causes
+    return replace(as_written(level), causes=tuple(cause for cause in level.causes if cause.name in possible))
 
 
 def reveals_night(level: Level) -> bool:
@@ -93,6 +135,9 @@ def reveals_night(level: Level) -> bool:
 
 def covers_a_fault(level: Level, announcement: Announcement) -> bool:
     return any(_covered_faults(level, [announcement]))
+
+
+_page_times = cached_by_identity(page_times)
 
 
 def _covered_faults(level: Level, made: Sequence[Announcement]) -> Iterator[_CoveredFault]:
@@ -124,7 +169,8 @@ def _could_announce_the_same(level: Level, covered: Sequence[_CoveredFault], cau
     ours, theirs = (
         [fault for fault in covered if fault.is_tonights and fault.occurs_with(name)] for name in (level.cause, cause)
     )
-    return len(ours) == len(theirs) and all(any(_could_be(level, one, other) for other in theirs) for one in ours)
+    different = (one for one in ours if not one.occurs_with(cause))
+    return len(ours) == len(theirs) and all(any(_could_be(level, one, other) for other in theirs) for one in different)
 
 
 def _could_be(level: Level, tonights: _CoveredFault, other: _CoveredFault) -> bool:
@@ -137,26 +183,28 @@ def _could_be(level: Level, tonights: _CoveredFault, other: _CoveredFault) -> bo
 
 
 def _announced_faults(
-    level: Level, covered: Sequence[_CoveredFault], causes: Sequence[str], now: int
-) -> Iterator[AnnouncedFault]:
-    seen_until = BEFORE_SHIFT if level.cluster.fog else now  # in fog, a fault's start and end go unnoticed
+    level: Level, covered: Sequence[_CoveredFault], causes: Sequence[str]
+) -> Iterator[tuple[range, AnnouncedFault]]:
+    """Yield each fault as a range until its start is known, and as it is drawn from then until it is over."""
+
+    def noticed(at: int) -> int:
+        return _NEVER if level.cluster.fog else at  # in fog, a fault's start and end go unnoticed
+
     for group in _group_alternatives([fault for fault in covered if any(map(fault.occurs_with, causes))]):
         own = next((fault for fault in group if fault.occurs_with(level.cause)), None)
-        ends = [fault.any_night.ends for fault in group if fault.any_night.ends]
-        if own is not None and (own.is_tonights or own.drawn.at <= seen_until):
-            if not own.drawn.is_permanent and own.drawn.at + (own.drawn.for_us or 0) <= seen_until:
-                continue
-            announced = _as_drawn(level, own)
+        ends = _hull([fault.any_night.ends for fault in group if fault.any_night.ends])
+        known_from = _NEVER
+        if own is not None:
+            known_from, announced = BEFORE_SHIFT if own.is_tonights else noticed(own.drawn.at), _as_drawn(level, own)
             if len(group) > 1 and announced.ends and Precision.EXACT not in own.precisions:
-                announced = replace(announced, ends=_hull(ends))
-        else:
+                announced = replace(announced, ends=ends)
+            over = _NEVER if own.drawn.is_permanent else noticed(own.drawn.at + (own.drawn.for_us or 0))
+            yield range(known_from, min(over, announced.ends.high if announced.ends else _NEVER)), announced
+        if not group[0].is_tonights:
             begins = _hull([fault.any_night.begins for fault in group])
-            if group[0].is_tonights or begins.high <= seen_until:
-                continue
             certain = all(any(fault.occurs_with(cause) for fault in group) for cause in causes)
-            announced = AnnouncedFault(group[0].any_night.variants, begins, _hull(ends), certain)
-        if announced.ends is None or announced.ends.high > now:
-            yield announced
+            times = range(BEFORE_SHIFT, min(known_from, noticed(begins.high), ends.high))
+            yield times, AnnouncedFault(group[0].any_night.variants, begins, ends, certain)
 
 
 def _group_alternatives(covered: Sequence[_CoveredFault]) -> list[list[_CoveredFault]]:

@@ -1,7 +1,7 @@
 """The details page of a briefing: what the level provides and what the player may plan.
 
 Everything comes from the level or from a strategy's declarations. Nothing is simulated, and no fault is revealed. The
-coming night is unknown unless the player requested it, and then only its name is shown.
+coming night is unknown unless the player requested it, and then only its name and its forecast are shown.
 
 The page must not give the solution away. The lesson appears only after a win (until then the level's new features are
 listed), and the fault forecasts only after a first attempt.
@@ -10,7 +10,7 @@ listed), and the fault forecasts only after a first attempt.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import combinations
 from typing import NamedTuple, TypeVar
 
@@ -19,6 +19,7 @@ from capgame.game.operator.rules import offered_moves
 from capgame.i18n import join_names, tr, tr_prose
 from capgame.levels.campaign import position_label
 from capgame.levels.features import FeatureKind, LevelFeature
+from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import par_moves
@@ -114,6 +115,7 @@ def briefing_view(
     omitted. Unless `tried`, risks and forecasts are omitted.
     """
     config = configure_run(level, offer=offer, knobs=knobs, seed=night)
+    known = as_announced(level, night) if night else as_written(level)
     won = best is not None and best.stars > 0
     level = as_written(level)  # the same on every night
     verbs = offered_moves(config).allow if picked else level.moves.allow
@@ -127,14 +129,14 @@ def briefing_view(
         night=night,
         last_night=last,
         regions=tuple(
-            RegionPlan(region.name, region.nodes, _load_steps(level, region.name)) for region in level.cluster.regions
+            RegionPlan(region.name, region.nodes, _load_steps(known, region.name)) for region in level.cluster.regions
         ),
         distances=_distance_views(level),
         leader=config.first_leader if picked else "",
         duration=level.duration_us,
         commonest_operation=_commonest_operation(level),
         keys=level.workload.keys,
-        contract=contract_view(level),
+        contract=contract_view(known),
         attention=AttentionRulesView(
             tuple((verb, VERBS[verb].cost) for verb in verbs), level.moves.budget,
             level.moves.refill_us if level.moves.refill_us < level.duration_us else 0, level.moves.from_page,
@@ -148,7 +150,10 @@ def briefing_view(
             *((name, "resource") for name in level.cluster.resource),
         ),
         monitor=_describe_monitor(level),
-        products=tuple((part.product, contract_view(part.level, part.share_ppm)) for part in config.products),
+        products=tuple(
+            (part.product, contract_view(replace(part.level, causes=known.causes), part.share_ppm))
+            for part in config.products
+        ),
         par=par_moves(level) if won else None,
     )  # fmt: skip
 

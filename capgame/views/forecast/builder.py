@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from capgame.game.config import build_topology
-from capgame.i18n import join_names, punctuate, tr
-from capgame.levels.forecast import AnnouncedFault, Forecast, forecast_at
+from capgame.i18n import current_language, join_names, punctuate, tr
+from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast, pages_rung, standing_forecast
 from capgame.levels.level import Level
 from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.faults import Fault
@@ -13,6 +15,7 @@ from capgame.nemesis.partitions.resolution import expand_sides, has_placeholders
 from capgame.nemesis.partitions.shapes import classify_cut
 from capgame.nemesis.partitions.syntax import SymmetricCut
 from capgame.nemesis.partitions.topology import Topology
+from capgame.runtime.identity_cache import cached_by_identity
 from capgame.sim.requests import CLIENT_PREFIX
 from capgame.values.units import WHOLE_PPM
 from capgame.views.forecast.view import ComingFault, ForecastView
@@ -23,23 +26,25 @@ def forecast_view(level: Level, now: int) -> ForecastView | None:
     """Return what is announced at `now`, which may be nothing yet; None for a level without a forecast."""
     if not level.forecast:
         return None
-    forecast, topology = forecast_at(level, now), build_topology(level)
-    faults = tuple(_coming_fault(fault, topology) for fault in forecast.faults)
-    legend = (
-        tr("forecast.replicas-legend")
-        if any(_is_between_replicas(variant, topology) for fault in forecast.faults for variant in fault.variants)
-        else ""
-    )
-    return ForecastView(
-        level.duration_us, faults, tuple(forecast.crowds.items()), _describe_demand(level, forecast), legend
-    )
+    view, schedule = _standing_view(level, pages_rung(level, now), current_language())
+    faults = schedule.at(now)
+    legend = tr("forecast.replicas-legend") if any(fault.is_between_replicas for fault in faults) else ""
+    return replace(view, faults=faults, legend=legend)
+
+
+@cached_by_identity
+def _standing_view(level: Level, rung: int, _language: str) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
+    (forecast, schedule), topology = standing_forecast(level, rung), build_topology(level)
+    view = ForecastView(level.duration_us, (), tuple(forecast.crowds.items()), _describe_demand(level, forecast))
+    return view, schedule.convert(lambda fault: _coming_fault(fault, topology))
 
 
 def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
     by_length = zip(*(_labels(variant, topology) for variant in fault.variants), strict=True)
     labels = (join_names(list(dict.fromkeys(names)), "or") for names in by_length)
     full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)
-    return ComingFault((full, brief, tag), fault.begins, fault.ends, fault.certain)
+    is_between_replicas = any(_is_between_replicas(variant, topology) for variant in fault.variants)
+    return ComingFault((full, brief, tag), fault.begins, fault.ends, fault.certain, is_between_replicas)
 
 
 def _is_between_replicas(fault: Fault, topology: Topology) -> bool:

@@ -16,6 +16,7 @@ class ComingFault:
     begins: TimeRange
     ends: TimeRange | None  # None if the end is not announced
     certain: bool
+    is_between_replicas: bool = False
 
     @property
     def sentence(self) -> str:
