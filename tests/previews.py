@@ -14,8 +14,9 @@ from capgame.sim.stepped import SteppedTimeline, run_stepped
 from capgame.tui.shift.input_state import InputState
 from capgame.views.preview.claims import TrialPlan
 from capgame.views.preview.dispatch import preview_move, wants_trial
+from capgame.views.preview.horizon import plan_trial
 from capgame.views.preview.known import KnownState
-from capgame.views.preview.trial import Outcome, Trial, plan_trial, play_out
+from capgame.views.preview.trial import Outcome, Trial, play_out
 from capgame.views.shift.builder import build_shift_view
 
 TIMEOUT_S = 20.0

@@ -31,6 +31,7 @@ from capgame.game.scoring.meters import GROUP_WINDOW_US, Meters
 from capgame.game.wipes import WipeLog
 from capgame.i18n import punctuate
 from capgame.levels.level import checks_split_brain
+from capgame.levels.sections.cluster import RateStep
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.auditor import FinalValues
 from capgame.sim.clients import RequestClients
@@ -103,26 +104,20 @@ class Service:
         timeline.onlookers.append(self.move_tracker.report_progress)
         if config.strategy.has_primary():
             timeline.onlookers.append(self._log_growth.sample)
-        self.arrivals = self._draw_arrivals()
+        regions = (region for region in self.level.cluster.regions if region.clients)
+        self.arrivals = {region.name: self._draw_arrivals(region.name, region.clients) for region in regions}
         self.judge = self._create_judge(log.of(self.name) if self.name else log, partial(explain, self))
         self.clients = self._create_clients()
         self.requests = RequestSender(self.level, self.cluster, self.judge, self.clients)
 
-    def _draw_arrivals(self) -> dict[str, list[Arrival]]:
-        level = self.level
-        share = self.config.share_ppm
-        prefix = self.cluster.address
-        return {
-            region.name: draw_arrivals(
-                self.timeline.streams,
-                prefix + region.name,
-                [(step.at, step.milli * share // WHOLE_PPM) for step in region.clients],
-                level.duration_us,
-                level.workload.shares,
-            )
-            for region in level.cluster.regions
-            if region.clients
-        }
+    def _draw_arrivals(self, group: str, rates: Sequence[RateStep]) -> list[Arrival]:
+        level, steps = self.level, [(step.at, step.milli * self.config.share_ppm // WHOLE_PPM) for step in rates]
+        name = self.cluster.address + group
+        return draw_arrivals(self.timeline.streams, name, steps, level.duration_us, level.workload.shares)
+
+    def change_rates(self, group: str, rates: Sequence[RateStep]) -> None:
+        """Continue a copy of a run with other request rates. The budgets keep their size."""
+        self.clients[group].replace_arrivals(self._draw_arrivals(group, rates))
 
     def _create_judge(self, log: EventLog, explain: Callable[[str, int], str]) -> Judge:
         rules = self.level.score

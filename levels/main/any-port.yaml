@@ -97,7 +97,12 @@ plays:
   - {name: no margin, strategy: escrow, moves: [8s rebalance n2 n1 6400, 8s rebalance n2 n3 1600, 50s mend bank east], expect: [outcome is won, stars < 3]}
   - {name: nothing kept back, strategy: escrow, moves: [8s rebalance n2 n1 9900, 8s rebalance n2 n3 5700], expect: [stars is 2]}
   - {name: a wrong guess, strategy: escrow, moves: [1s mend bank west, 8s rebalance n2 n3 2100], expect: [outcome is lost]}
-  - {name: best raft, strategy: raft, moves: [1s mend bank east], expect: [outcome is lost, correctness is 100%]}
+  - name: best raft
+    strategy: raft
+    moves:
+      - 1s mend bank west if west-east or west-west
+      - 1s mend bank east if even-east or even-west or east-east or east-west
+    expect: [outcome is lost, correctness is 100%]
 lesson: {choice: on, without: [rebalance], foresight: The cuts are in the forecast.}
 
 hints:

@@ -93,6 +93,7 @@ plays:
       - page 3 + 6s promote n3 if south-rush or south-calm or north-calm
       - page 3 + 17s freeze n1 if north-rush
       - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
+      - page 3 + 26s thaw n1 if north-rush
       - page 3 + 27s refund 128 if north-rush
       - page 3 + 27s refund 196 if south-rush
       - page 3 + 27s refund 65 if south-calm

@@ -45,6 +45,7 @@ class ProductProjection:
     losses: tuple[ProjectedLoss, ...]
     spent: tuple[Decimal, Decimal] | None = None  # uptime and truth spent when the projection was made
     recovery: Recovery | None = None  # None unless it would help
+    waives: bool = False  # the final check would take back some of the charges so far
 
     def recovered(self) -> ProductProjection:
         """Return the costs after the `recovery`."""
@@ -137,6 +138,7 @@ def _project_product(
         losses=_group_losses(judge, [*new_charges, *at_risk], gone),
         spent=(before.uptime.spent, before.truth.spent),
         recovery=best if helps else None,
+        waives=any(charge.refunded for charge in judge.charges),
     )
 
 

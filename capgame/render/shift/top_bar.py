@@ -99,7 +99,8 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
     clock_x = _draw_run_identity(canvas, view, small=small)
     stars = max(0, min(3, view.stars))
     third_star_min, third_star_max = view.third_star or (0, 0)
-    undecided = stars == 2 and third_star_min <= view.score < third_star_max
+    open_stars = max(0, view.most_stars - stars)
+    condition = view.assumed_recovery or (tr("screens.still-open") if view.savable else "")
     ahead = [] if small or not view.shows(ScreenDetail.SCORE) else _rival_lead_spans(view, state)
     # Name the worst product only if there is no rival to show: the products row has every score anyway.
     names_product = view.products and not small and not ahead
@@ -107,16 +108,16 @@ def _draw_title_row(canvas: Canvas, view: ShiftView, state: RenderState) -> None
     label = tr("screens.score-now" if view.savable else "screens.so-far")
     label = punctuate("{} ({})", label, tr("verdict.worse-product", product=worst)) if worst else label
     score = [
-        Span("" if small and view.assumed_recovery else f"{label} ", palette.muted),
+        Span("" if small and condition else f"{label} ", palette.muted),
         Span(
             str(view.score),
             palette.muted if state.projection_pending else palette.text,
             bold=not state.projection_pending,
         ),
         Span(f"–{view.if_saved}  " if view.if_saved else "  ", palette.muted),
-        Span("★" * stars, palette.text, bold=True),
-        Span("?", palette.text, bold=True) if undecided else Span("☆" * (3 - stars), palette.dim),
-        Span(view.assumed_recovery and f" {view.assumed_recovery}", palette.unanswered, bold=True),
+        Span("★" * stars + "?" * open_stars, palette.text, bold=True),
+        Span("☆" * (3 - stars - open_stars), palette.dim),
+        Span(condition and f" {condition}", palette.unanswered, bold=True),
     ]  # fmt: skip
     if not view.shows(ScreenDetail.SCORE):
         score = score[3:]

@@ -18,7 +18,8 @@ from capgame.rewind.past import submitted_moves
 from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 from capgame.views.preview.claims import TrialPlan
-from capgame.views.preview.trial import Outcome, Trial, plan_trial, play_out
+from capgame.views.preview.horizon import plan_trial
+from capgame.views.preview.trial import Outcome, Trial, play_out
 
 _Position = tuple[RunConfig, TimedMoves, int]
 _Outcomes = dict[tuple[TrialPlan, Move | None], Outcome | None]  # a baseline has no move, and a crash no outcome

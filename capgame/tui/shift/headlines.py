@@ -22,7 +22,7 @@ from capgame.render.shift.screen import has_side_panel
 from capgame.render.text import first_sentences, text_width
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_run import LiveRun
-from capgame.tui.engine.live_view import describe_loss
+from capgame.tui.engine.live_view import cannot_be_won, describe_loss
 from capgame.tui.shift.input_state import InputMode, InputState
 from capgame.tui.shift.introduction import introduction_headline
 from capgame.tui.shift.markers import MARKER_SUGGESTIONS
@@ -91,7 +91,16 @@ def choose_headline(
     if view.now == 0:
         return _opening_headline(view, width, new_details, coach=coach)
     stopped = _paused_headline(view, run, brief=brief)
-    return add_move_suggestions(stopped, view, run, width) if offers_moves and stopped.mood == "trouble" else stopped
+    return _with_advice(stopped, view, run, width) if offers_moves else stopped
+
+
+def _with_advice(stopped: Headline, view: ShiftView, run: LiveRun, width: int) -> Headline:
+    """Offer the moves that answer an alert, unless none can win the shift any more."""
+    if cannot_be_won(view):
+        lost = loss_headline(view)
+        sentence = stopped.sentence if stopped.hopeless else join_sentences(lost.sentence, stopped.sentence)
+        return stopped._replace(sentence=sentence, suggestions=lost.suggestions)
+    return add_move_suggestions(stopped, view, run, width) if stopped.mood == "trouble" else stopped
 
 
 def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Headline | None:

@@ -219,7 +219,7 @@ class ShiftPicture:
             return (*keys[:-1], RECALL_KEY, keys[-1])
         if input_state.mode is not InputMode.IDLE or not state.offers_help:
             return keys
-        if view.display is not None and (view.savable or not describe_loss(view)):
+        if view.display is not None and not cannot_be_won(view):
             keys = (
                 keys[0],
                 *simple_keys(
@@ -252,7 +252,7 @@ class ShiftPicture:
                 return LEAVING_KEYS
         if state.watching:
             keys: KeyHints = WATCHING_KEYS
-        elif describe_loss(view):
+        elif cannot_be_won(view):
             keys = LOST_KEYS
         else:
             keys = NARROW_KEYS if self.is_narrow else IDLE_KEYS
@@ -280,7 +280,9 @@ def _with_plan(render_state: RenderState, move_input: MoveInput, state: ShiftScr
 
 def _pause_label(reason: PauseReason | None, view: ShiftView) -> str:
     """Return the label for an automatic pause; empty if there is none or its loss has since been averted."""
-    return "" if reason is None or (reason.kind == "loss" and not describe_loss(view)) else reason.summary
+    if reason is not None and reason.kind == "loss" and not cannot_be_won(view):
+        return tr("game.stop-risk") if view.savable else ""
+    return reason.summary if reason else ""
 
 
 LESSON_DURATION_US = 7_000_000

@@ -85,7 +85,10 @@ def _dawn_rows(
 
 def _describe_par(night: NightResult) -> str:
     first, *others = (weeks.describe_cost(NightCost(*cost)) for cost in night.par)
-    return tr("week.par", limit=tr("week.either", first=first, second=others[0]) if others else first)
+    limit = tr("week.either", first=first, second=others[0]) if others else first
+    has_traded = night.won and not night.cost.within(night.par, trades=False)
+    trade = tr("week.par-trade", requests=REQUESTS_PER_WRONG_ANSWER) if has_traded else ""
+    return join_sentences(tr("week.par", limit=limit), trade)
 
 
 def _explain_cost(night: NightResult) -> str:

@@ -2,8 +2,8 @@
 
 A prediction is about a *trial*: the run up to `TrialPlan.at`, continued as follows.
 
-1. At `at` the fault script is frozen (`Nemesis.freeze`), except for the announced `starts` and `ends`, and the move
-   is submitted. The *baseline* is the same run without the move.
+1. At `at` the fault script is frozen (`Nemesis.freeze`), except for the announced `starts` and `ends`, the groups
+   continue at the known `rates`, and the move is submitted. The *baseline* is the same run without the move.
 2. At `heals_at` all faults end (`Nemesis.end_all`), while the load continues.
 3. At `ends_at` the session is settled.
 
@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from capgame.levels.sections.cluster import RateStep
 from capgame.nemesis.faults import Fault
 from capgame.views.claims import Claim
 
@@ -28,6 +29,7 @@ class TrialPlan:
     ends_at: int  # equal to `heals_at` if no fault is active by then
     starts: tuple[Fault, ...] = ()  # announced faults that begin during the trial
     ends: tuple[tuple[int, int], ...] = ()  # for active faults: the index in `Nemesis.begun`, and the announced end
+    rates: tuple[tuple[str, tuple[RateStep, ...]], ...] = ()  # by group, in place of those that the player can't know
 
     @property
     def forecast_at(self) -> int:

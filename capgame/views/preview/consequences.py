@@ -13,26 +13,26 @@ from capgame.game.recovery import can_replay
 from capgame.game.scoring.budgets import ZERO
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.i18n import join_names, punctuate, tr, tr_reason, tr_term
+from capgame.i18n import join_names, punctuate, tr, tr_term
 from capgame.moves import MoveKind, MoveStatus
-from capgame.views.claims import Claim, ErrorReceived, WrongAnswers
+from capgame.values.units import format_instant
+from capgame.views.claims import Claim
 from capgame.views.preview.claims import (
     FencedLeader,
     LaterUpdatesLost,
     MoveFails,
     Predicted,
-    RequestsServed,
     UpdatesLost,
     WorkingLeaders,
 )
-from capgame.views.preview.common import format_groups
+from capgame.views.preview.differences import MIN_COUNT_CHANGE, Difference, list_differences
 from capgame.views.preview.known import updates_noun
 from capgame.views.preview.trial import Observation, ProductOutcome, RequestCount, Trial
 from capgame.views.wording.correctness import displayed_budget, format_cost
 
 # A move also perturbs message timing, so small differences from the baseline mean nothing.
 MIN_SHARE_CHANGE = 0.2
-MIN_COUNT_CHANGE = 3
+MAX_CONSEQUENCES = 4
 
 
 class Severity(IntEnum):
@@ -72,11 +72,6 @@ class Comparison:
     def leaders(self, observation: Observation) -> WorkingLeaders:
         return WorkingLeaders(self.service.name, observation.leaders, observation.until)
 
-    def served(self, observation: Observation, counts: Sequence[RequestCount]) -> RequestsServed:
-        groups, operations, served, total = zip(*counts, strict=True)
-        names = tuple(dict.fromkeys(groups)), tuple(dict.fromkeys(operations))
-        return RequestsServed(self.service.name, *names, observation.since, observation.until, sum(served), sum(total))
-
 
 def describe_trial(session: Session, trial: Trial, risk: str) -> list[Consequence]:
     """Return the move's consequences, harm first. `risk` is its data-loss warning, which the trial answers."""
@@ -101,7 +96,14 @@ def describe_trial(session: Session, trial: Trial, risk: str) -> list[Consequenc
         # A discarded write whose key is written again is charged as stale reads, so those leave the risk standing.
         in_doubt = any(item.outcome.wrong_answers > item.baseline.wrong_answers for item in comparisons)
         consequences.append(Consequence(risk, (), Severity.HARM) if in_doubt else _nothing_discarded(comparisons))
-    return sorted(consequences, key=lambda consequence: consequence.severity is not Severity.HARM)
+    harms = [consequence for consequence in consequences if consequence.severity is Severity.HARM]
+    others = [consequence for consequence in consequences if consequence not in harms]
+    figures = (
+        [_figures(trial, comparisons)]
+        if any(each.outcome.overall and each.outcome.overall.requests for each in comparisons)
+        else []
+    )
+    return [*harms[: MAX_CONSEQUENCES - 1], *figures, *others][:MAX_CONSEQUENCES]
 
 
 def _with_product_name(consequence: Consequence, comparison: Comparison) -> Consequence:
@@ -154,7 +156,7 @@ def _later_losses(comparison: Comparison) -> Iterator[Consequence]:
     if reroutes_writers and usual and lost >= (1 + MIN_SHARE_CHANGE) * usual + MIN_COUNT_CHANGE:
         yield Consequence(tr("preview.overwrites-more", updates=updates, lost=lost, usual=usual), claims, Severity.HARM)
     elif lost and (not usual or lost >= 2 * usual + MIN_COUNT_CHANGE):
-        yield Consequence(tr("preview.loses-later", updates=updates), claims, Severity.HARM)
+        yield Consequence(tr("preview.loses-later", updates=updates, figure=lost - usual), claims, Severity.HARM)
 
 
 def _stranded_after_healing(comparison: Comparison) -> Iterator[Consequence]:
@@ -166,7 +168,7 @@ def _stranded_after_healing(comparison: Comparison) -> Iterator[Consequence]:
     if seen.fenced_leaders and seen.requests and not _share(seen.requests):
         node = seen.fenced_leaders[0]
         sentence = tr("preview.fenced-leader-later", node=node, role=comparison.role)
-        facts += [FencedLeader(comparison.service.name, node, seen.until), comparison.served(seen, seen.requests)]
+        facts += [FencedLeader(comparison.service.name, node, seen.until), seen.served(comparison.service.name)]
     yield Consequence(sentence, comparison.claims(*facts), Severity.HARM)
 
 
@@ -177,10 +179,9 @@ def _one_leader(comparison: Comparison) -> Iterator[Consequence]:
     claims, role, move = comparison.claims(comparison.leaders(seen)), comparison.role, comparison.trial.move
     if seen.leaders == usual.leaders:
         appoints = move.verb in (MoveKind.PROMOTE, MoveKind.TRANSFER)
-        if appoints and seen.leaders and move.verb in comparison.service.config.strategy.verbs:
-            message_id = "preview.leads-anyway" if seen.leaders == move.args else "preview.leads-still"
+        if appoints and seen.leaders not in ((), move.args) and move.verb in comparison.service.config.strategy.verbs:
             claims += comparison.claims(baseline=[comparison.leaders(usual)])
-            yield Consequence(tr(message_id, node=seen.leaders[0], role=role), claims, Severity.COST)
+            yield Consequence(tr("preview.leads-still", node=seen.leaders[0], role=role), claims, Severity.COST)
     elif seen.leaders:
         message_id = "preview.only-leader" if len(usual.leaders) > 1 else "preview.new-leader"
         yield Consequence(tr(message_id, node=seen.leaders[0], role=role), claims)
@@ -190,49 +191,6 @@ def _one_leader(comparison: Comparison) -> Iterator[Consequence]:
         )
 
 
-def _service(comparison: Comparison) -> Iterator[Consequence]:
-    """Describe the groups whose service changes, and a group that is routed. Failing that, name those left unserved."""
-    seen, usual, move = comparison.outcome.with_faults, comparison.baseline.with_faults, comparison.trial.move
-    if seen is None or usual is None or not seen.requests:
-        return
-    routed = move.args[:1] if move.verb == MoveKind.ROUTE else ()
-    by_group = _by_group(seen.requests)
-    before = _by_group(usual.requests)
-    changed = {
-        group: counts for group, counts in by_group.items() if group in routed or _differ(counts, before.get(group, []))
-    }
-    alike: dict[tuple[tuple[str, ...], bool], list[RequestCount]] = {}
-    for counts in changed.values():
-        alike.setdefault(_served_operations(counts), []).extend(counts)
-    stops_everything = not _share(seen.requests) and _share(usual.requests) >= MIN_SHARE_CHANGE
-    for counts in sorted(alike.values(), key=_share):
-        consequence = _describe_service(comparison, seen, counts)
-        yield replace(consequence, severity=Severity.HARM) if stops_everything else consequence
-    unserved = [count for counts in by_group.values() if not _share(counts) for count in counts]
-    if unserved and not changed:
-        claim = comparison.served(seen, unserved)
-        sentence = tr("preview.still-unserved", groups=format_groups(claim.groups))
-        yield Consequence(
-            sentence, comparison.claims(claim), Severity.NEUTRAL if _share(seen.requests) else Severity.COST
-        )
-
-
-def _wrong_answers(comparison: Comparison) -> Iterator[Consequence]:
-    seen, usual = comparison.outcome.with_faults, comparison.baseline.with_faults
-    if seen is None or usual is None or (seen.wrong_answers and usual.wrong_answers):
-        return
-    if seen.wrong_answers + usual.wrong_answers < MIN_COUNT_CHANGE:
-        return
-    window = comparison.service.name, tuple(comparison.service.clients), seen.since, seen.until
-    claims = comparison.claims(
-        WrongAnswers(*window, seen.wrong_answers), baseline=[WrongAnswers(*window, usual.wrong_answers)]
-    )
-    if seen.wrong_answers:
-        yield Consequence(tr("preview.wrong-answers"), claims, Severity.COST)
-    else:
-        yield Consequence(tr("preview.no-wrong-answers"), claims)
-
-
 RULES: tuple[Callable[[Comparison], Iterator[Consequence]], ...] = (
     _two_leaders,
     _lost_updates,
@@ -240,8 +198,6 @@ RULES: tuple[Callable[[Comparison], Iterator[Consequence]], ...] = (
     _stranded_after_healing,
     _later_losses,
     _one_leader,
-    _service,
-    _wrong_answers,
 )
 
 
@@ -273,56 +229,30 @@ def _describe_loss(service: Service, prices: Sequence[Decimal]) -> str:
     return tr(message_id, count=count, cost=cost, left=format_cost(max(ZERO, displayed_budget(price, left))))
 
 
-def _describe_service(comparison: Comparison, seen: Observation, counts: Sequence[RequestCount]) -> Consequence:
-    """Describe the service of groups for which `_served_operations` is equal."""
-    claim = comparison.served(seen, counts)
-    groups, claims = format_groups(claim.groups), comparison.claims(claim)
-    operations, is_clear_cut = _served_operations(counts)
-    if claim.served == claim.total:
-        return Consequence(tr("preview.served", groups=groups), claims)
-    if not claim.served:
-        errors = {seen.errors[group] for group in claim.groups}
-        if len(errors) > 1 or not (error := errors.pop()):
-            return Consequence(tr("preview.unserved", groups=groups), claims, Severity.COST)
-        claims += comparison.claims(ErrorReceived(claim.product, claim.groups[0], seen.since, seen.until, error))
-        return Consequence(tr("preview.refused", groups=groups, why=tr_reason(error)), claims, Severity.COST)
-    if not is_clear_cut:
-        percent = max(1, 100 * claim.served // claim.total)
-        severity = Severity.NEUTRAL if percent >= 100 * (1 - MIN_SHARE_CHANGE) else Severity.COST
-        return Consequence(tr("preview.partly-served", groups=groups, percent=percent), claims, severity)
-    failing = comparison.served(seen, [count for count in counts if not count.served])
-    working = comparison.served(seen, [count for count in counts if count.served])
-    sentence = tr(
-        "preview.only-some-operations",
-        groups=groups,
-        working=join_names([tr_term(name) for name in operations]),
-        failing=join_names([tr_term(name) for name in failing.operations], "or"),
-    )
-    return Consequence(sentence, comparison.claims(working, failing), Severity.COST)
+def _figures(trial: Trial, comparisons: Sequence[Comparison]) -> Consequence:
+    """State all differences in one sentence, so that a narrow screen leaves no group out."""
+    differences = list_differences(trial)
+    figures = join_names([difference.text for difference in differences], "") or tr("preview.no-difference")
+    severity = Severity.NEUTRAL
+    if any(map(_stops_everything, comparisons)):
+        severity = Severity.HARM
+    elif any(difference.more >= MIN_COUNT_CHANGE for difference in differences) or _leaves_stranded(differences):
+        severity = Severity.COST
+    sentence = tr("preview.by", at=format_instant(trial.plan.heals_at), figures=figures)
+    return Consequence(sentence, tuple(claim for difference in differences for claim in difference.claims), severity)
 
 
-def _by_group(counts: Iterable[RequestCount]) -> dict[str, list[RequestCount]]:
-    groups: dict[str, list[RequestCount]] = {}
-    for count in counts:
-        groups.setdefault(count.group, []).append(count)
-    return groups
+def _leaves_stranded(differences: Sequence[Difference]) -> bool:
+    helps = any(difference.more <= -MIN_COUNT_CHANGE for difference in differences)
+    return not helps and any(difference.is_stranded for difference in differences)
 
 
-def _served_operations(counts: Sequence[RequestCount]) -> tuple[tuple[str, ...], bool]:
-    """Return the operations that are served, and whether each operation is served either always or never."""
-    if not all(count.served in (0, count.total) for count in counts):
-        return (), False
-    if all(count.served for count in counts):
-        return ("all",), True
-    return tuple(dict.fromkeys(count.operation for count in counts if count.served)), True
+def _stops_everything(comparison: Comparison) -> bool:
+    seen, usual = comparison.outcome.with_faults, comparison.baseline.with_faults
+    if seen is None or usual is None or not seen.requests:
+        return False
+    return not _share(seen.requests) and _share(usual.requests) >= MIN_SHARE_CHANGE
 
 
 def _share(counts: Sequence[RequestCount]) -> float:
     return sum(count.served for count in counts) / max(1, sum(count.total for count in counts))
-
-
-def _differ(counts: Sequence[RequestCount], before: Sequence[RequestCount]) -> bool:
-    """Return whether a group's service differs overall, or one of its operations starts or stops working."""
-    earlier = {count.operation: _share([count]) for count in before}
-    flips = any(abs(_share([count]) - earlier[count.operation]) == 1 for count in counts if count.operation in earlier)
-    return bool(before) and (flips or abs(_share(counts) - _share(before)) >= MIN_SHARE_CHANGE)

@@ -15,7 +15,6 @@ from capgame.game.operator.rules import supports_verb
 from capgame.i18n import as_sentence, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.moves.verbs import MoveArgument, RepeatEffect, RequiredReach
-from capgame.values.units import format_clock
 from capgame.views.preview.consequences import Severity, describe_trial
 from capgame.views.preview.evidence import latest_evidence
 from capgame.views.preview.known import STOPPED_STATES, KnownState, MoveArgs
@@ -48,9 +47,6 @@ from capgame.views.preview.trial import Trial, can_copy
 from capgame.views.preview.view import MovePreview
 from capgame.views.wording.regions import capitalize_regions
 
-MAX_CONSEQUENCES = 4
-# These verbs' own sentences only add detail, so they follow the consequences.
-SELF_EXPLANATORY_VERBS = (MoveKind.ROUTE, MoveKind.PROMOTE, MoveKind.TRANSFER, MoveKind.TUNE)
 # For these verbs, whether the target is alive matters more than anything else that is known about it.
 EVIDENCE_VERBS = (
     MoveKind.ROUTE,
@@ -162,17 +158,11 @@ def _with_target_state(known: KnownState, move: Move, preview: MovePreview) -> M
 
 
 def _with_consequences(known: KnownState, preview: MovePreview, trial: Trial, risk: str) -> MovePreview:
-    consequences = describe_trial(known.session, trial, risk)[:MAX_CONSEQUENCES]
-    harm_count = sum(consequence.severity is Severity.HARM for consequence in consequences)
+    consequences = describe_trial(known.session, trial, risk)
+    does_harm = any(consequence.severity is Severity.HARM for consequence in consequences)
     sentences = [consequence.sentence for consequence in consequences]
-    if sentences and trial.plan.forecast_at:
-        at = format_clock(trial.plan.forecast_at, tenths=False)
-        sentences[0] = tr(
-            "forecast.with-fault" if trial.plan.starts else "forecast.after-heal", at=at, sentence=sentences[0]
-        )
     if trial.outcome.products:  # a move that fails does not do what its own sentence says
-        is_detail = trial.move.verb in SELF_EXPLANATORY_VERBS and not preview.unreachable
-        sentences.insert(len(sentences) if is_detail else harm_count, preview.sentence)
+        sentences.append(preview.sentence)
     has_cost = any(consequence.severity is not Severity.NEUTRAL for consequence in consequences)
     text = next((consequence.tag for consequence in consequences if consequence.tag), preview.text)
     if preview.latency and text == preview.latency and consequences:
@@ -181,7 +171,7 @@ def _with_consequences(known: KnownState, preview: MovePreview, trial: Trial, ri
         text=text,
         looks_good=preview.looks_good and not has_cost,
         sentence=join_sentences(*sentences),
-        harmful=preview.harmful or bool(risk) or harm_count > 0,
+        harmful=preview.harmful or bool(risk) or does_harm,
         unsure=False,
         claims=(*preview.claims, *(claim for consequence in consequences for claim in consequence.claims)),
     )

@@ -7,25 +7,18 @@ ended. Some moves only do their harm then, such as fencing the primary with the 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.game.ledger.entries import UpdateState
-from capgame.game.scoring.refusals import REFUSED, response_status
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
-from capgame.levels.forecast import AnnouncedFault, forecast_at
 from capgame.moves import Move, MoveStatus
-from capgame.nemesis.faults import Fault
-from capgame.values.units import SECOND_US
-from capgame.views.preview.claims import TrialPlan
-
-REACTION_US = 3 * SECOND_US  # enough for an election or a failover with the shipped levels' timeouts
-WINDOW_US = 3 * SECOND_US
+from capgame.views.preview.claims import RequestsServed, TrialPlan
+from capgame.views.preview.horizon import REACTION_US, WINDOW_US
 
 
 class RequestCount(NamedTuple):
@@ -46,8 +39,15 @@ class Observation:
     leaders: tuple[str, ...]  # those that can take writes
     fenced_leaders: tuple[str, ...]
     requests: tuple[RequestCount, ...]
-    errors: dict[str, str]  # by group: the error that most of its unserved requests received, if any
-    wrong_answers: int
+    wrong_answers: dict[str, int]  # for every group
+
+    def served(self, product: str, group: str | None = None) -> RequestsServed:
+        """Add up the requests of one group, or of all."""
+        counts = [count for count in self.requests if group in (None, count.group)]
+        groups = tuple(self.wrong_answers) if group is None else (group,)
+        operations = tuple(dict.fromkeys(count.operation for count in counts))
+        served, total = sum(count.served for count in counts), sum(count.total for count in counts)
+        return RequestsServed(product, groups, operations, self.since, self.until, served, total)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,8 @@ class ProductOutcome:
     """What happened to one product. An observation is None if the plan left no time for it."""
 
     name: str
-    with_faults: Observation | None
+    overall: Observation | None  # from the move until the faults end
+    with_faults: Observation | None  # the last seconds of that
     healed: Observation | None
     lost: dict[int, Decimal]  # the price of each lost update that had completed when the move was due, by its id
     lost_later: int
@@ -93,23 +94,12 @@ def can_copy(session: Session) -> bool:
     return type(session) is Session and not session.over
 
 
-def plan_trial(session: Session, move: Move) -> TrialPlan:
-    due = session.now + move.row.takes_us
-    # During a fault, a move is about that fault unless it comes too late. Otherwise it may prepare for the next.
-    horizon = due + REACTION_US + (0 if session.nemesis.active else WINDOW_US)
-    announced = forecast_at(session.level, session.now).faults
-    starts = tuple(_announced_starts(announced, session.now, horizon))
-    ends = tuple(_announced_ends(session, announced, max((due, *(fault.at for fault in starts)))))
-    plan = TrialPlan(session.now, due, due, due, starts, ends)
-    heals_at = min(max(due, plan.forecast_at) + REACTION_US + WINDOW_US, session.duration)
-    has_faults = starts or len(session.nemesis.active) > len(ends)
-    ends_at = min(heals_at + REACTION_US + WINDOW_US, session.duration) if has_faults else heals_at
-    return replace(plan, heals_at=heals_at, ends_at=ends_at)
-
-
 async def play_out(session: Session, plan: TrialPlan, move: Move | None) -> Outcome:
     """Continue a copy that stands at `plan.at`, with the move or as the baseline. This uses up the copy."""
     session.nemesis.freeze(plan.starts, plan.ends)
+    for service in session.services:
+        for group, rates in plan.rates:
+            service.change_rates(group, rates)
     if move is not None:
         response = session.operator.submit(move)
         if not response.accepted:
@@ -119,30 +109,15 @@ async def play_out(session: Session, plan: TrialPlan, move: Move | None) -> Outc
         if record.fate is MoveStatus.FAILED:
             return Outcome((), record.fate, record.why)
     await session.advance(plan.heals_at)
-    with_faults = [_observe(service, max(plan.due, plan.forecast_at) + REACTION_US) for service in session.services]
+    overall = [_observe(service, plan.at) for service in session.services]
+    lately = max(plan.due, plan.forecast_at, plan.heals_at - WINDOW_US)
+    with_faults = [_observe(service, lately) for service in session.services]
     session.nemesis.end_all()
     await session.advance(plan.ends_at)
     healed = [_observe(service, plan.heals_at + REACTION_US) for service in session.services]
     await session.settle()
-    products = zip(session.services, with_faults, healed, strict=True)
+    products = zip(session.services, overall, with_faults, healed, strict=True)
     return Outcome(tuple(_product_outcome(*product, plan.due) for product in products))
-
-
-def _announced_starts(announced: Sequence[AnnouncedFault], now: int, until: int) -> Iterator[Fault]:
-    """Yield the next faults that are sure to come, at their earliest time: the real one would give a range away."""
-    coming = [fault for fault in announced if fault.certain and len(fault.variants) == 1 and fault.begins.high > now]
-    for fault in coming:
-        if fault.begins.low == coming[0].begins.low <= until:
-            yield replace(fault.variants[0], at=max(now + 1, fault.begins.low))
-
-
-def _announced_ends(session: Session, announced: Sequence[AnnouncedFault], until: int) -> Iterator[tuple[int, int]]:
-    for index, active in enumerate(session.nemesis.begun):
-        identity = active.began, active.fault.word, active.fault.target
-        for fault in announced if active.ended is None else ():
-            is_same = (fault.begins.low, fault.variants[0].word, fault.variants[0].target) == identity
-            if is_same and fault.ends is not None and fault.ends.high <= min(until, session.duration - 1):
-                yield index, fault.ends.high
 
 
 def _observe(service: Service, since: int) -> Observation | None:
@@ -153,7 +128,9 @@ def _observe(service: Service, since: int) -> Observation | None:
     leading = [machine for machine, status in statuses.items() if status.leads]
     in_role = [machine for machine, status in statuses.items() if status.role == service.config.strategy.leader_word()]
     decided = [op for op in service.judge.offered if _is_decided(op, since, now)]
-    anomalies = (charge.anomaly for charge in service.judge.charges)
+    anomalies = (charge.anomaly for charge in service.judge.charges if charge.anomaly.kind is not AnomalyKind.REFUND)
+    operations = service.judge.history.operations
+    wrong = Counter(operations[item.operations[0] - 1].group for item in anomalies if since < item.at <= now)
     totals = Counter((op.group, op.f) for op in decided)
     served = Counter((op.group, op.f) for op in decided if op.in_time)
     return Observation(
@@ -162,8 +139,7 @@ def _observe(service: Service, since: int) -> Observation | None:
         leaders=tuple(machine.name for machine in leading if not (machine.fenced or machine.frozen)),
         fenced_leaders=tuple(machine.name for machine in in_role if machine.fenced),
         requests=tuple(RequestCount(*key, served[key], total) for key, total in sorted(totals.items())),
-        errors={group: _usual_error([op for op in decided if op.group == group]) for group in service.clients},
-        wrong_answers=sum(since < item.at <= now and item.kind is not AnomalyKind.REFUND for item in anomalies),
+        wrong_answers={group: wrong[group] for group in service.clients},
     )
 
 
@@ -174,13 +150,8 @@ def _is_decided(op: Operation, since: int, until: int) -> bool:
     return since <= deadline < until
 
 
-def _usual_error(requests: list[Operation]) -> str:
-    errors = Counter(op.why if response_status(op) is REFUSED else "" for op in requests if not op.in_time)
-    return next((error for error, count in errors.items() if 2 * count > errors.total()), "")
-
-
 def _product_outcome(
-    service: Service, with_faults: Observation | None, healed: Observation | None, due: int
+    service: Service, overall: Observation | None, with_faults: Observation | None, healed: Observation | None, due: int
 ) -> ProductOutcome:
     operations = service.judge.history.operations
     judge = service.judge
@@ -191,5 +162,5 @@ def _product_outcome(
         prices = {op_id: cost for op_id, cost in prices.items() if judge.ledger.fates.get(op_id) is UpdateState.LOST}
     earlier = {op_id: price for op_id, price in prices.items() if (operations[op_id - 1].ended or due + 1) <= due}
     return ProductOutcome(
-        service.name, with_faults, healed, earlier, len(prices) - len(earlier), len(judge.standing_charges)
+        service.name, overall, with_faults, healed, earlier, len(prices) - len(earlier), len(judge.standing_charges)
     )

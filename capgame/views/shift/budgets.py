@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
+from capgame.game.ledger.entries import UpdateState
 from capgame.game.recovery import RecoveryVerbs
 from capgame.game.results.projection import ProjectedLoss, RunProjection
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
@@ -38,18 +39,30 @@ class BudgetStatus:
     losses: tuple[tuple[ProjectedLoss, ...], ...]  # the projected losses, by product
     recovery: RecoveryVerbs = ()  # the moves that `tallies` assume
     unsaved: int = 0  # the updates that those moves would not save
+    awaits_waiver: tuple[int, ...] = ()  # the products that are overspent by reads which may yet be waived
 
     @property
     def is_savable(self) -> bool:
-        """Whether only projected losses make the shift lost."""
-        return all(tally.holds for tally in self.live) and not all(tally.holds for tally in self.tallies)
+        """Whether the shift would be lost if it ended now, but that is not final."""
+        return not any(map(self.is_lost, range(len(self.live)))) and not all(tally.holds for tally in self.tallies)
+
+    def is_lost(self, product: int) -> bool:
+        return not self.live[product].holds and product not in self.awaits_waiver
+
+    @property
+    def at_best(self) -> tuple[Tally, ...]:
+        """The budgets if whatever is only projected goes the player's way."""
+        return self.live if self._has_open_losses or self.is_savable else self.tallies
+
+    @property
+    def _has_open_losses(self) -> bool:
+        return any(loss.price and not loss.is_certain for losses in self.losses for loss in losses)
 
     @property
     def score_if_recovered(self) -> int:
         """The score if everything at risk is recovered, or 0 if that would be no higher."""
         displayed, live = (min(tally.score for tally in tallies) for tallies in (self.tallies, self.live))
-        is_open = any(loss.price and not loss.is_certain for losses in self.losses for loss in losses)
-        return live if live > displayed and is_open and not self.recovery else 0
+        return live if live > displayed and self._has_open_losses and not self.recovery else 0
 
 
 def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus:
@@ -58,14 +71,27 @@ def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus
     live = tuple(service.judge.meters.tally for service in session.services)
     at, live = session.delayed_tallies.known(session.now) if is_delayed else (session.now, live)
     projection = None if visibility.out_of_sight else _stable_projection(session, projected, at)
+    waiting = tuple(
+        index for index, tally in enumerate(live) if not tally.holds and _may_waive(session, index, projection)
+    )
     # A projection ends all faults, which can itself cause a loss. In fog the current projection can rule that out.
     if projection is None or (is_delayed and _has_losses(projection) and not _has_losses(projected(session.now))):
-        return BudgetStatus(at, live, live, tuple(() for _ in live))
+        return BudgetStatus(at, live, live, tuple(() for _ in live), awaits_waiver=waiting)
     tallies = tuple(product.recovered().on(tally) for product, tally in zip(projection.products, live, strict=True))
     recoveries = [product.recovery for product in projection.products if product.recovery]
     verbs = tuple({verb: None for recovery in recoveries for verb in recovery.verbs})
     losses = tuple(product.losses for product in projection.products)
-    return BudgetStatus(at, tallies, live, losses, verbs, sum(recovery.unsaved for recovery in recoveries))
+    return BudgetStatus(at, tallies, live, losses, verbs, sum(recovery.unsaved for recovery in recoveries), waiting)
+
+
+def _may_waive(session: Session, product: int, projection: RunProjection | None) -> bool:
+    """Return whether outdated reads decide the shift, and an update is gone that they may only have shown."""
+    service = session.services[product]
+    if session.over or service.judge.is_lost:
+        return False
+    if projection is not None and projection.products[product].waives:
+        return True
+    return any(state in (UpdateState.LOST, UpdateState.WAITING) for state in service.live_ledger().states.values())
 
 
 def _stable_projection(session: Session, projected: ProjectionLookup, at: int) -> RunProjection | None:

@@ -447,6 +447,7 @@ class ShiftView:
     customer: CustomerView | None = None
     shows_everything: bool = False  # the player has asked for all details
     requests: RequestsView | None = None  # in the playground
+    most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
 
     @property
     def is_experiment(self) -> bool:

@@ -202,6 +202,11 @@ class VisibilityFilter:
         score, lowest, highest = min(bars, key=lambda bar: (bar[0] >= bar[1], bar[0] - bar[2]))
         return 3 if score >= highest else 2, (lowest, highest)
 
+    def possible_stars(self, tallies: Sequence[Tally]) -> int:
+        """Return the stars under the most lenient cause that is still possible."""
+        stars, third = self.certain_stars(tallies)
+        return 3 if third and min(tally.score for tally in tallies) >= third[0] else stars
+
     def possible_causes(self) -> set[str]:
         """Return the causes that are consistent with the forecast, and every page and fault shown so far."""
         session = self._session
