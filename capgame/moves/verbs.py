@@ -288,6 +288,11 @@ class Move:
         return " ".join((self.verb, *self.args))
 
     @property
+    def words(self) -> tuple[str, ...]:
+        """The verb and the arguments, for comparing moves: `mend a b` and `mend b a` have the same."""
+        return self.verb, *(sorted(self.args) if MoveArgument.PLACE in self.row.arguments else self.args)
+
+    @property
     def line(self) -> str:
         """The move as a script line that parses back to it: `16s route eu n1`."""
         return self.text if self.at is None else f"{format_duration(self.at)} {self.text}"

@@ -217,7 +217,11 @@ LINK_OPTION_PRIORITY = (
     "bandwidth",
     "reorder",
     "duplicate",
-)  # a link fault is described by the first of these that it has
+)  # what a link fault can do to messages
+
+
+def link_effects(fault: Fault) -> list[str]:
+    return [option for option in LINK_OPTION_PRIORITY if fault.degrades_links and fault.amount(option)]
 
 
 def describe_past_fault(active: ActiveFault, called: Sequence[str] = (), tell: Callable[..., str] = tr) -> str:
@@ -232,7 +236,8 @@ def describe_past_fault(active: ActiveFault, called: Sequence[str] = (), tell: C
         case TargetKind.CUT:
             return _describe_past_cut(active.target, tell)
         case TargetKind.LINK:
-            effect = next((option for option in LINK_OPTION_PRIORITY if fault.amount(option)), "suffered")
+            effects = link_effects(fault)
+            effect = effects[0] if len(effects) == 1 else "suffered"
             return tell(f"faults.messages-{effect}", road=_describe_link_text(active.target))
         case _:
             names = called or active.machines

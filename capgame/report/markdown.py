@@ -10,11 +10,11 @@ from capgame.game.results.schema import RunResult, standing_by_kind
 from capgame.i18n import tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
-from capgame.report.text import WHO_COULD_SERVE, format_fraction
+from capgame.report.text import format_fraction
 from capgame.report.trade_off import comparison_lines, comparison_text
 from capgame.values.units import format_clock
-from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.ending import correctness_usage
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
@@ -152,14 +152,7 @@ def _timeline_table(captured: CapturedRun) -> Iterator[str]:
 
 def _cause_lines(result: RunResult) -> Iterable[str]:
     lines = [
-        tr(
-            "pages.cause",
-            count=cause.count,
-            group=cause.group,
-            sentence=cause.sentence,
-            could=WHO_COULD_SERVE[cause.ceiling],
-        )
-        for cause in result.refusals
+        tr("pages.cause", count=cause.count, group=cause.group, sentence=cause.sentence) for cause in result.refusals
     ]
     return _bullets(lines) if lines else [tr("pages.all-served")]
 

@@ -7,8 +7,7 @@ left out if that is not enough.
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable
+from collections import Counter, defaultdict
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.contracts import DATA_LOSS_KINDS
@@ -16,17 +15,16 @@ from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import MoveResult, RunResult, standing_by_kind
-from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import LASTING_KINDS, Judge
-from capgame.game.scoring.refusals import RefusalCause
 from capgame.history.recorded import RecordedHistory
-from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
+from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, wrap_document
 from capgame.values.units import format_amount
+from capgame.views.analysis.claims import LedgerCount
 from capgame.views.debrief.causes import total_price
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.lesson import lesson_view
@@ -40,14 +38,6 @@ PAGE_WIDTH = 80
 MAX_LINES = 40
 MAX_CAUSES = 4
 MAX_ANOMALY_KINDS = 3
-
-
-WHO_COULD_SERVE = {  # description of each availability bound
-    AvailabilityBound.MAJORITY: tr_lazy("pages.could-majority"),
-    AvailabilityBound.ONE_HISTORY: tr_lazy("pages.could-one-side"),
-    AvailabilityBound.ANY_REPLICA: tr_lazy("pages.could-any-copy"),
-    AvailabilityBound.NOBODY: tr_lazy("pages.could-nobody"),
-}
 
 
 def text_report(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
@@ -80,9 +70,9 @@ def _build_page(
     parts = (
         _outcome_lines(result, level),
         _summary_lines(lines) if lines is not None else [],
-        [*_budget_table(result, level, with_sum=causes > 1), *_count_lines(result, level)],
+        [*_budget_table(result, level), *_count_lines(result, level, lines)],
         _refusal_lines(result, causes),
-        _anomaly_lines(result, fewest, wrongs),
+        _anomaly_lines(result, level, fewest, wrongs),
         [*_move_lines(result), *lesson],
         [tr("cli.digest", digest=result.digest)] if result.digest else [],  # a run on real servers has none
     )
@@ -119,7 +109,7 @@ def _summary_lines(lines: DebriefSummary) -> list[str]:
     return [line for head, text in lines.labelled_lines for line in _list_item(pad(head, 15), text, lines=9)]
 
 
-def _budget_table(result: RunResult, level: Level, *, with_sum: bool) -> list[str]:
+def _budget_table(result: RunResult, level: Level) -> list[str]:
     widths = {"is": 9, "promised": 10, "spent": 10, "budget": 11, "points": 8}
     head = " " * PROMISE_COLUMN_WIDTH + "".join(
         pad(tr(f"pages.head-{name}"), width, str.rjust) for name, width in widths.items()
@@ -128,60 +118,59 @@ def _budget_table(result: RunResult, level: Level, *, with_sum: bool) -> list[st
     shares = f"{format_fraction(uptime.value):>9}{format_fraction(uptime.slo):>10}"
     label = pad(tr("cli.head-uptime"), PROMISE_COLUMN_WIDTH) + shares
     harm_label = tr("cli.head-truth") + punctuate(" ({})", usage.unit_name)
-    rows = [
+    return [
         head,
         _budget_row(label, format_amount(uptime.spent), format_amount(uptime.budget), uptime.points),
         _budget_row(harm_label, format_cost(usage.used), format_cost(usage.allowed), result.truth.points),
     ]
-    if with_sum and usage.used and not usage.unit:
-        rows += wrap_document(tr("causes.cost", usage=usage.text), PAGE_WIDTH, 3)
-    return rows
 
 
 def _budget_row(label: str, spent: str, budget: str, points: int) -> str:
     return f"{pad(label, PROMISE_COLUMN_WIDTH + 22)}{spent:>7}{budget:>11}{points:>8}"
 
 
-def _count_lines(result: RunResult, level: Level) -> list[str]:
-    fields = ("offered", "in_time", "late", "refused", "unanswered")
-    counts = tr("pages.counts", **{field: getattr(result.uptime, field) for field in fields})
+def _count_lines(result: RunResult, level: Level, lines: DebriefSummary | None) -> list[str]:
+    counts = tr("pages.counts", offered=result.uptime.offered, in_time=result.uptime.in_time)
     kept = " · ".join(tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items())
-    ledger = [_single_line(bar.text)] if (bar := final_ledger_bar(result, level)) else []
-    return [counts, *ledger, *([_single_line(tr("pages.contracts", kept=kept))] if kept else [])]
+    is_told = lines is not None and any(isinstance(claim, LedgerCount) for claim in lines.claims)
+    bar = None if is_told or result.ledger.kept == result.ledger.acknowledged else final_ledger_bar(result, level)
+    return [
+        counts,
+        *map(_single_line, filter(None, (bar.text if bar else "", kept and tr("pages.contracts", kept=kept)))),
+    ]
 
 
 def _refusal_lines(result: RunResult, max_count: int) -> list[str]:
-    """Return the most common causes of unserved requests, and who could have served them."""
-    causes = result.refusals
-    if not causes:
-        return []
-    lines = [tr("pages.not-served", count=sum(cause.count for cause in causes))]
-    rows: Counter[str] = Counter()  # merges causes that differ only in their availability bound
-    for cause in causes:
-        rows[punctuate("{}: {}", cause.group, cause.sentence)] += cause.count
-    for text, count in rows.most_common(max_count):
-        lines += _list_item(f"{count:>6,}  ", text)
-    return lines + _overflow_line(len(rows) - max_count, "pages.more-causes") + _who_could_serve_lines(causes)
+    """Return the most common causes of unserved requests. Groups with the same cause share a row."""
+    rows = defaultdict[str, Counter[str]](Counter)
+    for cause in result.refusals:
+        rows[cause.sentence][cause.group] += cause.count
+    lines = [tr("pages.not-served")] if rows else []
+    for sentence, groups in sorted(rows.items(), key=lambda row: -row[1].total())[:max_count]:
+        mark = _count_mark(groups.total(), result.uptime.spent, len(rows))
+        lines += _list_item(mark, punctuate("{}: {}", join_names(sorted(groups), ""), sentence))
+    return lines + _overflow_line(len(rows) - max_count, "pages.more-causes")
 
 
-def _who_could_serve_lines(causes: Iterable[RefusalCause]) -> list[str]:
-    counts: dict[str, int] = {}
-    for cause in causes:
-        counts[cause.ceiling] = counts.get(cause.ceiling, 0) + cause.count
-    parts = [f"{label} {counts[bound]:,}" for bound, label in WHO_COULD_SERVE.items() if bound in counts]
-    return _list_item(f"{'':8}", tr("pages.who-could", offers=" · ".join(parts)))
-
-
-def _anomaly_lines(result: RunResult, fewest: str, max_count: int) -> list[str]:
+def _anomaly_lines(result: RunResult, level: Level, fewest: str, max_count: int) -> list[str]:
     kinds = sorted(standing_by_kind(result).values(), key=total_price, reverse=True)
     if not kinds:
         return []
-    lines = [tr("pages.wrong", count=sum(map(len, kinds)))]
+    lines, usage = [tr("pages.wrong")], correctness_usage(level, result)
     for anomalies in kinds[:max_count]:
-        example = punctuate("{}: {}", anomalies[0].kind, anomalies[0].sentence)
-        lines += _list_item(f"{len(anomalies):>6,}  ", example, lines=3 if max_count > 1 else 2)
+        kind, prices = str(anomalies[0].kind), {float(anomaly.price) for anomaly in anomalies}
+        if not usage.unit and prices != {1}:
+            price = "–".join(map(format_amount, dict.fromkeys((min(prices), max(prices)))))
+            kind = tr("pages.priced", kind=kind, price=price)
+        mark = _count_mark(len(anomalies), float(usage.used), len(kinds))
+        lines += _list_item(mark, punctuate("{}: {}", kind, anomalies[0].sentence), lines=3 if max_count > 1 else 2)
     lines += _overflow_line(len(kinds) - max_count, "pages.more-kinds")
     return [*lines, *_list_item(f"{'':8}", fewest)] if fewest else lines
+
+
+def _count_mark(count: int, spent: float, rows: int) -> str:
+    """An only row doesn't repeat the table's figure."""
+    return " " * 8 if rows == 1 and count == spent else f"{count:>6,}  "
 
 
 def _move_lines(result: RunResult) -> list[str]:

@@ -5,7 +5,7 @@ import pytest
 import capgame
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
-from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.debrief.ranking import ranked_impacts
 from tests.ledger.test_cheats import case_level, fates, play, updates
 
 FORCE = "3s force n1"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from dataclasses import replace
 from math import isclose
 
@@ -23,15 +22,14 @@ from capgame.views.analysis.claims import (
     RivalScore,
     UnservedDuring,
     UnservedTotal,
-    WorstHitGroup,
     claims_of,
     join_statements,
 )
-from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.cap_labels import run_label
 from capgame.views.debrief.cost import describe_cost
 from capgame.views.debrief.diagnosis import diagnose
-from capgame.views.debrief.ending import describe_costliest_interval, describe_ending
+from capgame.views.debrief.ending import describe_ending
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import CASES, mechanism_at_work
@@ -41,8 +39,7 @@ from tests.quotes import QuotableText, quote
 # The messages that count, blame or advise, by the claim that must come with them.
 MESSAGES = {
     UnservedTotal: "causes.missed causes.missed-weighed summary.groups-unserved",
-    WorstHitGroup: "causes.most-unserved",
-    ChargedTotal: "causes.cost causes.none-wrong causes.most-at-the-end summary.diverged",
+    ChargedTotal: "causes.cost causes.none-wrong summary.diverged",
     FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed",
     MechanismAtWork: " ".join(f"mechanisms.{name}" for name in CASES),
     RivalScore: "whatif.better summary.without",
@@ -55,7 +52,6 @@ def check_ending(level, run, report):
     lines = [
         describe_ending(level, run.result).sentence,
         describe_cost(run, ranked_impacts(run)),
-        describe_costliest_interval(run.result),
         diagnosis.text if (diagnosis := diagnose(level, run.result)) else "",
     ]
     _check_lines(join_statements(*lines), Night(level, run), report)
@@ -141,13 +137,6 @@ def failed_over(claim, night):
     moves = [record.move.text for record in night.run.judged.operator.records if record.due == change.at_us]
     if change.automatic and f"promote {change.node}" in moves:
         yield "the player promoted it"
-
-
-def worst_hit_group(claim, night):
-    requests = Truth(night.run.judged).outcomes(claim.product)
-    groups = Counter(op.group for op, outcome in requests if outcome != SERVED and op.at // SECOND_US in claim.seconds)
-    if 2 * groups[claim.group] <= groups.total():
-        yield f"the unserved requests came from {dict(groups)}"
 
 
 def charged_total(claim, night):
@@ -238,7 +227,6 @@ CHECKS = {
     LedgerCount: ledger_count,
     LeftOn: left_on,
     FailedOver: failed_over,
-    WorstHitGroup: worst_hit_group,
     FaultsSuffice: faults_suffice,
     MechanismAtWork: mechanism_at_work,
     RivalScore: rival_score,

@@ -53,6 +53,9 @@ def _replay(session, plan, text):
         copy.operator.submit(record.move)
     run_stepped(copy.advance(plan.at))
     copy.nemesis.freeze(plan.starts, plan.ends)
+    for service in copy.services:
+        for group, rates in plan.rates:
+            service.change_rates(group, rates)
     accepted = bool(text) and copy.submit(text).accepted
     run_stepped(copy.advance(plan.heals_at))
     truth.record()

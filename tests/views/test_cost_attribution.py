@@ -6,15 +6,13 @@ from itertools import combinations
 
 import pytest
 from quotes import QuotableText, quote
-from results import make_result
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.views.analysis.impacts import narrow_to_worst_interval, ranked_impacts
-from capgame.views.debrief.ending import describe_costliest_interval
+from capgame.views.debrief.ranking import narrow_to_worst_interval, ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import DebriefSummary
 
@@ -94,20 +92,6 @@ def test_costliest_interval_excludes_an_earlier_incident():
     assert whole.times_us[0] < 6 * S < 10 * S <= narrow_to_worst_interval(run, whole).times_us[0]
 
 
-@pytest.mark.parametrize(
-    ("between", "last", "since", "until"), [(2, 0, 2, 5), (2, 45, 30, 33), (7, 0, 2, 27), (20, 0, 2, 27)]
-)
-def test_a_few_failures_join_two_incidents_only_if_they_cost_more(between: int, last: int, since: int, until: int):
-    missed = [0, 0, 40, 40, 40, *[between] * 20, 40, 40, 0, 0, 0, *[last] * 3]
-    rows = [
-        {"second": second, "offered": 50, "in_time": 50 - n, "late": 0, "refused": n, "unanswered": 0, "wrong": 0}
-        for second, n in enumerate(missed)
-    ]
-    result = make_result(timeline=rows, refusals=[{"first_us": 2 * S, "last_us": 4 * S}])
-    when = tr("causes.from-to", since=f"0:{since:02}", until=f"0:{until:02}")
-    assert describe_costliest_interval(result) == tr("causes.most-unserved", when=when, group="EU")
-
-
 @pytest.mark.parametrize(("moves", "expected"), [(1, "summary.move-failed"), (2, "summary.moves-failed")])
 def test_failed_moves_are_reported_with_a_reason(moves: int, expected: str):
     level = load_text(CUT.replace("[route, shed]", "[route, transfer]"))
@@ -120,11 +104,6 @@ def test_failed_moves_are_reported_with_a_reason(moves: int, expected: str):
 def test_a_win_mentions_a_failed_move():
     lines = summary_of(load_text(CUT.replace("[route, shed]", "[route, transfer]")), "3s transfer n3", "5s route b n1")
     assert quote("summary.move-failed", move=at("transfer n3", 3)) in QuotableText(lines.happened)
-
-
-def test_anomalies_found_at_settle_are_dated_within_the_shift():
-    result = run_level(load_text(LIKES)).result
-    assert describe_costliest_interval(result) == quote("causes.most-charged", count=result.counts["lost-add"])
 
 
 @pytest.mark.parametrize(("price", "little"), [("0.001", True), ("0.2", False)])

@@ -18,7 +18,7 @@ from capgame.report.text import text_report
 from capgame.trials.runner import Runner
 from capgame.views.analysis.claims import FaultsSuffice, MechanismAtWork
 from capgame.views.analysis.fault_set import find_fault_set
-from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.builder import build_shift_view

@@ -17,9 +17,9 @@ from capgame.i18n import capitalize, tr, tr_reason, tr_term
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.loader import load_text
 from capgame.report.text import text_report
-from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.analysis.mechanism import explain_impact
 from capgame.views.debrief.ending import format_score
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import (
     summarize_run,
 )

@@ -11,10 +11,10 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.report.text import text_report
 from capgame.values.units import SECOND_US
-from capgame.views.analysis.impacts import ranked_impacts
 from capgame.views.debrief.causes import wrong_answer_causes
 from capgame.views.debrief.cost import describe_cost
 from capgame.views.debrief.ending import correctness_usage, describe_costliest_interval
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.timeline import fault_spans

@@ -6,7 +6,7 @@ from capgame.checkers.anomaly import AnomalyKind, make_anomaly
 from capgame.checkers.events import took_effect
 from capgame.game.headless import run_level
 from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, StepResult
-from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.ledger import final_ledger_bar
 from capgame.workloads import WORKLOADS
 from capgame.workloads.base import ArgumentKind, Workload, WorkloadParameter, WorkloadVocabulary

@@ -45,7 +45,7 @@ def outcome_text(report: DebriefView, view: TradeOffView) -> StyledText:
         tr("screens.new-best") if report.new_best else "",
         tr("tradeoff.deeds", deeds=achievements) if achievements else "",
     )
-    lines = result_text(view.yours, view.axes), " · ".join(filter(None, remarks)), view.third_star
+    lines = result_text(view.yours, view.axes), " · ".join(filter(None, remarks))
     return join_styled("\n", lines)
 
 

@@ -18,7 +18,18 @@ from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compare_with_rerun, rerun_with_each_cause
 from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import weakest_product
-from capgame.views.debrief.mistake import Mistake, clean_ups, describe_mistake, find_mistake, list_changes, plays_to_try
+from capgame.views.debrief.hindsight import needs_hindsight
+from capgame.views.debrief.mistake import (
+    MAX_HINDSIGHT_CHECKS,
+    Change,
+    Mistake,
+    clean_ups,
+    decision_time,
+    describe_mistake,
+    find_mistake,
+    list_changes,
+    plays_to_try,
+)
 from capgame.views.debrief.outcome import Outcome, measure_outcome
 from capgame.views.debrief.plays import PlayPoint, known_plays, measure_play, play_point, plays_on_night
 from capgame.views.debrief.summary import summarize_result
@@ -31,7 +42,7 @@ from capgame.views.debrief.view import (
     debrief_view,
     summary_without_reruns,
 )
-from capgame.views.debrief.what_if import WhatIf
+from capgame.views.debrief.what_if import Measurements, WhatIf
 from capgame.views.sequence.view import CauseDiagrams
 
 if TYPE_CHECKING:
@@ -76,6 +87,7 @@ class DebriefAnalysis:
         self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None
         self._mistake: Mistake | None = None
+        self._known: set[RunChoices] = set()  # the level's plays on this night
         self._changed_plays: dict[RunChoices, PlayPoint | None] = {}  # tried in the search for it, and not on the chart
         self.report: DebriefView = self._build_report()
         yours = play_point(level, result, self._product)
@@ -96,10 +108,15 @@ class DebriefAnalysis:
 
     @property
     def trade_off(self) -> TradeOffView:
-        others = (point for point in self.measured.values() if point and point is not self._view.yours)
+        points = {choices: point for choices, point in self.measured.items() if point and point is not self._view.yours}
+        others = tuple(point for choices, point in points.items() if choices in self._known)
+        explored = tuple(point for choices, point in points.items() if choices not in self._known)
+        advised = self._mistake.better if self._mistake else None
         failed = dict.fromkeys(choices.offer for choices, point in self.measured.items() if point is None)
         mistake = self._mistake and describe_mistake(self.level, self.result, self._view.yours, self._mistake)
-        return replace(self._view, others=tuple(others), failed=tuple(failed), mistake=mistake or "")
+        return replace(
+            self._view, others=others, advised=advised, explored=explored, failed=tuple(failed), mistake=mistake or ""
+        )
 
     @cached_property
     def is_plan_sound(self) -> bool:
@@ -114,6 +131,11 @@ class DebriefAnalysis:
     def mistake_row(self) -> int | None:
         """The what-if's row of the decision with most to gain; None if there is none, or until it is known."""
         return None if self._mistake is None else self._mistake.change.row
+
+    @property
+    def mistake_us(self) -> int | None:
+        """When the decision with most to gain was due; None unless it is about a move."""
+        return None if self._mistake is None else decision_time(self._view.yours.choices, self._mistake.change)
 
     def open_what_if(self) -> WhatIf:
         """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
@@ -143,16 +165,18 @@ class DebriefAnalysis:
     async def find_distinction(self, on_update: Callable[[], None] = lambda: None) -> Distinction | None:
         """Measure the known plays, and return the run's distinction if it won without help and none scores more."""
         level, result = self.level, self.result
-        plays = known_plays(level, result.seed, self._product, [offer.offer for offer in self.report.offers])
-        best = await self._best_of(plays, on_update)
-        if best is None or not result.won:
+        offers = [offer.offer for offer in self.report.offers]
+        winners = list(plays_on_night(level, winning_plays(level), result.seed))
+        plays = known_plays(level, result.seed, self._product, offers)
+        plays += (play for play in winners if play.offer in offers)
+        if (best := await self._best_of(plays, on_update)) is None:
             return None
-        if best.score <= result.score:  # the rest are worth the wait only now
-            plays += plays_on_night(level, winning_plays(level), result.seed)
+        if result.won and best.score <= result.score:  # the offers that are not listed are worth the wait only now
+            plays += winners
             best = await self._best_of(plays, on_update) or best
         plays.append(with_prompt_recovery(level, best.choices))
         best = await self._best_of(plays, on_update) or best
-        is_comparable = bool(winning_plays(level)) and all(self.measured[play] for play in plays)
+        is_comparable = result.won and bool(winning_plays(level)) and all(self.measured[play] for play in plays)
         if is_comparable and best.score <= result.score and not (self.watched or self._left or self._went_back):
             self._view = replace(self._view, distinction=Distinction(result.seed, result.score, best.score))
         return self._view.distinction
@@ -162,6 +186,7 @@ class DebriefAnalysis:
             progress.record_distinction(key, distinction)
 
     async def _best_of(self, plays: Sequence[RunChoices], on_update: Callable[[], None]) -> PlayPoint | None:
+        self._known.update(plays)
         for choices in plays:
             async with self._measuring:
                 if choices not in self.measured:
@@ -170,7 +195,7 @@ class DebriefAnalysis:
         return max(filter(None, map(self.measured.get, plays)), key=lambda point: point.score, default=None)
 
     async def _find_mistake(self) -> None:
-        own, known = self._view.yours, tuple(filter(None, self.measured.values()))
+        own, known = self._view.yours, (self._view.yours, *self.trade_off.others)
         offers = tuple(sorted(self._unlocked))
         changes = await self._worker.run_on_level(list_changes, self.level, own.choices, offers, self._product, known)
         measured = ChainMap(self._changed_plays, self.measured)
@@ -179,11 +204,31 @@ class DebriefAnalysis:
         for tried in (likely, changes or ()):
             for choices in plays_to_try(tried, own, measured, self.result.events):
                 measured[choices] = await self._measure(choices)
-            self._mistake = find_mistake(tried, own, measured)
+            self._mistake = await self._foreseeable_mistake(tried, known, measured)
             if self._mistake and self._mistake.better and self._mistake.better.stars > own.stars:
                 break
         if self._mistake and (better := self._mistake.better):
             self.measured[better.choices] = better
+
+    async def _foreseeable_mistake(
+        self, changes: Sequence[Change], known: Sequence[PlayPoint], measured: Measurements
+    ) -> Mistake | None:
+        """Pass over the changes that gain only in hindsight, and after a few of those over all doubtful ones."""
+        own = self._view.yours
+
+        def best_of(changes: Sequence[Change]) -> Mistake | None:
+            points = {change.choices: measured.get(change.choices) for change in changes}
+            return find_mistake(changes, own, points | {point.choices: point for point in known})
+
+        for _ in range(MAX_HINDSIGHT_CHECKS):
+            mistake = best_of(changes)
+            if mistake is None or mistake.better is None or mistake.change.is_foreseeable:
+                return mistake
+            play = mistake.change.choices
+            if await self._worker.run_on_level(needs_hindsight, self.level, own.choices, play) is False:
+                return mistake
+            changes = [change for change in changes if change.choices != play]
+        return best_of([change for change in changes if change.is_foreseeable])
 
     async def _measure(self, choices: RunChoices) -> PlayPoint | None:
         return await self._worker.run_on_level(measure_play, self.level, choices, self._product)

@@ -76,8 +76,8 @@ class TradeOffPage:
         yield self._headline
         yield self._outcome
         yield self._mistake
-        yield Horizontal(self._chart, Vertical(self._head, self._table, self._hidden, id="table"), id="trade-off")
         yield self._lanes
+        yield Horizontal(self._chart, Vertical(self._head, self._table, self._hidden, id="table"), id="trade-off")
         yield self._theorem
         yield self._lesson
 
@@ -102,7 +102,7 @@ class TradeOffPage:
         self._hidden.update(join_styled("\n", notes))
         self._hidden.display = any(notes)
         events = "" if view.reveals_plays or report.diagnosis or not report.summary else describe_events(report)
-        self._theorem.update(join_sentences(events, view.theorem))
+        self._theorem.update(join_sentences(view.third_star, events, view.theorem))
         self._lesson.update(report.lesson.with_rule)
         self._lesson.display = bool(report.lesson.with_rule) and view.reveals_plays and report.is_finished
 

@@ -413,10 +413,11 @@ class DebriefScreen(WidgetScreen):
         self.app.push_screen(screen, on_close)
 
     def action_look_back(self, begin: Moment | None = None) -> None:
-        """Open the look-back screen, by default at the first page of the blamed cause."""
+        """Open the look-back screen, by default at the decisive move, or else at the blamed cause's first page."""
         if self._played is None:
             return
-        played = self._played
+        played, at = self._played, self._findings.mistake_us
+        begin = begin or (None if at is None else played.past.moment(at))
         screen = played.look_back_screen(self.game, begin or played.first_page_since(self._findings.cause_start_us))
 
         def go_on(_: None) -> None:

@@ -5,7 +5,7 @@ A run depends only on its level, night and moves, so nothing has to be guessed. 
 
 - `rerun`: runs the night again with other moves or fewer faults.
 - `claims`: what the sentences assert, as data.
-- `impacts`, `intervals`: what customers suffered, and when it was worst.
+- `impacts`: what customers suffered. `debrief.diagnosis` ranks it.
 - `mechanism`, `evidence`: how an impact came about inside the cluster, and what in the run shows that.
 - `fault_set`: the faults that suffice for an impact.
 - `luck`: how an unexpected win goes on other nights.

@@ -62,15 +62,6 @@ class FailedOver(Claim):
 
 
 @dataclass(frozen=True, slots=True)
-class WorstHitGroup(Claim):
-    """Of the requests sent in these `seconds` and not served, `group` sent more than half."""
-
-    product: str
-    group: str
-    seconds: range
-
-
-@dataclass(frozen=True, slots=True)
 class ChargedTotal(Claim):
     """In the whole run, exactly `count` anomalies of `kinds` were charged. Empty `kinds` means all.
 

@@ -6,15 +6,19 @@
    none can be.
 4. A replay ends as soon as the impact is over, and is not scored. If the budget runs out, the smallest set that was
    seen to suffice is returned, and marked as not minimal.
+5. Of a link fault with several effects, such as delay and loss, one is named only if it suffices without the others.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 
 from capgame.game.headless import HeadlessRun
 from capgame.game.session import Session
 from capgame.levels.level import Level
+from capgame.nemesis.descriptions import link_effects
+from capgame.nemesis.faults import Fault
 from capgame.nemesis.runner import ActiveFault
 from capgame.trials.runner import Runner
 from capgame.values.units import SECOND_US
@@ -56,14 +60,17 @@ def find_fault_set(level: Level, run: HeadlessRun, impact: Impact, runner: Runne
     except _OutOfBudget:
         is_minimal = False
     indices = tuple(sorted(search.best, key=lambda index: (begun[index].began, index)))
-    return FaultSet(tuple(begun[index] for index in indices), FaultsSuffice(harm, indices, is_minimal))
+    with suppress(_OutOfBudget):
+        search.narrow_links()
+    faults = tuple(replace(begun[index], fault=search.script[index]) for index in indices)
+    return FaultSet(faults, FaultsSuffice(harm, indices, is_minimal))
 
 
 class _Search:
     """`best` is the smallest set known to suffice, most suspicious fault first."""
 
     def __init__(self, level: Level, run: HeadlessRun, harm: Harm, runner: Runner, suspects: FaultIndices) -> None:
-        self.best = suspects
+        self.best, self.script = suspects, dict(enumerate(run.judged.level.faults))
         self._level, self._run, self._harm, self._runner = level, run, harm, runner
         self._total = _count(harm, run.judged)
         self._results: dict[FaultIndices, bool] = {}
@@ -89,14 +96,26 @@ class _Search:
                 if self._suffices(rest):
                     self.best = rest
 
+    def narrow_links(self) -> None:
+        for index in self.best:
+            fault, effects = self.script[index], link_effects(self.script[index])
+            for effect in effects if effects[1:] else ():
+                alone = replace(fault, options=((effect, fault.amount(effect)),))
+                if self._replay_has_harm({other: self.script[other] for other in self.best} | {index: alone}):
+                    self.script[index] = alone
+                    break
+
     def _suffices(self, faults: FaultIndices) -> bool:
         if faults not in self._results:
-            if self._runner.runs_left <= 0:
-                raise _OutOfBudget
-            session = replay_with_faults(self._level, self._run.result, faults, _end_us(self._run, self._harm))
-            self._runner.budget -= session.timeline.recorded[1] / max(1, self._run.result.events)
-            self._results[faults] = 2 * _count(self._harm, session) > self._total
+            self._results[faults] = self._replay_has_harm({index: self.script[index] for index in faults})
         return self._results[faults]
+
+    def _replay_has_harm(self, faults: dict[int, Fault]) -> bool:
+        if self._runner.runs_left <= 0:
+            raise _OutOfBudget
+        session = replay_with_faults(self._level, self._run.result, faults, _end_us(self._run, self._harm))
+        self._runner.budget -= session.timeline.recorded[1] / max(1, self._run.result.events)
+        return 2 * _count(self._harm, session) > self._total
 
 
 def _harm_of(run: HeadlessRun, impact: Impact) -> Harm:

@@ -2,20 +2,16 @@
 
 An impact is one kind of wrong answer or one group's unserved requests. Anomaly kinds that look the same to a customer
 form one family and one impact. Descriptions use the workload's own nouns.
-
-Impacts are ranked by the share of their budget that they used, because points stop changing once a budget is spent.
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from itertools import accumulate
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.contracts import suspect_kinds
 from capgame.checkers.final_state import is_disagreement
 from capgame.game.headless import HeadlessRun
 from capgame.game.scoring.budgets import ErrorBudget, lookup_amount, parse_amounts
@@ -24,14 +20,11 @@ from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.history.operation import Operation
 from capgame.i18n import region_name, tr
-from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import ChargedTotal, UnservedTotal
-from capgame.views.analysis.intervals import costliest_interval
 from capgame.views.claims import Failure
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES, name_operations
 
 DIVERGED_OUTCOME_ID = "harm.apart.became"  # for replicas that still disagree at the end
-DOMINANT_INTERVAL_ONE_IN = 3  # an interval dominates if it accounts for at least 1/3 of the cost
 NEGLIGIBLE_ANOMALIES_PER_REQUEST = 10  # wrong answers are negligible if this many cost at most one request
 STATUS_MESSAGE_IDS = {
     ResponseStatus.REFUSED: "causes.refused",
@@ -78,81 +71,17 @@ class Impact:
         return self.decile_us(1)
 
 
-def ranked_impacts(run: HeadlessRun) -> tuple[Impact, ...]:
-    """Return the run's impacts, worst first. Contract breaches lead, because no score makes up for them."""
-    service = run.service
-    impacts = [*_wrong_answer_impacts(service), *_unserved_impacts(service, service.judge.offered)]
-    broken = broken_contracts(run)
-    forbidden_kinds = {kind for contract in broken for kind in suspect_kinds(contract)}  # membership tests only
-
-    def order(impact: Impact) -> tuple[bool, bool, Decimal, int, str]:
-        keeps_contracts = not any(anomaly.kind in forbidden_kinds for anomaly in impact.anomalies)
-        # A split brain is charged only once, but it is the cause of the lost writes that come with it.
-        return (
-            keeps_contracts,
-            keeps_contracts or impact.kind != AnomalyKind.SPLIT_BRAIN,
-            -impact.share,
-            -impact.count,
-            impact.kind,
-        )
-
-    return tuple(sorted(impacts, key=order))
+def list_impacts(service: Service) -> list[Impact]:
+    return [*_wrong_answer_impacts(service), *unserved_impacts(service, service.judge.offered)]
 
 
 def count_claim(run: HeadlessRun, impact: Impact) -> ChargedTotal | UnservedTotal:
-    """Return what the description of one of the run's `ranked_impacts` asserts."""
+    """Return what the description of one of `list_impacts` asserts."""
     if impact.is_wrong_answer:
         return ChargedTotal(run.service.name, impact.anomaly_kinds, impact.count)
     status = _shared_status(impact.operations)
     failures = tuple(Failure) if status is None else (Failure(status.value),)
     return UnservedTotal(run.service.name, impact.kind, impact.count, failures)
-
-
-def narrow_to_worst_interval(run: HeadlessRun, worst: Impact) -> Impact:
-    """Narrow an unserved impact to the costliest interval and to the group that lost most in it.
-
-    A night may have several incidents with different explanations. Return `worst` unchanged if it is about wrong
-    answers or no interval dominates.
-    """
-    if worst.is_wrong_answer:
-        return worst
-    service = run.service
-    costs = _unserved_cost_by_second(run)
-    exhausted_second = uptime_exhausted_second(run)
-    missed = [op for op in service.judge.offered if response_status(op) is not ResponseStatus.IN_TIME]
-    first, last = costliest_interval(costs, exhausted_second)
-    in_interval = _unserved_impacts(service, [op for op in missed if first <= op.at // SECOND_US <= last])
-    total = sum(
-        cost for second, cost in costs.items() if exhausted_second is None or second <= max(last, exhausted_second)
-    )
-    if DOMINANT_INTERVAL_ONE_IN * float(sum(impact.spent for impact in in_interval)) < total:
-        return worst
-    return max(in_interval, key=lambda impact: (impact.spent, impact.kind == worst.kind))
-
-
-def _unserved_cost_by_second(run: HeadlessRun) -> dict[int, float]:
-    weights = parse_amounts(run.service.level.score.weights)
-    costs = defaultdict[int, float](float)
-    for op in run.service.judge.offered:
-        if response_status(op) is not ResponseStatus.IN_TIME:
-            costs[op.at // SECOND_US] += float(lookup_amount(weights, op.f))
-    return costs
-
-
-def uptime_exhausted_second(run: HeadlessRun) -> int | None:
-    """Return the second in which the uptime budget ran out, or None if it held.
-
-    A later incident did not lose the shift, whatever it cost: a player who has lost stops responding to pages.
-    """
-    costs = _unserved_cost_by_second(run)
-    budget = float(run.service.judge.meters.tally.uptime.size)
-    seconds = sorted(costs)
-    spent = accumulate(costs[second] for second in seconds)
-    return next((second for second, total in zip(seconds, spent, strict=True) if total > budget), None)
-
-
-def broken_contracts(run: HeadlessRun) -> tuple[str, ...]:
-    return tuple(name for name, kept in run.service.judge.meters.tally.contracts.items() if not kept)
 
 
 def _wrong_answer_impacts(service: Service) -> list[Impact]:
@@ -213,7 +142,7 @@ def charged_operation(judge: Judge, anomaly: Anomaly) -> Operation:
     return judge.history.operations[op.part_of - 1] if op.part_of else op
 
 
-def _unserved_impacts(service: Service, offered: Iterable[Operation]) -> list[Impact]:
+def unserved_impacts(service: Service, offered: Iterable[Operation]) -> list[Impact]:
     groups: dict[str, list[Operation]] = {}
     for op in offered:
         if response_status(op) is not ResponseStatus.IN_TIME:

@@ -164,10 +164,10 @@ def _explain_unserved(service: Service, impact: Impact) -> str:
             "summary.theirs", group=region_name(impact.kind), what=name_operations(ops, service.workload.plural)
         )
         return describe_refusal(status, why, capitalize(subject), ops)
-    _, promised, late_ops = measure_lateness(ops)  # the list of causes has the median
+    *_, late_ops = measure_lateness(ops)  # the list of causes has the median and the deadline
     took = max((op.ended or op.at) - op.at for op in late_ops) // 1000
     what = name_operations(late_ops, service.workload.plural)
-    return tr("summary.late", group=region_name(impact.kind), what=what, took=took, promised=promised)
+    return tr("summary.late", group=region_name(impact.kind), what=what, took=took)
 
 
 def _explain_sticky_clients(run: HeadlessRun, impact: Impact) -> str:

@@ -6,7 +6,7 @@ or fault can therefore be measured exactly.
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Mapping
 from dataclasses import replace
 
 from capgame.game.headless import HeadlessRun, RunChoices, ScriptRunner, build_move_script
@@ -14,6 +14,7 @@ from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, freeze_night
+from capgame.nemesis.faults import Fault
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
 from capgame.trials.runner import Runner
@@ -28,13 +29,13 @@ def rerun_night(level: Level, result: RunResult) -> HeadlessRun:
 
 
 @gc.gc_paused()
-def replay_with_faults(level: Level, result: RunResult, faults: Collection[int], until_us: int) -> Session:
-    """Simulate the result's night with only the faults at these indices, and without scoring it.
+def replay_with_faults(level: Level, result: RunResult, faults: Mapping[int, Fault], until_us: int) -> Session:
+    """Simulate the result's night with only these faults, by their index in its script, and without scoring it.
 
     The session is settled only if `until_us` lies after the end of the run.
     """
-    night = freeze_night(draw_night(level, result.seed))  # frozen, or the remaining faults would be drawn again
-    night = replace(night, faults=tuple(fault for index, fault in enumerate(night.faults) if index in faults))
+    script = tuple(faults[index] for index in sorted(faults))
+    night = freeze_night(replace(draw_night(level, result.seed), faults=script))  # or they would be drawn again
     config = RunChoices.of_result(result, level).config(night)
     session = Session(config, traced=False)
     runner = ScriptRunner(session, build_move_script(config, result.script))

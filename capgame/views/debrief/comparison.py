@@ -11,7 +11,7 @@ from capgame.i18n import punctuate, tr, tr_prose
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, force_cause
 from capgame.values.units import format_clock
-from capgame.views.analysis.impacts import ranked_impacts
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.view import DebriefView, debrief_view
 
 

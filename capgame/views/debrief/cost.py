@@ -29,10 +29,18 @@ def describe_cost(run: HeadlessRun, impacts: Sequence[Impact]) -> Statement:
         harms.insert(0 if notable[0] is unserved[0] else len(harms), _describe_unserved_groups(run, unserved))
     return join_statements(
         join_statements(*harms) or tr("summary.no-cost"),
+        describe_cost_notes(run, notable),
+        tr("summary.makes", worth=format_score(run.result)),
+    )
+
+
+def describe_cost_notes(run: HeadlessRun, impacts: Sequence[Impact]) -> str:
+    """Return the part of the cost line that the counts and the score don't show."""
+    unserved = [impact for impact in impacts if not impact.is_wrong_answer]
+    return join_statements(
         punctuate("{}.", stranded) if unserved and (stranded := describe_stranded_stock(run.judged)) else "",
         _describe_weights(run, unserved),
         describe_free_harm(run.result),
-        tr("summary.makes", worth=format_score(run.result)),
     )
 
 

@@ -1,10 +1,11 @@
-"""The largest avoidable harm of a finished run, read from its result without running anything again.
+"""The debrief's ranking of a run's avoidable harms, read from its result without running anything again.
 
 1. A harm is one kind of wrong answer, the updates that were never replayed, a switch that was left on after the heal,
    or the unserved requests of one fault or of the time between two.
 2. It is as large as the score that the run would gain without it. Requests that no replica could have served don't
    count, and the price that the player chose to pay, such as a refund or a freeze during a cut, counts for less.
-3. A broken contract comes first, and then a budget that ran out.
+3. A broken contract comes first, and then a budget that ran out. An outage that began after that did not lose the
+   shift, whatever it cost: a player who has lost stops responding to pages.
 
 The sentence states what happened and never what to do, so it spoils nothing.
 """
@@ -13,7 +14,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import groupby
 from typing import NamedTuple
@@ -37,7 +38,6 @@ from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.analysis.claims import (
     ChargedTotal,
-    FailedOver,
     LedgerCount,
     LeftOn,
     Statement,
@@ -45,18 +45,27 @@ from capgame.views.analysis.claims import (
     join_statements,
 )
 from capgame.views.analysis.impacts import STATUS_MESSAGE_IDS
-from capgame.views.analysis.intervals import describe_interval
 from capgame.views.claims import Failure
 from capgame.views.debrief.causes import total_price
 from capgame.views.debrief.ending import weakest_product
+from capgame.views.debrief.failovers import describe_failovers, heal_after_takeovers, takeovers_behind
+from capgame.views.debrief.incidents import heal_after, leaves_no_majority, phase_of
 from capgame.views.ledger import ledger_bar
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 from capgame.workloads import WORKLOADS
 
+_NO_SECONDS = range(0)
 CHOSEN_WEIGHT = 0.25  # of a price that the player chose to pay
 NOTABLE_POINTS = 10  # a win's smaller harms are not worth a line
 LEFT_ON_MIN_US = 3 * SECOND_US  # less is the time that it takes to notice a heal and undo a move
 NAMED_GROUP_ONE_IN = 5  # a group is named if it sent at least 1/5 as many unserved requests as the worst hit
+NEEDS_MAJORITY = (
+    ReasonCode.HEARS_NO_LEADER,
+    ReasonCode.NO_LEADER_KNOWN,
+    ReasonCode.NO_MAJORITY,
+    ReasonCode.LOST_MAJORITY,
+    ReasonCode.HEARS_NO_MAJORITY,
+)
 SWITCHES = {
     ReasonCode.FROZEN: MoveKind.FREEZE,
     ReasonCode.FENCED: MoveKind.FENCE,
@@ -80,6 +89,8 @@ class Diagnosis:
     uptime_share: float = 0  # of the budget, as far as it was avoidable
     correctness_share: float = 0
     breaks_contract: bool = False
+    subjects: tuple[tuple[bool, str], ...] = ()  # (True, kind of anomaly) or (False, unserved group), largest first
+    seconds: range = _NO_SECONDS  # in which the unserved requests were sent
 
     @property
     def text(self) -> Statement:
@@ -101,24 +112,39 @@ class _Unserved(NamedTuple):
 
 def diagnose(level: Level, result: RunResult) -> Diagnosis | None:
     """Return None if the run was stopped early, or had no notable harm. After three stars only an oversight is one."""
-    if result.stopped_us is not None:
-        return None
+    harms = rank_harms(level, result) if result.stopped_us is None else []
+    if result.won:
+        harms = [
+            harm for harm in harms if _gain(result, harm) >= NOTABLE_POINTS and (result.stars < 3 or harm.is_oversight)
+        ]
+    return next(iter(harms), None)
+
+
+def rank_harms(level: Level, result: RunResult) -> list[Diagnosis]:
+    """Return the run's harms, worst first."""
     night = draw_night(level, result.seed) if varies_by_night(level) else level
     night = next((product_level(night, part) for part in night.products if part.name == weakest_product(result)), night)
+    cells = _unserved_cells(result)
+
+    def overspends(harm: Diagnosis) -> bool:
+        if not harm.uptime_share:
+            return result.truth.overspent
+        before = _total([cell for cell in cells if cell.second < harm.seconds.start])
+        return result.uptime.overspent and before * result.uptime.spent <= _total(cells) * result.uptime.budget
+
+    def rank(harm: Diagnosis) -> tuple[bool, bool, bool, float, float]:
+        # A split brain is charged only once, but it is the cause of the lost writes that come with it.
+        is_split = harm.breaks_contract and (True, AnomalyKind.SPLIT_BRAIN) in harm.subjects
+        size = _gain(result, harm), harm.uptime_share + harm.correctness_share
+        return harm.breaks_contract, is_split, overspends(harm), *size
+
+    return sorted([*_wrong_answers(night, result), *_unserved_requests(night, result, cells)], key=rank, reverse=True)
+
+
+def _gain(result: RunResult, harm: Diagnosis) -> float:
     uptime, correctness = spent_share(result.uptime), spent_share(result.truth)
-
-    def gain(harm: Diagnosis) -> float:
-        without = uncapped_score(uptime - harm.uptime_share, correctness - harm.correctness_share)
-        return without - uncapped_score(uptime, correctness)
-
-    def rank(harm: Diagnosis) -> tuple[bool, bool, float, float]:
-        is_overspent = (result.uptime if harm.uptime_share else result.truth).overspent
-        return harm.breaks_contract, is_overspent, gain(harm), harm.uptime_share + harm.correctness_share
-
-    harms = [*_wrong_answers(night, result), *_unserved_requests(night, result)]
-    if result.won:
-        harms = [harm for harm in harms if gain(harm) >= NOTABLE_POINTS and (result.stars < 3 or harm.is_oversight)]
-    return max(harms, key=rank, default=None)
+    without = uncapped_score(uptime - harm.uptime_share, correctness - harm.correctness_share)
+    return without - uncapped_score(uptime, correctness)
 
 
 def _wrong_answers(night: Level, result: RunResult) -> Iterator[Diagnosis]:
@@ -142,11 +168,12 @@ def _wrong_answers(night: Level, result: RunResult) -> Iterator[Diagnosis]:
         share = (
             total_price(answers) / (result.truth.budget or 1) * (CHOSEN_WEIGHT if family == AnomalyKind.REFUND else 1)
         )
-        since_us = 0 if family in ("", AnomalyKind.SPLIT_BRAIN) else answers[0].at_us - SECOND_US
-        failover = _describe_failovers(night, result, since_us, answers[-1].at_us)
+        changes = takeovers_behind(result, answers) if family in ("", AnomalyKind.SPLIT_BRAIN) else []
+        failover = describe_failovers(night, result, changes)
         breaks_contract = any(wrong.kind in broken for wrong in answers)
         if share or breaks_contract:
-            yield Diagnosis(kind, fact, failover, correctness_share=share, breaks_contract=breaks_contract)
+            subjects = tuple((True, str(name)) for name, _ in Counter(wrong.kind for wrong in answers).most_common())
+            yield Diagnosis(kind, fact, failover, 0, share, breaks_contract, subjects)
 
 
 def _missed_replay_us(night: Level, result: RunResult) -> int | None:
@@ -160,7 +187,7 @@ def _missed_replay_us(night: Level, result: RunResult) -> int | None:
         result.takeovers and were_waiting and ledger.lost > ledger.diverged
     ):
         return None
-    healed_us = _heal_after(night, result.takeovers[-1].at_us)
+    healed_us = heal_after_takeovers(night, result)
     if healed_us is None or healed_us >= night.duration_us:
         return None
     replays = (played for played in result.moves_done if played.move.verb == MoveKind.RECONCILE)
@@ -175,7 +202,7 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
         return HarmKind.WRONG_ANSWERS, _describe_wrong(
             night, result, [wrong for wrong in answers if wrong.kind == kind]
         )
-    healed_us = _heal_after(night, max((change.at_us for change in result.takeovers), default=0))
+    healed_us = heal_after_takeovers(night, result)
     can_replay = MoveKind.RECONCILE in night.moves.allow and (healed_us or 0) < night.duration_us
     if ledger.diverged > ledger.lost:
         total = "diverged"
@@ -207,7 +234,7 @@ def _describe_wrong(night: Level, result: RunResult, answers: Sequence[WrongAnsw
         fact = tr(
             "diagnosis.when",
             fact=fact,
-            when=describe_interval(seconds[0], seconds[-1]),
+            when=_describe_interval(seconds[0], seconds[-1]),
         )
     return Statement(punctuate("{}.", fact), ChargedTotal(weakest_product(result), (kind,), count, seconds=seconds))
 
@@ -222,14 +249,17 @@ def _name_updates(night: Level, count: int) -> str:
     return workload.noun(kinds[0]) if count == 1 else workload.plural(kinds[0])
 
 
-def _unserved_requests(night: Level, result: RunResult) -> Iterator[Diagnosis]:
+def _unserved_cells(result: RunResult) -> list[_Unserved]:
     cells = [
         _Unserved(second, count, cause)
         for cause in result.refusals
         for second, count in enumerate(cause.per_second, cause.first_us // SECOND_US)
         if count
     ]
-    cells.sort(key=lambda cell: cell.second)
+    return sorted(cells, key=lambda cell: cell.second)
+
+
+def _unserved_requests(night: Level, result: RunResult, cells: Sequence[_Unserved]) -> Iterator[Diagnosis]:
     # Causes don't record the operations' weights, so every request gets the same part of what was spent.
     share_each = spent_share(result.uptime) / max(1, _total(cells))
     left_on = defaultdict[tuple[str, str, int], list[_Unserved]](list)
@@ -245,8 +275,8 @@ def _unserved_requests(night: Level, result: RunResult) -> Iterator[Diagnosis]:
             name = region_name(target) if verb == MoveKind.SHED else target
             text = tr(f"diagnosis.left-{verb}", name=name, seconds=span_us // SECOND_US)
             fact = Statement(text, LeftOn(verb, (target,), healed_us, healed_us + span_us))
-            yield Diagnosis(HarmKind.LEFT_ON, fact, uptime_share=share_each * _total(refused))
-    for _, phase in groupby(cells, key=lambda cell: _phase(night, cell.second)):
+            yield _about(Diagnosis(HarmKind.LEFT_ON, fact, uptime_share=share_each * _total(refused)), refused)
+    for _, phase in groupby(cells, key=lambda cell: phase_of(night, cell.second)):
         missed = list(phase)
         if share := share_each * sum(weights.get(cell, 0) for cell in missed):
             yield _describe_unserved(night, result, missed, weights, share)
@@ -273,21 +303,41 @@ def _describe_unserved(
         group=names,
         what=tr("causes.requests"),
     )
-    text = tr("diagnosis.when", fact=text, when=describe_interval(first, last))
+    text = tr("diagnosis.when", fact=text, when=_describe_interval(first, last))
     reasons = Counter(_reason(cell.cause) for cell in cells for _ in range(cell.requests))
     (reason, count), *_ = reasons.most_common()
-    if reason and 2 * count > claim.count:
+    if _lacked_majority(night, result, cells, reason):
+        text = tr("diagnosis.no-majority", fact=text)
+    elif reason and 2 * count > claim.count:
         text = tr(
             "diagnosis.reason" if count == claim.count else "diagnosis.main-reason", fact=text, why=tr_reason(reason)
         )
     routes = (_describe_old_route(night, result, group, first, last) for group in groups)
     # A distant leader makes answers late for as long as it leads.
     is_late = 2 * _total([cell for cell in cells if cell.cause.fate is ResponseStatus.LATE]) > claim.count
-    earlier = [change.at_us for change in result.takeovers if is_late and change.at_us < first * SECOND_US]
-    failover = _describe_failovers(night, result, max(earlier, default=first * SECOND_US), (last + 1) * SECOND_US)
-    return Diagnosis(
-        HarmKind.UNSERVED, join_statements(Statement(punctuate("{}.", text), claim), *routes), failover, share
-    )
+    earlier = [change for change in result.takeovers if is_late and change.at_us < _middle_us(cells)]
+    fact = join_statements(Statement(punctuate("{}.", text), claim), *routes)
+    return _about(Diagnosis(HarmKind.UNSERVED, fact, describe_failovers(night, result, earlier[-1:]), share), cells)
+
+
+def _about(harm: Diagnosis, cells: Sequence[_Unserved]) -> Diagnosis:
+    groups = Counter(cell.cause.group for cell in cells for _ in range(cell.requests))
+    subjects = tuple((False, group) for group, _ in groups.most_common())
+    return replace(harm, subjects=subjects, seconds=range(cells[0].second, cells[-1].second + 1))
+
+
+def _middle_us(cells: Sequence[_Unserved]) -> int:
+    return cells[len(cells) // 2].second * SECOND_US
+
+
+def _lacked_majority(night: Level, result: RunResult, cells: Sequence[_Unserved], why: str) -> bool:
+    """Return whether the refusals call for a majority, and the script and the recorded links show that none existed."""
+    reason = as_reason(why)
+    is_changed = any(played.move.row.sets_members or played.move.verb == MoveKind.MEND for played in result.moves_done)
+    apart = [cell for cell in cells if cell.cause.ceiling is not AvailabilityBound.MAJORITY]
+    if reason is None or reason.code not in NEEDS_MAJORITY or is_changed or 2 * _total(apart) <= _total(cells):
+        return False
+    return leaves_no_majority(night, _middle_us(apart))
 
 
 def _describe_old_route(night: Level, result: RunResult, group: str, first: int, last: int) -> str:
@@ -302,37 +352,6 @@ def _describe_old_route(night: Level, result: RunResult, group: str, first: int,
         ""
         if node == HOME
         else Statement(capitalize(tr("diagnosis.left-route", name=region_name(group), node=node)), claim)
-    )
-
-
-def _describe_failovers(night: Level, result: RunResult, since_us: int, until_us: int) -> str:
-    """Name the latest automatic change of leader in an interval, or one whose old leader never stepped down."""
-    changes = [change for change in result.takeovers if since_us <= change.at_us <= until_us]
-    automatic = [change for change in changes if change.automatic]
-    change = max(
-        [*automatic, *(each for each in changes if each.previous_stayed)],
-        key=lambda each: (each.previous_stayed, each.at_us),
-        default=None,
-    )
-    if change is None:
-        return ""
-    homes = {node: region.name for region in night.cluster.regions for node in region.nodes}
-    node = change.node
-    if (home := homes.get(change.node)) and home != homes.get(change.previous):
-        node = tr("diagnosis.node-in", node=node, region=region_name(home))
-    at = format_clock(change.at_us, tenths=False)
-    return join_statements(
-        Statement(
-            tr(
-                "diagnosis.failover" if change.automatic else "diagnosis.takeover",
-                at=at,
-                node=node,
-                previous=change.previous,
-            ),
-            FailedOver(weakest_product(result), change),
-        ),
-        tr("diagnosis.stayed", node=change.previous) if change.previous_stayed else "",
-        tr("diagnosis.failovers", count=len(automatic)) if automatic[1:] else "",
     )
 
 
@@ -352,28 +371,12 @@ def _moves_on(result: RunResult, verb: str, target: str, until_us: int) -> list[
 
 def _heal_after_move(night: Level, result: RunResult, verb: str, target: str, until_us: int) -> int | None:
     moves = _moves_on(result, verb, target, until_us)
-    return _heal_after(night, moves[-1].at_us) if moves else None
+    return heal_after(night, moves[-1].at_us) if moves else None
 
 
-def _heal_after(night: Level, at_us: int) -> int | None:
-    """Return the first later time at which a fault ended and no other was left."""
-    spans = _fault_spans(night)
-    ends = (span.stop for span in spans if span.stop > at_us)
-    return min((end for end in ends if not any(end in span for span in spans)), default=None)
-
-
-def _phase(night: Level, second: int) -> tuple[int, bool]:
-    """Return how many faults had begun by a second, and whether any was active in it.
-
-    A fault gets a second more on both sides, for the requests that were on their way and for the recovery.
-    """
-    begun = [span for span in _fault_spans(night) if span.start < (second + 2) * SECOND_US]
-    return len(begun), any(span.stop > (second - 1) * SECOND_US for span in begun)
-
-
-def _fault_spans(night: Level) -> list[range]:
-    lasting = (fault for fault in night.faults if fault.spec.lasts)
-    return [range(fault.at, fault.at + (fault.for_us or night.duration_us)) for fault in lasting]
+def _describe_interval(first: int, last: int) -> str:
+    since, until = (format_clock(second * SECOND_US, tenths=False) for second in (first, last + 1))
+    return tr("causes.at-second", at=since) if first == last else tr("causes.from-to", since=since, until=until)
 
 
 def _reason(cause: RefusalCause) -> str:

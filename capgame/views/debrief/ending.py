@@ -6,7 +6,6 @@ subject is an answer, a request or a promise.
 
 from __future__ import annotations
 
-from collections import defaultdict
 from typing import NamedTuple
 
 from capgame.game.config import product_level
@@ -14,18 +13,13 @@ from capgame.game.results.schema import (
     RunResult,
     UptimeResult,
     standing_anomalies,
-    standing_by_kind,
     worst_product_index,
 )
 from capgame.game.scoring.budgets import RunOutcome
-from capgame.game.scoring.refusals import RefusalCause
-from capgame.i18n import capitalize, join_sentences, punctuate, region_name, tr
+from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
-from capgame.values.units import SECOND_US, format_amount, format_seconds
-from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, WorstHitGroup, join_statements
-from capgame.views.analysis.intervals import costliest_interval, describe_interval
-from capgame.views.debrief.causes import total_price
-from capgame.views.wording.anomalies import anomaly_name
+from capgame.values.units import format_amount, format_seconds
+from capgame.views.analysis.claims import ChargedTotal, Statement, UnservedTotal, join_statements
 from capgame.views.wording.correctness import CorrectnessUsage, result_correctness
 
 NEAR_PERFECT_POINTS = 990  # a budget with this many points lost next to nothing
@@ -77,75 +71,7 @@ def _lead_ids_and_sentence(level: Level, result: RunResult) -> tuple[tuple[str, 
 def _describe_win(result: RunResult) -> str:
     if min(result.uptime.points, result.truth.points) >= NEAR_PERFECT_POINTS:
         return tr("causes.nothing-lost")
-    return describe_costliest_interval(result)
-
-
-def describe_costliest_interval(result: RunResult) -> str:
-    """Describe when and how the weaker budget lost most. Return "" after three stars, when it no longer helps."""
-    if result.stars >= 3:
-        return ""
-    if result.uptime.points <= result.truth.points:
-        return _describe_worst_outage(result)
-    return _describe_worst_anomalies(result)
-
-
-def _describe_worst_outage(result: RunResult) -> str:
-    first, last = costliest_interval({row.second: row.offered - row.in_time for row in result.timeline})
-
-    def count_in_interval(cause: RefusalCause) -> float:
-        """Estimate the cause's count in the interval, assuming an even spread between its first and last time."""
-        began = cause.first_us // SECOND_US
-        ended = cause.last_us // SECOND_US
-        return cause.count * (min(last, ended) - max(first, began) + 1) / (ended - began + 1)
-
-    cause = max(result.refusals, key=count_in_interval, default=None)
-    if cause is None:
-        return ""
-    when, seconds = describe_interval(first, last), range(first, last + 1)
-    if not _sent_most_unserved(result, cause.group, seconds):
-        return join_sentences(tr("causes.most-unserved-when", when=when), capitalize(cause.sentence))
-    claim = WorstHitGroup(weakest_product(result), cause.group, seconds)
-    outage = Statement(tr("causes.most-unserved", when=when, group=region_name(claim.group)), claim)
-    return join_statements(outage, capitalize(cause.sentence))
-
-
-def _sent_most_unserved(result: RunResult, group: str, seconds: range) -> bool:
-    """Return whether the group certainly sent more than half of the requests that went unserved in these seconds.
-
-    A result counts them by second and by cause, but not by both. Each count gives a lower bound.
-    """
-    inside = sum(row.offered - row.in_time for row in result.timeline if row.second in seconds)
-    outside = sum(cause.count for cause in result.refusals) - inside
-    own = sum(cause.count for cause in result.refusals if cause.group == group)
-    others_nearby = sum(
-        cause.count
-        for cause in result.refusals
-        if cause.group != group
-        and cause.first_us // SECOND_US < seconds.stop
-        and cause.last_us // SECOND_US >= seconds.start
-    )
-    return 2 * max(own - outside, inside - others_nearby) > inside
-
-
-def _describe_worst_anomalies(result: RunResult) -> str:
-    prices: defaultdict[int, float] = defaultdict(float)
-    for anomaly in result.anomalies:
-        prices[anomaly.at_us // SECOND_US] += float(anomaly.price)
-    first, last = costliest_interval(prices)
-    in_interval = {
-        kind: [answer for answer in answers if first <= answer.at_us // SECOND_US <= last]
-        for kind, answers in standing_by_kind(result).items()
-    }
-    kind = max(in_interval, key=lambda kind: total_price(in_interval[kind]), default=None)
-    if kind is None:
-        return ""
-    count = len(in_interval[kind])
-    claim = ChargedTotal(weakest_product(result), (kind,), count, seconds=range(first, last + 1))
-    end = max((row.second for row in result.timeline), default=last)
-    if first > end:  # such as a failover that only the final healing brought about
-        return Statement(tr("causes.most-at-the-end", count=count, kind=anomaly_name(kind, count)), claim)
-    when = describe_interval(first, min(last, end))
-    return Statement(tr("causes.most-charged", when=when, count=count, kind=anomaly_name(kind, count)), claim)
+    return ""
 
 
 def _describe_uptime_spent(result: RunResult) -> str:

@@ -21,6 +21,8 @@ def describe_fault_set(run: HeadlessRun, fault_set: FaultSet) -> Statement:
     faults, claim = fault_set.faults, fault_set.claim
     if not claim.is_minimal and len(faults) > MAX_UNCHECKED_FAULTS:
         return Statement("")
+    if not faults and run.result.moves_done:  # the replays kept the moves, which may be the cause
+        return Statement("")
     if not faults:
         return Statement(tr("summary.faults-not-needed" if run.judged.nemesis.begun else "summary.no-fault"), claim)
     events = [(active.began, _describe_fault(run, active)) for active in faults]

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain, zip_longest
 
 from capgame.game.decisions import describe_knob
@@ -20,11 +20,14 @@ from capgame.levels.level import Level
 from capgame.moves import Move
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import RivalScore, Statement
-from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, timed_moves
+from capgame.views.debrief.hindsight import changed_moves, follows_known_play
+from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, best_known_play, timed_moves
 from capgame.views.debrief.what_if import Decision, DecisionKind, Measurements, WhatIf
 
 EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
 MIN_RUNS, MAX_RUNS = 12, 24
+MAX_HINDSIGHT_CHECKS = 3
+_BEFORE_THE_SHIFT = (DecisionKind.STRATEGY, DecisionKind.SETTING)
 _ORDERED_DIALS = (DecisionKind.SETTING, DecisionKind.TIME, DecisionKind.AMOUNT)
 
 
@@ -36,6 +39,7 @@ class Change:
     decision: Decision
     choices: RunChoices
     is_suggested: bool
+    is_foreseeable: bool = True  # otherwise `hindsight.needs_hindsight` must clear it
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,11 +55,19 @@ def list_changes(
 ) -> tuple[Change, ...]:
     """Return the changes in the order in which to try them. Decisions take turns, so that a budget reaches them all."""
     what_if = WhatIf(level, own, offers, product, {point.choices: point for point in known})
+    winners = [point.choices for point in known if point.stars and point.choices != own]
+    models = [*winners, best_known_play(level, own.seed, product, own.offer)]
+
+    def is_foreseeable(change: Change) -> bool:
+        return change.is_suggested and follows_known_play(level, own, change.choices, models)
+
     suggested, others = [], []
     for row, decision in enumerate(what_if.decisions):
         what_if.select(row)
         stops = [stop for stop in what_if.stops if stop.play != what_if.play]
         changes = [Change(row, decision, what_if.choices(stop.play), stop.is_suggested) for stop in stops]
+        if decision.kind not in _BEFORE_THE_SHIFT:
+            changes = [replace(change, is_foreseeable=is_foreseeable(change)) for change in changes]
         suggested.append([change for change in changes if change.is_suggested])
         rest = [change for change in changes if not change.is_suggested]
         others.append(_coarse_to_fine(rest) if decision.kind in _ORDERED_DIALS else rest)
@@ -112,6 +124,13 @@ def find_mistake(changes: Sequence[Change], own: PlayPoint, measured: Measuremen
     return None
 
 
+def decision_time(own: RunChoices, change: Change) -> int | None:
+    """Return the first time at which a change alters the moves; None for one that is made before the shift."""
+    if change.decision.kind in _BEFORE_THE_SHIFT:
+        return None
+    return min((move.at or 0 for move in chain(*changed_moves(own, change.choices))), default=None)
+
+
 def describe_mistake(level: Level, result: RunResult, own: PlayPoint, mistake: Mistake) -> str:
     """Name the decision and what it can gain, but not the better value."""
     decision, better = _name_decision(level, result, own, mistake.change), mistake.better
@@ -147,7 +166,7 @@ def _name_decision(level: Level, result: RunResult, own: PlayPoint, change: Chan
 
 
 def _added_moves(change: Change, own: PlayPoint) -> Counter[Move]:
-    return Counter(timed_moves(change.choices)) - Counter(timed_moves(own.choices))
+    return changed_moves(own.choices, change.choices)[0]
 
 
 def _is_better(point: PlayPoint, other: PlayPoint) -> bool:
@@ -157,7 +176,7 @@ def _is_better(point: PlayPoint, other: PlayPoint) -> bool:
 def _is_explained(changes: Sequence[Change], own: PlayPoint, measured: Measurements) -> bool:
     """Return whether a suggested change earns as many stars as any play that was measured."""
     mistake = find_mistake(changes, own, measured)
-    if mistake is None or mistake.better is None or not mistake.change.is_suggested:
+    if mistake is None or mistake.better is None or not (mistake.change.is_suggested and mistake.change.is_foreseeable):
         return False
     return mistake.better.stars >= max(1, *(point.stars for point in measured.values() if point))
 

@@ -18,7 +18,7 @@ from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.nights import resolve_play
+from capgame.levels.nights import cause_for_seed, resolve_play
 from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name, offer_of_play, winning_plays
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move
@@ -104,12 +104,16 @@ def unbeaten_plays(points: Iterable[PlayPoint]) -> list[PlayPoint]:
 def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) -> list[RunChoices]:
     """Return each offer's best play, the level's best known ones and, if its debrief has a frontier, all others."""
     best = [best_known_play(level, seed, product, offer) for offer in offers]
-    others = plays_on_night(
-        level,
-        (play for play in level.plays if level.debrief.frontier or play.name.startswith(best_play_name("known"))),
-        seed,
-    )
+    charted = (play for play in level.plays if level.debrief.frontier or play.name.startswith(best_play_name("known")))
+    others = plays_on_night(level, (play for play in charted if not _is_guess(level, play, seed)), seed)
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
+
+
+def _is_guess(level: Level, play: Play, seed: str) -> bool:
+    """Return whether a play shows how moves go wrong under another cause. If it does well tonight, that is luck."""
+    if not level.causes or not play.moves or play in winning_plays(level):
+        return False
+    return cause_for_seed(level, play.seed) != cause_for_seed(level, seed)
 
 
 def best_known_play(level: Level, seed: str, product: str, offer: str) -> RunChoices:

@@ -18,17 +18,18 @@ from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.moves import MoveStatus
 from capgame.trials.runner import Runner
 from capgame.values.units import format_clock
-from capgame.views.analysis.claims import LedgerCount, RivalScore, Statement, join_statements
+from capgame.views.analysis.claims import LedgerCount, RivalScore, Statement, claims_of, join_statements
 from capgame.views.analysis.fault_set import find_fault_set
-from capgame.views.analysis.impacts import Impact, narrow_to_worst_interval, ranked_impacts
+from capgame.views.analysis.impacts import Impact
 from capgame.views.analysis.luck import describe_luck
 from capgame.views.analysis.mechanism import explain_impact
 from capgame.views.analysis.rerun import rerun_night, summary_runner
-from capgame.views.debrief.cost import describe_cost
+from capgame.views.debrief.cost import describe_cost, describe_cost_notes
 from capgame.views.debrief.diagnosis import diagnose
-from capgame.views.debrief.ending import describe_costliest_interval, format_score, weakest_product
+from capgame.views.debrief.ending import format_score, weakest_product
 from capgame.views.debrief.faults import describe_fault_set
 from capgame.views.debrief.plays import CLOSE_POINTS, known_plays, play_point
+from capgame.views.debrief.ranking import narrow_to_worst_interval, ranked_impacts
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefSummary
 
@@ -46,12 +47,12 @@ def summarize_run(
     luck = describe_luck(level, result, runner)
     worst = impacts[0] if impacts else None
     move_effect = _describe_move_effect(level, result, worst, runner) if tries_moves else ""
+    if _scores(move_effect) == _scores(advice):
+        move_effect = ""
     cause_start_us, diagnosis = 0, diagnose(level, result)
     oversight = diagnosis.fact if diagnosis and diagnosis.is_oversight else ""
     if result.won:
-        happened: str = join_statements(
-            _describe_divergence(run), tr("summary.kept"), describe_costliest_interval(result)
-        )
+        happened: str = join_statements(_describe_divergence(run), tr("summary.kept"))
     elif worst is None:
         happened = tr("summary.nothing-wrong")
     else:
@@ -65,8 +66,7 @@ def summarize_run(
         happened=join_statements(oversight, happened, _describe_failed_moves(run), move_effect),
         cost=describe_cost(run, impacts),
         advice=advice,
-        is_wrong_answer=worst is not None and worst.is_wrong_answer,
-        kind="" if worst is None else worst.kind,
+        cost_notes=describe_cost_notes(run, impacts),
         cause_start_us=cause_start_us,
         luck=luck,
     )
@@ -79,6 +79,12 @@ def summarize_result(level: Level, result: RunResult) -> DebriefSummary:
 
 def warm_up() -> None:
     """Do nothing. Calling this in a worker process makes it import everything that a summary needs."""
+
+
+def _scores(text: str) -> list[tuple[str, tuple[str, ...], int]]:
+    """Return the plays whose scores a sentence states."""
+    rivals = (claim for claim in claims_of(text) if isinstance(claim, RivalScore))
+    return [(claim.choices.offer, claim.choices.moves, claim.score) for claim in rivals]
 
 
 def _find_better_play(level: Level, run: HeadlessRun, runner: Runner) -> str:

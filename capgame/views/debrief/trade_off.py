@@ -50,7 +50,9 @@ class TradeOffView:
     level: Level
     config: RunConfig  # of the product that is shown
     yours: PlayPoint
-    others: tuple[PlayPoint, ...] = ()
+    others: tuple[PlayPoint, ...] = ()  # the level's known plays, whatever the player did
+    advised: PlayPoint | None = None  # the player's run with its worst decision changed
+    explored: tuple[PlayPoint, ...] = ()  # in the what-if, which may use hindsight
     failed: tuple[str, ...] = ()  # the offers of plays that could not be run
     pending: bool = False  # some known plays have yet to run
     reveals_plays: bool = True  # they and the lesson stay hidden until the player wins, or asks for the what-if
@@ -64,7 +66,7 @@ class TradeOffView:
 
     @property
     def points(self) -> list[PlayPoint]:
-        return [self.yours, *([self.opponent] if self.opponent else []), *self.others]
+        return [self.yours, *([self.opponent] if self.opponent else []), *self.others, *self.explored]
 
     @property
     def axes(self) -> ChartAxes:
@@ -87,7 +89,11 @@ class TradeOffView:
         if not self.reveals_plays:
             return []
         best = self.best_of_each_offer
-        rest = [point for point in unbeaten_plays(self.points) if point in self.others and point not in best]
+        rest = [
+            point
+            for point in unbeaten_plays(self.points)
+            if point in (*self.others, *self.explored) and point not in best
+        ]
         listed = [point for part in (best, rest) for point in sorted(part, key=lambda point: -point.score)]
         return listed[: max(MAX_LISTED, len(best))]
 
@@ -96,8 +102,12 @@ class TradeOffView:
         """The best play that was run, preferably with the player's offer, if it is clearly better than theirs."""
         if self.pending or not self.reveals_plays or self.yours.outcome is RunOutcome.PENDING:
             return None
-        better = (point for point in self.others if point.clearly_outscores(self.yours))
-        return max(better, key=lambda point: (point.stars, point.name == self.yours.name, point.score), default=None)
+        better = (point for point in (*self.others, self.advised) if point and point.clearly_outscores(self.yours))
+
+        def preference(point: PlayPoint) -> tuple[int, bool, bool, int]:
+            return point.stars, point.name == self.yours.name, point in self.others, point.score
+
+        return max(better, key=preference, default=None)
 
     @property
     def advice(self) -> str:
@@ -116,7 +126,9 @@ class TradeOffView:
 
     def compared_play(self, selected: PlayPoint | None) -> PlayPoint | None:
         """Return the play for the second lane: the selected one, or else the rival's or the best, once revealed."""
-        best = max([*self.listed, *self.others], key=lambda point: point.score, default=None)
+        best = max([*self.best_of_each_offer, *self.others], key=lambda point: point.score, default=None)
+        if self.advised and not (best and best.clearly_outscores(self.yours)):
+            best = self.advised
         return selected or self.opponent or (best if self.reveals_plays else None)
 
     def lanes(self, selected: PlayPoint | None) -> list[Lane]:

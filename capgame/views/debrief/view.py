@@ -27,7 +27,7 @@ from capgame.views.analysis.claims import claims_of
 from capgame.views.briefing.cards import display_order, find_matching_offer
 from capgame.views.claims import Claim
 from capgame.views.debrief.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
-from capgame.views.debrief.diagnosis import diagnose
+from capgame.views.debrief.diagnosis import diagnose, rank_harms
 from capgame.views.debrief.ending import (
     correctness_usage,
     describe_ending,
@@ -144,6 +144,7 @@ class DebriefView:
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
     diagnosis: str = ""  # the largest avoidable harm
+    worst: tuple[bool, str] | None = None  # the first subject of the first of `rank_harms`
 
     @property
     def causes(self) -> tuple[CauseView, ...]:
@@ -152,18 +153,9 @@ class DebriefView:
 
     @property
     def worst_cause_index(self) -> int:
-        """The index of the cause that the summary is about, or else of the one that cost most points."""
-        causes = self.causes
-        summary = self.summary
-        if summary is not None and summary.kind:
-            matching = [
-                index
-                for index, cause in enumerate(causes)
-                if (cause.is_wrong_answer, cause.kind) == (summary.is_wrong_answer, summary.kind)
-            ]
-            if matching:
-                return max(matching, key=lambda index: causes[index].count)
-        return max(range(len(causes)), key=lambda index: causes[index].points, default=0)
+        """The index of the largest cause of the worst harm."""
+        own = (index for index, cause in enumerate(self.causes) if (cause.is_wrong_answer, cause.kind) == self.worst)
+        return next(own, 0)
 
     @property
     def is_finished(self) -> bool:
@@ -231,6 +223,7 @@ def debrief_view(
         free_harm=describe_free_harm(result),
         rewound=went_back,
         diagnosis=diagnosis.text if diagnosis else "",
+        worst=next((harm.subjects[0] for harm in rank_harms(level, result)), None),
     )
 
 
@@ -333,8 +326,7 @@ class DebriefSummary:
     happened: str
     cost: str
     advice: str
-    is_wrong_answer: bool = False  # with `kind`, identifies the impact that the lines are about
-    kind: str = ""
+    cost_notes: str = ""  # `cost` without the figures that a table has too
     cause_start_us: int = 0  # when the blamed fault began
     luck: str = ""  # after a lucky win: how the same choices go on other nights. The lesson shows it.
 
@@ -346,8 +338,8 @@ class DebriefSummary:
 
     @property
     def labelled_lines(self) -> list[tuple[str, str]]:
-        """(heading, line) for each non-empty line."""
-        lines = {"pages.happened": self.happened, "pages.cost": self.cost, "pages.to-try": self.advice}
+        """(heading, line) for each non-empty line of a text report, whose tables have the figures."""
+        lines = {"pages.happened": self.happened, "pages.note": self.cost_notes, "pages.to-try": self.advice}
         return [(tr(heading_id), line) for heading_id, line in lines.items() if line]
 
 

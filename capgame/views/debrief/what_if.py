@@ -241,7 +241,9 @@ class WhatIf:
         missing = [other for guide in guides for other in _unmatched(guide.moves, made)]
         missing = [other for other in missing if other.verb == move.verb] or missing
         if self._space.amounts(play.offer, move):  # another amount is on its own dial
-            missing = [other for other in missing if (other.verb, other.args[:-1]) != (move.verb, move.args[:-1])]
+            spare = _unmatched(made, [other for guide in guides for other in guide.moves])
+            targets = [own.words[:-1] for own in (move, *spare) if own.verb == move.verb]
+            missing = [other for other in missing if other.words[:-1] not in targets]
         at = self._space.instants[0] if move.at is None else move.at
         known = [replace(other, at=at) for other in missing]
         others = (replace(other, at=at) for other in [move, *known, *self._space.alternatives(play.offer, move)])
@@ -274,11 +276,11 @@ class WhatIf:
 
     def _counterparts(self, play: Candidate, move: Move) -> Iterator[Move]:
         """Yield the same move in the guides, with any amount, unless another of the play's moves stands for it."""
-        length = len(move.args) - bool(self._space.amounts(play.offer, move))
+        length = len(move.words) - bool(self._space.amounts(play.offer, move))
         rest = [other for other in _as_played(play).moves if other != move]
         for guide in self._guides(play):
             for other in _unmatched(guide.moves, rest):
-                if (other.verb, other.args[:length]) == (move.verb, move.args[:length]):
+                if other.words[:length] == move.words[:length]:
                     yield other
 
     def _new_move_stops(self, play: Candidate) -> Iterator[Stop]:
@@ -308,7 +310,7 @@ def _is_worth_opening(play: Candidate, decision: Decision) -> bool:
 def _unmatched(moves: Sequence[Move], others: Sequence[Move]) -> list[Move]:
     """Return the moves that `others` lack. Equal moves are paired off, those nearest in time first."""
     left, right = list(moves), list(others)
-    pairs = ((move, other) for move in moves for other in others if move.text == other.text)
+    pairs = ((move, other) for move in moves for other in others if move.words == other.words)
     for move, other in sorted(pairs, key=lambda pair: abs((pair[0].at or 0) - (pair[1].at or 0))):
         if move in left and other in right:
             left.remove(move)

@@ -1,0 +1,86 @@
+"""Whether a change to a run's moves was a good idea by what the screen showed, or only as the night turned out.
+
+1. A move that a known play makes needs no hindsight, unless it is brought forward past a page or a fault's start.
+2. Any other change must also gain on the nights that looked the same when it was due. Those are the nights of the
+   causes that were still possible, without the faults that had neither begun nor been announced.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
+from capgame.game.session import Session
+from capgame.levels.forecast import forecast_at
+from capgame.levels.level import Level
+from capgame.levels.nights import draw_night, force_cause, freeze_night
+from capgame.levels.paging import page_times
+from capgame.levels.sections.cluster import RateStep
+from capgame.moves.verbs import Move
+from capgame.nemesis.faults import Fault
+from capgame.sim.stepped import run_stepped
+from capgame.trials.runner import run_trial
+from capgame.views.debrief.plays import CLOSE_POINTS, timed_moves
+from capgame.views.shift.visibility import VisibilityFilter
+
+MAX_NIGHTS = 3  # each takes two runs
+
+
+def changed_moves(own: RunChoices, other: RunChoices) -> tuple[Counter[Move], Counter[Move]]:
+    """Return the moves that only the other play makes, and those that only the player's makes."""
+    ours, theirs = Counter(timed_moves(own)), Counter(timed_moves(other))
+    return theirs - ours, ours - theirs
+
+
+def follows_known_play(level: Level, own: RunChoices, other: RunChoices, known: Sequence[RunChoices]) -> bool:
+    night = draw_night(level, own.seed)
+    news = [*page_times(night), *(fault.at for fault in night.faults if not _is_known(night, fault, 0))]
+    models = [move for play in known if play.offer == other.offer for move in timed_moves(play)]
+
+    def follows(move: Move, model: Move) -> bool:
+        return move.words == model.words and not any((move.at or 0) < at <= (model.at or 0) for at in news)
+
+    added, _ = changed_moves(own, other)
+    return bool(added) and all(any(follows(move, model) for model in models) for move in added)
+
+
+def needs_hindsight(level: Level, own: RunChoices, other: RunChoices) -> bool:
+    """Return whether `other` fails to gain on some night that the player could not have told from this one."""
+    added, removed = changed_moves(own, other)
+    at = min(move.at or 0 for move in added or removed)
+    for night in list(_similar_nights(level, own, at))[:MAX_NIGHTS]:
+        before, after = run_trial(night, own), run_trial(night, other)
+        if (
+            before.crash
+            or after.crash
+            or max(after.merit - before.merit, after.balance - before.balance) < CLOSE_POINTS
+        ):
+            return True
+    return False
+
+
+def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
+    session = Session(own.config(level), traced=False)
+    run_stepped(ScriptRunner(session, build_move_script(session.config, own.moves)).advance(at))
+    possible, tonight = VisibilityFilter(session).possible_causes(), session.level
+    session.close()
+    names = (cause.name for cause in level.causes if cause.name in possible and cause.name != tonight.cause)
+    for night in (tonight, *(draw_night(force_cause(level, name), own.seed) for name in names)):
+        faults = tuple(fault for fault in night.faults if _is_known(night, fault, at))
+        if (night is not tonight or faults != night.faults) and _rates_until(night, at) == _rates_until(tonight, at):
+            yield freeze_night(replace(night, faults=faults))
+
+
+def _is_known(night: Level, fault: Fault, at: int) -> bool:
+    """Return whether a fault has begun, or is expected from a warning or the forecast."""
+    return fault.at - (fault.warn_us or 0) <= at or any(
+        announced.begins.low <= fault.at <= announced.begins.high
+        and (fault.word, fault.target) in ((variant.word, variant.target) for variant in announced.variants)
+        for announced in forecast_at(night, at).faults
+    )
+
+
+def _rates_until(night: Level, at: int) -> list[list[RateStep]]:
+    return [[step for step in region.clients if step.at <= at] for region in night.cluster.regions]
