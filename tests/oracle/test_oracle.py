@@ -23,7 +23,6 @@ from capgame.views.analysis import fault_set, impacts
 from capgame.views.case.narration import CaseNarrator
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.claims import Claim, Culprit, CutOff, Failure, Healthy, Leader, NodeDown, RequestsFailing
-from capgame.views.debrief import ending
 from capgame.views.preview import consequences, risks
 from capgame.views.shift import headline
 from capgame.views.shift.builder import build_shift_view
@@ -203,12 +202,6 @@ def test_refusals_that_are_counted_as_timeouts_are_caught(monkeypatch):
     assert_all_true(check_ending_of("shoot-the-other-node", **choices))
     monkeypatch.setattr(impacts, "_shared_status", lambda _: ResponseStatus.UNANSWERED)
     assert false_kinds(check_ending_of("shoot-the-other-node", **choices)) == {"UnservedTotal"}
-
-
-@pytest.mark.slow
-def test_blaming_one_group_for_an_outage_of_several_is_caught(monkeypatch):
-    monkeypatch.setattr(ending, "_sent_most_unserved", lambda *_: True)
-    assert false_kinds(check_ending_of("chain-gang", strategy="chain", seed="G9")) == {"WorstHitGroup"}
 
 
 @pytest.mark.slow

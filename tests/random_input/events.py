@@ -75,6 +75,20 @@ def draw_copying(app, rng):
     return [*selecting, *_draw_keys(app, rng)[: rng.randrange(4)], key_event("ctrl+c")]
 
 
+def draw_planning(app, rng):
+    """Plan a move, drag, nudge or remove one, let some happen, or rewind."""
+    cells = ((x, y) for y in range(app.size.height)[-6:] for x in range(app.size.width))
+    markers = [cell for cell in cells if app.screen.get_style_at(*cell).meta.get("hit", "_")[0] == "planned"]
+    if markers and rng.random() < 0.3:
+        x, y = rng.choice(markers)
+        return drag_events((x, y), (max(0, x + rng.randrange(-9, 9)), y))
+    route = ["r", rng.choice("ic"), rng.choice("123"), *["right"] * rng.randrange(1, 4), "enter"]
+    edit = [rng.choice(("up", "down")), rng.choice(("delete", "<", ">"))]
+    return [
+        key_event(key) for key in rng.choice((route, route, edit, edit, ["J"], ["."], ["backspace"], ["backspace"]))
+    ]
+
+
 def _draw_keys(app, rng):
     answers = _prompt_answers(app, rng)
     if answers and rng.random() < 0.6:

@@ -110,6 +110,8 @@ class RandomGame:
             return
         assert handled.done(), "the game hangs"
         handled.result()
+        if (attempt := getattr(app.screen, "attempt", None)) and hasattr(attempt, "plan"):
+            check_plan(attempt)
         stack = [type(screen).__name__ for screen in app.screen_stack]
         assert all(below != above or above in MAY_STACK for below, above in pairwise(stack)), stack
 
@@ -130,6 +132,14 @@ class RandomGame:
             is_asked = not has_ended(app) and tr("game.yes-leave") in player.text
             event = key_event(app.options.keymap.to_player_key("y") if is_asked else "escape")
         raise AssertionError(f"no way home from\n{player.text}")
+
+
+def check_plan(attempt):
+    """Each planned move has gone through the console exactly at its time, or is still ahead."""
+    plan, session = attempt.plan, attempt.live.session
+    records = [session.operator.records[index] for index in plan.submitted]
+    assert [(record.at, record.move) for record in records] == list(plan.moves[: len(records)])
+    assert all(at >= session.now for at, _ in plan.waiting.values())
 
 
 def has_ended(app):

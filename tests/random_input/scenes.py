@@ -65,6 +65,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "form": ("FormScreen", "b", 8, "F"),
     "moves": ("ShiftScreen", OpenBriefing("shoot-the-other-node"), "1", "enter", "j", 12),
     "balance": ("ShiftScreen", OpenBriefing("payday"), "3", "enter", "j", 4),
+    "planning": ("ShiftScreen", OpenBriefing("skeleton-crew"), StartShift("primary-backup", seed="CREW")),
     "puzzles": ("PuzzleListScreen", "o"),
     "puzzle": ("PuzzleScreen", OpenLevel(PUZZLE), "2", "3"),
 }

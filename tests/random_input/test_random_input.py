@@ -1,9 +1,14 @@
 """Random input crashes no screen, and Escape always leads home."""
 
+from unittest import mock
+
 import pytest
 from sampling import soak_size
 
-from tests.random_input.events import draw_copying
+from capgame.moves.plan import MovePlan
+from capgame.tui.shift.markers import MarkerDrag
+from capgame.tui.shift.planner import Planner
+from tests.random_input.events import draw_copying, draw_planning
 from tests.random_input.game import STARTS, RandomGame
 
 SOAKS = [pytest.param(seed, soak_size(300, 50), marks=pytest.mark.soak) for seed in range(5)]
@@ -21,3 +26,13 @@ def test_random_input_crashes_nothing_and_escape_leads_home(tmp_path, start, see
 @pytest.mark.parametrize("seed", range(3))
 def test_copying_between_changes_of_page_crashes_nothing(tmp_path, seed):
     RandomGame("cards", seed, draw_copying).play(tmp_path, 90)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(2))
+def test_planned_moves_happen_on_time_among_drags_removals_and_rewinds(tmp_path, monkeypatch, seed):
+    actions = {"take": MovePlan, "rewound": MovePlan, "move": MarkerDrag, "remove": Planner}
+    for name, owner in actions.items():
+        monkeypatch.setattr(owner, name, mock.create_autospec(getattr(owner, name), side_effect=getattr(owner, name)))
+    RandomGame("planning", seed, draw_planning).play(tmp_path, 250)
+    assert [name for name, owner in actions.items() if not getattr(owner, name).called] == []

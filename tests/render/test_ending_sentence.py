@@ -5,15 +5,10 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
-from every_verb import level
 from quotes import QuotableText, quote
-from results import make_result
 
-from capgame.game.headless import run_level
-from capgame.i18n import tr
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.view import summary_without_reruns
-from capgame.views.wording.anomalies import anomaly_name
 from tests.render.report_views import LEVEL, lost_by_uptime, won
 
 
@@ -44,23 +39,5 @@ def test_no_sentence_boundary_is_between_two_numbers() -> None:
 
 
 def test_three_star_win_does_not_mention_its_weaker_budget() -> None:
-    assert describe_ending(LEVEL, replace(won(), stars=2)).sentence
     assert not describe_ending(LEVEL, replace(won(), stars=3)).sentence
     assert summary_without_reruns(LEVEL, replace(won(), stars=3)).happened
-
-
-def test_two_star_win_names_the_interval_with_most_unserved_requests() -> None:
-    cuts = "at: 2s, for: 1s, cut: us | eu", "at: 10s, for: 4s, cut: us | eu"
-    result = run_level(level("majority", faults=cuts, duration="20s")).result
-    sentence = describe_ending(LEVEL, replace(result, outcome=won().outcome, stars=2)).sentence
-    when = tr("causes.from-to", since="0:10", until="0:14")
-    assert QuotableText(sentence).startswith(quote("causes.most-unserved", when=when, group="EU"))
-    assert result.refusals[0].sentence[1:] in sentence
-
-
-def test_two_star_win_names_the_interval_with_the_costliest_anomalies() -> None:
-    cheap = [{"at_us": second * 1_000_000} for second in (3, 4, 5)]
-    dear = [{"at_us": 20_500_000, "kind": "lost-write", "price": 10}]
-    sentence = describe_ending(LEVEL, make_result(truth={"points": 700}, anomalies=cheap + dear)).sentence
-    when = tr("causes.at-second", at="0:20")
-    assert sentence == tr("causes.most-charged", when=when, count=1, kind=anomaly_name("lost-write", 1))

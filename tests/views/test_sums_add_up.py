@@ -13,7 +13,7 @@ from capgame.report.text import text_report
 from capgame.values.units import SECOND_US
 from capgame.views.debrief.causes import wrong_answer_causes
 from capgame.views.debrief.cost import describe_cost
-from capgame.views.debrief.ending import correctness_usage, describe_costliest_interval
+from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
@@ -39,7 +39,6 @@ def test_lost_writes_cost_their_price_and_their_reads_are_listed_as_not_charged(
 def test_writes_that_a_promotion_lost_are_dated_at_the_promotion():
     run = early_promotion()
     assert {wrong.at_us for wrong in run.result.by_kind["lost-write"]} == {run.service.cluster.takeovers[1].at}
-    assert "0:20" in describe_costliest_interval(run.result)
 
 
 @pytest.mark.slow

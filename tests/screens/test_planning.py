@@ -1,0 +1,219 @@
+"""Moves for later, entered at 80x24. Each run must equal the headless run of the same script."""
+
+from contextlib import asynccontextmanager
+
+import pytest
+from players import playing
+
+from capgame.game.headless import run_level
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.levels.nights import resolve_play
+from capgame.render.charts.time_axis import timeline_column
+from capgame.tui.messages import StartShift
+from capgame.tui.playground.screen import PARTITION_KEY
+from tests.random_input.events import click_events, drag_events
+from tests.random_input.scenes import open_scene
+
+pytestmark = pytest.mark.slow
+
+S = 1_000_000
+TEXT = """
+capgame: 1
+id: planned
+cluster: {regions: {a: {nodes: n1 n2, clients: 2/s}, b: {nodes: n3, clients: 5/s}}}
+strategies: {raft: {leader: n1}, crdt: {}}
+workload: {kind: counter, add: 100%}
+duration: 20s
+faults: [{at: 4s, for: 4s, cut: n3 | n1 n2}, {at: 12s, for: 3s, crash: n2}]
+forecast: [{faults: exact, until: 10s}]
+moves: {budget: 2, refill: 10s, allow: [route, freeze, transfer]}
+score: {model: eventual, uptime: 20%}
+"""
+LEVEL = load_text(TEXT)
+
+
+@asynccontextmanager
+async def shift(folder, level=LEVEL, offer="raft", seed=""):
+    async with playing(folder, size=(80, 24), level=level, skip_home=True) as player:
+        await open_scene(player, "ShiftScreen", StartShift(offer, seed=seed or level.seed))
+        yield player
+
+
+async def enter(player, *lines):
+    for line in lines:
+        await player.press("colon")
+        await player.burst(f"{line}\r")
+
+
+async def send(player, events):
+    for event in events:
+        player.app.post_message(event)
+    await player.pilot.pause()
+    await player.look()
+
+
+async def run_plan(player):
+    await player.press("J")
+    return await player.until_it_stops() / S
+
+
+async def finish(player):
+    await player.press("J")
+    await player.until_it_is_over()
+    return player.app.screen._result
+
+
+def planned(player):
+    return [(at / S, move.text) for at, move in player.shift.attempt.plan.waiting.values()]
+
+
+@pytest.mark.parametrize(("name", "seed"), [("rain-or-shine", "SODA8"), ("rain-or-shine", ""), ("skeleton-crew", "")])
+async def test_a_reference_entered_in_one_pause_gives_the_headless_digest(tmp_path, name, seed):
+    level = find_level(name)
+    play = resolve_play(level, level.plays[0], seed)
+    async with shift(tmp_path, level, play.strategy, seed) as player:
+        await enter(player, *play.moves)
+        assert (player.shift.view.now, player.text.count("▲")) == (0, len(play.moves))
+        result = await finish(player)
+    assert result.digest == run_level(level, strategy=play.strategy, seed=seed, moves=play.moves).result.digest
+    assert result.stars == 3
+
+
+async def test_the_best_play_of_overbooked_takes_ten_inputs(tmp_path):
+    async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
+        assert await run_plan(player) == 4
+        await player.press("z", "3", "enter", "z", "right", "1", "8", "enter", "J")
+        assert await player.until_it_stops() == 36 * S
+        await player.until_it_is_over()
+        assert list(player.app.screen._result.script) == ["4s freeze n3", "18s thaw n3"]
+
+
+async def test_running_the_plan_stops_only_at_the_unannounced_page(tmp_path):
+    async with shift(tmp_path) as player:
+        assert await run_plan(player) == 14
+        assert player.shift.live.paused_for("page")
+
+
+async def test_a_refused_move_stops_the_clock_and_later_moves_stay(tmp_path):
+    async with shift(tmp_path) as player:
+        await enter(player, "2s transfer n1", "2s route b n1")
+        assert await run_plan(player) == 2
+        assert "transfer n1 was refused: n1" in player.text
+        assert planned(player) == [(2, "route b n1")]
+
+
+async def test_markers_are_placed_dragged_nudged_changed_and_removed(tmp_path):
+    async with shift(tmp_path) as player:
+        await player.press("x", "2")
+        await send(player, click_events(timeline_column(20 * S, 80, 6 * S), player.where("▼")[1]))
+        assert not player.shift.move_input.state.considered_moves()
+        await player.press("enter")
+        x, y = player.where("▲")
+        await send(player, drag_events((x, y), (timeline_column(20 * S, 80, 11 * S), y - 1)))
+        assert planned(player) == [(11, "transfer n2")]
+        await player.press("less_than_sign", "enter", "3", "escape")
+        assert planned(player) == [(10, "transfer n2")]
+        await player.press("down", "enter", "3", "enter")
+        assert planned(player) == [(10, "transfer n3")]
+        await player.press("up", "delete")
+        assert "▲" not in player.text
+
+
+async def test_a_playgrounds_fault_is_dragged_and_one_undo_puts_it_back(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        await open_scene(player, "PlaygroundScreen", "b", "G", 8, PARTITION_KEY, 20, "space")
+        level = player.shift.workshop.stage.level
+        x, y = timeline_column(level.duration_us, 120, level.faults[0].at), player.where("▼")[1]
+        await send(player, drag_events((x + 1, y), (x + 40, y)))
+        moved_us = player.shift.workshop.stage.level.faults[0].at - level.faults[0].at
+        assert moved_us == level.duration_us // 3
+        await player.press("ctrl+z")
+        assert player.shift.workshop.stage.level.faults == level.faults
+
+
+async def test_a_plan_shows_what_it_cannot_pay_for(tmp_path):
+    async with shift(tmp_path) as player:
+        await enter(player, "1s route b n1", "1s route a n2", "10s freeze n3")
+        assert "✕ freeze n3" in player.text
+        assert "needs 3 of 2" in player.text
+        await player.press("up", "greater_than_sign")
+        assert "✕ freeze n3" not in player.text
+        assert "needs 3 of 3" in player.text
+
+
+@pytest.mark.parametrize(
+    ("line", "why"), [("3s freeze n3", "has passed"), ("20s freeze n3", "too late"), ("16s freeze n9", "n9")]
+)
+async def test_a_move_that_cannot_be_planned_stays_on_the_line(tmp_path, line, why):
+    async with shift(tmp_path) as player:
+        await run_plan(player)
+        await enter(player, line)
+        assert why in player.shift.move_input.state.note
+        assert (player.shift.move_input.line.value, planned(player)) == (line, [])
+
+
+async def test_planning_opens_with_the_console(tmp_path):
+    async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
+        await enter(player, "20s freeze n3")
+        assert (player.shift.move_input.state.note, planned(player)) == (tr("console.too-soon"), [])
+
+
+async def test_a_rewind_and_single_steps_make_each_move_once(tmp_path):
+    moves = "500ms route b n1", "9s route b home"
+    async with shift(tmp_path) as player:
+        await enter(player, *moves)
+        while player.shift.view.now <= S // 2:
+            await player.press("full_stop")
+        await run_plan(player)
+        await player.press("backspace")
+        assert planned(player) == [(9, "route b home")]
+        assert (await finish(player)).digest == run_level(LEVEL, moves=moves).result.digest
+
+
+async def test_a_retry_adopts_the_last_moves_and_shows_the_difference(tmp_path):
+    before, after = (run_level(LEVEL, moves=[f"{at}s route b n1"]).result.score for at in (6, 5))
+    async with shift(tmp_path) as player:
+        await enter(player, "6s route b n1")
+        await finish(player)
+        await player.press("s")
+        assert "△(route b n1)" in player.text
+        assert not planned(player)
+        await player.press("l", "down", "left")
+        await finish(player)
+        assert after > before
+        assert f"+{after - before} vs last try" in player.text
+        for other in (StartShift("crdt", seed=LEVEL.seed), StartShift("raft", seed="OTHER")):
+            await open_scene(player, "ShiftScreen", other)
+            assert "△" not in player.text
+
+
+async def test_the_note_of_a_step_goes_when_the_clock_stops_early(tmp_path):
+    async with shift(tmp_path) as player:
+        await player.press(*["right"] * 5)
+        assert "Running to" in player.text
+        assert await player.until_it_stops() < 5 * S
+        assert "Running to" not in player.text
+
+
+async def test_a_lost_shift_suggests_no_move_but_accepts_one(tmp_path):
+    async with shift(tmp_path, load_text(TEXT.replace("20%", "99%"))) as player:
+        await run_plan(player)
+        banner = player.text.split("▗")[0]
+        assert tr("game.cannot-win") in banner
+        assert "route" not in banner
+        await enter(player, "route b n1")
+        assert player.shift.live.session.operator.records[-1].accepted
+
+
+async def test_the_debrief_shows_the_decisive_move_and_rewinds_to_it(tmp_path):
+    level = find_level("skeleton-crew")
+    moves = "3s route coast n1", "53s promote n2", "71s reconcile all replay"
+    async with shift(tmp_path, level, "primary-backup") as player:
+        await enter(player, *moves)
+        await finish(player)
+        await player.until(lambda: "Most to gain" in player.text)
+        assert "▲promote n2" in player.text or "promote n2▲" in player.text
+        await player.press("left")
+        await player.until(lambda: "0:53.0" in player.text)

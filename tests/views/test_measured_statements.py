@@ -1,0 +1,228 @@
+"""Previews, stars, advice and causes say what a whole run confirms, and use nothing that the player can't see."""
+
+import asyncio
+import re
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from previews import as_move, preview_now
+
+from capgame.api.forecast import observe_forecast
+from capgame.game.config import configure_run
+from capgame.game.headless import RunChoices, ScriptRunner, build_move_script, run_level
+from capgame.game.results.projection import project_run
+from capgame.game.session import Session
+from capgame.levels import forecast
+from capgame.levels.catalogue import find_level
+from capgame.levels.loader import load_text
+from capgame.levels.nights import draw_night
+from capgame.render.shift.screen import draw_shift
+from capgame.render.state import RenderState
+from capgame.report.text import text_report
+from capgame.sim.stepped import run_stepped
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.views.briefing.details import briefing_view
+from capgame.views.debrief.diagnosis import diagnose
+from capgame.views.debrief.hindsight import needs_hindsight
+from capgame.views.debrief.summary import summarize_run
+from capgame.views.debrief.view import WinScore
+from capgame.views.forecast.builder import forecast_view
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.decisions import may_skip
+
+S = 1_000_000
+NIGHT = """
+capgame: 1
+id: measured
+cluster: {regions: {a: {nodes: n1 n2, clients: 3/s}, b: {nodes: n3, clients: 7/s}}}
+strategies: {raft: {leader: n1}}
+workload: {kind: register}
+duration: 30s
+faults: [{at: 10s, for: 9s, cut: n3 | n1 n2}]
+moves: {allow: [route]}
+score: {uptime: 60%}
+"""
+ANNOUNCED = NIGHT + "forecast: [{faults: exact, until: 11s}]\n"
+
+
+def case(name, old="", new=""):
+    return load_text((Path(__file__).parent / "cases" / f"{name}.yaml").read_text().replace(old, new))
+
+
+def session_at(level, second, *moves, **choices):
+    session = Session(configure_run(level, **choices))
+    run_stepped(ScriptRunner(session, build_move_script(session.config, moves)).advance(int(second * S)))
+    return session
+
+
+def preview(session, text):
+    return preview_now(session, as_move(text)).sentence
+
+
+def unserved(level, group, *moves):
+    """Count the requests that had failed, or were overdue, when the cut healed."""
+    sent = (op for op in run_level(level, moves=moves).service.judge.offered if op.group == group and not op.in_time)
+    return sum(min(op.ended, op.at + op.deadline_us) <= 19 * S for op in sent)
+
+
+@pytest.mark.parametrize(("move", "group", "word"), [("route b n1", "b", "fewer"), ("route a n3", "a", "more")])
+def test_a_previews_figure_is_the_difference_between_two_whole_runs(move, group, word):
+    level = load_text(ANNOUNCED)
+    difference = abs(unserved(level, group, f"1s {move}") - unserved(level, group))
+    assert difference > 10
+    assert preview(session_at(level, 1), move).startswith(f"By 0:19: {difference} {word} unserved in {group.upper()}")
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [("7/s", "{0s: 7/s, 1001ms: 40/s}"), ("7/s", "{0s: 7/s, 12s: 1/s}"), ("n2}]", "n2}, {at: 12s, crash: n1}]")],
+)
+def test_a_preview_uses_no_hidden_crowd_or_fault(old, new):
+    plain, other = (session_at(load_text(text), 1) for text in (ANNOUNCED, ANNOUNCED.replace(old, new)))
+    assert preview(plain, "route b n1") == preview(other, "route b n1")
+
+
+def test_a_preview_stops_before_the_second_announced_fault():
+    text = ANNOUNCED.replace("n2}]", "n2}, {at: 15s, crash: n1}]").replace("11s", "20s")
+    assert preview(session_at(load_text(text), 1), "route b n1").startswith("By 0:15:")
+
+
+def test_an_early_transfer_is_credited_with_the_election_that_it_spares():
+    session = session_at(find_level("rain-or-shine"), 1, offer="raft", seed="SODA8")
+    assert re.match(r"By 0:15: \d\d fewer unserved in \w+, \d\d fewer", preview(session, "transfer n3"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("second", [52, 53, 54])
+def test_a_promotion_names_the_group_that_an_old_route_strands(second):
+    session = session_at(find_level("skeleton-crew"), second, "3s route coast n1", seed="REMI5")
+    assert re.search(r"still 2\d\d unserved in COAST", preview(session, "promote n2"))
+
+
+@pytest.mark.parametrize("hiding", ["", ", unseen: 20s"])
+def test_the_forecast_does_not_leak_a_hidden_start(hiding):
+    level = load_text(NIGHT.replace("at: 10s", f"at: 5s..15s{hiding}") + "forecast: [{faults: range, crowds: exact}]")
+    _, early, *_, late = sorted((draw_night(level, seed) for seed in "ABCDE"), key=lambda night: night.faults[0].at)
+    start = early.faults[0].at
+    for show in (forecast.forecast_at, forecast_view, observe_forecast):
+        assert (show(early, start) == show(late, start)) == bool(hiding)
+        for now in (start - 1, 5 * S, -1):  # as after a rewind
+            assert show(early, now) == show(late, now)
+
+
+def test_the_forecast_is_worked_out_once_for_all_frames(monkeypatch):
+    level = load_text(ANNOUNCED)
+    assert forecast_view(level, 0).faults
+    monkeypatch.delattr(forecast, "_covered_faults")
+    assert [len(forecast_view(level, at).faults) for at in (S, 19 * S - 1, 19 * S)] == [1, 1, 0]
+
+
+def test_the_details_have_the_rates_of_the_forecast():
+    level = find_level("skeleton-crew")
+    brief, night = briefing_view(level, night="WASA6"), draw_night(level, "WASA6")
+    for shown, real in zip(brief.regions, night.cluster.regions, strict=True):
+        assert list(shown.load) == [(step.at, step.milli, step.milli) for step in real.clients]
+    assert brief.contract.requests == brief.contract.max_requests
+
+
+def test_a_shift_can_be_skipped_as_soon_as_the_replay_is_ordered():
+    level = find_level("two-box-offices")
+    heal = (level.faults[0].at + level.faults[0].for_us) / S
+    session = session_at(replace(level, moves=replace(level.moves, budget=9)), heal + 1, "10s promote n2")
+    assert not may_skip(session, build_shift_view(session))
+    assert session.submit("reconcile all replay").accepted
+    assert may_skip(session, build_shift_view(session))
+
+
+def test_stars_are_open_while_cancellations_can_still_win_the_shift():
+    session, copy = (session_at(find_level("volunteers-wanted"), 36, offer="crdt", seed="JADE4") for _ in range(2))
+    projection = run_stepped(project_run(copy))
+    canvas = draw_shift((80, 24), build_shift_view(session, lambda _: projection), RenderState())
+    assert "??? open" in "".join(run.text for run in canvas.line_runs(0))
+
+
+def test_reads_that_the_final_check_waives_do_not_make_a_shift_lost():
+    level = load_text("""
+capgame: 1
+id: waived
+cluster: {regions: {a: {nodes: n1, clients: {0s: 5/s, 3s: 0/s}}, b: {nodes: n2 n3, clients: 10/s}}}
+strategies: {primary-backup: {primary: n1}}
+workload: {kind: counter, keys: 1, add: 50%, read: 50%}
+duration: 30s
+faults: [{at: 1s, for: 5s, cut: a | b}]
+moves: {allow: [promote]}
+score: {uptime: 50%, correctness: 90%}
+""")
+    view = build_shift_view(session_at(level, 29, "2s promote n2"))
+    assert run_level(level, moves=["2s promote n2"]).result.won
+    assert view.truth.spent
+    assert view.savable
+    assert not view.headline.hopeless
+
+
+def test_a_forced_fork_is_put_down_to_the_move():
+    level = case("forced-fork")
+    happened = summarize_run(level, run_level(level, moves=["5s force n3"])).happened
+    assert happened.startswith("Your “force n3” at 0:05 made a second cluster")
+    assert "by itself" not in happened
+
+
+@pytest.mark.parametrize(("effects", "word"), [("300ms, loss: 1%", "delayed"), ("1ms, loss: 90%", "dropped")])
+def test_a_bad_link_is_described_by_the_effect_that_did_the_harm(effects, word):
+    level = case("slow-links", "300ms, loss: 1%", effects)
+    assert f"A and B were {word}." in summarize_run(level, run_level(level)).happened
+
+
+def test_the_report_states_no_bound_and_each_figure_once():
+    run = run_level(case("no-majority-in-time"))
+    text, uptime = text_report(run), run.result.uptime
+    assert "could have" not in text
+    for figure in (run.result.score, uptime.offered - uptime.in_time, uptime.offered):
+        assert text.split().count(str(figure)) == 1
+
+
+@pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])
+def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
+    level = case("diagnosis-background-fault", "link: n2 <-> n3, loss: 1%", fault)
+    assert "never replayed" in diagnose(level, run_level(level, moves=["2s promote n2"]).result).text
+
+
+@pytest.mark.parametrize(("cut", "is_said"), [("a | b | c", True), ("a b | c", False)])
+def test_the_first_line_says_when_no_side_had_a_majority(cut, is_said):
+    level = case("forced-fork", "a | b | c", cut)
+    assert ("no side had a majority" in diagnose(level, run_level(level).result).text) is is_said
+
+
+@pytest.mark.parametrize(("text", "at", "needed"), [(NIGHT, 9, True), (NIGHT, 10, False), (ANNOUNCED, 9, False)])
+def test_preparing_for_a_fault_needs_hindsight_unless_it_was_announced(text, at, needed):
+    own = RunChoices("raft", "KIWI")
+    assert needs_hindsight(load_text(text), own, replace(own, moves=(f"{at}s route b n1",))) is needed
+
+
+class InlineWorker:
+    async def run_on_level(self, job, *args):
+        return job(*args)
+
+
+def analyse(level, seed, *moves):
+    result, offers = run_level(level, seed=seed, moves=moves).result, [offer.name for offer in level.offers]
+    analysis = DebriefAnalysis(InlineWorker(), level, result, best=WinScore(1, 1), unlocked=offers)
+    asyncio.run(analysis.load_trade_off(lambda: None))
+    return analysis.trade_off
+
+
+@pytest.mark.slow
+def test_advice_in_a_level_without_plays_waits_for_the_fault():
+    level = load_text(NIGHT + "pages: [{at: 2s, say: Good evening.}]")
+    assert analyse(level, "KIWI").better_play.choices.moves[0].startswith("12s route b")
+
+
+@pytest.mark.slow
+def test_a_late_mend_is_advised_for_when_the_ferry_has_landed():
+    level, shares = find_level("any-port"), ("8s rebalance n2 n1 8250", "8s rebalance n2 n3 3450")
+    late, idle = analyse(level, "MOSA2", *shares, "1m mend west bank"), analyse(level, "MOSA2", "70s mend east bank")
+    assert late.advised.choices.moves[-1] == "50s mend west bank"
+    for view in (late, idle):
+        assert {point.name: point.score for point in view.best_of_each_offer} == {"raft": 815, "escrow": 956}
+    assert needs_hindsight(level, late.yours.choices, replace(late.yours.choices, moves=("1s mend west bank", *shares)))
