@@ -37,6 +37,10 @@ class AnnouncedFault:
     ends: TimeRange | None  # None if the end is not announced
     certain: bool = True  # False if some nights don't have it
 
+    def may_be(self, fault: Fault) -> bool:
+        is_in_time = self.begins.low <= fault.at <= self.begins.high
+        return is_in_time and any((each.word, each.target) == (fault.word, fault.target) for each in self.variants)
+
 
 @dataclass(frozen=True, slots=True)
 class Forecast:
@@ -111,15 +115,35 @@ def standing_forecast(level: Level, rung: int) -> tuple[Forecast, FaultSchedule[
 def is_foretold(level: Level, fault: Fault, now: int) -> bool:
     """Return whether the forecast at `now` gives a fault's kind, its target and its exact start."""
     return any(
-        announced.certain
-        and announced.begins == TimeRange(fault.at, fault.at)
-        and [(variant.word, variant.target) for variant in announced.variants] == [(fault.word, fault.target)]
+        announced.may_be(fault)
+        and announced.certain
+        and announced.begins.low == announced.begins.high
+        and len(announced.variants) == 1
         for announced in forecast_at(level, now).faults
     )
 
 
+def known_rates(level: Level, now: int) -> dict[str, tuple[RateStep, ...]]:
+    """Return the rates to expect at `now`, for each region whose real ones may differ.
+
+    A crowd keeps its present rate, except where the forecast gives another.
+    """
+    crowds, rates = forecast_at(level, now).crowds, {}
+    for region in level.cluster.regions:
+        steps = [step for step in region.clients if step.at <= now]
+        for crowd in crowds.get(region.name, ()):
+            rate = steps[-1].milli if steps else 0
+            if crowd.begins > now and not crowd.least <= rate <= crowd.most:
+                steps.append(RateStep(crowd.begins, max(crowd.least, min(rate, crowd.most))))
+        if tuple(steps) != region.clients:
+            rates[region.name] = tuple(steps)
+    return rates
+
+
 def as_announced(level: Level, seed: str) -> Level:
     """Return the level as written, with only the causes that this night's first forecast leaves possible."""
+    if not seed:  # the night has not been drawn yet
+        return as_written(level)
     possible = forecast_at(draw_night(level, seed), BEFORE_SHIFT).causes
     return replace(as_written(level), causes=tuple(cause for cause in level.causes if cause.name in possible))
 

@@ -87,3 +87,14 @@ def switch_ends(moves: Sequence[Move]) -> dict[int, int | None]:
         for index, move in enumerate(moves)
         if move.cost and (move.row.sets or move.row.free_reset)
     }
+
+
+def unmatched_moves(moves: Sequence[Move], others: Sequence[Move]) -> list[Move]:
+    """Return the moves that `others` lack. Equal moves are paired off, those nearest in time first."""
+    left, right = list(moves), list(others)
+    pairs = ((move, other) for move in moves for other in others if move.words == other.words)
+    for move, other in sorted(pairs, key=lambda pair: abs((pair[0].at or 0) - (pair[1].at or 0))):
+        if move in left and other in right:
+            left.remove(move)
+            right.remove(other)
+    return left

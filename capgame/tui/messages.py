@@ -69,7 +69,7 @@ class ShiftOver(Message):
     left: bool = False
     played: PlayedRun | None = None  # for the look-back screen
     went_back: bool = False  # the run was resumed from an earlier moment
-    moves: TimedMoves = ()  # those accepted, and those that were still planned
+    moves: TimedMoves = ()  # those that were accepted or planned
 
 
 @dataclass

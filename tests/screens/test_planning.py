@@ -154,6 +154,25 @@ async def test_a_move_that_cannot_be_planned_stays_on_the_line(tmp_path, line, w
         assert (player.shift.move_input.line.value, planned(player)) == (line, [])
 
 
+async def test_typing_replaces_a_planned_amount_and_backspace_undoes_that(tmp_path):
+    async with shift(tmp_path, find_level("any-port"), "escrow") as player:
+        await enter(player, "0:08 rebalance n2 n1 640")
+        await player.press("up", "enter", "7", "5", "enter")
+        assert planned(player) == [(8, "rebalance n2 n1 75")]
+        await player.press("backspace")
+        assert planned(player) == [(8, "rebalance n2 n1 640")]
+
+
+async def test_a_retry_offers_a_refused_move_but_not_one_that_is_planned_again(tmp_path):
+    async with shift(tmp_path) as player:
+        await enter(player, "2s transfer n1", "6s route b n1")
+        await run_plan(player)
+        await open_scene(player, "ShiftScreen", StartShift("raft", seed=LEVEL.seed))
+        await enter(player, "5 route b n1")
+        await player.press("l")
+        assert planned(player) == [(2, "transfer n1"), (5, "route b n1")]
+
+
 async def test_planning_opens_with_the_console(tmp_path):
     async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
         await enter(player, "20s freeze n3")

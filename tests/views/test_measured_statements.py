@@ -142,8 +142,7 @@ def test_stars_are_open_while_cancellations_can_still_win_the_shift():
     assert "??? open" in "".join(run.text for run in canvas.line_runs(0))
 
 
-def test_reads_that_the_final_check_waives_do_not_make_a_shift_lost():
-    level = load_text("""
+WAIVED = """
 capgame: 1
 id: waived
 cluster: {regions: {a: {nodes: n1, clients: {0s: 5/s, 3s: 0/s}}, b: {nodes: n2 n3, clients: 10/s}}}
@@ -153,16 +152,47 @@ duration: 30s
 faults: [{at: 1s, for: 5s, cut: a | b}]
 moves: {allow: [promote]}
 score: {uptime: 50%, correctness: 90%}
-""")
-    view = build_shift_view(session_at(level, 29, "2s promote n2"))
-    assert run_level(level, moves=["2s promote n2"]).result.won
-    assert view.truth.spent
-    assert view.savable
-    assert not view.headline.hopeless
+"""
 
 
-def test_a_forced_fork_is_put_down_to_the_move():
-    level = case("forced-fork")
+@pytest.mark.parametrize(
+    ("text", "second", "move"),
+    [
+        (WAIVED, 29, "2s promote n2"),
+        (WAIVED.replace("90%", "50%"), 29, "2s promote n2"),
+        (
+            WAIVED.replace("n1}}", "n1, reads: nearest}}").replace("5s", "22s").replace("uptime: 50", "uptime: 20"),
+            16,
+            "17s promote n2",
+        ),
+    ],
+    ids=["overspent", "one star", "before the move"],
+)
+def test_stars_are_open_while_the_final_check_may_waive_reads(text, second, move):
+    level = load_text(text)
+    view = build_shift_view(session_at(level, second, move))
+    assert view.stars < run_level(level, moves=[move]).result.stars <= view.most_stars
+    assert view.stars or view.savable
+
+
+def test_stale_reads_that_nothing_can_waive_lose_the_shift():
+    view = build_shift_view(session_at(load_text(NIGHT.replace("[route]", "[reads]")), 18, "1s reads n3 stale"))
+    assert (view.most_stars, view.savable) == (0, False)
+
+
+def test_a_move_just_before_a_heal_is_measured_beyond_it():
+    session = session_at(load_text(ANNOUNCED.replace("[route]", "[fence]")), 17.9)
+    assert "more unserved in A" in preview(session, "fence n1")
+
+
+def test_a_freeze_before_any_fault_is_not_discounted():
+    level = load_text(NIGHT.replace("[route]", "[freeze]").replace("10s, for: 9s", "20s, for: 5s"))
+    assert "frozen" in diagnose(level, run_level(level, moves=["1s freeze n1"]).result).text
+
+
+@pytest.mark.parametrize("more", ["", "  - {at: 17s, for: 3s, crash: n1}\n"])
+def test_a_forced_fork_is_put_down_to_the_move(more):
+    level = case("forced-fork", "moves:", more + "moves:")
     happened = summarize_run(level, run_level(level, moves=["5s force n3"])).happened
     assert happened.startswith("Your “force n3” at 0:05 made a second cluster")
     assert "by itself" not in happened
@@ -188,13 +218,30 @@ def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
     assert "never replayed" in diagnose(level, run_level(level, moves=["2s promote n2"]).result).text
 
 
-@pytest.mark.parametrize(("cut", "is_said"), [("a | b | c", True), ("a b | c", False)])
+@pytest.mark.parametrize(
+    ("cut", "is_said"),
+    [
+        ("a | b | c", True),
+        ("a b | c", False),
+        ("a b | c}\n  - {at: 3s, for: 7s, cut: a | b c", False),
+        ("a b | c}\n  - {at: 3s, for: 12s, crash: n2", True),
+    ],
+)
 def test_the_first_line_says_when_no_side_had_a_majority(cut, is_said):
     level = case("forced-fork", "a | b | c", cut)
     assert ("no side had a majority" in diagnose(level, run_level(level).result).text) is is_said
 
 
-@pytest.mark.parametrize(("text", "at", "needed"), [(NIGHT, 9, True), (NIGHT, 10, False), (ANNOUNCED, 9, False)])
+@pytest.mark.parametrize(
+    ("text", "at", "needed"),
+    [
+        (NIGHT, 9, True),
+        (NIGHT, 10, False),
+        (ANNOUNCED, 9, False),
+        (NIGHT.replace("for: 9s", "for: 9s, unseen: 8s"), 10, True),
+        (ANNOUNCED.replace("7/s", "{0s: 0/s, 10s: 15/s}"), 9, True),
+    ],
+)
 def test_preparing_for_a_fault_needs_hindsight_unless_it_was_announced(text, at, needed):
     own = RunChoices("raft", "KIWI")
     assert needs_hindsight(load_text(text), own, replace(own, moves=(f"{at}s route b n1",))) is needed

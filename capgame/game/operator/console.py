@@ -217,7 +217,7 @@ class Operator:
         """Say that there is too little attention for the move, and when there will be enough."""
         attention = self.attention.at(now)
         affordable_at = attention.affords_at(move.cost, now)
-        if affordable_at is None:
+        if affordable_at is None or affordable_at >= self.config.level.duration_us:
             wait = tr("console.never-enough")
         else:  # round up, so that it never says "in 0.0 s"
             wait = tr("console.enough-in", when=format_seconds(affordable_at - now + TENTH_US - 1))

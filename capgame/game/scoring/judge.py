@@ -113,8 +113,11 @@ class Judge:
         tally = self.meters.tally
         if not (tally.uptime.kept and all(tally.contracts.values())):
             return True
-        final = (charge.price for charge in self.charges if charge.anomaly.kind not in OUTDATED_READ_KINDS)
-        return not tally.truth.kept and sum(final) > tally.truth.size
+        return not tally.truth.kept and self.unwaivable_cost > tally.truth.size
+
+    @property
+    def unwaivable_cost(self) -> Decimal:
+        return sum((charge.price for charge in self.charges if charge.anomaly.kind not in OUTDATED_READ_KINDS), ZERO)
 
     @property
     def counts_seats(self) -> bool:

@@ -318,6 +318,9 @@ class Navigator:
 
     async def start_shift(self, message: StartShift) -> None:
         """Save the plan and start a shift, on a new night unless the message names one."""
+        if (shift := self.running_shift) is not None and not (self._watching or self._borrowed):
+            config, abandoned = shift.config, LastAttempt(shift.attempt.intended_moves)
+            self._attempts.record(self.campaign.level, config.seed, config.offer.name, abandoned)
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()

@@ -63,6 +63,7 @@ class ShiftAttempt:
     """
 
     plan = MovePlan()
+    _plan_edits: tuple[tuple[Moment, MovePlan], ...] = ()  # when each was made, and the plan before it
 
     def __init__(
         self,
@@ -115,21 +116,24 @@ class ShiftAttempt:
 
     def set_plan(self, plan: MovePlan) -> None:
         self._discard_suspended()
+        self._plan_edits += ((self._current_moment, self.plan),)
         self.plan = plan
 
     @property
     def intended_moves(self) -> TimedMoves:
-        """The accepted moves, and then those that are still planned."""
-        accepted = ((record.at, record.move) for record in self.live.session.operator.records if record.accepted)
-        return *accepted, *self.plan.waiting.values()
+        """The moves that were accepted, or planned whatever became of them."""
+        records = enumerate(self.live.session.operator.records)
+        made = ((each.at, each.move) for index, each in records if each.accepted or index in self.plan.submitted)
+        return *made, *self.plan.waiting.values()
 
     async def _submit_planned(self) -> bool:
         """Submit the moves that are planned for now. If one is refused, pause and return False."""
         session = self.live.session
         while self.plan.next_time == session.now:
             self.plan, move = self.plan.take(len(session.operator.records))
+            self._plan_edits = ()
             response = await self.submit(move)
-            if not response.accepted:
+            if not (response.accepted or self.live.skips_to_result):
                 message = tr("planner.refused", move=move.text, why=response.why)
                 self.live.pause_with(PauseReason("refused", session.now, message))
                 return False
@@ -226,8 +230,11 @@ class ShiftAttempt:
         return response
 
     async def undo(self) -> str:
-        """Undo the last move made during this pause, or else rewind to the previous pause. Return a status message."""
+        """Undo this pause's last move or change of plan, or else rewind to the previous pause. Return a message."""
         await self.live.wait_idle()
+        if self._plan_edits and self._plan_edits[-1][0] == self._current_moment:
+            self.plan, self._plan_edits = self._plan_edits[-1][1], self._plan_edits[:-1]
+            return tr("planner.undone")
         point = self.rewind.previous_point(self._current_moment)
         return tr("game.nothing-to-take-back") if point is None else await self._rewind_to_point(point)
 
@@ -274,7 +281,7 @@ class ShiftAttempt:
         undone = [record.move.text for record in later_records if record.accepted]
         old, session = self.live, self.rewind.take_session(point, self._moves)
         session.shown = old.session.shown
-        self.plan = self.plan.rewound(len(session.operator.records))
+        self.plan, self._plan_edits = self.plan.rewound(len(session.operator.records)), ()
         self._settled = False
         self.live = self._open_run(session, point.autopause.copy())
         self.live.speed, self.live.holds = old.speed, old.holds  # keep the player's playback state

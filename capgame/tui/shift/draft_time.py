@@ -9,7 +9,8 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 
-from capgame.values.units import SECOND_US
+from capgame.moves.parser import split_time
+from capgame.values.units import SECOND_US, TENTH_US, format_duration
 
 STEPS_US = {"left": -SECOND_US, "right": SECOND_US, "less_than_sign": -SECOND_US, "greater_than_sign": SECOND_US}
 LONG_STEPS_US = {"down": -5 * SECOND_US, "up": 5 * SECOND_US}  # only with the focus; otherwise they pick a target
@@ -46,11 +47,23 @@ class DraftTime:
         return DraftTime(nearest_time(at, allowed), has_focus=True, replaces=self.replaces)
 
     def _with_text(self, text: str) -> DraftTime:
-        if not (match := _TYPED_TIME.fullmatch(text)):
-            return replace(self, typed=text)
-        minutes, seconds, tenths = map(int, match.groups("0"))
-        return replace(self, at=(600 * minutes + 10 * seconds + tenths) * SECOND_US // 10, typed=text)
+        at = _read_time(text)
+        return replace(self, at=self.at if at is None else at, typed=text)
+
+
+def as_script_line(text: str) -> str:
+    """Give a typed command's time a unit, if it is written as the screen shows it."""
+    time, command = split_time(text)
+    at = _read_time(time.strip())
+    return text if at is None else f"{format_duration(at)} {command}"
 
 
 def nearest_time(at: int, allowed: range) -> int:
     return max(allowed.start, min(at, allowed.stop - 1))
+
+
+def _read_time(text: str) -> int | None:
+    if not (match := _TYPED_TIME.fullmatch(text)):
+        return None
+    minutes, seconds, tenths = map(int, match.groups("0"))
+    return (60 * minutes + seconds) * SECOND_US + tenths * TENTH_US

@@ -92,11 +92,11 @@ def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool
     return (*keys, *(() if shows_both and narrow else (details,)), *TRAILING_KEYS)
 
 
-def with_plan_keys(keys: KeyHints, plan: PlanView) -> KeyHints:
+def with_plan_keys(keys: KeyHints, plan: PlanView, *, may_adopt: bool) -> KeyHints:
     """Put the plan's keys after the first hint, in place of those for stepping through the night."""
-    own: list[tuple[str, str]] = [ADOPT] if plan.has_outlines else []
+    own: list[tuple[str, str]] = [ADOPT] if plan.has_outlines and may_adopt else []
     own += [RUN_PLAN, ("↑↓", tr_lazy("planner.key-edit"))] if plan.has_moves else []
-    replaced = (SKIP, STEP, RECALL_KEY) if plan.has_moves else ()
+    replaced = (SKIP, STEP, RECALL_KEY) if own else ()
     return (keys[0], *own, *(key for key in keys[1:] if key not in replaced))
 
 

@@ -107,6 +107,9 @@ def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Head
     """Describe the planned move that is being entered or is selected, if there is one."""
     if entered := input_state.timed_move:
         (at, move), suggestions = entered, () if problem else (KeySuggestion("↵", tr("planner.key-plan")),)
+        if input_state.draft is not None and not input_state.time.has_focus:
+            question = str(move.row.question(len(move.args) - 1))
+            problem, suggestions = problem or question, (*suggestions, KeySuggestion("→", tr("planner.key-later")))
         return _planned_move_headline(at, move, plan, problem)._replace(suggestions=suggestions)
     if (marker := plan.selected) and input_state.mode is InputMode.IDLE:
         return _planned_move_headline(marker.at, marker.move, plan, "")._replace(suggestions=MARKER_SUGGESTIONS)

@@ -22,7 +22,7 @@ from capgame.moves.validation import complete_command, parse_legal_move, validat
 from capgame.moves.verbs import MoveArgument
 from capgame.render.actions import HINT
 from capgame.render.state import RoutePreview, TargetHint
-from capgame.tui.shift.draft_time import DraftTime
+from capgame.tui.shift.draft_time import DraftTime, as_script_line
 from capgame.tui.shift.move_draft import MoveDraft, begin_draft
 from capgame.views.preview.view import MovePreview
 from capgame.views.shift.view import ShiftView
@@ -99,7 +99,7 @@ class InputState:
 
     def parse(self, text: str) -> Move | None:
         """Return the move if the text is a complete and valid one."""
-        move = parse_legal_move(text, self.legal_moves)
+        move = parse_legal_move(as_script_line(text), self.legal_moves)
         return None if move is None or self.problem(move) else move
 
     @property
@@ -180,7 +180,9 @@ class InputState:
         self.time, draft = time, MoveDraft(move.row, self.legal_moves, move.args)
         if not move.row.repeats:
             draft = replace(draft, args=move.args[:-1])
-            draft = replace(draft, typed=move.args[-1]) if draft.accepts_text else draft.mark(move.args[-1])
+            draft = (
+                replace(draft, typed=move.args[-1], is_preset=True) if draft.accepts_text else draft.mark(move.args[-1])
+            )
         self._set_draft(draft)
 
     def press(self, key: str, character: str = "") -> tuple[bool, Move | None]:
@@ -345,7 +347,7 @@ def _syntax_advice(text: str, legal_moves: LegalMoves) -> str:
     ):
         return ""
     try:
-        validate_move(parse_move(text), legal_moves)
+        validate_move(parse_move(as_script_line(text)), legal_moves)
     except BadInput as error:
         return error.problems[0].advice or str(error)
     return ""

@@ -38,6 +38,7 @@ class MoveDraft:
     marked: int | None = None
     hovered: str = ""  # the candidate under the pointer, which is previewed while none is marked
     typed: str = ""  # the part of the next argument typed so far
+    is_preset: bool = False  # `typed` is an earlier value, which typing replaces
     ended: bool = False  # its list of nodes was given whole
     flags: Mapping[str, Sequence[str]] = field(default_factory=dict)  # by node name
     reserved: str = ""  # keys that no candidate gets
@@ -146,6 +147,8 @@ class MoveDraft:
 
     def type(self, character: str) -> MoveDraft | None:
         """Append a character to a typed argument; return None if it is not allowed there."""
+        if self.is_preset:
+            return replace(self, typed="", is_preset=False).type(character)
         number = self.argument in NUMERIC_ARGUMENTS or (self.candidates and all(map(str.isdigit, self.candidates)))
         # A slip within a number stays, to be refused: dropping it would turn `2o0` into 20.
         fits = character in (digits if number and not self.typed else ARGUMENT_CHARACTERS)
@@ -156,7 +159,7 @@ class MoveDraft:
     def back(self) -> MoveDraft | None:
         """Undo the last character, list end or argument, which stays marked. Return None if only the verb is left."""
         if self.typed:
-            return replace(self, typed=self.typed[:-1])
+            return replace(self, typed=self.typed[:-1], is_preset=False)
         if self.ended:
             return replace(self, ended=False)
         return replace(self, args=self.args[:-1], marked=None, hovered="").mark(self.args[-1]) if self.args else None

@@ -17,7 +17,7 @@ from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.shift.command_line import MoveCommandLine
-from capgame.tui.shift.draft_time import DraftTime
+from capgame.tui.shift.draft_time import DraftTime, as_script_line
 from capgame.tui.shift.input_state import InputMode, InputState, NodeFlags, node_flags
 from capgame.tui.shift.planner import Planner
 from capgame.values.units import SECOND_US, format_seconds
@@ -257,7 +257,7 @@ class MoveInput:
             self.update_hold()
             return
         try:
-            await self._run_typed(parse_move(text) if self.planner else parse_immediate_move(text))
+            await self._run_typed(parse_move(as_script_line(text)) if self.planner else parse_immediate_move(text))
         except BadInput as error:
             self.set_note(str(error), refused=True, advice=error.problems[0].advice)
         if self.state.refused and self.state.mode is InputMode.IDLE:

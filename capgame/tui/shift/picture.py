@@ -270,7 +270,7 @@ def _with_plan(render_state: RenderState, move_input: MoveInput, state: ShiftScr
     elif plan is None:
         return render_state
     elif input_state.mode is InputMode.IDLE:
-        keys = with_plan_keys(keys, plan)
+        keys = with_plan_keys(keys, plan, may_adopt=not planner.too_soon)
     render_state = replace(render_state, plan=plan, keys=keys, picks_time=move_input.picks_time)
     headline = (
         None if plan is None or state.recalled_page else plan_headline(plan, input_state, move_input.time_problem)

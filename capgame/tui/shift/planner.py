@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from capgame.i18n import tr
-from capgame.moves.plan import MovePlan, TimedMove, flags_after
+from capgame.moves.plan import MovePlan, TimedMove, flags_after, unmatched_moves
 from capgame.moves.verbs import Move, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.shift.draft_time import nearest_time
@@ -24,6 +24,7 @@ class Planner:
 
     def __init__(self, attempt: ShiftAttempt, earlier: Sequence[TimedMove] = ()) -> None:
         self._attempt, self._earlier = attempt, earlier
+        self._has_adopted = False
         self._selected: int | None = None
         self.dragged_us = 0  # how far from its time the selected move is being held
 
@@ -34,6 +35,12 @@ class Planner:
     @property
     def selected(self) -> int | None:
         return self._selected if self._selected in self.plan.waiting else None
+
+    @property
+    def too_soon(self) -> str:
+        """Why planning has not opened yet, or an empty string."""
+        session = self._attempt.live.session
+        return session.operator.too_soon(session.now)
 
     def select(self, index: int | None) -> None:
         self._selected, self.dragged_us = index, 0
@@ -56,8 +63,8 @@ class Planner:
     def problem(self, at: int, move: Move, replacing: int | None = None) -> str:
         """Return why a legal move can't be planned for this time, or an empty string."""
         session = self._attempt.live.session
-        if why := session.operator.too_soon(session.now):
-            return why
+        if self.too_soon:
+            return self.too_soon
         if replacing is not None and replacing not in self.plan.waiting:
             return tr("planner.already-made")
         if at < session.now:
@@ -87,23 +94,26 @@ class Planner:
     @property
     def outlines(self) -> list[TimedMove]:
         """The last attempt's moves that can still be adopted."""
+        if self._has_adopted and self.plan.moves:
+            return []
         return [entry for entry in self._not_repeated if entry[0] >= self._attempt.live.session.now]
 
     @property
     def _not_repeated(self) -> list[TimedMove]:
-        remaining = list(self._earlier)
-        for entry in self._attempt.intended_moves:
-            if entry in remaining:
-                remaining.remove(entry)
-        return remaining
+        earlier, own = (
+            [replace(move, at=at) for at, move in moves] for moves in (self._earlier, self._attempt.intended_moves)
+        )
+        return [(move.at or 0, move) for move in unmatched_moves(earlier, own)]
 
     def adopt(self) -> str:
         """Plan the outlines, and say how many there were and how many have passed."""
         outlines = self.outlines
         passed = len(self._not_repeated) - len(outlines)
-        for entry in outlines:
-            self.put(*entry)
-        self._earlier = ()
+        plan = self.plan
+        for at, move in outlines:
+            plan, _ = plan.put(at, replace(move, at=None))
+        self._attempt.set_plan(plan)
+        self._has_adopted = True
         self.select(None)
         return tr("planner.adopted-some" if passed else "planner.adopted", moves=len(outlines), passed=passed)
 

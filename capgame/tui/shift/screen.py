@@ -468,10 +468,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     async def action_adopt(self) -> None:
         await self.live.wait_idle()
-        if too_soon := self.live.session.operator.too_soon(self.live.session.now):
-            self.move_input.set_note(too_soon, refused=True)
-        elif self.move_input.planner:
-            self.move_input.set_note(self.move_input.planner.adopt())
+        if planner := self.move_input.planner:
+            self.move_input.set_note(planner.too_soon or planner.adopt(), refused=bool(planner.too_soon))
         self.repaint()
 
     async def action_product(self, number: int) -> None:

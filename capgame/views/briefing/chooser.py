@@ -12,9 +12,9 @@ from capgame.game.config import RunConfig, build_geography, build_workload, conf
 from capgame.game.operator.rules import offered_moves
 from capgame.game.settings import plan_settings
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_prose, tr_term
-from capgame.levels.forecast import BEFORE_SHIFT
+from capgame.levels.forecast import BEFORE_SHIFT, as_announced
 from capgame.levels.level import Level
-from capgame.levels.nights import as_written, draw_night
+from capgame.levels.nights import draw_night
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.display import ScreenDetail
 from capgame.levels.sections.offers import Offer
@@ -113,7 +113,7 @@ class LevelExperience:
 def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperience, night: str = "") -> ChooserView:
     """Build the chooser. `picks` maps each product that has a selection to the name of its offer."""
     forecast = forecast_view(draw_night(level, night), BEFORE_SHIFT)
-    level = as_written(level)
+    level = as_announced(level, night)
     picked = find_matching_offer(level, picks)
     visible = [
         offer for offer in level.offers

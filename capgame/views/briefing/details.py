@@ -115,7 +115,7 @@ def briefing_view(
     omitted. Unless `tried`, risks and forecasts are omitted.
     """
     config = configure_run(level, offer=offer, knobs=knobs, seed=night)
-    known = as_announced(level, night) if night else as_written(level)
+    known = as_announced(level, night)
     won = best is not None and best.stars > 0
     level = as_written(level)  # the same on every night
     verbs = offered_moves(config).allow if picked else level.moves.allow

@@ -269,7 +269,7 @@ def _unserved_requests(night: Level, result: RunResult, cells: Sequence[_Unserve
         healed_us = switch and _heal_after_move(night, result, *switch, (cell.second + 1) * SECOND_US)
         if switch and healed_us and healed_us <= cell.second * SECOND_US:
             left_on[*switch, healed_us].append(cell)
-        weights[cell] = cell.requests * (CHOSEN_WEIGHT if switch else 1)
+        weights[cell] = cell.requests * (CHOSEN_WEIGHT if switch and phase_of(night, cell.second)[0] else 1)
     for (verb, target, healed_us), refused in left_on.items():
         if (span_us := refused[-1].second * SECOND_US - healed_us) >= LEFT_ON_MIN_US:
             name = region_name(target) if verb == MoveKind.SHED else target
@@ -315,7 +315,8 @@ def _describe_unserved(
     routes = (_describe_old_route(night, result, group, first, last) for group in groups)
     # A distant leader makes answers late for as long as it leads.
     is_late = 2 * _total([cell for cell in cells if cell.cause.fate is ResponseStatus.LATE]) > claim.count
-    earlier = [change for change in result.takeovers if is_late and change.at_us < _middle_us(cells)]
+    middle_us = cells[len(cells) // 2].second * SECOND_US
+    earlier = [change for change in result.takeovers if is_late and change.at_us < middle_us]
     fact = join_statements(Statement(punctuate("{}.", text), claim), *routes)
     return _about(Diagnosis(HarmKind.UNSERVED, fact, describe_failovers(night, result, earlier[-1:]), share), cells)
 
@@ -326,10 +327,6 @@ def _about(harm: Diagnosis, cells: Sequence[_Unserved]) -> Diagnosis:
     return replace(harm, subjects=subjects, seconds=range(cells[0].second, cells[-1].second + 1))
 
 
-def _middle_us(cells: Sequence[_Unserved]) -> int:
-    return cells[len(cells) // 2].second * SECOND_US
-
-
 def _lacked_majority(night: Level, result: RunResult, cells: Sequence[_Unserved], why: str) -> bool:
     """Return whether the refusals call for a majority, and the script and the recorded links show that none existed."""
     reason = as_reason(why)
@@ -337,7 +334,8 @@ def _lacked_majority(night: Level, result: RunResult, cells: Sequence[_Unserved]
     apart = [cell for cell in cells if cell.cause.ceiling is not AvailabilityBound.MAJORITY]
     if reason is None or reason.code not in NEEDS_MAJORITY or is_changed or 2 * _total(apart) <= _total(cells):
         return False
-    return leaves_no_majority(night, _middle_us(apart))
+    seconds = range(cells[0].second + 2, cells[-1].second - 1)  # a phase overlaps its fault at both ends
+    return bool(seconds) and all(leaves_no_majority(night, second * SECOND_US) for second in seconds)
 
 
 def _describe_old_route(night: Level, result: RunResult, group: str, first: int, last: int) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from capgame.game.results.schema import RunResult, Takeover, WrongAnswer
-from capgame.i18n import join_names, region_name, tr
+from capgame.i18n import region_name, tr
 from capgame.levels.level import Level
 from capgame.moves import MoveKind
 from capgame.values.units import format_clock
@@ -36,6 +36,8 @@ def heal_after_takeovers(night: Level, result: RunResult) -> int | None:
 
 def describe_failovers(night: Level, result: RunResult, changes: Sequence[Takeover]) -> str:
     """Name the latest of these changes that was automatic, or one whose old leader never stepped down."""
+    if fork := next(filter(None, (_describe_fork(result, change) for change in changes)), ""):
+        return fork
     automatic = [change for change in changes if change.automatic]
     change = max(
         [*automatic, *(each for each in changes if each.previous_stayed)],
@@ -44,13 +46,6 @@ def describe_failovers(night: Level, result: RunResult, changes: Sequence[Takeov
     )
     if change is None:
         return ""
-    for played in reversed(result.moves_done):
-        move = played.move
-        parts_them = move.verb == MoveKind.FORCE and (change.node in move.args) != (change.previous in move.args)
-        if parts_them and change.previous_stayed:
-            at, nodes = format_clock(played.at_us, tenths=False), join_names(sorted((change.node, change.previous)))
-            text = tr("diagnosis.forced", move=move.text, at=at, nodes=nodes)
-            return Statement(text, FailedOver(weakest_product(result), change))
     homes = {node: region.name for region in night.cluster.regions for node in region.nodes}
     node = change.node
     if (home := homes.get(change.node)) and home != homes.get(change.previous):
@@ -69,3 +64,16 @@ def describe_failovers(night: Level, result: RunResult, changes: Sequence[Takeov
         tr("diagnosis.stayed", node=change.previous) if change.previous_stayed else "",
         tr("diagnosis.failovers", count=len(automatic)) if automatic[1:] else "",
     )
+
+
+def _describe_fork(result: RunResult, change: Takeover) -> str:
+    """Name the `force` after which its members and the other nodes each had a leader; empty if there was none."""
+    moves = [played for played in result.moves_done if played.move.row.sets_members and played.at_us <= change.at_us]
+    if not moves or (move := moves[-1].move).verb != MoveKind.FORCE:
+        return ""
+    if (change.node in move.args) == (change.previous in move.args) or (
+        change.node in move.args and not change.previous_stayed
+    ):
+        return ""
+    text = tr("diagnosis.forced", move=move.text, at=format_clock(moves[-1].at_us, tenths=False))
+    return Statement(text, FailedOver(weakest_product(result), change))

@@ -2,7 +2,8 @@
 
 1. A move that a known play makes needs no hindsight, unless it is brought forward past a page or a fault's start.
 2. Any other change must also gain on the nights that looked the same when it was due. Those are the nights of the
-   causes that were still possible, without the faults that had neither begun nor been announced.
+   causes that were still possible, without the faults that had neither begun nor been announced. In tonight's copy
+   the crowds have their `known_rates`.
 """
 
 from __future__ import annotations
@@ -13,10 +14,10 @@ from dataclasses import replace
 
 from capgame.game.headless import RunChoices, ScriptRunner, build_move_script
 from capgame.game.session import Session
-from capgame.levels.forecast import forecast_at
+from capgame.levels.forecast import forecast_at, known_rates
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night, force_cause, freeze_night
-from capgame.levels.paging import page_times
+from capgame.levels.paging import fault_page_time, page_times
 from capgame.levels.sections.cluster import RateStep
 from capgame.moves.verbs import Move
 from capgame.nemesis.faults import Fault
@@ -25,6 +26,7 @@ from capgame.trials.runner import run_trial
 from capgame.views.debrief.plays import CLOSE_POINTS, timed_moves
 from capgame.views.shift.visibility import VisibilityFilter
 
+SYMPTOMS_US = 1_000_000  # until the requests that a hidden fault hits are seen to fail
 MAX_NIGHTS = 3  # each takes two runs
 
 
@@ -67,19 +69,21 @@ def _similar_nights(level: Level, own: RunChoices, at: int) -> Iterator[Level]:
     possible, tonight = VisibilityFilter(session).possible_causes(), session.level
     session.close()
     names = (cause.name for cause in level.causes if cause.name in possible and cause.name != tonight.cause)
-    for night in (tonight, *(draw_night(force_cause(level, name), own.seed) for name in names)):
+    rates = known_rates(tonight, at)
+    regions = tuple(replace(each, clients=rates.get(each.name, each.clients)) for each in tonight.cluster.regions)
+    expected = replace(tonight, cluster=replace(tonight.cluster, regions=regions)) if rates else tonight
+    for night in (expected, *(draw_night(force_cause(level, name), own.seed) for name in names)):
         faults = tuple(fault for fault in night.faults if _is_known(night, fault, at))
         if (night is not tonight or faults != night.faults) and _rates_until(night, at) == _rates_until(tonight, at):
             yield freeze_night(replace(night, faults=faults))
 
 
 def _is_known(night: Level, fault: Fault, at: int) -> bool:
-    """Return whether a fault has begun, or is expected from a warning or the forecast."""
-    return fault.at - (fault.warn_us or 0) <= at or any(
-        announced.begins.low <= fault.at <= announced.begins.high
-        and (fault.word, fault.target) in ((variant.word, variant.target) for variant in announced.variants)
-        for announced in forecast_at(night, at).faults
-    )
+    """Return whether a fault shows, at least by its symptoms, or is expected from a warning or the forecast."""
+    shows_at = fault.at + (SYMPTOMS_US if fault.unseen_us or night.cluster.fog else 0)
+    if min(shows_at, fault_page_time(fault) or shows_at) <= at:
+        return True
+    return any(announced.may_be(fault) for announced in forecast_at(night, at).faults)
 
 
 def _rates_until(night: Level, at: int) -> list[list[RateStep]]:

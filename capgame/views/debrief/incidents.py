@@ -10,13 +10,14 @@ from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_cut
 from capgame.nemesis.partitions.resolution import expand_sides, has_placeholders
 from capgame.nemesis.partitions.syntax import SymmetricCut
-from capgame.values.units import SECOND_US
+from capgame.values.units import SECOND_US, WHOLE_PPM
 
 
 def heal_after(night: Level, at_us: int, between: Collection[str] = ()) -> int | None:
     """Return the first later time at which a fault ended and no other was left.
 
-    Beside a cut or a stopped node, lesser faults don't count. Nor do those that leave the nodes `between` in touch.
+    Beside a cut, a stopped node or an unusable link, lesser faults don't count. Nor do those that leave the nodes
+    `between` in touch.
     """
     severe = _spans(night, (fault for fault in night.faults if _may_part(night, fault, between)))
     spans = _spans(night, night.faults)
@@ -35,11 +36,14 @@ def phase_of(night: Level, second: int) -> tuple[int, bool]:
 
 
 def leaves_no_majority(night: Level, at_us: int) -> bool:
-    """Return whether one steady cut at this time divides all the nodes into minorities."""
+    """Return whether the steady cuts at this time, with the stopped nodes, leave only minorities."""
     nodes = set(build_topology(night).nodes) - set(night.cluster.resource)
-    active = (fault for fault in night.faults if any(at_us in span for span in _spans(night, [fault])))
-    sizes = ([len(nodes & side) for side in _sides(night, fault)] for fault in active if not fault.flap)
-    return any(sum(sides) == len(nodes) >= 2 * max(sides) for sides in sizes if sides)
+    active = [fault for fault in night.faults if any(at_us in span for span in _spans(night, [fault]))]
+    parts = [nodes - {name for fault in active if fault.spec.stops for name in fault.target.split()}]
+    for sides in (_sides(night, fault) for fault in active if not fault.flap):
+        if sum(len(nodes & side) for side in sides) == len(nodes):  # otherwise some node may be a bridge
+            parts = [part & side for part in parts for side in sides if part & side]
+    return len(parts) > 1 and all(2 * len(part) <= len(nodes) for part in parts)
 
 
 def _first_gap(spans: Collection[range], at_us: int) -> int | None:
@@ -57,6 +61,8 @@ def _may_part(night: Level, fault: Fault, nodes: Collection[str]) -> bool:
         return sum(not side.isdisjoint(nodes) for side in sides) > 1
     if nodes and fault.spec.stops:
         return not set(fault.target.split()) <= set(build_topology(night).nodes) - set(nodes)
+    if fault.degrades_links:
+        return 2 * fault.amount("loss") >= WHOLE_PPM or fault.amount("delay") >= SECOND_US
     return fault.cuts_links or fault.spec.stops
 
 

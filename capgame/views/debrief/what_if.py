@@ -7,7 +7,7 @@ plays do instead.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum
 
@@ -19,6 +19,7 @@ from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import offer_of_play
 from capgame.moves import Move
+from capgame.moves.plan import unmatched_moves
 from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
@@ -236,12 +237,12 @@ class WhatIf:
         """Yield the move left out, and each move that could be made in its place; those of its own verb first."""
         move, made = play.moves[slot], _as_played(play).moves
         without = _with_move(play, slot, replace(move, at=None))
-        guides = [guide for guide in self._guides(play) if move in _unmatched(made, guide.moves)]
+        guides = [guide for guide in self._guides(play) if move in unmatched_moves(made, guide.moves)]
         yield Stop((tr("whatif.none"),), without, bool(guides))
-        missing = [other for guide in guides for other in _unmatched(guide.moves, made)]
+        missing = [other for guide in guides for other in unmatched_moves(guide.moves, made)]
         missing = [other for other in missing if other.verb == move.verb] or missing
         if self._space.amounts(play.offer, move):  # another amount is on its own dial
-            spare = _unmatched(made, [other for guide in guides for other in guide.moves])
+            spare = unmatched_moves(made, [other for guide in guides for other in guide.moves])
             targets = [own.words[:-1] for own in (move, *spare) if own.verb == move.verb]
             missing = [other for other in missing if other.words[:-1] not in targets]
         at = self._space.instants[0] if move.at is None else move.at
@@ -279,7 +280,7 @@ class WhatIf:
         length = len(move.words) - bool(self._space.amounts(play.offer, move))
         rest = [other for other in _as_played(play).moves if other != move]
         for guide in self._guides(play):
-            for other in _unmatched(guide.moves, rest):
+            for other in unmatched_moves(guide.moves, rest):
                 if other.words[:length] == move.words[:length]:
                     yield other
 
@@ -287,7 +288,7 @@ class WhatIf:
         """Yield the guides' moves first, together and singly: the others are tried with one amount, and at pages."""
         yield Stop((tr("whatif.none"),), play)
         played = _as_played(play)
-        missing = [_unmatched(guide.moves, played.moves) for guide in self._guides(play)]
+        missing = [unmatched_moves(guide.moves, played.moves) for guide in self._guides(play)]
         known = [*(tuple(moves) for moves in missing if moves[1:]), *((move,) for moves in missing for move in moves)]
         others = ((move,) for move in (*self._space.undoing_moves(played), *self._space.new_moves(played)))
         is_overspent = not self._space.is_affordable(played)  # one of its moves is refused, which may leave enough
@@ -305,17 +306,6 @@ def _is_worth_opening(play: Candidate, decision: Decision) -> bool:
     if decision.kind is DecisionKind.TIME:
         return not play.moves[decision.slot].row.in_fog
     return decision.kind is DecisionKind.SETTING
-
-
-def _unmatched(moves: Sequence[Move], others: Sequence[Move]) -> list[Move]:
-    """Return the moves that `others` lack. Equal moves are paired off, those nearest in time first."""
-    left, right = list(moves), list(others)
-    pairs = ((move, other) for move in moves for other in others if move.words == other.words)
-    for move, other in sorted(pairs, key=lambda pair: abs((pair[0].at or 0) - (pair[1].at or 0))):
-        if move in left and other in right:
-            left.remove(move)
-            right.remove(other)
-    return left
 
 
 def _candidate(choices: RunChoices) -> Candidate:

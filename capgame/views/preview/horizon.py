@@ -4,7 +4,7 @@
    is sure to come.
 2. The trial lasts until that fault is announced to end, or else for a few seconds after the last change. It stops
    before any further fault, and before a crowd that is announced only as a range.
-3. A crowd keeps its present rate, except where the forecast gives another.
+3. The crowds have their `known_rates`.
 """
 
 from __future__ import annotations
@@ -13,8 +13,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from capgame.game.session import Session
-from capgame.levels.forecast import AnnouncedFault, Forecast, forecast_at
-from capgame.levels.sections.cluster import RateStep
+from capgame.levels.forecast import AnnouncedFault, Forecast, forecast_at, known_rates
 from capgame.moves.verbs import Move
 from capgame.values.units import SECOND_US
 from capgame.views.preview.claims import TrialPlan
@@ -37,7 +36,7 @@ def plan_trial(session: Session, move: Move) -> TrialPlan:
     ends = {
         index: fault.ends.high
         for index, fault in active.items()
-        if fault and fault.ends and fault.ends.high <= min(changed_at, session.duration - 1)
+        if fault and fault.ends and fault.ends.high <= min(changed_at + REACTION_US, session.duration - 1)
     }
     lasting = [*(fault for index, fault in active.items() if index not in ends), *starting]
     limits = [session.duration, max(now + MAX_LOOKAHEAD_US, changed_at + STAGE_US)]
@@ -47,7 +46,9 @@ def plan_trial(session: Session, move: Move) -> TrialPlan:
     limits += [max(step.begins, changed_at + STAGE_US) for step in ranges if step.begins > now]
     heals_at = min(limits)
     ends_at = min(heals_at + STAGE_US, session.duration) if lasting else heals_at
-    return TrialPlan(now, due, heals_at, ends_at, starts, tuple(ends.items()), tuple(_known_rates(session, forecast)))
+    return TrialPlan(
+        now, due, heals_at, ends_at, starts, tuple(ends.items()), tuple(known_rates(session.level, now).items())
+    )
 
 
 def _active_faults(session: Session, forecast: Forecast) -> Iterator[tuple[int, AnnouncedFault | None]]:
@@ -64,7 +65,7 @@ def _present_ends(active: dict[int, AnnouncedFault | None], now: int, due: int) 
     for fault in active.values():
         if fault is None or fault.ends is None:
             yield due
-        elif fault.ends.high > due:
+        elif fault.ends.high > due + REACTION_US:
             yield fault.ends.low - 1
 
 
@@ -78,15 +79,3 @@ def _last_time(fault: AnnouncedFault | None, changed_at: int) -> int:
     if fault is None or fault.ends is None or fault.ends.high <= changed_at:
         return changed_at + STAGE_US
     return min(fault.ends.high, max(fault.ends.low, changed_at + STAGE_US))
-
-
-def _known_rates(session: Session, forecast: Forecast) -> Iterator[tuple[str, tuple[RateStep, ...]]]:
-    """Yield the rates that the player can expect, for each region whose real ones may differ."""
-    for region in session.level.cluster.regions:
-        steps = [step for step in region.clients if step.at <= session.now]
-        for crowd in forecast.crowds.get(region.name, ()):
-            rate = steps[-1].milli if steps else 0
-            if crowd.begins > session.now and not crowd.least <= rate <= crowd.most:
-                steps.append(RateStep(crowd.begins, max(crowd.least, min(rate, crowd.most))))
-        if tuple(steps) != region.clients:
-            yield region.name, tuple(steps)

@@ -71,7 +71,7 @@ def build_shift_view(
         missing=state.outlook,
         score=min(product_tally.score for product_tally in status.tallies),
         stars=stars,
-        most_stars=3 if status.awaits_waiver and status.is_savable else visibility.possible_stars(status.at_best),
+        most_stars=visibility.possible_stars(status.at_best),
         third_star=third_star,
         attention=_attention_view(session),
         regions=state.regions,
