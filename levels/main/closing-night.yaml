@@ -91,10 +91,10 @@ plays:
       - page 3 + 5s route south home if north-rush or north-calm
       - page 3 + 5s promote n3 if north-rush
       - page 3 + 6s promote n3 if south-rush or south-calm or north-calm
-      - page 3 + 17s freeze n1 if north-rush
+      - page 3 + 15s freeze n1 if north-rush
       - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
       - page 3 + 26s thaw n1 if north-rush
-      - page 3 + 27s refund 128 if north-rush
+      - page 3 + 27s refund 100 if north-rush
       - page 3 + 27s refund 196 if south-rush
       - page 3 + 27s refund 65 if south-calm
       - page 3 + 27s refund 35 if north-calm

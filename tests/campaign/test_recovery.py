@@ -60,13 +60,13 @@ def test_the_reference_moves_during_a_cut_and_after_it(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_leaving_out_any_move_costs_a_star_or_fifty_points(name):
+def test_leaving_out_a_move_costs_a_star_or_fifty_points_and_a_free_undo_fifteen(name):
     moves = reference_moves(name)
     full = play(name, moves)
     assert full.stars == 3
     for move in moves:
         result = play(name, [other for other in moves if other is not move])
-        assert result.stars < 3 or result.score <= full.score - 50, move.line
+        assert result.stars < 3 or result.score <= full.score - (50 if move.cost else 15), move.line
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ from capgame.moves.parser import parse_immediate_move
 from capgame.runtime import gc
 from capgame.sim.stepped import run_stepped
 from capgame.views.analysis.claims import MechanismAtWork
+from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.shift.builder import build_shift_view
 from capgame.week import Week, dated_weeks, week_seed
 from tests.oracle.cases import check_cases
@@ -58,7 +59,7 @@ def check_generated(number, report):
     check_labels(level, run, report)
     check_cases(level, run, report)
     summary = check_debrief(level, run, report)
-    if summary.is_wrong_answer and not run.result.won:
+    if not run.result.won and ranked_impacts(run)[0].is_wrong_answer:
         names = [claim.name for claim in summary.claims if isinstance(claim, MechanismAtWork)]
         report.add(f"loss by wrong answers, mechanism: {next(iter(names), 'none')}", "", ())
 

@@ -85,7 +85,7 @@ def draw_planning(app, rng):
     route = ["r", rng.choice("ic"), rng.choice("123"), *["right"] * rng.randrange(1, 4), "enter"]
     edit = [rng.choice(("up", "down")), rng.choice(("delete", "<", ">"))]
     return [
-        key_event(key) for key in rng.choice((route, route, edit, edit, ["J"], ["."], ["backspace"], ["backspace"]))
+        key_event(key) for key in rng.choice((route, route, edit, edit, ["k"], ["."], ["backspace"], ["backspace"]))
     ]
 
 

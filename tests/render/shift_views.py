@@ -221,7 +221,7 @@ def fork() -> ShiftView:
         ),
         seconds=seconds((20, 40, 0, 0, 0), (3, 34, 1, 5, 0), (1, 35, 1, 1, 3), (1, 20, 0, 0, 4)),
         faults=(FaultSpan("cut east | west cloud", "cut", 20 * S, None),),
-        moves=(MoveMark(24_200_000, "tune scope", True),),
+        moves=(MoveMark(24_200_000, "tune scope any", True),),
         verbs=(
             VerbView("tune", "t", 1, 0, True, "turn a knob"), ROUTE, VerbView("fence", "f", 2, 0, True, "fence a node"),
             VerbView("promote", "p", 2, 2 * S, False, "make a backup the primary"),

@@ -265,11 +265,11 @@ def test_nearby_moves_share_a_timeline_label() -> None:
         draw_timeline(canvas, replace(view, moves=tuple(moves)), look())
         return canvas.text().splitlines()[4]
 
-    assert below(12, 13, 14).strip() == "tune fencing on · promote n2 · freeze n1"
-    assert below(87, 88, 89).endswith("tune fencing on · promote n2 · freeze n1")
+    assert "▲tune fencing on · promote n2 · freeze n1━" in below(12, 13, 14)
+    assert "tune fencing on · promote n2 · freeze n1▲" in below(87, 88, 89)
     assert "·" not in below(10, 40, 70)
     assert len(below(*range(40, 60), count=5)) < 120
-    assert below(*range(40, 55), count=5).endswith("freeze n1")
+    assert below(*range(40, 55), count=5).count("▲") == 15
 
 
 def test_timeline_click_maps_to_its_second() -> None:

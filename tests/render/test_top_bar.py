@@ -63,7 +63,7 @@ def test_score_is_labelled_so_far_while_a_projection_is_pending(waiting: bool) -
 
 
 def test_undecided_star_shows_a_question_mark_and_the_required_score() -> None:
-    view = replace(first_cut(), stars=2, score=900, third_star=(850, 970))
+    view = replace(first_cut(), stars=2, most_stars=3, score=900, third_star=(850, 970))
     assert "★★? " + tr("screens.third-at", score=970) in title_row(view, 80)
     assert "★★? " + tr("screens.third-star", score=970) in title_row(view, 120)
 

@@ -60,12 +60,13 @@ def test_report_shows_outcome_score_budgets_and_counts(level: Level) -> None:
         assert shown in page
 
 
-def test_unserved_requests_are_grouped_by_what_could_have_served_them(level: Level) -> None:
-    page = QuotableText(debrief_text(result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}]), level))
-    assert (
-        quote("pages.who-could", offers=quote("pages.could-majority") + " 10 · " + quote("pages.could-any-copy") + "…")
-        in page
+def test_unserved_requests_that_differ_only_in_their_bound_share_a_row(level: Level) -> None:
+    page = QuotableText(
+        debrief_text(
+            result(refusals=[cause(240), cause(10) | {"ceiling": "yours"}, cause(3) | {"sentence": "Other."}]), level
+        )
     )
+    assert "   250  " in page
 
 
 def test_percentages_are_rounded_down(level: Level) -> None:
@@ -80,7 +81,7 @@ def test_longest_report_fits_40_lines_of_80_cells(level: Level) -> None:
     page = debrief_text(
         result(
             moves=moves,
-            refusals=[cause(240) | {"group": f"g{place}"} for place in range(9)],
+            refusals=[cause(240) | {"sentence": f"{place} {cause(1)['sentence']}"} for place in range(9)],
             anomalies=[anomaly(kind) for kind in kinds],
             counts=dict.fromkeys(kinds, 100),
         ),

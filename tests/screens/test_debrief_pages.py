@@ -101,7 +101,7 @@ def test_a_refused_move_is_not_drawn():
 
 
 def test_a_watched_run_is_not_a_best_score():
-    assert "best" not in debrief_text(debrief_view(won(), LEVEL, watched=True), LARGE, "d")
+    assert "best" not in debrief_text(debrief_view(won(), LEVEL, watched=True), LARGE, "d").replace("At best", "")
     again = debrief_view(won(), LEVEL, WinScore(1, 700), watched=True)
     assert quote("screens.best-score", best=700) in debrief_text(again, LARGE, "d")
 

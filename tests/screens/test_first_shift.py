@@ -21,7 +21,7 @@ from capgame.tui.shift.screen import ShiftScreen
 
 S = 1_000_000
 DETOUR = tr("plan.detour", time="112 ms", operation=tr_term("read"), usual=84)
-SERVED = tr("preview.served", groups="EU") + " " + tr("preview.detour", pace=DETOUR)
+SERVED = "fewer unserved in EU. " + tr("preview.detour", pace=DETOUR)
 
 
 def moves(player: Player) -> list[str]:
@@ -98,7 +98,7 @@ async def test_route_prompt_fits_80_columns(tmp_path: Path) -> None:
         await player.burst("re")
         assert "ROUTE EU " + quote("moves.route-to") in player.text
         await player.press("1")
-        await until_previewed(player, SERVED)
+        await until_previewed(player, tr("preview.no-difference"))
 
 
 @pytest.mark.slow

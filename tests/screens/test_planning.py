@@ -55,12 +55,12 @@ async def send(player, events):
 
 
 async def run_plan(player):
-    await player.press("J")
+    await player.press("k")
     return await player.until_it_stops() / S
 
 
 async def finish(player):
-    await player.press("J")
+    await player.press("k")
     await player.until_it_is_over()
     return player.app.screen._result
 
@@ -84,7 +84,7 @@ async def test_a_reference_entered_in_one_pause_gives_the_headless_digest(tmp_pa
 async def test_the_best_play_of_overbooked_takes_ten_inputs(tmp_path):
     async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
         assert await run_plan(player) == 4
-        await player.press("z", "3", "enter", "z", "right", "1", "8", "enter", "J")
+        await player.press("z", "3", "enter", "z", "right", "1", "8", "enter", "k")
         assert await player.until_it_stops() == 36 * S
         await player.until_it_is_over()
         assert list(player.app.screen._result.script) == ["4s freeze n3", "18s thaw n3"]

@@ -32,8 +32,9 @@ class Shift:
             )
         )
         self.services = [SimpleNamespace(name="", clients=fallen, judge=SimpleNamespace(meters=meters))]
-        self.nemesis = SimpleNamespace(begun=[], topology=SimpleNamespace(regions={}))
+        self.nemesis = SimpleNamespace(begun=[], active=[], topology=SimpleNamespace(regions={}))
         self.operator = SimpleNamespace(records=[], attention=Attention.full(3, 20 * S), too_soon=lambda _: "")
+        self.operator.times_for = lambda verb, now: range(now, self.duration - verb.takes_us + 1)
         self.discovery = SimpleNamespace(reports=lambda *_: [])
         self.legal_moves = SimpleNamespace(verbs=[VERBS["route"]])
         self.duration = 90 * S

@@ -9,7 +9,6 @@ from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
 from capgame.i18n import tr
-from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.views.debrief.ranking import narrow_to_worst_interval, ranked_impacts
@@ -178,33 +177,3 @@ def test_summary_names_a_refusing_node_that_clients_are_stuck_on(moves: tuple[st
     level = load_text(text.partition("plays:")[0])
     lines = summarize_run(level, run_level(level, moves=[f"1s {move}" for move in moves]), advice="")
     assert (quote("summary.stuck", node="n3") in QuotableText(lines.happened)) is is_told
-
-
-# ── beside the best known run
-
-TWICE = """
-capgame: 1
-id: twice
-title: Twice
-act: 9
-cluster:
-  regions: {a: {nodes: n1 n2, clients: 10/s}, b: {nodes: n3, clients: 5/s}}
-  rtt: {inside: 2ms, a~b: 10ms}
-strategies: {pb: {is: primary-backup, primary: n1, replication: async}}
-workload: {kind: register, keys: 10, reads: 50%%}
-deadline: 250ms
-duration: 24s
-seed: OWL
-faults: [{at: 1s, for: 6s, cut: "c:a -/- [n1 n2 n3]", page: 1s}, %s]
-moves: {budget: 6, allow: [route, promote]}
-score: {uptime: %d%%, stars: [%s]}
-plays: [{name: reference, moves: [%s], expect: [outcome is won]}]
-"""
-
-
-@pytest.mark.slow
-def test_loss_is_explained_by_the_incident_that_lost_it_not_a_larger_later_one():
-    moves = ["11600ms reconfigure n1 n2 n4", "11600ms route c n1", "33900ms route c n2"]
-    level = find_level("chain-gang")
-    run = run_level(level, strategy="craq", moves=moves, traced=False)
-    assert narrow_to_worst_interval(run, ranked_impacts(run)[0]).onset_us < 35_000_000

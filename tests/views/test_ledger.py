@@ -146,10 +146,10 @@ def test_run_sweep_diff_and_reports_give_one_count(tmp_path, monkeypatch):
     result = json.loads(run_command("run", *arguments, "--json", "--save", "a.capreplay").stdout)
     charged = sum(not anomaly["refunded"] for anomaly in result["anomalies"])
     assert 0 < charged < len(result["anomalies"])
-    assert f"Wrong ({charged})" in run_command("run", *arguments).stdout
+    assert f"(wrong answers){charged:>13} " in run_command("run", *arguments).stdout
     run_command("sweep", *arguments, "--seeds", "1", "--out", "runs.csv")
     (row,) = csv.DictReader((tmp_path / "runs.csv").read_text(encoding="utf-8-sig").splitlines())
-    assert f"Wrong ({row['wrong']})" in run_command("run", *arguments, "--seed", row["night"]).stdout
+    assert f"(wrong answers){row['wrong']:>13} " in run_command("run", *arguments, "--seed", row["night"]).stdout
     run_command("run", "level.yaml", "--seed", "OTHER", "--save", "b.capreplay")
     assert (
         json.loads(run_command("diff", "a.capreplay", "b.capreplay", "--json").stdout)["sides"][0]["wrong"] == charged

@@ -14,7 +14,7 @@ from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.session import Session
-from capgame.i18n import tr, tr_term
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
@@ -111,7 +111,7 @@ def test_fencing_the_newer_primary_warns_that_service_will_stop():
 def test_promoting_past_a_fenced_primary_says_what_really_happens():
     shift, fence = find_level("shoot-the-other-node"), "11s fence n2"
     preview = tried_preview(at(shift, "pb-async", 27, fence, seed="DOMO5"), "promote n1")
-    assert sentence(preview).startswith(quote("preview.new-leader", node="n1"))
+    assert quote("preview.new-leader", node="n1") in sentence(preview)
     assert "monitor" not in preview.sentence
     promoted = at(shift, "pb-async", 33, fence, "27s promote n1", seed="DOMO5")
     assert promoted.service.statuses()["n1"].leads
@@ -130,7 +130,7 @@ def test_unfencing_a_stale_primary_warns_but_adds_no_loss_to_what_the_end_of_the
     lost = sum(result.counts.get(kind, 0) for kind in DATA_LOSS_KINDS)
     left_fenced = run_level(shift, strategy="pb-async", seed="DOMO5", moves=[fence], until_us=34 * S).result
     assert left_fenced.ledger.lost >= lost > 100
-    assert sentence(tried).endswith("No writes would count as lost because of it.")
+    assert "No writes would count as lost because of it." in sentence(tried)
 
 
 @pytest.mark.slow
@@ -175,12 +175,12 @@ def test_force_makes_two_clusters_only_where_a_majority_is_left_out():
 
 
 @pytest.mark.slow
-def test_a_knob_says_which_operations_it_stops_or_restores():
+def test_a_knob_counts_the_requests_that_it_stops_or_restores():
     stops = tried_preview(at("odd-one-out", "pb-async", 25), "tune replication sync")
     restores = tried_preview(at("odd-one-out", "pb-semi", 25), "tune replication async")
-    assert quote("preview.only-some-operations", failing=tr_term("write")) in sentence(stops)
+    assert quote("preview.more-unserved") in sentence(stops)
     assert not stops.looks_good
-    assert quote("preview.served") in sentence(restores)
+    assert quote("preview.fewer-unserved") in sentence(restores)
 
 
 def test_a_move_that_would_fail_says_only_that():

@@ -2,13 +2,13 @@
 
     ───▲transfer n3──────▲freeze n1━━━━━━▲thaw n1────△(repair n1)──── needs 2 of 3 ◆
 
-Each marker has a cell of its own. Markers that touch share a label, which goes to the side that has room.
+Each marker has a cell of its own. Markers that are close share a label, which goes to the side that has room.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import groupby, pairwise
+from itertools import pairwise
 
 from capgame.moves.plan import switch_ends
 from capgame.render.canvas import Canvas, Span
@@ -18,6 +18,7 @@ from capgame.render.text import clip, text_width
 from capgame.views.shift.plan import MarkerKind, MoveMarker
 
 _MIN_LABEL_WIDTH = 3
+_MAX_GROUP_GAP = 4  # in cells
 
 
 def draw_move_lane(canvas: Canvas, y: int, axis: TimeAxis, markers: Sequence[MoveMarker], caption: str) -> None:
@@ -26,11 +27,15 @@ def draw_move_lane(canvas: Canvas, y: int, axis: TimeAxis, markers: Sequence[Mov
     cells = _assign_cells(axis, sorted(markers, key=lambda marker: marker.at))
     canvas.put(axis.left, y, "─" * (right - axis.left), palette.faint)
     _draw_switches(canvas, y, cells, right)
-    groups = [[x for _, x in run] for _, run in groupby(enumerate(cells), lambda pair: pair[1] - pair[0])]
+    groups: list[list[int]] = []
+    for x in cells:
+        if not groups or x - groups[-1][-1] > _MAX_GROUP_GAP:
+            groups.append([])
+        groups[-1].append(x)
     taken = [range(axis.left - 1, axis.left - 1)]
     for group, following in pairwise([*groups, [right + 1]]):
         room = range(taken[-1].stop + 1, following[0] - 1)
-        taken.append(_draw_group(canvas, y, group[0], [cells[x] for x in group], room))
+        taken.append(_draw_group(canvas, y, {x: cells[x] for x in group}, room))
     for before, after in reversed(list(pairwise([*taken, range(right, right)]))):
         if caption and after.start - before.stop > text_width(caption) + 2:
             canvas.put_right(after.start - 1, y, Span(f" {caption} ", palette.muted))
@@ -53,11 +58,11 @@ def _draw_switches(canvas: Canvas, y: int, cells: dict[int, MoveMarker], right: 
         canvas.put(columns[start], y, "━" * length, canvas.palette.you)
 
 
-def _draw_group(canvas: Canvas, y: int, x: int, markers: Sequence[MoveMarker], room: range) -> range:
-    """Draw markers from column `x` on, and their labels within `room`. Return the columns used."""
-    palette = canvas.palette
-    glyphs = [_span(palette, marker, "△" if marker.kind is MarkerKind.OUTLINE else "▲") for marker in markers]
-    end = canvas.put_spans(x, y, *glyphs)
+def _draw_group(canvas: Canvas, y: int, cells: dict[int, MoveMarker], room: range) -> range:
+    """Draw the markers, and their labels within `room`. Return the columns used."""
+    palette, markers, x, end = canvas.palette, list(cells.values()), min(cells), max(cells) + 1
+    for column, marker in cells.items():
+        canvas.put_spans(column, y, _span(palette, marker, "△" if marker.kind is MarkerKind.OUTLINE else "▲"))
     whole = text_width(MOVE_SEPARATOR.join(map(_label, markers)))
     on_the_right = room.stop - end >= min(whole, x - room.start)
     labels = _fit_labels(palette, markers, room.stop - end if on_the_right else x - room.start)

@@ -106,7 +106,8 @@ def _with_advice(stopped: Headline, view: ShiftView, run: LiveRun, width: int) -
 def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Headline | None:
     """Describe the planned move that is being entered or is selected, if there is one."""
     if entered := input_state.timed_move:
-        (at, move), suggestions = entered, () if problem else (KeySuggestion("↵", tr("planner.key-plan")),)
+        at, move = entered
+        suggestions: tuple[KeySuggestion, ...] = () if problem else (KeySuggestion("↵", tr("planner.key-plan")),)
         if input_state.draft is not None and not input_state.time.has_focus:
             question = str(move.row.question(len(move.args) - 1))
             problem, suggestions = problem or question, (*suggestions, KeySuggestion("→", tr("planner.key-later")))

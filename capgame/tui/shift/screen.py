@@ -118,9 +118,6 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         Binding("full_stop", "clock('step')", tr_lazy("keys.next-visible-change"), id="shift.step"),
         bind(STEP, "clock('second')", "shift.second", tooltip=tr_lazy("balance.second-help")),
         bind(SKIP, "clock('skip')", "shift.skip", tooltip=tr_lazy("keyhelp.skip")),
-        bind(RUN_PLAN, "clock('run_plan')", "shift.run_plan", tooltip=tr_lazy("planner.help-run")),
-        bind(ADOPT, "adopt", "shift.adopt", tooltip=tr_lazy("planner.help-adopt")),
-        *MARKER_BINDINGS,
         Binding(
             "backspace",
             "clock('take_back')",
@@ -166,6 +163,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             )
             for n in range(1, 10)
         ),
+        bind(RUN_PLAN, "clock('run_plan')", "shift.run_plan", tooltip=tr_lazy("planner.help-run")),
+        bind(ADOPT, "adopt", "shift.adopt", tooltip=tr_lazy("planner.help-adopt")),
+        *MARKER_BINDINGS,
         Binding("ctrl+r", "again", tr_lazy("keys.again-another-night"), id="shift.again"),
         bind(HINT, "hint", "shift.hint"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="shift.help"),

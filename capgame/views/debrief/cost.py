@@ -65,6 +65,7 @@ def _describe_unserved_groups(run: HeadlessRun, unserved: Sequence[Impact]) -> S
     """Describe several groups at once: "626 requests from a and 129 from b weren't served on time"."""
     if len(unserved) == 1:
         return _describe_impact(run, unserved[0])
+    unserved = sorted(unserved, key=lambda impact: -impact.count)
     first, *rest = claims = [UnservedTotal(run.service.name, impact.kind, impact.count) for impact in unserved]
     others = [tr("summary.of-next-group", count=claim.count, group=region_name(claim.group)) for claim in rest]
     whose = join_names([tr("summary.of-group", count=first.count, group=region_name(first.group)), *others])

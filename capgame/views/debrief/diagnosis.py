@@ -4,8 +4,7 @@
    or the unserved requests of one fault or of the time between two.
 2. It is as large as the score that the run would gain without it. Requests that no replica could have served don't
    count, and the price that the player chose to pay, such as a refund or a freeze during a cut, counts for less.
-3. A broken contract comes first, and then a budget that ran out. An outage that began after that did not lose the
-   shift, whatever it cost: a player who has lost stops responding to pages.
+3. A broken contract comes first, and then a budget that ran out.
 
 The sentence states what happened and never what to do, so it spoils nothing.
 """
@@ -124,21 +123,15 @@ def rank_harms(level: Level, result: RunResult) -> list[Diagnosis]:
     """Return the run's harms, worst first."""
     night = draw_night(level, result.seed) if varies_by_night(level) else level
     night = next((product_level(night, part) for part in night.products if part.name == weakest_product(result)), night)
-    cells = _unserved_cells(result)
-
-    def overspends(harm: Diagnosis) -> bool:
-        if not harm.uptime_share:
-            return result.truth.overspent
-        before = _total([cell for cell in cells if cell.second < harm.seconds.start])
-        return result.uptime.overspent and before * result.uptime.spent <= _total(cells) * result.uptime.budget
 
     def rank(harm: Diagnosis) -> tuple[bool, bool, bool, float, float]:
         # A split brain is charged only once, but it is the cause of the lost writes that come with it.
         is_split = harm.breaks_contract and (True, AnomalyKind.SPLIT_BRAIN) in harm.subjects
         size = _gain(result, harm), harm.uptime_share + harm.correctness_share
-        return harm.breaks_contract, is_split, overspends(harm), *size
+        is_overspent = (result.uptime if harm.uptime_share else result.truth).overspent
+        return harm.breaks_contract, is_split, is_overspent, *size
 
-    return sorted([*_wrong_answers(night, result), *_unserved_requests(night, result, cells)], key=rank, reverse=True)
+    return sorted([*_wrong_answers(night, result), *_unserved_requests(night, result)], key=rank, reverse=True)
 
 
 def _gain(result: RunResult, harm: Diagnosis) -> float:
@@ -259,7 +252,8 @@ def _unserved_cells(result: RunResult) -> list[_Unserved]:
     return sorted(cells, key=lambda cell: cell.second)
 
 
-def _unserved_requests(night: Level, result: RunResult, cells: Sequence[_Unserved]) -> Iterator[Diagnosis]:
+def _unserved_requests(night: Level, result: RunResult) -> Iterator[Diagnosis]:
+    cells = _unserved_cells(result)
     # Causes don't record the operations' weights, so every request gets the same part of what was spent.
     share_each = spent_share(result.uptime) / max(1, _total(cells))
     left_on = defaultdict[tuple[str, str, int], list[_Unserved]](list)

@@ -103,6 +103,8 @@ def describe_trial(session: Session, trial: Trial, risk: str) -> list[Consequenc
         if any(each.outcome.overall and each.outcome.overall.requests for each in comparisons)
         else []
     )
+    if figures and not figures[0].claims:  # that nothing changes is the least news
+        return [*harms, *others, *figures][:MAX_CONSEQUENCES]
     return [*harms[: MAX_CONSEQUENCES - 1], *figures, *others][:MAX_CONSEQUENCES]
 
 
