@@ -113,5 +113,7 @@ def test_dawn_names_the_limit_that_a_night_over_par_exceeded():
     assert quote("week.par-wrong", uptime=100, most=30, actual=31) in text(100, 31)
     assert quote("week.par-wrong", most=6) + " " + quote("week.par-trade", requests=6) in text(188, 7)
     assert quote("week.par-wrong") not in text(188, 6)
+    assert quote("week.par-trade", requests=6) in text(188, 6)
+    assert quote("week.par-trade") not in text(188, 4)
     assert quote("week.par-wrong", most=4) in text(188, 6, trades=False)
     assert quote("week.par-trade") not in text(188, 6, trades=False)
