@@ -6,7 +6,7 @@ import argparse
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from capgame.cli.output import column_headings, print_json, print_table
+from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.errors import sanitize
 from capgame.i18n import tr
 from capgame.records.recording import Recording
@@ -57,8 +57,11 @@ def show_class_ranking(
         print_table(head, table[: len(ranked)], [row.decisions for row in ranked])
         for line in (*(cells[-1] for cells in table[len(ranked) :]), *notes):
             print(sanitize(line))
+    print_error(runs.summary)
     if options.csv:
-        write_text(options.csv, "--csv", map(csv_line, (columns, *students, *others)))
+        ids = (runs.id_headings, *(row.recording.ids for row in rows), *[("",) * len(runs.id_headings)] * len(others))
+        lines = ((*cells, *own) for cells, own in zip((columns, *students, *others), ids, strict=True))
+        write_text(options.csv, "--csv", map(csv_line, lines))
     if options.html:
         title = tr("roster.title", ranked=len(ranked), count=len(rows))
         notes += [tr("records.skipped", why=why) for why in skipped]

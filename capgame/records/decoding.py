@@ -29,11 +29,8 @@ class Decoder:
 
     def decode(self, data: bytes, name: str, argument: str) -> str:
         """Raises BadInput, naming `argument`, if the data is not text."""
-        try:
+        if not has_code_page(data):
             return decode_named_file(data, name, argument)
-        except BadInput:
-            if b"\0" in data or data.startswith(ZIP_MAGIC):
-                raise
         return data.decode(self.choose_encoding(data, name, TEXT_ENCODINGS), "replace")
 
     def choose_encoding(self, data: bytes, name: str, candidates: tuple[str, ...]) -> str:
@@ -41,6 +38,15 @@ class Decoder:
             return self.encoding
         self.guesses[name] = _detect(data, candidates)
         return self.guesses[name]
+
+
+def has_code_page(data: bytes) -> bool:
+    """Return whether the data is text, but not Unicode."""
+    try:
+        decode_named_file(data, "", "")
+    except BadInput:
+        return b"\0" not in data and not data.startswith(ZIP_MAGIC)
+    return False
 
 
 def check_encoding(encoding: str, argument: str) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cache, partial
 from itertools import count
 from pathlib import PurePath
 from typing import TYPE_CHECKING
@@ -14,7 +14,7 @@ from capgame.errors import BadInput, Problem, shorten
 from capgame.i18n import tr
 from capgame.records.allowance import Allowance, CannotRead
 from capgame.records.copies import TEXT_SUFFIXES, merge_copies, without_suffix
-from capgame.records.decoding import Decoder
+from capgame.records.decoding import TEXT_ENCODINGS, Decoder, has_code_page
 from capgame.records.recording import NothingSubmitted, Recording, run_identity
 from capgame.records.replay_file import BYTES_MAX, REPLAY_SUFFIX, Replay
 from capgame.records.senders import credit, forwarded_author, tidy_name
@@ -109,6 +109,8 @@ class _Reader:
         if isinstance(content, bytes):
             if content.startswith(ZIP_STARTS) and suffix not in SPREADSHEET_SUFFIXES:
                 return self._read_archive(content, name)
+            if has_code_page(content) and (mails := self._read_raw_mailbox(content, name)):
+                return mails
             try:
                 content = self.decoder.decode(content, name, "replay")
             except BadInput as error:
@@ -122,18 +124,27 @@ class _Reader:
         return [failed_submission(name, _Unrelated.because(name, tr("records.no-run")))]
 
     def read_text(self, text: str, name: str) -> list[Submission]:
+        text = _with_line_feeds(text)
+        if mails := self._read_mailbox(text, name):
+            return mails
+        recordings = self._search(text, name)
+        return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
+
+    def _read_raw_mailbox(self, data: bytes, name: str) -> list[Submission]:
+        from capgame.records.mail import RAW_BYTES
+
+        guess_encoding = cache(partial(self.decoder.choose_encoding, data, name, TEXT_ENCODINGS))
+        return self._read_mailbox(_with_line_feeds(data.decode(RAW_BYTES)), name, guess_encoding)
+
+    def _read_mailbox(self, text: str, name: str, guess_encoding: Callable[[], str] | None = None) -> list[Submission]:
+        """Return [] if the text is not mail."""
         from capgame.records.mail import read_mails, split_mailbox
 
-        if "\n" not in text.strip():
-            text = text.replace("\r", "\n")
         sources = split_mailbox(text)
-        if not sources:
-            recordings = self._search(text, name)
-            return [Submission(name, tuple(recordings), is_report=is_report(text))] if recordings else []
         numbers = count(1)
 
         def read_message(source: str, place: str) -> list[Submission]:
-            mails = read_mails(source)
+            mails = read_mails(source, guess_encoding)
             if len(sources) == len(mails) == 1:
                 return self._read_mail(mails[0], name, find_lines(text) if len(text) <= BYTES_MAX else ())
             places = [place, *(f"{name}:{next(numbers)}" for _ in mails[1:])]
@@ -194,6 +205,10 @@ class _Reader:
             named[0] = replace(named[0], name=name)
         author = (mail.address, mail.sender) if mail.address else None
         return [*(file for file in files if file.author), Submission(name, (*named, *notices), author)]
+
+
+def _with_line_feeds(text: str) -> str:
+    return text if "\n" in text.strip() else text.replace("\r", "\n")
 
 
 def _without_run(name: str, reason: str) -> Submission:

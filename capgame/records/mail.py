@@ -6,7 +6,7 @@ The standard parser recurses into nested parts, and takes quadratic time on a lo
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from email import message_from_string
@@ -14,6 +14,7 @@ from email.errors import HeaderParseError
 from email.header import decode_header, make_header
 from email.message import Message
 from email.policy import Compat32
+from functools import partial
 from itertools import chain, count, pairwise
 from typing import Any
 
@@ -22,6 +23,7 @@ from capgame.records.allowance import CannotRead
 from capgame.records.senders import split_address, tidy_name
 from capgame.records.share_code import contains_code
 
+RAW_BYTES = "latin-1"  # keeps each byte as one character, until its character set is known
 PARTS_MAX, DEPTH_MAX = 1_000, 20  # in one message
 MAILS_MAX = 30_000  # in one mailbox; enough for the largest file, at 2 kB each
 HEADERS_MAX = 20_000  # in one message, with its parts
@@ -29,6 +31,8 @@ LINES_MAX = 1_000_000  # in one message; enough for the largest file, in base64
 HEADER_LENGTHS_MAX = {"from": 1_000, "subject": 8_000, "content": 2_000}  # in characters; a subject may hold a code
 
 _MBOX_SEPARATOR = re.compile(r"^From .*\n", re.MULTILINE)
+_ENVELOPE = re.compile(r"From (?:\S+\s*$|\S*@|.{0,200}\d:\d\d.{0,20}\d{4})")  # a sender alone, an address or a date
+_SUPERSETS = {"iso-8859-1": "cp1252", "gb2312": "gb18030"}  # what mail programs mean by these names
 _SUBJECT_HEADERS = ("subject", "thread-topic")
 _HEADER_BLOCK = re.compile(r"(?:(?:[!-9;-~]*:|[ \t]|From ).*\n)*+")
 _HEADER_NAME = re.compile(r"^(from|to|subject|date|content-type):", re.IGNORECASE | re.MULTILINE)
@@ -54,13 +58,18 @@ def split_mailbox(text: str) -> list[str]:
     if text.count("\nFrom ") >= MAILS_MAX:
         raise CannotRead(tr("records.too-many-mails", most=MAILS_MAX))
     bounds = pairwise(chain((line.span() for line in _MBOX_SEPARATOR.finditer(text)), [(len(text), 0)]))
-    starts = [start for (start, end), (limit, _) in bounds if not start or _header_names(text[end:limit])]
+    starts = [
+        start for (start, end), (limit, _) in bounds if not start or _begins_mail(text[start:end], text[end:limit])
+    ]
     sources = [text[start:end].partition("\n")[2] for start, end in pairwise([*starts, len(text)])]
     return sources if _header_names(sources[0]) and any(map(_is_mail, sources)) else []
 
 
-def read_mails(source: str) -> list[Mail]:
-    """Return the messages that are attached to a message, and then that one. Raises CannotRead."""
+def read_mails(source: str, guess_encoding: Callable[[], str] | None = None) -> list[Mail]:
+    """Return the messages that are attached to a message, and then that one. Raises CannotRead.
+
+    With `guess_encoding`, the source is in `RAW_BYTES`. It is asked about the parts without a usable character set.
+    """
     if max(source.count("\n"), source.count("\r")) > LINES_MAX:
         raise CannotRead(tr("records.too-many-lines", most=LINES_MAX))
     parts, headers = count(1), count(1)
@@ -70,7 +79,43 @@ def read_mails(source: str) -> list[Mail]:
             raise CannotRead(tr("records.too-many-parts", most=PARTS_MAX))
         return _Part(policy, headers)
 
-    return list(_read_message(message_from_string(source, policy=_LimitedHeaders(message_factory=new_part))))
+    message = message_from_string(source, policy=_LimitedHeaders(message_factory=new_part))
+    if guess_encoding:
+        _decode_parts(message, guess_encoding)
+    return list(_read_message(message))
+
+
+def _begins_mail(from_line: str, rest: str) -> bool:
+    """`From my second try` may be followed by `Date: Monday`."""
+    names = _header_names(rest)
+    return "from" in names or bool(names and _ENVELOPE.match(from_line))
+
+
+def _decode_parts(message: Message, guess_encoding: Callable[[], str]) -> None:
+    """Turn the raw bytes of each part into text. Its headers take the first character set that it declares."""
+    for part in message.walk():
+        decode = partial(_decode_raw, charset=next(filter(None, part.get_charsets()), ""), guess=guess_encoding)
+        for name in ("from", "subject", "content-type", "content-disposition"):
+            if name in part:
+                part.replace_header(name, decode(str(part[name])))
+        if part.is_multipart():
+            part.preamble, part.epilogue = decode(part.preamble or ""), decode(part.epilogue or "")
+        elif not _is_transfer_encoded(part):
+            part.set_payload(decode(str(part.get_payload())))
+
+
+def _decode_raw(raw: str, charset: str, guess: Callable[[], str]) -> str:
+    """UTF-8 goes first: other text is hardly ever valid in it, and an editor may have saved the mail anew."""
+    data = raw.encode(RAW_BYTES)
+    for encoding in ("utf-8", _SUPERSETS.get(charset, charset)):
+        with suppress(LookupError, ValueError):
+            if b"cap1".decode(encoding) == "cap1":
+                return data.decode(encoding)
+    return data.decode(guess(), "replace")
+
+
+def _is_transfer_encoded(part: Message) -> bool:
+    return str(part["content-transfer-encoding"]).strip().lower() in ("base64", "quoted-printable")
 
 
 def _is_mail(source: str) -> bool:
@@ -156,8 +201,7 @@ def _decode_header(value: object) -> str:
 def _read_content(part: Message) -> str | bytes:
     """Return the text, or the bytes of a part that names no character set and isn't text."""
     text = str(part.get_payload())
-    is_encoded = str(part["content-transfer-encoding"]).strip().lower() in ("base64", "quoted-printable")
-    if is_encoded and isinstance(data := part.get_payload(decode=True), bytes):
+    if _is_transfer_encoded(part) and isinstance(data := part.get_payload(decode=True), bytes):
         is_body = part.get_content_maintype() == "text" and not _file_name(part)
         try:
             text = data.decode(part.get_content_charset(""))
@@ -165,6 +209,9 @@ def _read_content(part: Message) -> str | bytes:
             if not is_body:
                 return data
             text = data.decode("utf-8", "replace")
+    elif "\x1b" in text:  # ISO 2022 has only seven bits, so the file passed for UTF-8
+        with suppress(LookupError, ValueError):
+            text = text.encode("ascii").decode(part.get_content_charset(""))
     if part.get_param("format") == "flowed":  # RFC 3676: a space before a line's end continues the line
         text = re.sub(r"(?<!\n--) \r?\n ?", "" if part.get_param("delsp") == "yes" else " ", text)
     return text

@@ -30,7 +30,7 @@ from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
 from capgame.records.roster import ClassRuns, NotedRun, Roster
 from capgame.records.senders import NAME_WORDS_MAX
-from capgame.records.verification import VerifiedRun, load_replay_level, verify
+from capgame.records.verification import Unverified, VerifiedRun, load_replay_level, verify
 from capgame.runtime import gc
 from capgame.runtime.pools.base import Pool, WorkerLost, submit_in_order
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
@@ -70,6 +70,7 @@ class JudgedRecording:
     unoffered: tuple[str, ...] = ()  # the knobs whose values the choice page doesn't offer
     is_current: bool = True  # on a shipped level's current edition
     is_set_apart: bool = False  # it verified, but has no result because it is not what was assigned
+    rules_note: str = ""  # set if it claims another result under older rules
 
     @property
     def attack(self) -> AttackSummary | None:
@@ -107,11 +108,19 @@ def judge_recording(recording: Recording) -> JudgedRecording:
         with _time_limit():
             verified = _verify_if_small(recording.replay)
     except CapgameError as error:
+        if isinstance(error, Unverified) and error.today:
+            judged = _describe_run(recording, VerifiedRun(load_replay_level(error.replay), error.today))
+            note = tr("records.rescored", rules=error.replay.rules, score=error.replay.claims["score"])
+            return replace(judged, rules_note=note, exit_code=error.exit_code)
         return JudgedRecording(recording, None, why=recording.describe_error(error), exit_code=error.exit_code)
     except JudgingTimeout:
         return JudgedRecording(
             recording, None, why=str(_too_long_error(recording.replay)), exit_code=Undecided.exit_code
         )
+    return _describe_run(recording, verified)
+
+
+def _describe_run(recording: Recording, verified: VerifiedRun) -> JudgedRecording:
     level, result = verified.level, verified.result
     knobs = plan_knob_values(result, level)
     return JudgedRecording(
@@ -271,6 +280,7 @@ def _rank_group(
             tr("records.assisted") if run.judged.recording.went_back else "",
             tr("records.edition-differs", other=main_edition) if main_edition else "",
             tr("records.seed-differs", seed=usual.strip()) if compares_seeds and seed != canonical_seed(usual) else "",
+            run.judged.rules_note,
             run.copy_note,
         ]
         note = join_names([note for note in notes if note], "")

@@ -43,6 +43,9 @@ class Recording:
     is_quoted: bool = False  # in a reply that also has a run of its own
     fields: tuple[str, ...] = ()  # what may name its sender, such as the cells of its row in a table
     run_count: int | None = None  # how many runs the student sent, if it stands for one on a roster
+    ids: tuple[str, ...] = ()  # that student's, by the roster's columns
+    headings: tuple[str, ...] = ()  # of `fields`, if its table has any
+    doubt: str = ""  # why its place in a table doesn't show whose it is
 
     @property
     def who(self) -> str:

@@ -1,7 +1,7 @@
 """Matches runs to the students of a class list, and picks the best run of each.
 
-A run belongs to a student by its seed, by an address or by a whole name. Nothing is matched by similarity, or by a part
-of a name.
+A run belongs to a student by its seed, an address, an ID or a whole name. Nothing is matched by similarity, or by a
+part of a name.
 """
 
 from __future__ import annotations
@@ -14,8 +14,10 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from capgame.i18n import join_names, tr
+from capgame.records.path_owners import Tokens, find_path_owners, tokenize
 from capgame.records.recording import NothingSubmitted, Recording, folder_owner, run_identity
 from capgame.records.replay_file import Replay
+from capgame.records.senders import split_address
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
 
 _FIELD_SEPARATOR = re.compile(r'[,;|<>()\[\]"，（）]')
@@ -26,6 +28,7 @@ _EAST_ASIAN_NAME = re.compile("[\u3040-\ud7af ]+")  # written without a space be
 class Student:
     name_parts: tuple[str, ...]  # the whole name, or the given name and the family name
     addresses: tuple[str, ...] = ()  # in lower case
+    ids: tuple[str, ...] = ()  # also user names; one for each of the list's `id_headings`
 
     @property
     def name(self) -> str:
@@ -41,6 +44,13 @@ class Student:
         return [name for name in names if normalize_name(name)]
 
 
+class ClassList(NamedTuple):
+    students: tuple[Student, ...]
+    headings: tuple[str, ...] = ()
+    id_headings: tuple[str, ...] = ()
+    notices: tuple[str, ...] = ()  # about the rows that were skipped
+
+
 class NotedRun(NamedTuple):
     recording: Recording
     problem: str  # why it has no rank, or ""
@@ -52,11 +62,25 @@ class ClassRuns(NamedTuple):
     best: dict[int, Recording]  # by the run's index in the input
     unranked: list[NotedRun]
     others: list[NotedRun]  # runs of nobody or of several, and rejected runs that no student's row shows
+    id_headings: tuple[str, ...]
+    summary: str = ""  # how many runs and students were matched
 
 
 class Roster:
-    def __init__(self, students: Sequence[Student], *, by_seed: bool = False) -> None:
-        self._students, self._matches_seeds = students, by_seed
+    """`arguments` are the paths in which the recordings were found. In a table with `column`, only that counts."""
+
+    def __init__(
+        self,
+        class_list: ClassList,
+        recordings: Sequence[Recording],
+        arguments: Sequence[str] = (),
+        *,
+        by_seed: bool = False,
+        column: str = "",
+    ) -> None:
+        students = self._students = class_list.students
+        self._id_headings, self._matches_seeds, self._column = class_list.id_headings, by_seed, column
+        self._by_id: defaultdict[str, set[int]] = defaultdict(set)
         self._by_seed: defaultdict[str, set[int]] = defaultdict(set)
         self._by_name: defaultdict[str, set[int]] = defaultdict(set)
         self._by_address: defaultdict[str, set[int]] = defaultdict(set)
@@ -66,6 +90,9 @@ class Roster:
                 self._by_name[_name_key(spelling)].add(index)
             for address in student.addresses:
                 self._by_address[address].add(index)
+            for identifier in filter(None, student.ids):
+                self._by_id[identifier.casefold()].add(index)
+        self._by_path = find_path_owners((run.file for run in recordings), arguments, _path_keys(students))
 
     def count_students(self, runs: Iterable[tuple[str, Recording]]) -> Counter[str]:
         """Count the students who sent a run in each group, such as a level, however many runs each of them sent."""
@@ -74,7 +101,7 @@ class Roster:
 
     def pick_best(self, runs: Sequence[NotedRun]) -> ClassRuns:
         """Give each student the first of their runs, which must be in order of merit."""
-        picked = ClassRuns({}, [], [])
+        picked = ClassRuns({}, [], [], self._id_headings)
         owned: defaultdict[int, list[int]] = defaultdict(list)
         doubtful: defaultdict[int, list[str]] = defaultdict(list)
         for position, (recording, problem) in enumerate(runs):
@@ -85,13 +112,15 @@ class Roster:
             picked.others.append(NotedRun(recording, self._explain_mismatch(recording, owners, problem)))
             for index in owners or self._find_senders(recording):
                 doubtful[index].append(recording.name)
+        malformed = [*dict.fromkeys(str(run.recording.file) for run in picked.others if run.recording.doubt)]
         for index, student in enumerate(self._students):
             own = [runs[position] for position in owned[index]]
-            first = own[0] if own else _nothing_received(student, doubtful[index])
+            first = own[0] if own else _nothing_received(student, doubtful[index] or malformed)
             named = replace(
                 first.recording,
                 sender=student.name,
                 label="",
+                ids=student.ids,
                 address=next(iter(student.addresses), ""),
                 run_count=len({run_identity(run.recording) for run in own}),
             )
@@ -102,7 +131,11 @@ class Roster:
             picked.others.extend(
                 NotedRun(run.recording, f"{student.name}: {run.problem}") for run in own[1:] if run.problem
             )
-        return picked
+        counts = [len(positions) for positions in owned.values() if positions]
+        summary = tr(
+            "roster.matched", matched=sum(counts), runs=len(runs), found=len(counts), students=len(self._students)
+        )
+        return picked._replace(summary=summary)
 
     def _find_owners(self, recording: Recording) -> set[int]:
         senders = self._find_senders(recording)
@@ -115,8 +148,19 @@ class Roster:
         return set(self._by_seed[canonical_seed(recording.found.seed)] if isinstance(recording.found, Replay) else ())
 
     def _find_senders(self, recording: Recording) -> set[int]:
-        """Return everyone whom the submission names. An address tells namesakes apart."""
-        fields = list(_identifying_fields(recording))
+        """Return everyone whom the submission names. Its path is searched only if nothing else names anyone."""
+        if recording.doubt:
+            return set()
+        if (index := find_heading(recording.headings, self._column)) is not None:
+            cell = "".join(recording.fields[index : index + 1])
+            return self._find_named(split_address(cell)) or set(self._by_id.get(cell.casefold(), ()))
+        named = self._find_named(list(_identifying_fields(recording)))
+        if named or recording.headings or not _is_named_by_path(recording):
+            return named
+        return set(self._by_path.get(recording.file, ()))
+
+    def _find_named(self, fields: Sequence[str]) -> set[int]:
+        """An address tells namesakes apart."""
         addressed = {index for field in fields for index in self._by_address.get(field.lower(), ())}
         named = [self._by_name.get(key, set()) for key in map(_name_key, fields) if key]
         return addressed.union(*(namesakes for namesakes in named if namesakes.isdisjoint(addressed)))
@@ -128,6 +172,8 @@ class Roster:
             reason = tr("roster.ambiguous", names=join_names(names, ""))
         elif self._matches_seeds and isinstance(recording.found, Replay):
             reason = tr("roster.unknown-seed", seed=recording.found.seed.strip())
+        elif recording.doubt:
+            reason = recording.doubt
         elif self._find_seed_owners(recording):
             reason = tr("roster.needs-seed-per")
         else:
@@ -135,6 +181,31 @@ class Roster:
         if sender := " ".join(dict.fromkeys(filter(None, (recording.sender, recording.address)))):
             reason = f"{sender}: {reason}"
         return "\n".join(filter(None, (reason, problem)))
+
+
+def find_heading(headings: Sequence[str], wanted: str) -> int | None:
+    keys = [_name_key(heading) for heading in headings] if wanted else []
+    return keys.index(_name_key(wanted)) if _name_key(wanted) in keys else None
+
+
+def _path_keys(students: Sequence[Student]) -> dict[Tokens, set[int]]:
+    """Leave out a column that numbers the rows, or that mostly repeats itself, as a section's ID does."""
+    keys: defaultdict[Tokens, set[int]] = defaultdict(set)
+    for index, student in enumerate(students):
+        for name in student.spellings:
+            keys[tokenize(name)].add(index)
+    for column in zip(*(student.ids for student in students), strict=True):
+        ids = {index: identifier for index, identifier in enumerate(column) if identifier}
+        distinct = set(ids.values())
+        if not {"1", "2"} <= distinct and 4 * len(distinct) > 3 * len(ids):
+            for index, identifier in ids.items():
+                keys[tokenize(identifier)].add(index)
+    return dict(keys)
+
+
+def _is_named_by_path(recording: Recording) -> bool:
+    """Return False for a mail, and for a file with several senders."""
+    return not (recording.address or (recording.sender and recording.has_position))
 
 
 def _nothing_received(student: Student, doubtful_sources: Sequence[str]) -> NotedRun:
@@ -155,8 +226,7 @@ def _identifying_fields(recording: Recording) -> Iterator[str]:
         yield from fields
         for first, second in pairwise(fields):
             yield from (f"{first} {second}", f"{second} {first}")
-    is_one_of_many_senders = recording.sender and recording.has_position
-    if not (recording.address or is_one_of_many_senders):
+    if _is_named_by_path(recording):
         yield from (recording.file.stem, recording.file.name, recording.file.parent.name.removesuffix(".zip"))
     yield from map(folder_owner, recording.file.parents)
 

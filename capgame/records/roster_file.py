@@ -1,17 +1,18 @@
-"""Reads a class list: one name per line, or a table with whole or split names and optional addresses."""
+"""Reads a class list: one name per line, or a table with whole or split names and optional addresses and IDs."""
 
 from __future__ import annotations
 
-import csv
 import re
 from collections.abc import Sequence
 from enum import Enum, auto
+from typing import NamedTuple
 
 from capgame.errors import BadInput, Problem
 from capgame.i18n import tr
-from capgame.records.roster import Student
+from capgame.records.path_owners import tokenize
+from capgame.records.roster import ClassList, Student, find_heading
 from capgame.records.senders import split_address
-from capgame.records.tables import Row, read_rows
+from capgame.records.tables import TITLE_ROWS_MAX, Row, read_rows
 from capgame.values.seed import normalize_name
 
 
@@ -31,7 +32,10 @@ _HEADINGS = {
     _Column.FAMILY: "lastname surname familyname last family studentlastname 姓 姓氏 nachname familienname "
     "nomdefamille apellido apellidos",
 }
-_TITLE_ROWS_MAX = 10
+_ID_HEADING = re.compile(
+    r"\b(?:(?:user|student|net|org ?defined|login|u|s)?id(?:entifier|number)?|user ?name|login|matri[ck]\w*|"
+    r"(?:student|candidate|roll) ?(?:number|no)|benutzername|identifiant|usuario)\b|^user$|学号|學號|用户名|账号"
+)
 _CANVAS_SUBHEADING = "Points Possible"
 _REMARK = re.compile(
     r"#(?!\d)|```|sep="
@@ -39,29 +43,50 @@ _REMARK = re.compile(
 _LIST_MARK = re.compile(r"\A(?:\d+[.)]\s|\d+、|[-*•]\s)\s*")
 
 
-def parse_roster(text: str, name: str) -> list[Student]:
+class _Layout(NamedTuple):
+    headings: tuple[str, ...]
+    names: dict[_Column, int]
+    ids: tuple[int, ...] = ()
+    chosen: int | None = None  # the column that the user named
+
+    @classmethod
+    def of(cls, header: Row | None, student_column: str) -> _Layout:
+        if header is None:
+            return cls((), {})
+        names, chosen = _find_columns(header), find_heading(header.cells, student_column)
+        ids = (index for index, cell in enumerate(header.cells) if _ID_HEADING.search(" ".join(tokenize(cell))))
+        return cls(header.cells, names, tuple(index for index in ids if index not in names.values()), chosen)
+
+
+def parse_roster(text: str, name: str, student_column: str = "") -> ClassList:
     """Return the students in the file's order. Raises BadInput.
 
     Rows with the same name are different people, unless they also have the same address.
     """
     if "\0" in text:
         raise BadInput(Problem("--roster", name, tr("errors.utf-8"), tr("roster.advice")))
-    try:
-        rows = read_rows(text.rstrip("\x1a"))
-    except csv.Error:
-        rows = []
-    header = _find_header(rows)
-    students: list[Student] = []
+    rows = read_rows(text.rstrip("\x1a"))
+    if malformed := next((row for row in rows if row.is_malformed), None):
+        raise BadInput(
+            Problem("--roster", "", tr("records.stray-quote", where=f"{name}:{malformed.line}"), missing=True)
+        )
+    with_column = (row for row in rows[:TITLE_ROWS_MAX] if find_heading(row.cells, student_column) is not None)
+    header = next(with_column, None) or _find_header(rows)
+    layout = _Layout.of(header, student_column)
+    students: dict[object, Student] = {}
+    notices = []
     for row in rows:
         is_heading = header and (row.line <= header.line or row.cells == header.cells)
         if is_heading or _REMARK.match(row.cells[0]) or row.cells[0] == _CANVAS_SUBHEADING:
             continue
-        student = _read_student(row, header, f"{name}:{row.line}")
-        if not (student.addresses and student in students):
-            students.append(student)
+        if student := _read_student(row, layout, f"{name}:{row.line}"):
+            students.setdefault((student.name_parts, student.addresses) if student.addresses else row.line, student)
+        else:
+            notices.append(tr("roster.no-student", where=f"{name}:{row.line}"))
     if not students:
         raise BadInput(Problem("--roster", name, tr("roster.a-list"), tr("roster.advice")))
-    return students
+    id_headings = tuple(layout.headings[index] for index in layout.ids)
+    return ClassList(tuple(students.values()), layout.headings, id_headings, tuple(notices))
 
 
 def _find_columns(row: Row) -> dict[_Column, int]:
@@ -76,14 +101,15 @@ def _find_columns(row: Row) -> dict[_Column, int]:
 
 def _find_header(rows: Sequence[Row]) -> Row | None:
     """Tell a header from a title such as `Students`, and from a row with the role `Student` or the surname `Last`."""
-    top = rows[:_TITLE_ROWS_MAX]
+    top = rows[:TITLE_ROWS_MAX]
     for index, row in enumerate(top):
         columns, width = _find_columns(row), _count_filled(row)
         names_all = _Column.WHOLE in columns or len(columns) > 1 or (columns and width == 1 and not index)
         if not names_all or any("@" in cell for cell in row.cells):
             continue
         later = [other for other in top[index + 1 :] if other.cells != row.cells and _find_columns(other)]
-        is_title = any(_count_filled(other) > width or width == 1 for other in later)
+        has_index = not row.cells[0] and all(other.cells[0].isdigit() for other in later)
+        is_title = any(_count_filled(other) > width + has_index or width == 1 for other in later)
         if any(_find_columns(other) == columns for other in later) and not is_title:
             return None
         if not is_title:
@@ -95,18 +121,32 @@ def _count_filled(row: Row) -> int:
     return sum(map(bool, row.cells))
 
 
-def _read_student(row: Row, header: Row | None, where: str) -> Student:
-    split = [split_address(cell) if "@" in cell else (cell, "") for cell in row.cells]
+def _read_student(row: Row, layout: _Layout, where: str) -> Student | None:
+    """Return None for a row with no name, ID or address. A student without a name goes by their first ID."""
+    padded = row.cells + ("",) * (len(layout.headings) - len(row.cells))
+    split = [split_address(cell) if "@" in cell else (cell, "") for cell in padded]
     addresses = tuple(dict.fromkeys(address for _, address in split if address))
-    cells = [text for text, _ in split]
-    if header and _count_filled(header) > 1:
-        parts = [] if any(row.cells[len(header.cells) :]) else _name_by_columns(cells, _find_columns(header))
-    else:
+    cells, ids = [text for text, _ in split], tuple(padded[index] for index in layout.ids)
+    if sum(map(bool, layout.headings)) <= 1:
         parts = _name_without_columns(cells)
+    elif any(row.cells[len(layout.headings) :]):
+        parts = []
+    else:
+        parts = _name_in_table(cells, layout) or [*filter(None, ids)][:1]
+        if not (parts or addresses):
+            return None
     parts = [part for part in parts if normalize_name(part)]
-    if not 1 <= len(parts) <= 2 or any("\n" in part for part in parts):
+    if not 1 <= len(parts) <= 2 or any("\n" in part or "\r" in part for part in parts):
         raise BadInput(Problem("--roster", ", ".join(row.cells), tr("roster.a-student"), tr("roster.advice"), where))
-    return Student(tuple(" ".join(part.split()) for part in parts), addresses)
+    return Student(tuple(" ".join(part.split()) for part in parts), addresses, ids)
+
+
+def _name_in_table(cells: Sequence[str], layout: _Layout) -> list[str]:
+    """The chosen column gives the name, unless it has only an ID or an address, or is one of the usual ones."""
+    usual = [*filter(None, _name_by_columns(cells, layout.names))]
+    chosen = "" if layout.chosen is None or layout.chosen in layout.names.values() else cells[layout.chosen]
+    is_id = layout.chosen in layout.ids and " " not in chosen
+    return [chosen] if chosen and not (usual and is_id) else usual
 
 
 def _name_by_columns(cells: Sequence[str], columns: dict[_Column, int]) -> list[str]:

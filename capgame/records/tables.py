@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 from collections import Counter
 from typing import NamedTuple
 
 TABLE_SUFFIXES = (".csv", ".tsv")
+TITLE_ROWS_MAX = 10  # with the headings
 _SEPARATORS = "\t;|,"  # the comma is last because it is also in `Wang, Anna;anna@example.org`
 _SAMPLE_LENGTH = 50_000
 
@@ -15,25 +17,40 @@ _SAMPLE_LENGTH = 50_000
 class Row(NamedTuple):
     line: int  # on which it starts
     cells: tuple[str, ...]
+    span: range  # of its characters in the text
+    is_malformed: bool  # a stray quote has joined several lines, which may be different people's
 
 
 def read_rows(text: str) -> list[Row]:
-    """Return the rows that are not empty, with their cells stripped. Raises csv.Error.
+    """Return the rows that are not empty, with their cells stripped.
 
     `csv.Sniffer` is not used: it splits a list with one column at a letter or a space.
     """
+    csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # an open quote makes one cell of the rest
     samples = {separator: _split(text[:_SAMPLE_LENGTH], separator) for separator in _SEPARATORS}
     return _split(text, max(samples, key=lambda separator: _count_regular_rows(samples[separator])))
 
 
 def _split(text: str, separator: str) -> list[Row]:
-    reader = csv.reader(io.StringIO(text, newline=None), delimiter=separator, skipinitialspace=True)
-    rows, line = [], 1
+    stream = io.StringIO(text, newline="")
+    reader = csv.reader(stream, delimiter=separator, skipinitialspace=True)
+    rows, line, start = [], 1, 0
     for cells in reader:
+        end = stream.tell()
         if any(stripped := tuple(cell.strip() for cell in cells)):
-            rows.append(Row(line, stripped))
-        line = reader.line_num + 1
+            is_malformed = reader.line_num > line and _has_stray_quote(text[start:end].rstrip(), separator)
+            rows.append(Row(line, stripped, range(start, end), is_malformed))
+        line, start = reader.line_num + 1, end
     return rows
+
+
+def _has_stray_quote(source: str, separator: str) -> bool:
+    lines = io.StringIO(re.sub('" +', '"', source), newline="").readlines()  # padding after a cell is harmless
+    try:
+        list(csv.reader(lines, delimiter=separator, skipinitialspace=True, strict=True))
+    except csv.Error:
+        return len(lines) > 1
+    return False
 
 
 def _count_regular_rows(rows: list[Row]) -> int:

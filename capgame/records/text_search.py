@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import csv
 import re
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from itertools import groupby, takewhile
 from typing import NamedTuple
 
 from capgame.errors import CapgameError
+from capgame.i18n import tr
 from capgame.records.documents import Passage, is_markup, read_json, read_markup
 from capgame.records.links import strip_trailing_url
 from capgame.records.recording import Recording
@@ -26,7 +26,7 @@ from capgame.records.senders import (
 )
 from capgame.records.share_code import decode_run, find_codes
 from capgame.records.share_text import add_header_claims
-from capgame.records.tables import TABLE_SUFFIXES, Row, read_rows
+from capgame.records.tables import TABLE_SUFFIXES, TITLE_ROWS_MAX, Row, read_rows
 
 # These identify `capgame report` output in any language: the HTML page's data, and the Markdown budget table.
 _REPORT_MARKERS = ('<script type="application/octet-stream" id="data">', "|---|---:|---:|---:|---|")
@@ -42,6 +42,17 @@ class _Match(NamedTuple):
     content: str
     is_code: bool
     before: str
+    offset: int = 0
+    before_offset: int = 0
+
+
+class _Context(NamedTuple):
+    """What the record around a run says about its sender. See `Recording`."""
+
+    guess: str
+    fields: tuple[str, ...]
+    headings: tuple[str, ...] = ()
+    doubt: str = ""
 
 
 def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Recording]:
@@ -64,7 +75,8 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
     recordings = []
     for passage, found in zip(passages or [Passage(text)], matches, strict=True):
         author = tidy_name(passage.author)
-        for match, guess in zip(found, _guess_senders(found), strict=True):
+        contexts = _row_contexts(found, rows, name) if rows else _text_contexts(found)
+        for match, (guess, cells, headings, doubt) in zip(found, contexts, strict=True):
             label = guess if looks_like_name(guess) and not is_named_by_file else ""
             if author:
                 sender = credit(label, author) if len(found) > 1 else author
@@ -75,9 +87,21 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
                 continue
             replay = _read_match(match, place if match.is_code or passages else name)
             code = match.content if match.is_code else ""
-            fields = passage.fields or _cells_beside(match, rows) or (sender or guess,)
+            fields = passage.fields or cells or (sender or guess,)
             label = sender if author else label
-            recordings.append(Recording(place, replay, sender, code, match.before, label=label, fields=fields))
+            recordings.append(
+                Recording(
+                    place,
+                    replay,
+                    sender,
+                    code,
+                    match.before,
+                    label=label,
+                    fields=fields,
+                    headings=headings,
+                    doubt=doubt,
+                )
+            )
     return recordings
 
 
@@ -96,19 +120,36 @@ def read_replay(text: str, name: str) -> Recording:
 
 
 def _table_rows(text: str, name: str) -> list[Row]:
-    with suppress(csv.Error):
-        if name.lower().endswith(TABLE_SUFFIXES) and text.count("\n") <= _TABLE_LINES_MAX:
-            return read_rows(text)
-    return []
+    is_table = name.lower().endswith(TABLE_SUFFIXES) and max(map(text.count, "\r\n")) <= _TABLE_LINES_MAX
+    return read_rows(text) if is_table else []
 
 
-def _cells_beside(match: _Match, rows: Sequence[Row]) -> tuple[str, ...]:
-    """Return the cells of a run's row. Outside a CSV file, as in a web page's table, those are separated by tabs."""
-    if index := bisect_right(rows, match.line, key=lambda row: row.line):
-        cells: Sequence[str] = rows[index - 1].cells
-    else:
-        cells = match.before.rpartition("\n")[2].split("\t")[:-1]
-    return tuple(cell for cell in cells[:_CELLS_MAX] if len(cell) <= SEARCHED_LINE_MAX)
+def _text_contexts(matches: Sequence[_Match]) -> Iterator[_Context]:
+    """Outside a CSV file, as in a web page's table, cells are separated by tabs."""
+    for match, guess in zip(matches, _guess_senders(matches), strict=True):
+        yield _Context(guess, _short_cells(match.before.rpartition("\n")[2].split("\t")[:-1]))
+
+
+def _row_contexts(matches: Sequence[_Match], rows: Sequence[Row], name: str) -> Iterator[_Context]:
+    """Describe each run by the row whose characters hold it, and by no other."""
+    top = takewhile(lambda row: matches[0].offset >= row.span.stop, rows[:TITLE_ROWS_MAX])
+    headings = _short_cells(
+        max((row.cells for row in top), key=lambda cells: min(2, sum(map(bool, cells))), default=())
+    )
+    starts = [row.span.start for row in rows]
+    as_text = dict(zip(matches, _guess_senders(matches), strict=True))
+    for index, found in groupby(matches, lambda match: bisect_right(starts, match.offset)):
+        row, own = rows[index - 1], list(found)
+        if row.is_malformed or len(row.cells) == 1:
+            doubt = tr("records.stray-quote", where=f"{name}:{row.line}") if row.is_malformed else ""
+            yield from (_Context(as_text[match], (), doubt=doubt) for match in own)
+            continue
+        own[0] = own[0]._replace(before=own[0].before[max(0, row.span.start - own[0].before_offset) :])
+        yield from (_Context(guess, _short_cells(row.cells), headings) for guess in _guess_senders(own))
+
+
+def _short_cells(cells: Sequence[str]) -> tuple[str, ...]:
+    return tuple(cell if len(cell) <= SEARCHED_LINE_MAX else "" for cell in cells[:_CELLS_MAX])
 
 
 def _name_places(name: str, lines: Sequence[int]) -> Iterator[str]:
@@ -130,7 +171,7 @@ def _find_matches(text: str) -> Iterator[_Match]:
     previous_start, previous_end, line = 0, 0, 1
     for start, end, content in sorted([*replays, *codes]):
         line += text.count("\n", previous_start, start)
-        yield _Match(line, content, start == end, strip_trailing_url(text[previous_end:start]))
+        yield _Match(line, content, start == end, strip_trailing_url(text[previous_end:start]), start, previous_end)
         previous_start, previous_end = start, end
 
 

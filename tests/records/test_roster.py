@@ -85,7 +85,7 @@ def test_a_roster_saved_another_way_gives_the_same_ranking(roster):
     [("Wang, Anna\nLast, Bo", "Anna Wang"), ("Name\nWang, Anna", "Anna Wang"), ("姓,名\n李,雷", "李雷")],
 )
 def test_a_divided_name_may_be_typed_whole(roster, typed):
-    assert typed in parse_roster(roster, "a.csv")[0].spellings
+    assert typed in parse_roster(roster, "a.csv").students[0].spellings
 
 
 @pytest.mark.parametrize(
@@ -196,4 +196,4 @@ def test_weeks_are_ranked_by_student():
     ],
 )
 def test_no_name_is_shortened_dropped_or_invented(text, parts):
-    assert [astuple(student)[0] for student in parse_roster(text, "roster.csv")] == parts
+    assert [astuple(student)[0] for student in parse_roster(text, "roster.csv").students] == parts

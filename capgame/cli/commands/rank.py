@@ -13,9 +13,9 @@ from capgame.cli.arguments import EXIT_INTERRUPTED, CliArgument, CliCommand
 from capgame.cli.class_ranking import RankedRow, RankingLayout, show_class_ranking
 from capgame.cli.output import column_headings, print_error, print_json, print_table
 from capgame.cli.progress import BatchProgressBar
-from capgame.cli.recordings import find_unreadable, load_class_recordings, print_skipped
+from capgame.cli.recordings import SkipHandler, find_unreadable, load_class_recordings, names_a_file, print_skipped
 from capgame.cli.run_options import DASK, allow_partial_results, make_pool
-from capgame.errors import BadInput, Problem, Undecided, sanitize
+from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.catalogue import find_level
@@ -30,7 +30,7 @@ from capgame.records.ranking import (
     rank_recordings,
 )
 from capgame.records.recording import Recording
-from capgame.records.roster import Roster
+from capgame.records.roster import ClassList, Roster, find_heading
 from capgame.records.roster_file import parse_roster
 from capgame.report.ranking_page import RANKING_GENERATOR, ranking_charts, ranking_page
 from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
@@ -45,6 +45,7 @@ RANK_ARGUMENTS = (
     CliArgument("--seed", tr_lazy("usage.rank-seed"), "WORD"),
     CliArgument("--seed-per", tr_lazy("usage.rank-seed-per")),
     CliArgument("--roster", tr_lazy("roster.usage"), "FILE"),
+    CliArgument("--column", tr_lazy("roster.usage-column"), "HEADING"),
     CliArgument("--encoding", tr_lazy("roster.usage-encoding"), "NAME"),
     CliArgument("--csv", tr_lazy("usage.rank-csv"), "FILE"),
     CliArgument("--html", tr_lazy("usage.rank-html"), "FILE"),
@@ -81,8 +82,11 @@ def run_rank(options: argparse.Namespace) -> int:
 
     assignment = _read_assignment(options)
     decoder = Decoder("" if options.encoding is None else check_encoding(options.encoding, "--encoding"))
-    roster = _read_roster(options, decoder)
+    class_list = _read_class_list(options, decoder, skip)
     recordings = load_class_recordings(options.file_or_dir_or_code, skip, decoder)
+    roster = _match_roster(class_list, recordings, options) if class_list else None
+    for doubt in dict.fromkeys(run.doubt for run in recordings if run.doubt):
+        print_error(sanitize(doubt))
     for file, encoding in decoder.guesses.items():
         print_error(tr("records.guessed-encoding", file=sanitize(file), encoding=encoding))
     for option, path in (("--csv", options.csv), ("--html", options.html)):
@@ -108,11 +112,27 @@ def _read_assignment(options: argparse.Namespace) -> Assignment:
     )
 
 
-def _read_roster(options: argparse.Namespace, decoder: Decoder) -> Roster | None:
+def _read_class_list(options: argparse.Namespace, decoder: Decoder, skip: SkipHandler) -> ClassList | None:
     if options.roster is None:
+        if options.column is not None:
+            raise BadInput(Problem("--column", options.column, tr("roster.only-with-roster"), tr("roster.add-roster")))
         return None
     text = decoder.decode(read_bytes(options.roster, "--roster", ROSTER_BYTES_MAX), options.roster, "--roster")
-    return Roster(parse_roster(text, options.roster), by_seed=options.seed_per)
+    class_list = parse_roster(text, options.roster, options.column or "")
+    for notice in class_list.notices:
+        skip(notice)
+    return class_list
+
+
+def _match_roster(class_list: ClassList, recordings: Sequence[Recording], options: argparse.Namespace) -> Roster:
+    if options.column is not None:
+        tables = dict.fromkeys((class_list.headings, *(run.headings for run in recordings)))
+        headings = list(dict.fromkeys(heading for table in tables for heading in table if heading))
+        if find_heading(headings, options.column) is None:
+            advice = suggest_name(options.column, headings) if headings else tr("roster.advice")
+            raise BadInput(Problem("--column", options.column, tr("roster.a-heading"), advice))
+    paths = [*filter(names_a_file, options.file_or_dir_or_code)]
+    return Roster(class_list, recordings, paths, by_seed=options.seed_per, column=options.column or "")
 
 
 def _rank_runs(
