@@ -23,6 +23,9 @@ from capgame.soak.summary import describe_excuse, strategy_lines
 from capgame.strategies import STRATEGIES
 from capgame.values.units import SECOND_US, format_seconds
 
+THOROUGH_RUNS = 1_000  # for each strategy
+RARE_BUG_ONE_IN = 200
+
 
 class SavedCase(NamedTuple):
     failure: FailingCase
@@ -136,7 +139,7 @@ def rerun_lines(case: Level, violation: ClaimViolation | None) -> list[str]:
     return [heading, *excuse, found, *_advice_lines(case, violation), *_indented(message_lines(case, violation))]
 
 
-def summary_lines(totals: SoakTotals, saved: Sequence[SavedCase]) -> Iterator[str]:
+def summary_lines(totals: SoakTotals, saved: Sequence[SavedCase], loads: Sequence[str] = ()) -> Iterator[str]:
     """Yield the text report: each failure with its rerun command, and last, where a terminal shows it, the summary."""
     for name in totals.shared_state:  # first, because it may explain the failures
         yield from (shared_state_notice(name), "")
@@ -157,6 +160,21 @@ def summary_lines(totals: SoakTotals, saved: Sequence[SavedCase]) -> Iterator[st
     if totals.interrupted:
         yield tr("soak.interrupted")
     yield from _coverage_gap_lines(totals)
+    yield from _short_test_lines(totals, loads)
+
+
+def _short_test_lines(totals: SoakTotals, loads: Sequence[str]) -> Iterator[str]:
+    plan = totals.plan
+    each = totals.runs // len(plan.strategies)
+    if any(failure.violation.kind != STUCK for failure in totals.failures) or each >= THOROUGH_RUNS:
+        return
+    missed = round(100 * (1 - 1 / RARE_BUG_ONE_IN) ** each)
+    names = plan.strategies if loads or plan.strategies != tuple(STRATEGIES) else ()
+    words = [*_load_arguments(loads), *(word for name in names for word in ("--strategy", name))]
+    words += ["--crashes"] * plan.crashes_only + ["--no-retries"] * (not plan.retries)
+    yield ""
+    yield tr("soak.short-test", rarity=RARE_BUG_ONE_IN, percent=missed)
+    yield "  " + shell.join(["capgame", "soak", *words, "--runs", str(THOROUGH_RUNS * len(plan.strategies))])
 
 
 def _verdict_line(totals: SoakTotals) -> str:

@@ -4,7 +4,7 @@
    therefore the same for any number of processes.
 2. A soak ends after a number of runs, or with the run that reaches a number of virtual seconds.
 3. Each strategy gets `DENSE_CASES` with steady traffic, then `SPARSE_CASES`, and so on in turn. Every third sparse
-   case aims at timing.
+   case aims at timing, and the first `LEADER_CASES` of the others cut off a leader.
 4. Of each `FailureKey`, only the failure with the simplest setup is kept for shrinking; the others are counted.
 """
 
@@ -26,6 +26,7 @@ from capgame.soak.case import without_retries
 from capgame.soak.coverage import Coverage
 from capgame.soak.generation.case import generate_case
 from capgame.soak.generation.combinations import generate_combination
+from capgame.soak.generation.leader import generate_leader_case
 from capgame.soak.generation.sparse import generate_sparse_case
 from capgame.soak.generation.timing import generate_timing_case
 from capgame.soak.shrink import Shrinker, find_violation
@@ -37,6 +38,7 @@ from capgame.values.units import SECOND_US
 
 MAX_SHRUNK_FAILURES = 16
 DENSE_CASES, SPARSE_CASES = 10, 30  # these take about equally long
+LEADER_CASES = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -216,6 +218,8 @@ def _nth_case(plan: SoakPlan, number: int) -> tuple[str, Level]:
         case = generate_combination(strategy, seed, turn)
     elif step >= DENSE_CASES:
         generate = generate_sparse_case if step % 3 else generate_timing_case
+        if turn < DENSE_CASES + LEADER_CASES:
+            generate = generate_leader_case
         case = generate(strategy, seed, retries=plan.retries)
     else:  # numbered among themselves, so that a seed keeps its dense cases
         dense_number = (cycle * DENSE_CASES + step) * len(plan.strategies) + position

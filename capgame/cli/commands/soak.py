@@ -87,7 +87,7 @@ def run_soak(options: argparse.Namespace) -> int:
     if options.json:
         print_json(soak_document(totals, saved))
     else:
-        print("\n".join(summary_lines(totals, saved)))
+        print("\n".join(summary_lines(totals, saved, options.load)))
     if totals.interrupted:
         return EXIT_INTERRUPTED
     return 1 if totals.failures else 0

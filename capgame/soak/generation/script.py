@@ -75,6 +75,14 @@ class CaseScript:
             self.recorder.wait(RECOVERY_US // 10)
         return None
 
+    def serving_node(self) -> str:
+        """Make an update, and return the node that acknowledged it: the leader, if there is one."""
+        servers = self.requests.servers
+        update = self.update_until_success(servers)
+        if update is not None and update.node is not None and update.node in servers:
+            return update.node
+        return self.rng.choice(servers)
+
     def other_servers(self, node: str) -> list[str]:
         return [other for other in self.requests.servers if other != node]
 

@@ -78,7 +78,7 @@ def _update_bare_majorities(script: CaseScript, node: str) -> None:
 def _pause_a_node(script: CaseScript) -> None:
     """Pause a node in the middle of its work, and ask it again as it wakes up after a failover."""
     rng, recorder = script.rng, script.recorder
-    node = _serving_node(script)
+    node = script.serving_node()
     script.requests.send(node, recorder.soon, is_read=rng.chance(50))
     if rng.chance(30):
         recorder.wait(recorder.soon - recorder.session.now + script.client_transit_us)  # until it has the request
@@ -112,18 +112,9 @@ def _skew_between_updates(script: CaseScript) -> None:
 
 def _slow_a_clock(script: CaseScript) -> None:
     """Cut off a node whose clock is slow, and read from it after a failover."""
-    node = _serving_node(script)
+    node = script.serving_node()
     at = script.recorder.soon
     script.inject(Fault(at, FaultKind.CLOCK, node, options=(("drift", MIN_DRIFT_PPM),)))
     script.inject(isolation(node, script.nodes, at))
     script.update_until_success(script.other_servers(node), FAILOVER_US)
     script.ask(node, is_read=True)
-
-
-def _serving_node(script: CaseScript) -> str:
-    """Make an update, and return the node that acknowledged it: the leader, if there is one."""
-    servers = script.requests.servers
-    update = script.update_until_success(servers)
-    if update is not None and update.node is not None and update.node in servers:
-        return update.node
-    return script.rng.choice(servers)
