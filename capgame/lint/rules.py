@@ -35,6 +35,7 @@ from capgame.lint.variations import (
     delayed_trial,
     fixed_timing_trials,
     idle_trials,
+    is_forewarned,
     latest_page_time,
     opening_move_trials,
     other_night_trials,
@@ -193,10 +194,6 @@ def _needs_idle_loss(level: Level, outcomes: TrialOutcomes) -> str:
     return tr("lint.skip-idle-wins") if all(outcomes[trial].won for trial in idle_trials(level)) else ""
 
 
-def _needs_surprise(level: Level, _: TrialOutcomes) -> str:
-    return tr("forecast.skip-planned") if reveals_night(level) else ""
-
-
 def _needs_causes(level: Level, _: TrialOutcomes) -> str:
     return "" if level.causes else tr("lint.skip-no-causes")
 
@@ -282,7 +279,8 @@ def _judge_reference_run(level: Level, play: Play, outcome: TrialOutcome) -> Ite
         tried = _label_with_cause(level, play, tr("linter.the-reference-play"))
         yield finding_for_run(level, "winnable", tried, outcome, where=play.where)
     for at, move in timed_moves(level, play):
-        if latest_page_time(level, at, play.seed) is None:  # a move at the page's instant is fair: the clock pauses
+        # A move at the page's instant is fair: the clock pauses.
+        if latest_page_time(level, at, play.seed) is None and not is_forewarned(level, at, play.seed):
             happened = tr("linter.before-page")
             yield LintFinding("winnable", play.where, tr("linter.reference-move", line=move.line), happened)
 
@@ -293,29 +291,35 @@ def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:
 
 def delayed_reference_trials(level: Level) -> list[RunChoices]:
     """Return the reference with a slow player's timing, for each cause where all moves still fit in the shift."""
-    if reveals_night(level):
-        return []
-    return [
-        delayed_trial(level, play) for play in _reference_per_cause(level) if not _move_delayed_past_end(level, play)
-    ]
+    return [trial for play in _reference_per_cause(level) for trial in _slow_plays(level, play)]
+
+
+def _slow_plays(level: Level, play: Play) -> list[RunChoices]:
+    """Return the play of a slow player who plans from the forecast, and of one who doesn't. One of them must win."""
+    ways = (True,) if reveals_night(level) else (True, False)
+    in_time = (way for way in ways if not _move_delayed_past_end(level, play, plans_ahead=way))
+    return [*dict.fromkeys(delayed_trial(level, play, plans_ahead=way) for way in in_time)]
 
 
 def _judge_in_time(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding]:
-    for play in () if reveals_night(level) else _reference_per_cause(level):
+    is_note = reveals_night(level)
+    for play in _reference_per_cause(level):
         tried = tr(
             "linter.answering-late",
             play=_label_with_cause(level, play, tr("linter.the-reference")),
             late=format_duration(REACTION_TIME_US),
         )
-        if move := _move_delayed_past_end(level, play):
-            yield LintFinding("in-time", play.where, tried, tr("linter.after-shift", move=move))
-        elif winning_reference(level, outcomes) and not outcomes[delayed_trial(level, play)].won:
-            yield finding_for_run(level, "in-time", tried, outcomes[delayed_trial(level, play)], where=play.where)
+        if not (trials := _slow_plays(level, play)):
+            move = _move_delayed_past_end(level, play, plans_ahead=True)
+            yield LintFinding("in-time", play.where, tried, tr("linter.after-shift", move=move), is_note=is_note)
+        elif winning_reference(level, outcomes) and not any(outcomes[trial].won for trial in trials):
+            yield finding_for_run(level, "in-time", tried, outcomes[trials[0]], where=play.where, note=is_note)
 
 
-def _move_delayed_past_end(level: Level, play: Play) -> str:
+def _move_delayed_past_end(level: Level, play: Play, *, plans_ahead: bool) -> str:
     """Return the first delayed move that falls after the end of the shift, or ""."""
-    return next((move.line for move in delayed_moves(level, play) if (move.at or 0) >= level.duration_us), "")
+    moves = delayed_moves(level, play, plans_ahead=plans_ahead)
+    return next((move.line for move in moves if (move.at or 0) >= level.duration_us), "")
 
 
 def _loss_trials(level: Level, _: TrialOutcomes) -> Iterable[RunChoices]:
@@ -391,9 +395,10 @@ def _judge_causes(level: Level, outcomes: TrialOutcomes) -> Iterable[LintFinding
         return
     is_planned = reveals_night(level)  # then there is nothing to diagnose, and the stars tell the plans apart
     for name, trials in cause_blind_trials(level, play).items():
-        if all(outcomes[trial].won and (not is_planned or outcomes[trial].result.stars == 3) for trial in trials):
+        if all(outcomes[trial].won for trial in trials):
+            is_note = is_planned and any(outcomes[trial].result.stars < 3 for trial in trials)
             tried = tr("lint.one-answer", cause=name) if name else tr("lint.all-answers")
-            yield LintFinding("causes", play.where, tried, tr("lint.wins-with-every-cause"))
+            yield LintFinding("causes", play.where, tried, tr("lint.wins-with-every-cause"), is_note=is_note)
     first_pages = {
         tuple(call.says for call in page_calls(force_cause(level, cause.name))[:1]) for cause in level.causes
     }
@@ -529,7 +534,7 @@ LINT_RULES = (
         _late_trials,
         _judge_in_time,
         tr_lazy("linter.in-time-advice"),
-        requirements=(_needs_surprise, _needs_winning_reference),
+        requirements=(_needs_winning_reference,),
     ),
     LintRule(
         "left-alone",

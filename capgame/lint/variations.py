@@ -12,9 +12,10 @@ from itertools import islice
 
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
+from capgame.levels.forecast import forecast_at, is_foretold
 from capgame.levels.level import Level
 from capgame.levels.nights import NIGHT_SEEDS, cause_for_seed, draw_night, resolve_play, seeds_with_cause
-from capgame.levels.paging import console_opens_at, page_times
+from capgame.levels.paging import console_opens_at, fault_page_time, page_times
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.sections.plays import Play
 from capgame.moves import Move, MoveKind
@@ -28,6 +29,7 @@ from capgame.values.units import SECOND_US, format_duration
 PLAN_LESSON = ("plan",)
 
 REACTION_TIME_US = 8 * SECOND_US  # the time that a person needs to read a page, decide and type
+PLANNING_SLACK_US = 3 * SECOND_US
 OTHER_NIGHTS = 10
 
 
@@ -47,16 +49,37 @@ def latest_page_time(level: Level, at: int, seed: str = "") -> int | None:
     return max((page_time for page_time in page_times(draw_night(level, seed)) if page_time <= at), default=None)
 
 
-def delayed_moves(level: Level, play: Play) -> list[Move]:
+def is_forewarned(level: Level, at: int, seed: str = "") -> bool:
+    """Return whether the forecast at this time has a fault or a crowd that a move could answer."""
+    forecast = forecast_at(draw_night(level, seed), at)
+    return bool(forecast.faults or forecast.crowds)
+
+
+def _can_be_planned(night: Level, page: int, move: Move) -> bool:
+    """Return whether the move's page brought no news, or the move meets the start or end of a foretold fault."""
+    if not night.forecast:
+        return False
+    foretold = [fault for fault in night.faults if is_foretold(night, fault, min(page, fault.at) - 1)]
+    surprises = (fault for fault in night.faults if fault not in foretold)
+    if not any(page - REACTION_TIME_US <= fault.at <= page or fault_page_time(fault) == page for fault in surprises):
+        return True
+    times = (at for fault in foretold for at in (fault.at, fault.at + (fault.for_us or 0)))
+    return any(abs((move.at or 0) + move.row.takes_us - at) <= PLANNING_SLACK_US for at in times)
+
+
+def delayed_moves(level: Level, play: Play, *, plans_ahead: bool = False) -> list[Move]:
     """Delay each page's moves together, so that the first comes at least `REACTION_TIME_US` after the page.
 
     Moves before the first page keep their times. A recovery that the delay would push past the end of the shift keeps
-    its time too, and so does an undo: they respond to the heal, which comes no later for a slow player.
+    its time too, and so does an undo: they respond to the heal, which comes no later for a slow player. With
+    `plans_ahead`, so do the moves that answer the forecast.
     """
     delays: dict[int | None, int] = {None: 0}
     moved: list[Move] = []
     for at, move in timed_moves(level, play):
         page = latest_page_time(level, at, play.seed)
+        if page is not None and plans_ahead and _can_be_planned(draw_night(level, play.seed), page, move):
+            page = None
         if page is not None:
             delays.setdefault(page, max(0, page + REACTION_TIME_US - at))
         follows_heal = (move.row.recovers or move.row.undoes) and bool(moved) and (moved[-1].at or 0) <= at
@@ -65,9 +88,12 @@ def delayed_moves(level: Level, play: Play) -> list[Move]:
     return sorted(moved, key=lambda move: move.at or 0)
 
 
-def delayed_trial(level: Level, play: Play) -> RunChoices:
+def delayed_trial(level: Level, play: Play, *, plans_ahead: bool = False) -> RunChoices:
     """Return the play as a slow player would play it."""
-    return replace(trial_of_play(level, play), moves=tuple(move.line for move in delayed_moves(level, play)))
+    return replace(
+        trial_of_play(level, play),
+        moves=tuple(move.line for move in delayed_moves(level, play, plans_ahead=plans_ahead)),
+    )
 
 
 def other_night_trials(level: Level, play: Play) -> list[RunChoices]:

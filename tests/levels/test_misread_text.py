@@ -186,3 +186,22 @@ def test_a_markdown_fence_is_named(before, after, tmp_path):
     for read in readers:
         with pytest.raises(BadInput, match=tr("errors.fence")):
             read()
+
+
+@pytest.mark.parametrize(
+    ("line", "named"),
+    [
+        ("story: 'L'hiver est long.'", "apostrophe"),
+        ("faults: [{say: 'The nodes' disks', at: 1s}]", "apostrophe"),
+        ("faults:\n  – {at: 4s, crash: n1}", "en dash"),
+    ],
+)
+def test_a_character_that_breaks_the_syntax_is_named(line, named):
+    with pytest.raises(BadInput, match=named):
+        load_text(f"capgame: 1\n{line}\nid: night\n")
+
+
+def test_sound_quotes_and_a_dash_in_a_story_are_not_blamed_for_another_mistake():
+    with pytest.raises(BadInput) as error:
+        load_text("capgame: 1\nstory: |\n  – Hello.\nhints: ['it''s', 'b'] ]\n")
+    assert not any(word in str(error.value) for word in ("apostrophe", "en dash"))

@@ -41,17 +41,15 @@ FINDING_INDENT = 20  # the width of the rule and verdict columns
 
 
 def report_lines(report: LintReport) -> Iterator[str]:
-    """Yield a level's report: one line per rule, and under each finding the command that reproduces it."""
+    """Yield a level's report: the findings with their commands, the notes, and the passed and skipped rules."""
     suffix = f" ({report.path})" if report.path != report.name else ""
     yield errors.sanitize(punctuate("{}: {}", report.name + suffix, _verdict_text(report)))
-    for rule in report.rules:
-        findings = [finding for finding in report.findings if finding.rule == rule]
-        if rule in report.skipped:
-            yield from _wrap_beside(tr("pages.lint-skipped", rule=rule), report.skipped[rule])
-        elif not findings:
-            yield tr("pages.lint-ok", rule=rule)
-        for finding in findings:
-            yield from _finding_lines(finding, report.path)
+    for finding in sorted(report.findings, key=lambda finding: finding.is_note):
+        yield from _finding_lines(finding, report.path)
+    reported = {finding.rule for finding in report.findings} | set(report.skipped)
+    yield from (tr("pages.lint-ok", rule=rule) for rule in report.rules if rule not in reported)
+    if report.skipped:
+        yield from _wrap_beside(f"  {pad(tr('pages.lint-skipped'), 10)}  ", ", ".join(report.skipped))
     if report.nights:
         yield from _wrap_beside(f"  {'nights':10}  ", str(report.nights))
 

@@ -25,6 +25,7 @@ _PROSE = re.compile(
 )
 # Joiners and direction marks are part of the text after an emoji or a letter of another script.
 _INVISIBLE = re.compile("[\u00ad\u200b\u2060-\u2064]|(?<![^ -~])[\u200c-\u200f\u202a-\u202e\u2066-\u2069]")
+_BULLET = re.compile(r"^ *[\u2010-\u2015\u2212\u2022](?= )")
 _ANYWHERE = re.compile(f"[\uff01-\uff5e、{_SPACES}]")
 
 
@@ -39,6 +40,8 @@ def find_lookalikes(text: str, name: str, faulty_lines: Collection[int]) -> Iter
             yield describe_invisible(match[0], f"{name}:{number}:{match.end()}")
         elif match := LOOKALIKE_BESIDE_KEY.search(suspect.partition("#")[0]):
             yield describe_lookalike(match[0][-1], match[1] or "", f"{name}:{number}:{match.end()}")
+        elif match := _BULLET.match(suspect):
+            yield describe_lookalike(match[0][-1], "", f"{name}:{number}:{match.end()}")
         elif number in faulty_lines and (match := _ANYWHERE.search(line)) and line[: match.start()].isascii():
             yield describe_lookalike(match[0], line[: match.start()].strip(), f"{name}:{number}:{match.end()}")
 
@@ -53,5 +56,6 @@ def describe_lookalike(character: str, before: str, where: str) -> Problem:
         expected = tr("loader.plain-space") if before else tr("loader.indent")
         return Problem(tr("loader.no-break-space"), before, expected, tr("loader.retype"), where)
     plain = unicodedata.normalize("NFKC", character).replace("、", ",").replace(":", ": ")
+    plain = "-" if _BULLET.match(f"{character} ") else plain
     complaint = tr("loader.lookalike", code=f"U+{ord(character):04X}", name=unicodedata.name(character).lower())
     return Problem("character", "", complaint, tr("loader.type-instead", plain=repr(plain)), where, missing=True)

@@ -18,6 +18,7 @@ _FLOW_VALUE = re.compile(r"(?P<key>[\w.~-]+): +(?P<value>[^\s'\"{].*?)(?= *(?:, 
 _LIST_ITEM = re.compile(r"^ *(?:- +)+(?P<value>[^\s'\"{-].*?) *$")
 _NEEDS_QUOTES = re.compile(r"^[*&!\[\]{}%@`|>?]|[|~\[]|-/|->|: ")
 _CUT_OPERATOR = re.compile(r"[|~]|-/|->")
+_WITH_APOSTROPHE = re.compile(r"(?:: |- |[\[,] ?)'((?:[^']|'')*+(?<=\w)'(?! *(?:[,}\]#:]|$)).*?)'(?= *(?:[,}\]#]|$))")
 _CUT_KEYS = ("cut", "partition", "link")
 
 
@@ -31,6 +32,12 @@ def quoting_advice(line: str, column: int) -> str:
         return _advice_if_misread(f"{key}: ", value)
     item = _LIST_ITEM.match(line)
     return _advice_if_misread("- ", item["value"]) if item else ""
+
+
+def apostrophe_advice(line: str) -> str:
+    """Return advice for a text in single quotes that an apostrophe ends early, or ""."""
+    match = _WITH_APOSTROPHE.search(line)
+    return tr("loader.use-double-quotes", text=double_quote(match[1].replace("''", "'"))) if match else ""
 
 
 def _advice_if_misread(head: str, value: str) -> str:

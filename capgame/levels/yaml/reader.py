@@ -34,7 +34,7 @@ from capgame.errors import BadInput, Notice, Problem, close_matches, shorten
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.yaml.indentation import find_misaligned_line, indentation
 from capgame.levels.yaml.lookalikes import LOOKALIKE_BESIDE_KEY, describe_invisible, describe_lookalike, find_lookalikes
-from capgame.levels.yaml.quoting import quoting_advice
+from capgame.levels.yaml.quoting import apostrophe_advice, quoting_advice
 from capgame.levels.yaml.tree import (
     FILE_BYTES_MAX,
     FilePosition,
@@ -281,6 +281,8 @@ class YamlTreeBuilder:
         at = error.problem_mark or error.context_mark
         mark = FilePosition(at.line + 1, at.column + 1) if at else FilePosition(1, 1)
         reason = str(error.problem or error.context or tr("loader.unreadable"))
+        if advice := apostrophe_advice(line := self._line_at(mark)):
+            self._fail(mark, "YAML", line.strip(), tr("loader.parsed", why=tr("loader.apostrophe")), advice)
         if lines := find_misaligned_line(self._lines, mark.line):
             self._fail_on_indentation(*lines)
         advice = self._quoting_advice(mark) or tr("loader.syntax-advice")
