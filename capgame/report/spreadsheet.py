@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import groupby
 from statistics import median_low
 
 from capgame.errors import sanitize
@@ -138,7 +137,10 @@ class SweepSummary:
 
 def summarize_sweep(runs: Sequence[SweepResult]) -> Iterator[SweepSummary]:
     """Yield a summary for each setting that has at least one result."""
-    for setting, nights in groupby(runs, key=_setting_key):
+    by_setting: dict[tuple[str, ...], list[SweepResult]] = {}
+    for run in runs:  # a play's strategy may change from night to night
+        by_setting.setdefault(_setting_key(run), []).append(run)
+    for setting, nights in by_setting.items():
         results = [run.result for run in nights if run.result is not None]
         if results:
             scores = [result.score for result in results]

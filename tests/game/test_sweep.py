@@ -6,6 +6,7 @@ import csv
 from pathlib import Path
 
 import pytest
+from command import capgame
 from quotes import QuotableText, is_not, quote, refusal
 from results import make_result
 
@@ -100,3 +101,11 @@ def test_lost_sweep_run_is_reported_with_its_knobs_and_exit_code_3(
 
 def test_csv_cell_that_looks_like_a_formula_is_escaped() -> None:
     assert csv_line(["=1+1", "a,b", -0.5]) == '\'=1+1,"a,b",-0.5\n'
+
+
+@pytest.mark.slow
+def test_a_play_whose_strategy_depends_on_the_night_has_one_row_for_each_strategy():
+    lines = capgame("sweep", "rain-or-shine", "--play=reference", "--seeds=4", "--jobs=1").stdout.splitlines()
+    rows = [line.split() for line in lines if line.startswith("rain-or-shine")]
+    assert 1 < len(rows) == len({row[1] for row in rows})
+    assert sum(int(row[4]) for row in rows) == 4
