@@ -3,21 +3,28 @@
 from __future__ import annotations
 
 import argparse
+import os
+import sys
+from contextlib import suppress
+from pathlib import Path
 from statistics import median_low
+from typing import Any
 
 from capgame.cli import arguments
 from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_json, print_table
 from capgame.cli.progress import DelayedProgressBar, ProgressStatus
 from capgame.cli.run_options import make_pool
-from capgame.errors import SimulationError
+from capgame.errors import BadInput, Problem, SimulationError, describe_os_error, sanitize
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import join_names, join_sentences, tr
+from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block
 from capgame.lint.promises import THIRD_STAR_MIN
 from capgame.render.text import to_printable, wrap
 from capgame.report.frontier_chart import searched_frontier_svg
 from capgame.report.text import format_fraction
+from capgame.runtime.files import unused_path, write_atomically
 from capgame.runtime.named_files import write_text
 from capgame.search.frontier import (
     DEFAULT_RUNS,
@@ -25,11 +32,14 @@ from capgame.search.frontier import (
     FoundPlay,
     SearchedPlay,
     SearchResult,
+    best_play_keys,
     expected_runs,
     proposed_keys,
     search_frontier,
 )
+from capgame.search.messages import describe_best, describe_obstacle, describe_play
 from capgame.search.targets import Obstacle, Targets
+from capgame.search.writing import require_editable, with_play
 from capgame.trials.outcome import TrialOutcome
 
 FORMAT = "capgame-frontier-search-1"
@@ -38,31 +48,92 @@ SEEDS_MAX = 100
 
 
 def run_search(level: Level, options: argparse.Namespace) -> int:
-    """Return 70 if a run crashed; the others are still reported."""
+    """Return 70 if a run crashed; the others are still reported. Return 1 if `--write` gives no clean level."""
     budget = arguments.parse_count("--runs", options.runs, DEFAULT_RUNS, RUNS_MAX, tr("cli.in-digits"))
     seed_count = arguments.parse_count("--seeds", options.seeds, DEFAULT_SEEDS, SEEDS_MAX, tr("cli.in-digits"))
     expected = expected_runs(level, budget, seed_count)
-    status = ProgressStatus()
+    original = _read_for_writing(level) if options.write else None
+    status, result = ProgressStatus(), None
+    best: list[SearchedPlay] = []
 
     def show_progress(runs: int) -> None:
         status.update(tr("search.progress", level=level.id, runs=runs, most=expected), min(1, runs / expected))
 
-    with make_pool(options) as pool, DelayedProgressBar(status.text, status.fraction):
+    def show_best(play: SearchedPlay) -> None:
+        best.append(play)
+        if options.write or sys.stderr.isatty():
+            print_error(sanitize(describe_best(play)))
+
+    with suppress(KeyboardInterrupt), make_pool(options) as pool, DelayedProgressBar(status.text, status.fraction):
         result = search_frontier(
-            level, pool, seed=options.seed or "", budget=budget, seed_count=seed_count, on_progress=show_progress
+            level,
+            pool,
+            seed=options.seed or "",
+            budget=budget,
+            seed_count=seed_count,
+            on_progress=show_progress,
+            on_best=show_best,
+            writes=options.write,
         )
+    if result is None:
+        _keep_best(level, best[-1] if best else None, original, as_json=options.json)
+        return arguments.EXIT_INTERRUPTED
     if options.svg is not None:
         write_text(options.svg, "--svg", [searched_frontier_svg(level, result)])
     if options.json:
         print_json(_document(level, result))
     else:
-        _print_text(level, result)
+        _print_text(level, result, writes=options.write)
     for crash in result.crashes:
         print_error(crash)
-    return SimulationError.exit_code if result.crashes else 0
+    if original is not None:
+        _write(level, original, result.text)
+    if result.crashes:
+        return SimulationError.exit_code
+    return 1 if options.write and (result.unmet or not result.text) else 0
 
 
-def _print_text(level: Level, result: SearchResult) -> None:
+def _read_for_writing(level: Level) -> bytes:
+    if level.shipped or not (Path(level.path).is_file() and os.access(level.path, os.W_OK)):
+        raise BadInput(Problem("--write", "", tr("search.needs-own-file", level=level.id), missing=True))
+    require_editable(level)
+    return Path(level.path).read_bytes()
+
+
+def _write(level: Level, original: bytes, text: str) -> None:
+    """If the author has changed the file meanwhile, the result goes beside it."""
+    path = Path(level.path)
+    if not text:
+        print_error(tr("search.unchanged", file=sanitize(level.path)))
+        return
+    try:
+        is_same = path.exists() and path.read_bytes() == original
+        path = path if is_same else unused_path(path.with_name(f"{path.name}.found"))
+        write_atomically(path, EncodedText.of(original).spelled(text))
+    except OSError as error:
+        raise BadInput(Problem("--write", str(path), tr("errors.a-writable-file"), describe_os_error(error))) from None
+    print_error(tr("search.wrote" if is_same else "search.wrote-beside", file=sanitize(str(path))))
+
+
+def _keep_best(level: Level, best: SearchedPlay | None, original: bytes | None, *, as_json: bool) -> None:
+    if best is None:
+        print_error(tr("search.nothing-yet"))
+        return
+    print_error(tr("search.interrupted"))
+    if as_json:
+        print_json({"format": FORMAT, "level": level.id, "interrupted": True, "best": _searched_document(best)})
+    else:
+        _print_keys({"plays": [best_play_keys(level, best)]})
+    if original is not None:
+        _write(level, original, with_play(level, best_play_keys(level, best)))
+
+
+def _print_keys(keys: dict[str, Any]) -> None:
+    for line in format_block(keys):
+        print(to_printable(line))
+
+
+def _print_text(level: Level, result: SearchResult, *, writes: bool) -> None:
     tried = "search.tried-all" if result.exhausted else "search.tried"
     _print_paragraph(
         tr(tried, count=result.runs, budget=result.budget, seed=result.seeds[0]),
@@ -81,12 +152,11 @@ def _print_text(level: Level, result: SearchResult) -> None:
     print()
     if shortcut := result.shortcut:
         lesson = join_names(level.lesson.without, "or")
-        _print_paragraph(tr("search.shortcut", lesson=lesson, play=_describe(shortcut), score=shortcut.result.score))
+        _print_paragraph(
+            tr("search.shortcut", lesson=lesson, play=describe_play(shortcut), score=shortcut.result.score)
+        )
     if isinstance(result.targets, Obstacle):
-        idle = (play for play in result.plays if not play.moves and not play.knobs)
-        strongest = max(idle, key=lambda play: play.median_score, default=None)
-        reason = tr(f"search.obstacle-{result.targets}", offer=strongest.offer if strongest else "")
-        _print_paragraph(tr("search.no-targets"), reason)
+        _print_paragraph("" if writes else tr("search.no-targets"), describe_obstacle(level, result))
     else:
         offers = join_names(result.targets.winning_offers)
         _print_paragraph(
@@ -96,9 +166,10 @@ def _print_text(level: Level, result: SearchResult) -> None:
             _print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
         if (third := result.targets.stars[1]) < THIRD_STAR_MIN:
             _print_paragraph(f"stars: {tr('linter.cheap-stars', third=third)}")
-        _print_paragraph(tr("search.paste"))
-    for line in format_block(proposed_keys(level, result.targets, result.plays)):
-        print(to_printable(line))
+        if not writes:
+            _print_paragraph(tr("search.paste"))
+    keys = proposed_keys(level, result.targets, result.plays)
+    _print_keys({key: value for key, value in keys.items() if key == "score" or not writes})
 
 
 def _print_paragraph(*sentences: str) -> None:
@@ -114,12 +185,8 @@ def _row(play: FoundPlay) -> tuple[str, ...]:
         format_fraction(play.median_uptime),
         format_fraction(play.median_correctness),
         _wrong_answers(play),
-        _describe(play),
+        describe_play(play),
     )
-
-
-def _describe(play: FoundPlay | SearchedPlay) -> str:
-    return ", ".join([play.offer, *(f"{name}={value}" for name, value in play.knobs), *play.moves])
 
 
 def _wrong_answers(play: FoundPlay) -> str:

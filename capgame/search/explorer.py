@@ -16,7 +16,7 @@ The rounds don't depend on the number of workers, so the result doesn't either.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from functools import lru_cache
 from itertools import islice, zip_longest
 from typing import NamedTuple
@@ -46,7 +46,10 @@ class _Proposal(NamedTuple):
 class Explorer:
     """One search on one night. `measured` holds every play that ran, in the order tried."""
 
-    def __init__(self, space: PlaySpace, runner: Runner, seed: str) -> None:
+    def __init__(
+        self, space: PlaySpace, runner: Runner, seed: str, on_best: Callable[[Candidate], None] = lambda _play: None
+    ) -> None:
+        self._on_best = on_best
         self._space = space
         self._planner = Planner(space, find_anchors(space.level, seed))
         self._runner = runner
@@ -84,6 +87,12 @@ class Explorer:
             batch = self._propose(number)
         self.exhausted = not batch
 
+    @property
+    def _best(self) -> Candidate | None:
+        """The play with the highest score so far, by the level's promises."""
+        plays = (play for play, outcome in self.measured.items() if not outcome.refused_moves)
+        return max(plays, key=lambda play: (self.measured[play].score, self._value(play)), default=None)
+
     def _try(self, batch: list[_Proposal], budget: int) -> None:
         self._measure([variation.play for _, variation in batch], budget)
         ran = [proposal for proposal in batch if proposal.variation.play in self.measured]
@@ -105,7 +114,10 @@ class Explorer:
     def _measure(self, plays: Iterable[Candidate], budget: int) -> None:
         new = [play for play in dict.fromkeys(plays) if play not in self.measured][: max(0, budget - self._runner.runs)]
         by_choices = {self._space.choices(play, self._seed): play for play in new}
+        earlier = self._best
         self.measured |= {by_choices[choices]: result for choices, result in self._runner.measure(by_choices).items()}
+        if (best := self._best) is not None and best != earlier:
+            self._on_best(best)
 
     def _compensated(self, parent: Candidate, play: Candidate) -> Candidate:
         """Return the play with compensation, or as it is if even perfect correctness would not beat its parent."""

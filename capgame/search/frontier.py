@@ -26,8 +26,9 @@ from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.lint.variations import OTHER_NIGHTS, PLAN_LESSON, reference_play
 from capgame.runtime.pools.base import Pool
 from capgame.search.explorer import Explorer, unbeaten
-from capgame.search.targets import Obstacle, Targets, best_play
+from capgame.search.targets import Obstacle, Targets, best_play, propose_targets
 from capgame.search.tuning import Tuner, score_keys, written_choices
+from capgame.search.writing import own_play_names, with_proposal, written_promises
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.runner import Runner
 from capgame.trials.space import Candidate, PlaySpace
@@ -37,6 +38,7 @@ from capgame.values.seed import canonical_seed
 DEFAULT_RUNS = 240
 DEFAULT_SEEDS = 5
 LINT_ROUNDS_MAX = 3
+UNFINISHED_PLAY = "found so far"
 SHORTCUT_SHARE = 0.25  # of the budget; these runs are extra
 FRONTIER_PLAYS_MAX = 8  # neighbours on a long frontier differ by a second, which tells an author nothing
 
@@ -94,6 +96,7 @@ class SearchResult:
     crashes: tuple[str, ...]
     unmet: tuple[LintFinding, ...]  # what the lint finds once the targets and plays are pasted
     shortcut: SearchedPlay | None = None  # earns the level's three stars without its lesson
+    text: str = ""  # for `--write`: the level with the targets and plays, if there are targets
 
 
 def search_frontier(
@@ -104,20 +107,29 @@ def search_frontier(
     budget: int = DEFAULT_RUNS,
     seed_count: int = DEFAULT_SEEDS,
     on_progress: Callable[[int], None] = lambda _runs: None,
+    on_best: Callable[[SearchedPlay], None] = lambda _play: None,
+    writes: bool = False,
 ) -> SearchResult:
-    """Search with at most `budget` runs, but at least one for each offer. Raises BadInput for an invalid seed."""
+    """Search with at most `budget` runs, but at least one for each offer. Raises BadInput for an invalid seed.
+
+    With `writes`, the author's promises and plays stay, and the result has the new text.
+    """
     seed = configure_run(level, seed=seed).seed
     others = [other for other in sweep_seeds(level, seed_count) if canonical_seed(other) != canonical_seed(seed)]
     seeds = (seed, *others)[:seed_count]
     space = PlaySpace(level, seed)
     runner = Runner(level, pool, on_progress)
-    explorer = Explorer(space, runner, seed)
+
+    def searched(play: Candidate) -> SearchedPlay:
+        return SearchedPlay(play.offer, play.knobs, space.script(play), explorer.measured[play])
+
+    explorer: Explorer = Explorer(space, runner, seed, lambda play: on_best(searched(play)))
     explorer.explore(budget)
     search_runs = runner.runs
 
     measured = {play: result for play, result in explorer.measured.items() if not result.refused_moves}
     frontier = unbeaten(measured, (play for play in measured if measured[play].keeps_contracts))
-    points = tuple(SearchedPlay(play.offer, play.knobs, space.script(play), measured[play]) for play in frontier)
+    points = tuple(map(searched, frontier))
     tried = {space.choices(play, ""): result for play, result in measured.items()}
     tuner = Tuner(level, runner, seeds)
     tuner.confirm(space.choices(play, "") for play in _spread(frontier, measured))
@@ -128,23 +140,28 @@ def search_frontier(
     )
     if own_reference := reference_play(level):  # the author may know a better play than the search finds
         tuner.confirm([written_choices(level, own_reference)])
+    if writes:
+        _keep_written(level, tuner)
     targets = _targets(level, tuner, varied=len(explorer.measured) > len(level.offers))
     on_frontier = [space.choices(play, "") for play in frontier]
     plays = _found_plays(level, runner, tuner, targets, on_frontier)
     unmet: list[LintFinding] = []
+    text = ""
     for _ in range(LINT_ROUNDS_MAX):
         if isinstance(targets, Obstacle):
             break
         tuner.confirm(_best_by_offer(tried, targets.promises))  # other promises favour other plays
         targets = _targets(level, tuner)
         plays = _found_plays(level, runner, tuner, targets, on_frontier)
-        unmet = _lint_with(level, proposed_keys(level, targets, plays), pool)
+        keys = proposed_keys(level, targets, plays)
+        text = with_proposal(level, targets, keys["plays"]) if writes and isinstance(targets, Targets) else ""
+        unmet = _lint_with(level, text or replace_keys(level.source, keys), pool)
         if not _learn_from(unmet, level, tuner):
             break
     shortcut = find_shortcut(level, runner, seed, measured, int(SHORTCUT_SHARE * budget))
     crashes = tuple(map(str, runner.crashes))
     return SearchResult(
-        seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet), shortcut
+        seeds, budget, search_runs, explorer.exhausted, points, plays, targets, crashes, tuple(unmet), shortcut, text
     )
 
 
@@ -179,18 +196,24 @@ def find_shortcut(
 
 def proposed_keys(level: Level, targets: Targets | Obstacle, plays: Sequence[FoundPlay]) -> dict[str, Any]:
     """Return the top-level keys that replace the level's own."""
-    rows = (
-        {
-            "name": play.name,
-            "strategy": play.offer,
-            "knobs": dict(play.knobs),
-            "moves": [*play.moves],
-            "expect": [*play.expect],
-        }
-        for play in plays
-    )
     score = {"score": score_keys(level, targets)} if isinstance(targets, Targets) else {}
-    return {**score, "plays": [{key: value for key, value in row.items() if value} for row in rows]}
+    return {**score, "plays": [_play_keys(play.name, play, expect=[*play.expect]) for play in plays]}
+
+
+def best_play_keys(level: Level, play: SearchedPlay) -> dict[str, Any]:
+    """Return an entry of `plays` for the best play of an unfinished search."""
+    seed = play.result.result.seed
+    other_seed = "" if canonical_seed(seed) == canonical_seed(level.seed) else seed
+    return _play_keys(UNFINISHED_PLAY, play, seed=other_seed, expect=[_claim(play.result.stars)])
+
+
+def _play_keys(name: str, play: FoundPlay | SearchedPlay, **others: object) -> dict[str, Any]:
+    keys = {"name": name, "strategy": play.offer, "knobs": dict(play.knobs), "moves": [*play.moves], **others}
+    return {key: value for key, value in keys.items() if value}
+
+
+def _claim(stars: int) -> str:
+    return f"stars is {stars}" if stars else "outcome is lost"
 
 
 def expected_runs(level: Level, budget: int, seed_count: int) -> int:
@@ -225,7 +248,26 @@ def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOut
     return taken
 
 
+def _keep_written(level: Level, tuner: Tuner) -> None:
+    tuner.kept_promises, own = written_promises(level), own_play_names(level)
+    if (reference := reference_play(level)) and reference.name in own:
+        tuner.kept_reference = written_choices(level, reference)
+    tuner.confirm(written_choices(level, play) for play in level.plays if play.name.startswith(UNFINISHED_PLAY))
+
+
 def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:
+    """Kept promises may let an offer win unattended. It is for the lint to say whether the level allows that."""
+    targets = _separating_targets(level, tuner, varied=varied)
+    if isinstance(targets, Targets) or not tuner.kept_promises:
+        return targets
+    targets = tuner.propose([])
+    if isinstance(targets, Obstacle) and tuner.kept_reference:
+        targets = propose_targets([*tuner.plays.values()], Promises.of_level(level), [], kept=tuner.kept_promises)
+        return Obstacle.REFERENCE_LOSES if isinstance(targets, Targets) else targets
+    return targets
+
+
+def _separating_targets(level: Level, tuner: Tuner, *, varied: bool) -> Targets | Obstacle:
     if level.products:
         return Obstacle.SEVERAL_PRODUCTS
     idle = sorted(filter(_is_idle, tuner.plays), key=lambda play: tuner.plays[play].nights[0].balance)
@@ -246,9 +288,9 @@ def _separates_wins(targets: Targets | Obstacle) -> bool:
     return isinstance(targets, Targets) and targets.stars[1] >= THIRD_STAR_MIN
 
 
-def _lint_with(level: Level, keys: Mapping[str, Any], pool: Pool) -> list[LintFinding]:
+def _lint_with(level: Level, text: str, pool: Pool) -> list[LintFinding]:
     try:
-        report = lint_level(load_text(replace_keys(level.source, keys), level.path), pool, OutcomeCache(None))
+        report = lint_level(load_text(text, level.path), pool, OutcomeCache(None))
     except BadInput as error:
         return schema_findings(error)
     return [finding for finding in report.findings if not finding.is_note]
@@ -277,7 +319,7 @@ def _found_plays(
     found = []
     for play, night in own_nights.items():
         stars = targets.stars_for(night) if isinstance(targets, Targets) else night.stars
-        expect = (f"stars is {stars}" if stars else "outcome is lost",)
+        expect = (_claim(stars),)
         nights = tuner.plays[play].nights
         found.append(FoundPlay(names[play], play.offer, play.knobs, play.moves, play in frontier, nights, expect))
     return tuple(found)

@@ -6,14 +6,14 @@ The level's own stay if they are only short of room for luck, so that a search a
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from itertools import product
 from typing import NamedTuple
 
 from capgame.game.headless import RunChoices
-from capgame.lint.promises import LOWEST_THRESHOLD, SHARES, STAR_STEP, Promises
+from capgame.lint.promises import LOWEST_THRESHOLD, PROMISE_NAMES, SHARES, STAR_STEP, Promises
 from capgame.lint.rules import GOOD_NIGHTS_MIN
 from capgame.lint.variations import OTHER_NIGHTS
 from capgame.trials.outcome import TrialOutcome
@@ -62,6 +62,8 @@ class Obstacle(StrEnum):
     NOTHING_TO_VARY = "nothing-to-vary"
     CONTRACT_BROKEN = "contract-broken"
     IDLE_AS_GOOD = "idle-as-good"
+    PROMISE_UNMET = "promise-unmet"  # this and the next only where the author's promises are kept
+    REFERENCE_LOSES = "reference-loses"
 
 
 class _Rating(NamedTuple):
@@ -78,15 +80,23 @@ class _Rating(NamedTuple):
 
 
 def propose_targets(
-    plays: Sequence[ConfirmedPlay], current: Promises, idle: Sequence[TrialOutcome], tricks: Sequence[TrialOutcome] = ()
+    plays: Sequence[ConfirmedPlay],
+    current: Promises,
+    idle: Sequence[TrialOutcome],
+    tricks: Sequence[TrialOutcome] = (),
+    kept: Collection[str] = (),
 ) -> Targets | Obstacle:
-    """Return targets with which one of the plays wins, and `idle` lose. So do `tricks`, if possible."""
+    """Return targets with which one of the plays wins, and `idle` lose. So do `tricks`, if possible.
+
+    The promises that `kept` names stay as they are.
+    """
     if plays and not any(all(night.keeps_contracts for night in play.nights) for play in plays):
         return Obstacle.CONTRACT_BROKEN
-    grid = (Promises(*pair) for pair in product((current.uptime, *SHARES), (current.correctness, *SHARES)))
+    shares = ((getattr(current, name), *(() if name in kept else SHARES)) for name in PROMISE_NAMES)
+    grid = (Promises(*pair) for pair in product(*shares))
     rated = [rated for promises in grid if (rated := _rate(promises, current, plays, idle, tricks))]
     if not rated:
-        return Obstacle.IDLE_AS_GOOD
+        return Obstacle.PROMISE_UNMET if kept and not idle else Obstacle.IDLE_AS_GOOD
     _, promises, reference = min(rated, key=lambda entry: entry[0])
     stars = _stars(promises, reference)
     offers = dict.fromkeys(play.choices.offer for play in _winners(promises, plays))

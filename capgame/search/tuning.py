@@ -31,6 +31,8 @@ class Tuner:
         self._seeds = seeds
         self.plays: dict[RunChoices, ConfirmedPlay] = {}
         self.tricks: list[TrialOutcome] = []
+        self.kept_promises: tuple[str, ...] = ()
+        self.kept_reference: RunChoices | None = None
 
     def confirm(self, plays: Iterable[RunChoices]) -> None:
         runs = {play: [replace(play, seed=seed) for seed in self._seeds] for play in plays if play not in self.plays}
@@ -44,7 +46,8 @@ class Tuner:
         idle = [night for play in self.plays.values() if play.choices in losers for night in play.nights]
         while True:
             plays = [play for play in self.plays.values() if play.choices not in losers]
-            targets = propose_targets(plays, Promises.of_level(self._level), idle, self.tricks)
+            plays = [play for play in plays if self.kept_reference in (None, play.choices)]
+            targets = propose_targets(plays, Promises.of_level(self._level), idle, self.tricks, self.kept_promises)
             if isinstance(targets, Obstacle) or (play := self.plays[targets.reference]).vetting != Vetting():
                 return targets
             self.plays[play.choices] = replace(play, vetting=self._vet(play.choices))

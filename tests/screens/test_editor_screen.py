@@ -21,6 +21,7 @@ from capgame.tui.app.application import CapgameApp
 from capgame.tui.editor.screen import EditorScreen
 from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.shift.screen import ShiftScreen
+from tests.search.test_frontier_search import LEVEL
 
 
 @asynccontextmanager
@@ -66,7 +67,7 @@ async def test_play_from_the_editor_starts_at_the_fault_under_the_cursor_and_ret
         editor(player).go_to(editor(player).document.lines.index("    cut: n3 | n1 n2") + 1)
         await player.press("f5")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-        await player.pilot.pause()
+        await player.look()
         live = player.shift.live.session
         assert live.now == live.level.faults[0].at > 0
         await player.press("escape", "y")
@@ -89,7 +90,7 @@ async def test_play_key_waits_for_parsing_and_is_cancelled_by_more_typing(tmp_pa
             assert quote("editor.wait") in player.text or typed
             read()
             await player.until(lambda: desk._parser.is_current)
-            await player.pilot.pause()
+            await player.look()
             await player.press("f12")  # waits for a shift that is being prepared
             assert (player.app.screen is desk) is bool(typed)
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
@@ -138,7 +139,7 @@ async def test_burst_of_keys_is_completed_and_indented_in_order(tmp_path: Path) 
         ]
         for key in keys:
             player.app.post_message(events.Key(key, key if len(key) == 1 else None))
-        await player.pilot.pause()
+        await player.look()
         assert editor(player).text == "cluster:\n  regions:\n    us\n  rtt: "
 
 
@@ -178,9 +179,9 @@ async def test_the_keys_stay_aligned_when_the_gutter_grows(tmp_path: Path) -> No
     async with writing(tmp_path, "\n".join(f"key{number}: 1" for number in range(1, 10))) as player:
         area = editor(player)
         area.go_to(9, 8)
-        await player.pilot.pause()
+        await player.look()
         await player.press("enter", "k", "e", "y")
-        await player.pilot.pause()
+        await player.look()
         assert len({area.render_line(row).text.index("key") for row in range(10)}) == 1
 
 
@@ -190,3 +191,18 @@ async def test_editor_notes_a_key_that_is_indented_into_prose(tmp_path: Path) ->
         await player.until(lambda: quote("editor.notes-head") in player.text)
         assert "story 'number: 2'" in player.text
         assert quote("editor.valid") in player.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("runs", "play"), [(8, "reference"), (100_000, "found so far")])
+async def test_the_search_inserts_its_plays_in_one_edit(tmp_path, monkeypatch, runs, play):
+    monkeypatch.setattr("capgame.tui.editor.search.DEFAULT_RUNS", runs)
+    text = LEVEL.replace("id: seats", "id: night").replace("90%", "50%")
+    async with writing(tmp_path, text) as player:
+        await player.press("f12")
+        if play != "reference":
+            await player.until(lambda: quote("search.best-so-far") in player.text)
+            await player.press("f12")
+        await player.until(lambda: f"name: {play}," in editor(player).text)
+        await player.press("ctrl+z")
+        assert editor(player).text == text == (tmp_path / "night.yaml").read_text()

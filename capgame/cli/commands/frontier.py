@@ -28,6 +28,7 @@ SEARCH = arguments.CliArgument("--search", tr_lazy("search.usage-search"))
 SEARCH_ARGUMENTS = (
     arguments.CliArgument("--runs", tr_lazy("search.usage-runs", runs=DEFAULT_RUNS), "N"),
     arguments.CliArgument("--seeds", tr_lazy("search.usage-seeds", seeds=DEFAULT_SEEDS), "N"),
+    arguments.CliArgument("--write", tr_lazy("search.usage-write")),
     arguments.JOBS,
     DASK,
 )
@@ -46,7 +47,7 @@ def run_frontier(options: argparse.Namespace) -> int:
     loaded = load_level(options)
     level = with_user_strategies(loaded, options.user_strategies)
     if options.search:
-        return run_search(level, options)
+        return run_search(loaded if options.write else level, options)  # a file's plays can use only its offers
     named = (*arguments_with_faults(loaded, ()), *load_arguments())
     runs = RunProgress(len(level.offers))
     with DelayedProgressBar(level.id, runs.fraction):
@@ -66,8 +67,15 @@ def run_frontier(options: argparse.Namespace) -> int:
 
 def _reject_unused_search_options(options: argparse.Namespace) -> None:
     for argument in SEARCH_ARGUMENTS:
-        if not options.search and (value := getattr(options, argument.dest)) is not None:
-            raise BadInput(Problem(argument.name, value, tr("search.only-with-search"), tr("search.add-search")))
+        if not options.search and (value := getattr(options, argument.dest)) not in (None, False):
+            raise BadInput(
+                Problem(
+                    argument.name,
+                    "" if value is True else value,
+                    tr("search.only-with-search"),
+                    tr("search.add-search"),
+                )
+            )
 
 
 def _frontier_row(result: UnattendedResult) -> tuple[str, ...]:

@@ -34,6 +34,7 @@ from capgame.tui.editor.completion import WordCompleter
 from capgame.tui.editor.external_editor import open_external_editor
 from capgame.tui.editor.file_sync import FileSync
 from capgame.tui.editor.preview import LevelPreview, prepare_shift_from
+from capgame.tui.editor.search import BackgroundSearch
 from capgame.tui.editor.text_area import LevelTextArea
 from capgame.tui.editor.validation import BackgroundLinter, BackgroundParser
 from capgame.tui.messages import OpenEditor
@@ -51,6 +52,7 @@ _PLAY_KEYS: KeyHints = (
     ("f5", tr_lazy("keys.play-from-here")),
     ("f9", tr_lazy("keys.other-strategy")),
     ("f4", tr_lazy("keys.lint")),
+    ("f12", tr_lazy("search.key")),
 )
 KEYS: KeyHints = (
     ("ctrl+s", tr_lazy("keys.save")),
@@ -90,6 +92,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         Binding("f5", "play", tr_lazy("keys.play-from-here"), id="author.play"),
         Binding("f9", "offer", tr_lazy("keys.next-strategy"), id="author.offer"),
         Binding("f4", "lint", tr_lazy("keys.lint"), id="author.lint"),
+        Binding("f12", "search", tr_lazy("search.key"), id="author.search"),
         Binding("f2", "show('other')", tr_lazy("keys.the-other-page"), id="author.turn"),
         Binding("f3", "show('file')", tr_lazy("keys.follow-the-file"), id="author.follow"),
         Binding("ctrl+g", "external_editor", tr_lazy("keys.open-editor"), id="author.elsewhere"),
@@ -119,6 +122,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._parser = BackgroundParser(file, lambda: self._text.text, self._on_parsed)
         self._preview = LevelPreview(self.repaint)
         self._linter = BackgroundLinter(self.repaint)
+        self._search = BackgroundSearch(self._text, self._set_status)
         self._painted: object = None  # the inputs from which the preview was last painted
         self._title, self._preview_panel, self._footer = (
             CanvasWidget("title"),
@@ -148,6 +152,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
         self._parser.stop()
         self._preview.stop()
         self._linter.stop()
+        self._search.stop()
         self._file_sync.flush_draft()
 
     def on_resize(self, event: events.Resize) -> None:
@@ -312,6 +317,14 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             self._defer_or_refuse(self.action_lint)
         else:
             self._linter.start(self._text.text)
+
+    def action_search(self) -> None:
+        if self._search.is_running:
+            self._search.take_best()
+        elif self._parser.level is None:
+            self._defer_or_refuse(self.action_search)
+        else:
+            self._search.start()
 
     def _defer_or_refuse(self, action: Callable[[], None]) -> None:
         """Explain why `action` cannot run. If the text is still being parsed, run it afterwards."""

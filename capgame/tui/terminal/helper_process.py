@@ -1,4 +1,4 @@
-"""Runs a Python subprocess with a time limit.
+"""Runs a Python subprocess with a time limit, or reads its output as it comes.
 
 A thread waits for it, so that nothing has to be awaited on exit: killing the process releases the thread.
 """
@@ -8,8 +8,9 @@ from __future__ import annotations
 import asyncio
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from tempfile import TemporaryFile
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +36,25 @@ async def run_python(
         return await asyncio.to_thread(_communicate, process, stdin_data.encode("utf-8", "replace"), timeout_s)
     finally:
         process.kill()  # harmless if it has already exited
+
+
+async def python_output_lines(args: Sequence[str], stdin_data: str, on_line: Callable[[bytes], None]) -> None:
+    """Run Python, and pass on each line that it prints. Raises OSError with its last error line if it fails."""
+    with TemporaryFile() as stdin, TemporaryFile() as stderr:
+        stdin.write(stdin_data.encode("utf-8", "replace"))
+        stdin.seek(0)
+        command = [sys.executable, "-P", *args]
+        with subprocess.Popen(
+            command, stdin=stdin, stdout=subprocess.PIPE, stderr=stderr, start_new_session=True
+        ) as process:
+            try:
+                while process.stdout and (line := await asyncio.to_thread(process.stdout.readline)):
+                    on_line(line)
+                if await asyncio.to_thread(process.wait):
+                    stderr.seek(0)
+                    raise OSError(stderr.read().decode("utf-8", "replace").strip().rpartition("\n")[2])
+            finally:
+                process.kill()
 
 
 def _communicate(process: subprocess.Popen[bytes], stdin_data: bytes, timeout_s: float) -> ProcessOutput | None:

@@ -1,0 +1,42 @@
+"""The editor's search. It reads a level, and prints lines of JSON: whether it is done, a status, and the new text."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+
+from capgame.errors import CapgameError
+from capgame.i18n import join_names, set_language, tr
+from capgame.levels.loader import load_text
+from capgame.runtime.pools.processes import ProcessPool
+from capgame.search.frontier import SearchedPlay, best_play_keys, search_frontier
+from capgame.search.messages import describe_best, describe_obstacle
+from capgame.search.writing import require_editable, with_play
+from capgame.strategies.user_strategies import load_strategies
+
+
+def main(language: str, budget: str, *strategy_files: str) -> None:
+    set_language(language)
+    with os.fdopen(os.dup(sys.stdout.fileno()), "w") as output:
+        os.dup2(sys.stderr.fileno(), sys.stdout.fileno())  # a user's strategy may print
+
+        def send(is_done: bool, status: str, text: str) -> None:
+            print(json.dumps([is_done, status, text]), file=output, flush=True)
+
+        def send_best(play: SearchedPlay) -> None:
+            send(False, describe_best(play), with_play(level, best_play_keys(level, play)))
+
+        try:
+            for path in strategy_files:
+                load_strategies(path)
+            level = load_text(sys.stdin.buffer.read().decode())
+            require_editable(level)
+            with ProcessPool(max(1, (os.cpu_count() or 2) - 1)) as pool:
+                result = search_frontier(level, pool, budget=int(budget), on_best=send_best, writes=True)
+        except CapgameError as error:
+            send(True, str(error), "")
+            return
+        rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
+        status = f"{tr('search.lint-fails')} {rules}" if rules else tr("search.lint-passes")
+        send(True, status if result.text else describe_obstacle(level, result), result.text)

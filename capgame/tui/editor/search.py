@@ -1,0 +1,69 @@
+"""Runs `frontier --search --write` on the editor's text, in another process."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Callable
+
+from capgame.errors import sanitize
+from capgame.i18n import current_language, tr
+from capgame.runtime.user_files import LOADED_FILES
+from capgame.search.frontier import DEFAULT_RUNS
+from capgame.tui.editor.text_area import LevelTextArea
+from capgame.tui.terminal.helper_process import python_output_lines
+
+WORKER_SCRIPT = "import sys; from capgame.search.editor_worker import main; main(*sys.argv[1:])"
+
+
+class BackgroundSearch:
+    """Its result replaces the text in one edit, which can be undone. `report` shows a status message."""
+
+    def __init__(self, text: LevelTextArea, report: Callable[[str], None]) -> None:
+        self._text, self._report = text, report
+        self._task: asyncio.Task[None] | None = None
+        self._searched = self._found = ""  # the text as it was, and with what has been found so far
+
+    @property
+    def is_running(self) -> bool:
+        return self._task is not None and not self._task.done()
+
+    def start(self) -> None:
+        self._searched, self._found = self._text.text, ""
+        self._task = asyncio.create_task(self._search())
+        self._report(tr("search.editor-running", status=""))
+
+    def take_best(self) -> None:
+        self.stop()
+        self._finish("" if self._found else tr("search.nothing-yet"))
+
+    def stop(self) -> None:
+        if self._task is not None:
+            self._task.cancel()
+            self._task = None
+
+    async def _search(self) -> None:
+        files = (file.name for file in LOADED_FILES.values())
+        try:
+            await python_output_lines(
+                ["-c", WORKER_SCRIPT, current_language(), str(DEFAULT_RUNS), *files], self._searched, self._on_line
+            )
+        except (OSError, ValueError) as error:
+            self._report(tr("search.editor-failed", error=sanitize(str(error))))
+
+    def _on_line(self, line: bytes) -> None:
+        is_done, status, self._found = json.loads(line)
+        if is_done:
+            self._task = None
+            self._finish(sanitize(status))
+        else:
+            self._report(tr("search.editor-running", status=sanitize(status)))
+
+    def _finish(self, status: str) -> None:
+        if not self._found:
+            self._report(status)
+        elif self._text.text != self._searched:
+            self._report(tr("search.editor-changed"))
+        else:
+            self._text.reload_text(self._found)
+            self._report(tr("search.editor-inserted", status=status))

@@ -1,0 +1,112 @@
+"""`capgame frontier --search --write`."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from command import capgame
+
+from capgame.errors import BadInput
+from capgame.game.headless import RunChoices, run_level
+from capgame.levels.loader import load_file, load_text
+from capgame.levels.yaml.reader import read_yaml
+from capgame.lint.promises import Promises
+from capgame.search.targets import Targets
+from capgame.search.tuning import Tuner
+from capgame.search.writing import require_editable, with_proposal
+from tests.search.test_frontier_search import LEVEL, SCENARIO
+
+TARGETS = Targets(Promises(0.6, 0.9), (610, 730), (), RunChoices("crdt"))
+FOUND = [{"name": "reference", "strategy": "crdt", "moves": ["page 1 + 0s freeze n3"]}]
+SCORES = [
+    "score: {availability: 60%, truth: 90%,}  # a\n",
+    "score:  # a\n    uptime: 60%  # b\n    contracts:\n    - no-lost-writes  # c\n\n# d\n",
+    "score:\n  stars:\n    - 700  # a\n    - 850  # b\n  uptime: '60%'\n",
+]
+PLAYS = [
+    "",
+    "hints:\n  - |\n    Freeze.\n...\n",
+    "plays: []  # e",
+    "plays: [{name: mine, strategy: raft}  # e, f\n  ]\n",
+    "plays:\n# e\n- name: mine  # f\n  strategy: raft\n# g\ntitle: Seats\n",
+]
+
+
+@pytest.mark.parametrize("score", SCORES)
+@pytest.mark.parametrize("plays", PLAYS)
+def test_comments_order_and_own_plays_stay_and_found_plays_are_replaced(score, plays):
+    before = SCENARIO + score + plays
+    after = with_proposal(load_text(before), TARGETS, FOUND)
+    remaining = iter(after)
+    assert all(character in remaining for character in re.sub("700|850", "", before))
+    level = load_text(after)
+    assert (level.score.uptime_ppm, level.score.truth_ppm, level.score.stars) == (600_000, 900_000, (610, 730))
+    assert [play.name for play in level.plays] == ["mine"] * ("mine" in plays) + ["reference"]
+    assert with_proposal(level, TARGETS, [{**FOUND[0], "strategy": "raft"}]) == after.replace("y: crdt", "y: raft")
+
+
+def test_a_level_in_flow_style_is_written_and_an_alias_is_refused():
+    level = load_text(json.dumps(read_yaml(LEVEL.encode(), "")))
+    assert len(load_text(with_proposal(level, TARGETS, FOUND)).plays) == 1
+    with pytest.raises(BadInput, match="--write"):
+        require_editable(load_text(SCENARIO + "x-score: &score {uptime: 60%}\nscore: *score\n"))
+
+
+def test_a_found_play_takes_neither_the_name_nor_the_script_of_the_authors():
+    level = load_text(LEVEL + "plays: [{name: best crdt, strategy: crdt}]\n")
+    found = [{"name": "idle crdt", "strategy": "crdt"}, {**FOUND[0], "name": "best crdt"}]
+    plays = load_text(with_proposal(level, TARGETS, found)).plays
+    assert [(play.name, len(play.moves)) for play in plays] == [("best crdt", 0), ("best crdt 2", 1)]
+
+
+@pytest.fixture
+def path(tmp_path):
+    return tmp_path / "seats.yaml"
+
+
+def write(path, text, encoding="utf-8", runs=12):
+    path.write_bytes(text.encode(encoding))
+    return capgame("frontier", str(path), "--search", "--write", f"--runs={runs}", "--seeds=2", "--jobs=1")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "promises"), [("lost-increments", (0.85, 0.97)), ("lonely-primary", (0.8, 0.95))])
+def test_one_write_gives_a_clean_level_with_the_authors_promises(tmp_path, name, promises):
+    path = tmp_path / f"{name}.yaml"
+    done = write(path, (Path(__file__).parent / "levels" / path.name).read_text().replace("\n", "\r\n"), "utf-16", 60)
+    assert done.returncode == 0, done.stdout
+    assert Promises.of_level(load_file(path)) == Promises(*promises)
+    assert not re.search("[^\r]\n", path.read_bytes().decode("utf-16"))
+    assert capgame("lint", str(path), "--jobs=1").returncode == 0
+
+
+@pytest.mark.slow
+def test_a_promise_that_no_play_meets_is_named_and_nothing_is_written(path):
+    text = LEVEL.replace(", crdt: {}", "").replace("uptime: 60%", "uptime: 99%")
+    done = write(path, text)
+    assert (done.returncode, path.read_text()) == (1, text)
+    assert re.findall(r"`(\w+):\s(\d+)%`", done.stdout) == [("uptime", "99")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("edit", ["", "# edited meanwhile\n"])
+def test_the_best_play_is_kept_after_an_interruption(path, monkeypatch, edit):
+    def interrupt(*_):
+        path.write_bytes((LEVEL + edit).encode())
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(Tuner, "confirm", interrupt)
+    done = write(path, LEVEL)
+    assert done.returncode == 130
+    assert path.read_text().startswith(LEVEL + edit)
+    level = load_text(Path(f"{path}.found" if edit else path).read_text())
+    (play,) = level.plays
+    score = run_level(level, strategy=play.strategy, moves=play.moves).result.score
+    assert score == max(map(int, re.findall(r"Best so far: (\d+)", done.stderr)))
+
+
+@pytest.mark.parametrize("words", [("--write",), ("--search", "--write")])
+def test_writing_needs_a_search_and_a_file_of_ones_own(words):
+    done = capgame("frontier", "first-cut", *words)
+    assert (done.returncode, done.stderr[:7]) == (2, "--write")
