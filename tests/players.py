@@ -117,7 +117,10 @@ class Player:
                 await asyncio.sleep(0.001)
 
     async def look(self) -> None:
-        """Wait until the screen is laid out and painted. Textual does that on a timer, which may not have fired yet."""
+        """Wait until all input is handled and the screen is painted.
+
+        Tests use this instead of `pilot.pause`, which takes a process that gets no CPU time for an idle one.
+        """
         for _ in range(_MAX_LAYOUTS):
             await self.input_handled()
             await self.pilot._wait_for_screen()
@@ -144,14 +147,13 @@ class Player:
         names = {":": "colon", "-": "minus", " ": "space", "\r": "enter"}
         for character in text:
             self.app.post_message(events.Key(names.get(character, character), character))
-        await self.pilot.pause()
         await self.look()
 
     async def resize(self, width: int, height: int) -> None:
         """Resize the terminal, and wait for Textual, which debounces resizes."""
         await self.pilot.resize_terminal(width, height)
         await self.until(lambda: self.app.screen.size == (width, height))
-        await self.pilot.pause()  # the screen has its size before it has handled the event
+        await self.look()  # the screen has its size before it has handled the event
 
     async def frames(self, count: int, real_us: int = FRAME_US) -> None:
         for _ in range(count):

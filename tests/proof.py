@@ -94,7 +94,7 @@ def screen_cells(name: str, size: tuple[int, int]) -> bytes:
                     await place_faults(player, keys)
                 await player.frames(SETTLE_FRAMES, 250_000)
                 await player.until(lambda: not any(tr(message_id) in player.text for message_id in LOADING_MESSAGES))
-                await player.pilot.pause()
+                await player.look()
                 strips = player.app.screen._compositor.render_strips()
                 cells = [f"{segment.text}{segment.style}" for strip in strips for segment in strip]
                 return "\n".join(cells).replace(str(folder), "saves").encode()

@@ -210,7 +210,7 @@ def test_daily_shifts_and_quit_dialog_are_not_clipped(tour: Tour, monkeypatch: p
         await player.app.push_screen(
             ConfirmScreen(tr("game.quit-question"), tr("game.quit-text"), tr("keys.quit"), print)
         )
-        await player.pilot.pause()
+        await player.look()
 
     tour(way)
 

@@ -92,6 +92,6 @@ async def open_scene(player, screen, *steps):
             await player.press(step)
         else:
             player.app.post_message(CodePasted(share_code()) if step is CODE else step)
-            await player.pilot.pause()
+            await player.look()
         await player.look()
     await player.until(lambda: type(player.app.screen).__name__ == screen and LOADING_TEXT not in player.text)

@@ -247,7 +247,7 @@ async def test_watch_mode_runs_fast_allows_no_moves_and_records_nothing(tmp_path
         assert quote("headline.lost-uptime") not in player.text
         for _ in range(50):
             await player.frames(1)
-            await player.pilot.pause()
+            await player.look()
             if screen_of(player) is DebriefScreen:
                 break
         assert quote("screens.debrief") in player.text
@@ -262,7 +262,7 @@ async def test_briefing_is_ascii_only_in_ascii_mode(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, options=PlayerOptions(ink=RenderMode.ASCII, reduced_motion=True)) as player:
         for level in few_levels():
             player.app.post_message(OpenBriefing(level.id))
-            await player.pilot.pause()
+            await player.look()
             assert screen_of(player) is BriefingScreen
             assert level.title in player.text
             assert player.text.isascii()

@@ -29,7 +29,7 @@ async def test_chinese_level_renders_correctly_from_briefing_to_debrief(size: tu
         while not isinstance(player.app.screen, ShiftScreen):
             before = await whole(player)
             await player.press("enter")
-            await player.pilot.pause()
+            await player.look()
         assert "凌晨两点十三分，光缆断了" in before
         assert "美国" in before
         await player.press("space")

@@ -107,7 +107,7 @@ async def test_late_retry_key_does_not_override_going_to_the_next_level(tmp_path
         await player.end_with(run_level(find_level("first-cut"), moves=["page 1 + 2s route eu n1"]).result)
         await player.burst("n1")
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
-        await player.pilot.pause()
+        await player.look()
         assert isinstance(player.app.screen, BriefingScreen)
         assert "Two Rooms" in player.text
 

@@ -236,7 +236,7 @@ async def test_strategy_specific_move_switches_to_its_product(tmp_path: Path) ->
         assert player.shift.move_input.state.targets["n1"].consequence == tr("preview.tag-leads")
         await player.press("escape", "3")
         await player.burst(":promote n1")
-        await player.pilot.pause()
+        await player.look()
         assert player.shift.live.session.service.name == "prices"
         assert "n1 is already the primary" in player.text
 

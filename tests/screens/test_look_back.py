@@ -156,7 +156,7 @@ async def test_look_back_steps_by_seconds_and_events_without_changing_the_shift(
         assert len(shift.live.session.operator.records) == 1
         played = PlayedRun.from_attempt(shift.game, shift.attempt, shift._live_view)
         player.app.post_message(ResumeRun(played, Takeover(played.past.moment(S)), borrowed=True))
-        await player.pilot.pause()
+        await player.look()
         assert player.shift is shift  # somebody else's run does not take its place
 
 

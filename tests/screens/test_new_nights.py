@@ -24,7 +24,7 @@ def night(player: Player) -> str:
 
 async def ask(player: Player, message: StartShift | GoHome) -> None:
     player.app.post_message(message)
-    await player.pilot.pause()
+    await player.look()
 
 
 @pytest.mark.slow

@@ -28,10 +28,10 @@ def test_a_screen_is_painted_when_it_is_first_shown(tmp_path: Path, monkeypatch:
         async with playing(tmp_path) as player:
             monkeypatch.setattr(CapgameApp, "_display", look)
             player.app.switch_screen(open_smallest_cluster(player.app, "raft"))
-            await player.pilot.pause()
+            await player.look()
             await player.press("C")
             await player.press("escape", "question_mark")
-            await player.pilot.pause()
+            await player.look()
 
     asyncio.run(main())
     assert len(first) >= 3

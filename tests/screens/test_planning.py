@@ -50,7 +50,7 @@ async def enter(player, *lines):
 async def send(player, events):
     for event in events:
         player.app.post_message(event)
-    await player.pilot.pause()
+    await player.look()
     await player.look()
 
 

@@ -52,7 +52,7 @@ async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone
         await player.frames(2, real_us=S)
         at = screen.live.session.now
         await player.press("C", "enter")
-        await player.pilot.pause()
+        await player.look()
         broken = await built(player)
         assert broken is not screen
         assert broken.live.session.now >= at
@@ -62,7 +62,7 @@ async def test_new_fault_starts_at_the_current_time_and_can_be_undone_and_redone
         await player.press("ctrl+z")
         assert (await built(player)).live.session.level.faults == ()
         await player.press("ctrl+y")
-        await player.pilot.pause()
+        await player.look()
         assert len((await built(player)).live.session.level.faults) == 1
 
 
@@ -86,7 +86,7 @@ async def test_notice_about_dropped_plays_stays_until_dismissed(tmp_path: Path) 
         workshop.select_fault(0)
         for less in (remove_fault(text, 0), add_fault(remove_fault(text, 0), {"at": "9s", "crash": "n1"})):
             await workshop.apply_text(less)
-            await player.pilot.pause()
+            await player.look()
             screen = await built(player)
             assert quote("sandbox.less") in player.text
             await player.press("space")
@@ -101,13 +101,13 @@ async def test_future_fault_can_be_moved_and_removed(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await begin(player)
         await player.press("X", "down", "down", "4", "0", "s", "enter")
-        await player.pilot.pause()
+        await player.look()
         await built(player)
         await player.press("down", "greater_than_sign", "greater_than_sign", "space")
-        await player.pilot.pause()
+        await player.look()
         assert [fault.at for fault in (await built(player)).live.session.level.faults] == [42 * S]
         await player.press("down", "delete", "space")
-        await player.pilot.pause()
+        await player.look()
         assert (await built(player)).live.session.level.faults == ()
 
 
@@ -134,12 +134,12 @@ def test_playground_is_saved_as_a_level_and_resumed_from_its_draft(
             await begin(player)
             await player.frames(2, real_us=S)
             await player.press("X", "enter")
-            await player.pilot.pause()
+            await player.look()
             await built(player)
             await player.press("ctrl+s", *"Dead", "enter")
-            await player.pilot.pause()
+            await player.look()
             await player.press("plus", "escape", "escape")
-            await player.pilot.pause()
+            await player.look()
             assert isinstance(player.app.screen, HomeScreen)
             await player.press("b")
             await built(player)
@@ -169,12 +169,12 @@ async def test_saved_path_is_shown_in_full_and_the_level_opens_by_a_key(
     async with playing(tmp_path) as player:
         await begin(player)
         await player.press("ctrl+s", *"Mine", "question_mark", "enter")  # a letter like others
-        await player.pilot.pause()
+        await player.look()
         await player.frames(2, real_us=5 * S)
         assert quote("sandbox.saved") in player.text
         assert str(tmp_path / "mine.yaml") in "".join(player.text.split())
         await player.press(key)
-        await player.pilot.pause()
+        await player.look()
         assert isinstance(player.app.screen, opened)
 
 

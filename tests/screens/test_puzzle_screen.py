@@ -58,7 +58,7 @@ async def pull(player: Player, begin: tuple[int, int], end: tuple[int, int]) -> 
         (events.MouseDown, begin, 1), (events.MouseMove, end, 1), (events.MouseUp, end, 1),
     ):  # fmt: skip
         player.app.post_message(event(None, x, y, 0, 0, button, False, False, False, x, y))
-    await player.pilot.pause()
+    await player.look()
 
 
 @pytest.fixture(autouse=True)

@@ -112,7 +112,7 @@ async def test_theme_change_applies_at_once(tmp_path: Path) -> None:
     async with playing(tmp_path, options=PlayerOptions()) as player:
         for theme in ("cap-day", "gruvbox", "textual-light", "nord"):
             player.app.theme = theme
-            await player.pilot.pause()
+            await player.look()
             assert player.app.appearance.palette.background == player.app.theme_variables["background"]
 
 

@@ -24,7 +24,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
         screen = player.app.screen
         assert isinstance(screen, SequenceScreen)
         await player.until(lambda: screen.ready)
-        await player.pilot.pause()
+        await player.look()
         assert QuotableText(player.text.splitlines()[0]).startswith(
             " "
             + quote("report.show-me")
@@ -39,7 +39,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
         )
         assert text.index(wrong) > text.index(quote("checkers.did-write", value="k2=v102"))
         await player.press("right")
-        await player.pilot.pause()
+        await player.look()
         assert quote("harm.stale-read.name", count=178) not in QuotableText(player.text.splitlines()[0])
         assert quote("faults.cut-off-from", side="n3", other="n1 and n2", count=1) + "." in player.text
         await player.press("escape", "escape", "d")

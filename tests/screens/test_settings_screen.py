@@ -69,6 +69,6 @@ async def test_click_on_a_stale_palette_entry_is_ignored(tmp_path):
         await player.until(lambda: quote("game.theme-help") in player.text)
         commands, gone = player.app.screen.query_one(CommandList), Style(meta={"option": 99})
         commands.post_message(events.Click(commands, 5, 2, 0, 0, 1, False, False, False, 5, 9, gone))
-        await player.pilot.pause(0)
+        await player.look()
         await player.click(quote("game.theme-help"))
         await player.until(lambda: isinstance(player.app.screen, SettingsScreen))

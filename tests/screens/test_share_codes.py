@@ -62,12 +62,12 @@ async def finish(player: Player, result: RunResult) -> None:
 
 async def paste(player: Player, text: str) -> None:
     player.app.post_message(events.Paste(text))
-    await player.pilot.pause()
+    await player.look()
 
 
 async def until(player: Player, so: Any, most_s: float = 300) -> None:
     for _ in range(int(most_s / 0.02)):
-        await player.pilot.pause()
+        await player.look()
         if so():
             return
         await asyncio.sleep(0.02)

@@ -147,7 +147,7 @@ async def test_leaving_shows_the_debrief_of_the_run_so_far(tmp_path: Path) -> No
         await player.press("escape", "y")
         for _ in range(3):
             await player.frames(1)
-            await player.pilot.pause()
+            await player.look()
         screen = player.app.screen
         assert isinstance(screen, DebriefScreen)
         assert screen._result.outcome == "pending"
@@ -169,7 +169,7 @@ async def test_strategy_error_while_leaving_is_shown_and_the_game_continues(
         await player.frames(2)
         assert tr("game.broke") + "  " + tr("game.broke-why", error="n1: KeyError: 'lost'") in player.text
         await player.press("escape")
-        await player.pilot.pause()
+        await player.look()
         assert isinstance(player.app.screen, HomeScreen)
 
 
@@ -222,7 +222,7 @@ async def test_hovering_over_a_target_previews_it(tmp_path: Path) -> None:
         for node, chip in (("n2", " 2 n2"), ("n1", " 1 n1")):
             x, y = player.where(chip)
             await player.pilot.hover(offset=(x + 2, y))
-            await player.pilot.pause()
+            await player.look()
             picking = player.shift.move_input.state.draft
             assert picking is not None
             assert picking.previewed_argument == node

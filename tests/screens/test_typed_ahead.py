@@ -15,7 +15,7 @@ async def test_several_moves_typed_in_a_burst_are_all_made(tmp_path: Path) -> No
         names = {":": "colon", " ": "space", "\r": "enter", "\b": "backspace"}
         for character in "route us n9\b2\r:route eu n1\r":
             player.app.post_message(events.Key(names.get(character, character), character))
-        await player.pilot.pause()
+        await player.look()
         records = player.shift.live.session.operator.records
         await player.until(lambda: len(records) == 2)
         assert [record.move.text for record in records] == ["route us n2", "route eu n1"]

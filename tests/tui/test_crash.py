@@ -50,7 +50,7 @@ def test_screen_crash_also_stops_the_trio_guest(tmp_path: Path) -> None:
         async with playing(tmp_path, options=PlayerOptions()) as player:
             apps.append(player.app)
             player.app.call_later(breaks)
-            await player.pilot.pause()
+            await player.look()
 
     with pytest.raises(ValueError, match="one"):
         asyncio.run(main())

@@ -19,7 +19,7 @@ def parse(sequence):
 async def send(player, sequence):
     for event in parse(sequence):
         player.app.post_message(event)
-        await player.pilot.pause()
+        await player.look()
         await player.look()
 
 

@@ -29,7 +29,7 @@ async def to_the_next_stop(player):
     await player.press("space")
     while isinstance(player.app.screen, NightScreen) and player.app.screen.live.running:
         await player.app.clock.tick(FRAME_US)
-    await player.pilot.pause()
+    await player.look()
 
 
 async def to_dawn(player, *, by_the_runbook=True):
