@@ -57,7 +57,8 @@ def show_class_ranking(
         print_table(head, table[: len(ranked)], [row.decisions for row in ranked])
         for line in (*(cells[-1] for cells in table[len(ranked) :]), *notes):
             print(sanitize(line))
-    print_error(runs.summary)
+    for notice in runs.notices:
+        print_error(sanitize(notice))
     if options.csv:
         ids = (runs.id_headings, *(row.recording.ids for row in rows), *[("",) * len(runs.id_headings)] * len(others))
         lines = ((*cells, *own) for cells, own in zip((columns, *students, *others), ids, strict=True))

@@ -20,10 +20,9 @@ from capgame.i18n import join_names, join_sentences, tr
 from capgame.levels.editing.encoded_text import EncodedText
 from capgame.levels.level import Level
 from capgame.levels.yaml.writer import format_block
-from capgame.lint.promises import THIRD_STAR_MIN
+from capgame.lint.promises import THIRD_STAR_MIN, Promises
 from capgame.render.text import to_printable, wrap
 from capgame.report.frontier_chart import searched_frontier_svg
-from capgame.report.text import format_fraction
 from capgame.runtime.files import unused_path, write_atomically
 from capgame.runtime.named_files import write_text
 from capgame.search.frontier import (
@@ -41,6 +40,7 @@ from capgame.search.messages import describe_best, describe_obstacle, describe_p
 from capgame.search.targets import Obstacle, Targets
 from capgame.search.writing import require_editable, with_play
 from capgame.trials.outcome import TrialOutcome
+from capgame.values.units import format_fraction
 
 FORMAT = "capgame-frontier-search-1"
 RUNS_MAX = 100_000
@@ -86,11 +86,10 @@ def run_search(level: Level, options: argparse.Namespace) -> int:
         _print_text(level, result, writes=options.write)
     for crash in result.crashes:
         print_error(crash)
-    if original is not None:
-        _write(level, original, result.text)
+    is_written = original is not None and _write(level, original, result.text)
     if result.crashes:
         return SimulationError.exit_code
-    return 1 if options.write and (result.unmet or not result.text) else 0
+    return 1 if options.write and (result.unmet or not is_written) else 0
 
 
 def _read_for_writing(level: Level) -> bytes:
@@ -100,12 +99,12 @@ def _read_for_writing(level: Level) -> bytes:
     return Path(level.path).read_bytes()
 
 
-def _write(level: Level, original: bytes, text: str) -> None:
-    """If the author has changed the file meanwhile, the result goes beside it."""
+def _write(level: Level, original: bytes, text: str) -> bool:
+    """Return whether the file has the text. If the author has changed it meanwhile, the result goes beside it."""
     path = Path(level.path)
     if not text:
         print_error(tr("search.unchanged", file=sanitize(level.path)))
-        return
+        return False
     try:
         is_same = path.exists() and path.read_bytes() == original
         path = path if is_same else unused_path(path.with_name(f"{path.name}.found"))
@@ -113,6 +112,7 @@ def _write(level: Level, original: bytes, text: str) -> None:
     except OSError as error:
         raise BadInput(Problem("--write", str(path), tr("errors.a-writable-file"), describe_os_error(error))) from None
     print_error(tr("search.wrote" if is_same else "search.wrote-beside", file=sanitize(str(path))))
+    return is_same
 
 
 def _keep_best(level: Level, best: SearchedPlay | None, original: bytes | None, *, as_json: bool) -> None:
@@ -166,10 +166,18 @@ def _print_text(level: Level, result: SearchResult, *, writes: bool) -> None:
             _print_paragraph(f"{finding.rule}: {finding.tried}: {finding.happened}")
         if (third := result.targets.stars[1]) < THIRD_STAR_MIN:
             _print_paragraph(f"stars: {tr('linter.cheap-stars', third=third)}")
-        if not writes:
+        if writes:
+            _print_changes(level, result.targets)
+        else:
             _print_paragraph(tr("search.paste"))
-    keys = proposed_keys(level, result.targets, result.plays)
-    _print_keys({key: value for key, value in keys.items() if key == "score" or not writes})
+    if not writes:
+        _print_keys(proposed_keys(level, result.targets, result.plays))
+
+
+def _print_changes(level: Level, targets: Targets) -> None:
+    before = Promises.of_level(level).texts | {"stars": str([*level.score.stars])}
+    for key, value in (targets.promises.texts | {"stars": str([*targets.stars])}).items():
+        print(tr("search.kept" if value == before[key] else "search.changed", key=key, value=value, old=before[key]))
 
 
 def _print_paragraph(*sentences: str) -> None:

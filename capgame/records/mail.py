@@ -88,7 +88,7 @@ def read_mails(source: str, guess_encoding: Callable[[], str] | None = None) -> 
 def _begins_mail(from_line: str, rest: str) -> bool:
     """`From my second try` may be followed by `Date: Monday`."""
     names = _header_names(rest)
-    return "from" in names or bool(names and _ENVELOPE.match(from_line))
+    return "from" in names or len(names) > 1 or bool(names and _ENVELOPE.match(from_line))
 
 
 def _decode_parts(message: Message, guess_encoding: Callable[[], str]) -> None:

@@ -66,4 +66,8 @@ def _shared_keys(paths: Collection[set[Tokens]], students: Mapping[Tokens, Colle
         for key in keys:
             if others := named.difference(students[key]):
                 companions[key].add(others)
-    return {key for key, others in companions.items() if len(others) > 1 and 2 * counts[key] > len(paths)}
+    return {
+        key
+        for key, others in companions.items()
+        if (len(others) > 1 and 2 * counts[key] > len(paths)) or (key[0].isdigit() and counts[key] == len(paths) > 1)
+    }

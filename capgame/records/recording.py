@@ -44,7 +44,7 @@ class Recording:
     fields: tuple[str, ...] = ()  # what may name its sender, such as the cells of its row in a table
     run_count: int | None = None  # how many runs the student sent, if it stands for one on a roster
     ids: tuple[str, ...] = ()  # that student's, by the roster's columns
-    headings: tuple[str, ...] = ()  # of `fields`, if its table has any
+    top_rows: tuple[tuple[str, ...], ...] = ()  # of its table, above the first run; one may have the headings
     doubt: str = ""  # why its place in a table doesn't show whose it is
 
     @property

@@ -63,7 +63,7 @@ class ClassRuns(NamedTuple):
     unranked: list[NotedRun]
     others: list[NotedRun]  # runs of nobody or of several, and rejected runs that no student's row shows
     id_headings: tuple[str, ...]
-    summary: str = ""  # how many runs and students were matched
+    notices: tuple[str, ...] = ()  # the runs that only their path matched, and then how many were matched in all
 
 
 class Roster:
@@ -135,7 +135,15 @@ class Roster:
         summary = tr(
             "roster.matched", matched=sum(counts), runs=len(runs), found=len(counts), students=len(self._students)
         )
-        return picked._replace(summary=summary)
+        best = (
+            (runs[position].recording, named.who) for position, named in picked.best.items() if not self._matches_seeds
+        )
+        by_path = [
+            tr("roster.by-path", student=who, path=run.name)
+            for run, who in best
+            if self._find_in_path(run) and not self._find_in_record(run)
+        ]
+        return picked._replace(notices=(*by_path, summary))
 
     def _find_owners(self, recording: Recording) -> set[int]:
         senders = self._find_senders(recording)
@@ -151,17 +159,27 @@ class Roster:
         """Return everyone whom the submission names. Its path is searched only if nothing else names anyone."""
         if recording.doubt:
             return set()
-        if (index := find_heading(recording.headings, self._column)) is not None:
-            cell = "".join(recording.fields[index : index + 1])
+        if (cell := cell_under(recording, self._column)) is not None:
             return self._find_named(split_address(cell)) or set(self._by_id.get(cell.casefold(), ()))
-        named = self._find_named(list(_identifying_fields(recording)))
-        if named or recording.headings or not _is_named_by_path(recording):
-            return named
+        return self._find_in_record(recording) or self._find_in_path(recording)
+
+    def _find_in_record(self, recording: Recording) -> set[int]:
+        """A table's IDs count under the roster's own headings, except for a bare `ID`, which numbers a form's rows."""
+        cells = (cell_under(recording, heading) for heading in self._id_headings if _name_key(heading) != "id")
+        identified = (self._by_id.get(cell.casefold(), set()) for cell in cells if cell)
+        return self._find_named(list(_identifying_fields(recording)), (min(own) for own in identified if len(own) == 1))
+
+    def _find_in_path(self, recording: Recording) -> set[int]:
+        """A run that bears the name of someone who is not on the roster stays theirs."""
+        names = (recording.label, *map(folder_owner, recording.file.parents))
+        is_signed = recording.sender != recording.label or any(" " in name for name in names)
+        if is_signed or (recording.top_rows and recording.has_position) or not _is_named_by_path(recording):
+            return set()
         return set(self._by_path.get(recording.file, ()))
 
-    def _find_named(self, fields: Sequence[str]) -> set[int]:
-        """An address tells namesakes apart."""
-        addressed = {index for field in fields for index in self._by_address.get(field.lower(), ())}
+    def _find_named(self, fields: Sequence[str], identified: Iterable[int] = ()) -> set[int]:
+        """An address or an ID tells namesakes apart."""
+        addressed = {*identified, *(index for field in fields for index in self._by_address.get(field.lower(), ()))}
         named = [self._by_name.get(key, set()) for key in map(_name_key, fields) if key]
         return addressed.union(*(namesakes for namesakes in named if namesakes.isdisjoint(addressed)))
 
@@ -169,7 +187,7 @@ class Roster:
         students = [self._students[index] for index in sorted(owners)]
         if students:
             names = [" ".join([student.name, *(f"<{at}>" for at in student.addresses[:1])]) for student in students]
-            reason = tr("roster.ambiguous", names=join_names(names, ""))
+            reason = tr("roster.ambiguous", names=tr("words.semicolon").join(names))
         elif self._matches_seeds and isinstance(recording.found, Replay):
             reason = tr("roster.unknown-seed", seed=recording.found.seed.strip())
         elif recording.doubt:
@@ -178,6 +196,8 @@ class Roster:
             reason = tr("roster.needs-seed-per")
         else:
             reason = tr("roster.unknown-sender")
+        if recording.top_rows and not (self._column or self._matches_seeds):
+            reason = tr("roster.try-column", reason=reason)
         if sender := " ".join(dict.fromkeys(filter(None, (recording.sender, recording.address)))):
             reason = f"{sender}: {reason}"
         return "\n".join(filter(None, (reason, problem)))
@@ -188,18 +208,29 @@ def find_heading(headings: Sequence[str], wanted: str) -> int | None:
     return keys.index(_name_key(wanted)) if _name_key(wanted) in keys else None
 
 
+def cell_under(recording: Recording, heading: str) -> str | None:
+    """Return None unless the run is in a table with this heading."""
+    indexes = (find_heading(row, heading) for row in recording.top_rows)
+    return next(("".join(recording.fields[index : index + 1]) for index in indexes if index is not None), None)
+
+
 def _path_keys(students: Sequence[Student]) -> dict[Tokens, set[int]]:
     """Leave out a column that numbers the rows, or that mostly repeats itself, as a section's ID does."""
     keys: defaultdict[Tokens, set[int]] = defaultdict(set)
     for index, student in enumerate(students):
         for name in student.spellings:
             keys[tokenize(name)].add(index)
+    with_word: defaultdict[str, set[int]] = defaultdict(set)  # one's user name may be another's given name
+    for index, student in enumerate(students):
+        for word in tokenize(student.name):
+            with_word[word].add(index)
     for column in zip(*(student.ids for student in students), strict=True):
         ids = {index: identifier for index, identifier in enumerate(column) if identifier}
         distinct = set(ids.values())
         if not {"1", "2"} <= distinct and 4 * len(distinct) > 3 * len(ids):
             for index, identifier in ids.items():
-                keys[tokenize(identifier)].add(index)
+                if with_word[identifier.casefold()] <= {index}:
+                    keys[tokenize(identifier)].add(index)
     return dict(keys)
 
 

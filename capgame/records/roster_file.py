@@ -36,6 +36,7 @@ _ID_HEADING = re.compile(
     r"\b(?:(?:user|student|net|org ?defined|login|u|s)?id(?:entifier|number)?|user ?name|login|matri[ck]\w*|"
     r"(?:student|candidate|roll) ?(?:number|no)|benutzername|identifiant|usuario)\b|^user$|学号|學號|用户名|账号"
 )
+_NOT_A_STUDENT = {"section", "group", "team", "course", "class", "assignment", "row", "tutor", "last"}
 _CANVAS_SUBHEADING = "Points Possible"
 _REMARK = re.compile(
     r"#(?!\d)|```|sep="
@@ -54,7 +55,7 @@ class _Layout(NamedTuple):
         if header is None:
             return cls((), {})
         names, chosen = _find_columns(header), find_heading(header.cells, student_column)
-        ids = (index for index, cell in enumerate(header.cells) if _ID_HEADING.search(" ".join(tokenize(cell))))
+        ids = (index for index, cell in enumerate(header.cells) if _is_id_heading(cell))
         return cls(header.cells, names, tuple(index for index in ids if index not in names.values()), chosen)
 
 
@@ -87,6 +88,11 @@ def parse_roster(text: str, name: str, student_column: str = "") -> ClassList:
         raise BadInput(Problem("--roster", name, tr("roster.a-list"), tr("roster.advice")))
     id_headings = tuple(layout.headings[index] for index in layout.ids)
     return ClassList(tuple(students.values()), layout.headings, id_headings, tuple(notices))
+
+
+def _is_id_heading(cell: str) -> bool:
+    words = tokenize(cell)
+    return bool(_ID_HEADING.search(" ".join(words))) and _NOT_A_STUDENT.isdisjoint(words)
 
 
 def _find_columns(row: Row) -> dict[_Column, int]:
@@ -132,7 +138,9 @@ def _read_student(row: Row, layout: _Layout, where: str) -> Student | None:
     elif any(row.cells[len(layout.headings) :]):
         parts = []
     else:
-        parts = _name_in_table(cells, layout) or [*filter(None, ids)][:1]
+        parts = (
+            _name_in_table(cells, layout) or [text for text in ids if text and ":" not in text][:1]
+        )  # not `Total: 30`
         if not (parts or addresses):
             return None
     parts = [part for part in parts if normalize_name(part)]

@@ -28,17 +28,21 @@ def read_rows(text: str) -> list[Row]:
     """
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # an open quote makes one cell of the rest
     samples = {separator: _split(text[:_SAMPLE_LENGTH], separator) for separator in _SEPARATORS}
-    return _split(text, max(samples, key=lambda separator: _count_regular_rows(samples[separator])))
+    return _split(text, max(samples, key=lambda separator: _regularity(samples[separator])))
 
 
 def _split(text: str, separator: str) -> list[Row]:
     stream = io.StringIO(text, newline="")
     reader = csv.reader(stream, delimiter=separator, skipinitialspace=True)
-    rows, line, start = [], 1, 0
+    rows: list[Row] = []
+    line, start = 1, 0
     for cells in reader:
         end = stream.tell()
         if any(stripped := tuple(cell.strip() for cell in cells)):
-            is_malformed = reader.line_num > line and _has_stray_quote(text[start:end].rstrip(), separator)
+            is_one_row = bool(rows) and len(rows[0].cells) == len(cells) == text.count(separator, start, end) + 1
+            is_malformed = (
+                reader.line_num > line and not is_one_row and _has_stray_quote(text[start:end].rstrip(), separator)
+            )
             rows.append(Row(line, stripped, range(start, end), is_malformed))
         line, start = reader.line_num + 1, end
     return rows
@@ -53,5 +57,8 @@ def _has_stray_quote(source: str, separator: str) -> bool:
     return False
 
 
-def _count_regular_rows(rows: list[Row]) -> int:
-    return max(Counter(len(row.cells) for row in rows if len(row.cells) > 1).values(), default=0)
+def _regularity(rows: list[Row]) -> tuple[bool, int]:
+    """Rows of one width beat more rows: a wrong separator turns the lines of a quoted cell into rows."""
+    widths = Counter(len(row.cells) for row in rows if row.span.stop < _SAMPLE_LENGTH or row is rows[0])
+    regular = max((count for width, count in widths.items() if width > 1), default=0)
+    return regular == widths.total(), regular

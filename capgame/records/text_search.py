@@ -51,7 +51,7 @@ class _Context(NamedTuple):
 
     guess: str
     fields: tuple[str, ...]
-    headings: tuple[str, ...] = ()
+    top_rows: tuple[tuple[str, ...], ...] = ()
     doubt: str = ""
 
 
@@ -76,7 +76,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
     for passage, found in zip(passages or [Passage(text)], matches, strict=True):
         author = tidy_name(passage.author)
         contexts = _row_contexts(found, rows, name) if rows else _text_contexts(found)
-        for match, (guess, cells, headings, doubt) in zip(found, contexts, strict=True):
+        for match, (guess, cells, top_rows, doubt) in zip(found, contexts, strict=True):
             label = guess if looks_like_name(guess) and not is_named_by_file else ""
             if author:
                 sender = credit(label, author) if len(found) > 1 else author
@@ -98,7 +98,7 @@ def search_text(text: str, name: str, *, lines: Sequence[int] = ()) -> list[Reco
                     match.before,
                     label=label,
                     fields=fields,
-                    headings=headings,
+                    top_rows=top_rows,
                     doubt=doubt,
                 )
             )
@@ -133,9 +133,7 @@ def _text_contexts(matches: Sequence[_Match]) -> Iterator[_Context]:
 def _row_contexts(matches: Sequence[_Match], rows: Sequence[Row], name: str) -> Iterator[_Context]:
     """Describe each run by the row whose characters hold it, and by no other."""
     top = takewhile(lambda row: matches[0].offset >= row.span.stop, rows[:TITLE_ROWS_MAX])
-    headings = _short_cells(
-        max((row.cells for row in top), key=lambda cells: min(2, sum(map(bool, cells))), default=())
-    )
+    top_rows = tuple(_short_cells(row.cells) for row in top)
     starts = [row.span.start for row in rows]
     as_text = dict(zip(matches, _guess_senders(matches), strict=True))
     for index, found in groupby(matches, lambda match: bisect_right(starts, match.offset)):
@@ -145,7 +143,7 @@ def _row_contexts(matches: Sequence[_Match], rows: Sequence[Row], name: str) -> 
             yield from (_Context(as_text[match], (), doubt=doubt) for match in own)
             continue
         own[0] = own[0]._replace(before=own[0].before[max(0, row.span.start - own[0].before_offset) :])
-        yield from (_Context(guess, _short_cells(row.cells), headings) for guess in _guess_senders(own))
+        yield from (_Context(guess, _short_cells(row.cells), top_rows) for guess in _guess_senders(own))
 
 
 def _short_cells(cells: Sequence[str]) -> tuple[str, ...]:

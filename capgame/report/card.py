@@ -16,8 +16,7 @@ from capgame.render.text import clip_middle, text_width
 from capgame.report.budget_history import budgets_over_time
 from capgame.report.capture import CapturedRun
 from capgame.report.html import escape_html
-from capgame.report.text import format_fraction
-from capgame.values.units import WHOLE_PPM
+from capgame.values.units import WHOLE_PPM, format_fraction
 
 WIDTH = 1200
 HEIGHT = 630

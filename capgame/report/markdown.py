@@ -10,9 +10,8 @@ from capgame.game.results.schema import RunResult, standing_by_kind
 from capgame.i18n import tr, tr_prose
 from capgame.report import overview
 from capgame.report.capture import CapturedRun
-from capgame.report.text import format_fraction
 from capgame.report.trade_off import comparison_lines, comparison_text
-from capgame.values.units import format_clock
+from capgame.values.units import format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.ledger import final_ledger_bar

@@ -15,9 +15,8 @@ from capgame.records.homepage import find_homepage
 from capgame.records.links import ShareLink
 from capgame.records.share_text import format_outcome
 from capgame.report.capture import CapturedRun
-from capgame.report.text import format_fraction
 from capgame.runtime import shell
-from capgame.values.units import format_clock, format_ms, format_share
+from capgame.values.units import format_clock, format_fraction, format_ms, format_share
 from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage

@@ -28,8 +28,7 @@ from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.html import interactive_page
-from capgame.report.text import format_fraction
-from capgame.values.units import SECOND_US, format_clock
+from capgame.values.units import SECOND_US, format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans

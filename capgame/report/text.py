@@ -23,7 +23,7 @@ from capgame.levels.catalogue import pinned_name
 from capgame.levels.level import Level
 from capgame.records.share_text import OUTCOME_LABELS
 from capgame.render.text import hanging_indent, pad, wrap_document
-from capgame.values.units import format_amount
+from capgame.values.units import format_amount, format_fraction
 from capgame.views.analysis.claims import LedgerCount
 from capgame.views.debrief.causes import total_price
 from capgame.views.debrief.ending import correctness_usage
@@ -200,11 +200,6 @@ def _overflow_line(count: int, message_id: str) -> list[str]:
 
 def _single_line(text: str) -> str:
     return "".join(wrap_document(text, PAGE_WIDTH, 1))
-
-
-def format_fraction(share: float) -> str:
-    """Format a fraction as a percentage, rounded down so that only 1.0 gives `100%`."""
-    return f"{int(share * 10_000 + 1e-6) / 100:.2f}".rstrip("0").rstrip(".") + "%"
 
 
 _REGISTER_CHECKERS = {"linearizable": "cas-register", "causal": "causal", "sessions": "sessions"}

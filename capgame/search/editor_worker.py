@@ -10,7 +10,7 @@ from capgame.errors import CapgameError
 from capgame.i18n import join_names, set_language, tr
 from capgame.levels.loader import load_text
 from capgame.runtime.pools.processes import ProcessPool
-from capgame.search.frontier import SearchedPlay, best_play_keys, search_frontier
+from capgame.search.frontier import DEFAULT_SEEDS, SearchedPlay, best_play_keys, expected_runs, search_frontier
 from capgame.search.messages import describe_best, describe_obstacle
 from capgame.search.writing import require_editable, with_play
 from capgame.strategies.user_strategies import load_strategies
@@ -18,6 +18,7 @@ from capgame.strategies.user_strategies import load_strategies
 
 def main(language: str, budget: str, *strategy_files: str) -> None:
     set_language(language)
+    best = ["", ""]  # its description, and the text with it
     with os.fdopen(os.dup(sys.stdout.fileno()), "w") as output:
         os.dup2(sys.stderr.fileno(), sys.stdout.fileno())  # a user's strategy may print
 
@@ -25,7 +26,12 @@ def main(language: str, budget: str, *strategy_files: str) -> None:
             print(json.dumps([is_done, status, text]), file=output, flush=True)
 
         def send_best(play: SearchedPlay) -> None:
-            send(False, describe_best(play), with_play(level, best_play_keys(level, play)))
+            best[:] = describe_best(play), with_play(level, best_play_keys(level, play))
+            send(False, best[0], best[1])
+
+        def send_progress(runs: int) -> None:
+            most = expected_runs(level, int(budget), DEFAULT_SEEDS)
+            send(False, f"{min(99, 100 * runs // most)}% · {best[0]}", best[1])
 
         try:
             for path in strategy_files:
@@ -33,10 +39,12 @@ def main(language: str, budget: str, *strategy_files: str) -> None:
             level = load_text(sys.stdin.buffer.read().decode())
             require_editable(level)
             with ProcessPool(max(1, (os.cpu_count() or 2) - 1)) as pool:
-                result = search_frontier(level, pool, budget=int(budget), on_best=send_best, writes=True)
+                result = search_frontier(
+                    level, pool, budget=int(budget), on_progress=send_progress, on_best=send_best, writes=True
+                )
         except CapgameError as error:
             send(True, str(error), "")
             return
         rules = join_names([*dict.fromkeys(finding.rule for finding in result.unmet)], "")
-        status = f"{tr('search.lint-fails')} {rules}" if rules else tr("search.lint-passes")
+        status = tr("search.editor-findings", rules=rules) if rules else tr("search.lint-passes")
         send(True, status if result.text else describe_obstacle(level, result), result.text)

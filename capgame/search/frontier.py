@@ -249,10 +249,14 @@ def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOut
 
 
 def _keep_written(level: Level, tuner: Tuner) -> None:
+    tuner.plans_ahead = True
     tuner.kept_promises, own = written_promises(level), own_play_names(level)
     if (reference := reference_play(level)) and reference.name in own:
         tuner.kept_reference = written_choices(level, reference)
     tuner.confirm(written_choices(level, play) for play in level.plays if play.name.startswith(UNFINISHED_PLAY))
+    for play in [*tuner.plays.values()]:  # an earlier search's moves may no longer be allowed
+        if play.nights[0].refused_moves and play.choices != tuner.kept_reference:
+            del tuner.plays[play.choices]
 
 
 def _targets(level: Level, tuner: Tuner, *, varied: bool = True) -> Targets | Obstacle:

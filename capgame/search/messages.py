@@ -5,10 +5,10 @@ from __future__ import annotations
 from capgame.i18n import join_names, tr
 from capgame.levels.level import Level
 from capgame.lint.promises import Promises
-from capgame.report.text import format_fraction
 from capgame.search.frontier import FoundPlay, SearchedPlay, SearchResult
 from capgame.search.targets import Obstacle
 from capgame.search.writing import written_promises
+from capgame.values.units import format_fraction
 
 
 def describe_play(play: FoundPlay | SearchedPlay) -> str:

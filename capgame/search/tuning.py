@@ -31,6 +31,7 @@ class Tuner:
         self._seeds = seeds
         self.plays: dict[RunChoices, ConfirmedPlay] = {}
         self.tricks: list[TrialOutcome] = []
+        self.plans_ahead = False  # whether a slow player answers the forecast in time
         self.kept_promises: tuple[str, ...] = ()
         self.kept_reference: RunChoices | None = None
 
@@ -59,7 +60,7 @@ class Tuner:
         try:
             groups = (
                 [trial_of_play(level, variant) for variant in per_cause],
-                [delayed_trial(level, variant) for variant in per_cause],
+                [delayed_trial(level, variant, plans_ahead=self.plans_ahead) for variant in per_cause],
                 other_night_trials(level, play),
                 [trial_without_lesson(level, play)] if level.lesson.without else [],
             )

@@ -5,6 +5,7 @@ A play that the search wrote ends with `FOUND_MARK`, and the next search replace
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 from itertools import count
 from typing import Any
@@ -16,12 +17,13 @@ from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.levels.reference_plays import REFERENCE_PLAY
 from capgame.levels.spellings import read_level_tree
-from capgame.levels.yaml.writer import format_flow
+from capgame.levels.yaml.tree import YamlMapping
 from capgame.lint.promises import PROMISE_NAMES, Promises
 from capgame.search.targets import Targets
 from capgame.search.tuning import written_choices
 
 FOUND_MARK = "# found by --search"
+_FOUND_LINE = re.compile(rf" *(?:- )?\{{[^#]*\}},? +{FOUND_MARK} *")
 PlayKeys = Mapping[str, Any]
 
 
@@ -31,15 +33,14 @@ def written_promises(level: Level) -> tuple[str, ...]:
 
 
 def own_play_names(level: Level) -> list[str]:
-    found = "\n".join(filter(_is_found, level.source.splitlines()))
-    return [play.name for play in level.plays if _opening(play.name) not in found]
+    found = _found_lines(level)
+    return [play.name for play in level.plays if play.name not in found]
 
 
 def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> str:
     """Return the level's text with the targets, and these plays in place of those found earlier. Raises BadInput."""
     own = own_play_names(level)
-    known = [written_choices(level, play) for play in level.plays if play.name in own and not play.seed]
-    scripts = {(play.offer, frozenset(play.knobs), play.moves) for play in known}
+    scripts = _scripts(level, own)
     new = [
         play
         for play in plays
@@ -53,8 +54,9 @@ def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> 
 
 
 def with_play(level: Level, play: PlayKeys) -> str:
-    """Return the level's text with one more play. Raises BadInput."""
-    return _edited(level, {}, [play], [other.name for other in level.plays])
+    """Return the level's text with one more play, unless it has that one. Raises BadInput."""
+    names = [other.name for other in level.plays]
+    return _edited(level, {}, [] if _script(play) in _scripts(level, names) else [play], names)
 
 
 def require_editable(level: Level) -> None:
@@ -68,8 +70,8 @@ def require_editable(level: Level) -> None:
 def _edited(
     level: Level, score: Mapping[str, str | list[str]], plays: Sequence[PlayKeys], kept: Collection[str]
 ) -> str:
-    lines = level.source.replace("\r\n", "\n").replace("\r", "\n").removeprefix("\ufeff").split("\n")
-    text = "\n".join(line for line in lines if not _is_found(line) or any(_opening(name) in line for name in kept))
+    replaced = {index for name, index in _found_lines(level).items() if name not in kept}
+    text = "\n".join(line for index, line in enumerate(_lines(level)) if index not in replaced)
     taken = [*kept, *(play["name"] for play in plays)]
     named = [{**play, "name": _unused_name(play["name"], taken)} if play["name"] in kept else play for play in plays]
     try:
@@ -82,12 +84,20 @@ def _edited(
     return text
 
 
-def _is_found(line: str) -> bool:
-    return line.rstrip().endswith(FOUND_MARK) and line.lstrip(" -").startswith("{name: ")
+def _lines(level: Level) -> list[str]:
+    return re.split("\r\n?|\n", level.source.removeprefix("\ufeff"))
 
 
-def _opening(name: str) -> str:
-    return f"{{name: {format_flow(name)},"
+def _found_lines(level: Level) -> dict[str, int]:
+    """Return the index of each marked play's line, by the play's name."""
+    lines, plays = _lines(level), read_level_tree(level.source.encode(), level.path).get("plays", ())
+    indexes = {str(play["name"]): play.mark.line - 1 for play in plays if isinstance(play, YamlMapping)}
+    return {name: index for name, index in indexes.items() if _FOUND_LINE.fullmatch(lines[index])}
+
+
+def _scripts(level: Level, names: Collection[str]) -> set[tuple[object, ...]]:
+    plays = (written_choices(level, play) for play in level.plays if play.name in names and not play.seed)
+    return {(play.offer, frozenset(play.knobs), play.moves) for play in plays}
 
 
 def _script(play: PlayKeys) -> tuple[object, ...]:

@@ -4,7 +4,7 @@
    therefore the same for any number of processes.
 2. A soak ends after a number of runs, or with the run that reaches a number of virtual seconds.
 3. Each strategy gets `DENSE_CASES` with steady traffic, then `SPARSE_CASES`, and so on in turn. Every third sparse
-   case aims at timing, and the first `LEADER_CASES` of the others cut off a leader.
+   case aims at timing. `LEADER_CASES` come once, before the first sparse ones.
 4. Of each `FailureKey`, only the failure with the simplest setup is kept for shrinking; the others are counted.
 """
 
@@ -213,13 +213,16 @@ def _complexity(case: Level) -> tuple[bool, int]:
 def _nth_case(plan: SoakPlan, number: int) -> tuple[str, Level]:
     turn, position = divmod(number, len(plan.strategies))
     strategy, seed = plan.strategies[position], case_seed(plan.seed, number)
+    if turn >= DENSE_CASES and not plan.crashes_only:
+        if turn < DENSE_CASES + LEADER_CASES:
+            return strategy, generate_leader_case(strategy, seed, retries=plan.retries)
+        turn -= LEADER_CASES  # so that a seed keeps its other cases
+        seed = case_seed(plan.seed, turn * len(plan.strategies) + position)
     cycle, step = divmod(turn, DENSE_CASES + SPARSE_CASES)
     if plan.crashes_only:
         case = generate_combination(strategy, seed, turn)
     elif step >= DENSE_CASES:
         generate = generate_sparse_case if step % 3 else generate_timing_case
-        if turn < DENSE_CASES + LEADER_CASES:
-            generate = generate_leader_case
         case = generate(strategy, seed, retries=plan.retries)
     else:  # numbered among themselves, so that a seed keeps its dense cases
         dense_number = (cycle * DENSE_CASES + step) * len(plan.strategies) + position

@@ -164,6 +164,11 @@ def format_share(ppm: int) -> str:
     return "-" + format_share(-ppm) if ppm < 0 else f"{_format_decimal(ppm, PERCENT_PPM)}%"
 
 
+def format_fraction(share: float) -> str:
+    """Format a fraction as a percentage, rounded down so that only 1.0 gives `100%`."""
+    return f"{int(share * 10_000 + 1e-6) / 100:.2f}".rstrip("0").rstrip(".") + "%"
+
+
 def _split_sign(text: str, signed: bool) -> tuple[int, str]:
     body = text.strip()
     if signed and body[:1] in ("-", "+"):

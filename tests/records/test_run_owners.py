@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from command import capgame
-from hypothesis import given
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from capgame.errors import BadInput
@@ -18,7 +18,7 @@ from tests.records.inbox import code, in_empty_folder, rows, write  # noqa: F401
 
 ROSTER = (
     'Student,ID,Login ID,Section ID\n,,,,\n"Quill, Ada",501,aquill,700\n'
-    "Bo Reed,2026,bo-reed7,700\nCy Lee,503,cy,701\nAnn Cy Lee,7,,700\n"
+    "Bo Reed,2026,bo-reed7,700\nCy Lee,503,clee,701\nAnn Cy Lee,7,,700\n"
 )
 ADA, BO, CY, ANN = "Quill, Ada", "Bo Reed", "Cy Lee", "Ann Cy Lee"
 
@@ -41,6 +41,8 @@ COMMENTS = st.lists(
 ).map("".join)
 
 
+@example(["", ";\r;", ";\r;"], [0, 1, 2], ",", "\n", csv.QUOTE_ALL)
+@settings(derandomize=True)
 @given(
     st.lists(COMMENTS, min_size=3, max_size=3),
     st.permutations(range(3)),
@@ -100,9 +102,10 @@ def test_only_an_envelope_begins_a_mail_without_a_sender(line, expected):
     [
         ("quillada_LATE_501_9001_run.txt", ADA), ("lab-3-AQuill/answers/run.txt", ADA),
         ("Lab 3 - Ada Quill (2).txt", ADA),
-        ("lab-3-bo-reed7/run.txt", BO), ("hw_ann_cy_lee.txt", ANN), ("lab-501-cy.txt", CY),
+        ("lab-3-bo-reed7/run.txt", BO), ("hw_ann_cy_lee.txt", ANN), ("lab-501-clee.txt", CY),
         ("x_5010.txt", None), ("aquill2.txt", None), ("aquill_503.txt", None), ("run-2026-12-30.txt", None),
         ("run-7.txt", None), ("assignment_501.txt", None), ("x_701.txt", None),
+        ("Zed Guest_503_file/run.txt", None),
     ],
 )  # fmt: skip
 def test_a_path_matches_exactly_one_student_by_whole_tokens(path, student):
@@ -110,7 +113,7 @@ def test_a_path_matches_exactly_one_student_by_whole_tokens(path, student):
 
 
 def test_what_all_submissions_share_is_nobodys_id():
-    files = {"501_cy.txt": code("C"), "501_bo-reed7.txt": code("B"), "501_guest.txt": code()}
+    files = {"501_clee.txt": code("C"), "501_bo-reed7.txt": code("B"), "501_guest.txt": code()}
     assert owners(files) == {CY: "C", BO: "B"}
     assert owners({"run.txt": code()}, folder="aquill/marking 501") == {}
 
@@ -134,7 +137,7 @@ def test_students_are_named_by_the_right_column(roster, column, names):
 
 
 def test_only_the_named_column_of_a_form_counts():
-    files = {"form.csv": f"Lab 3,,\nPartner,You,Code\n{CY},{BO},{code('B')}\n{CY},501,{code('A')}\n"}
+    files = {"form.csv": f"Lab 3,2026,\nPartner,You,Code\n{CY},{BO},{code('B')}\n{CY},501,{code('A')}\n"}
     assert owners(files, column="you") == {BO: "B", ADA: "A"}
     write({**files, "roster.csv": ROSTER})
     assert capgame("rank", "form.csv", "--roster=roster.csv", "--column=yuo").returncode == 2
@@ -158,3 +161,18 @@ def test_a_run_under_older_rules_has_todays_score_and_the_same_exit_code():
     )
     (row,) = rows(win, exit_code=3)
     assert (row["rank"], row["score"], row["note"]) == (1, 670, tr("records.rescored", score=684, rules=15))
+
+
+def test_an_id_in_a_form_matches_and_is_not_overruled_by_a_partner():
+    table = f"ID,Login ID,Partner,Code\n503,aquill,,{code('A')}\n504,clee,{BO},{code('C')}\n"
+    assert owners({"form.csv": table}) == {ADA: "A"}
+
+
+def test_a_path_does_not_claim_the_run_of_someone_else():
+    assert owners({"via aquill.txt": f"Zed Guest: {code()}"}) == {}
+    assert owners({"Max P.txt": code()}, "name,login\nMax Power,mp\nBo Reed,max\n") == {}
+
+
+def test_a_stray_quote_that_joins_no_rows_is_harmless():
+    table = f'name,note,code\n{BO},"one\ntwo" ok,{code("B")}\n{CY},,{code("C")}\n'
+    assert owners({"form.csv": table}, table) == {BO: "B", CY: "C"}

@@ -71,10 +71,12 @@ def write(path, text, encoding="utf-8", runs=12):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("name", "promises"), [("lost-increments", (0.85, 0.97)), ("lonely-primary", (0.8, 0.95))])
-def test_one_write_gives_a_clean_level_with_the_authors_promises(tmp_path, name, promises):
+@pytest.mark.parametrize(
+    ("name", "promises", "runs"), [("lost-increments", (0.85, 0.97), 12), ("lonely-primary", (0.8, 0.95), 240)]
+)
+def test_one_write_gives_a_clean_level_with_the_authors_promises(tmp_path, name, promises, runs):
     path = tmp_path / f"{name}.yaml"
-    done = write(path, (Path(__file__).parent / "levels" / path.name).read_text().replace("\n", "\r\n"), "utf-16", 60)
+    done = write(path, (Path(__file__).parent / "levels" / path.name).read_text().replace("\n", "\r\n"), "utf-16", runs)
     assert done.returncode == 0, done.stdout
     assert Promises.of_level(load_file(path)) == Promises(*promises)
     assert not re.search("[^\r]\n", path.read_bytes().decode("utf-16"))
@@ -110,3 +112,20 @@ def test_the_best_play_is_kept_after_an_interruption(path, monkeypatch, edit):
 def test_writing_needs_a_search_and_a_file_of_ones_own(words):
     done = capgame("frontier", "first-cut", *words)
     assert (done.returncode, done.stderr[:7]) == (2, "--write")
+
+
+def test_only_a_play_whose_whole_comment_is_the_mark_is_replaced():
+    kept = "story: |\n  - {name: a}  # found by --search\nplays:\n  - {name: b}  # keep  # found by --search\n"
+    text = with_proposal(load_text(LEVEL + kept + '  - {name: "reference"}  # found by --search\n'), TARGETS, FOUND)
+    assert kept in text
+    assert [play.name for play in load_text(text).plays] == ["b", "reference"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mark", ["", "  # found by --search"])
+def test_a_reference_that_no_longer_works_is_replaced_only_if_it_was_found(path, mark):
+    text = (
+        LEVEL.replace("90%", "50%") + f"plays:\n  - {{name: reference, strategy: raft, moves: [0s freeze n1]}}{mark}\n"
+    )
+    done = write(path, text)
+    assert ("[0s freeze n1]" in path.read_text(), "Your `reference` loses" in done.stdout) == (not mark, not mark)

@@ -155,7 +155,7 @@ def test_soak_prints_the_messages_and_both_commands_of_a_saved_case_run(
         with mock.patch.dict(STRATEGIES):
             return capgame(*words)
 
-    arguments = ("soak", "--load", "my abd.py", "--runs", "11", "--no-retries")
+    arguments = ("soak", "--load", "my abd.py", "--runs", "13", "--no-retries")
     (case, *_) = json.loads(run(*arguments, "--json").stdout)["cases"]
     assert (case["traffic"], case["applied_twice"]) == (False, None)
     assert any("Store(key=" in line for line in case["messages"])

@@ -84,7 +84,7 @@ def test_summary_counts_what_was_tried_and_excused() -> None:
         "  claim        linearizable (register)",
         "  tried        runs: 5 (0 with steady traffic, 0 checked for liveness)",
         "               pause (3)",
-        "  excused      clock (2)",
+        "  claim void   clock (2)",
         "  not checked  assumed not to happen: clock, force, lose-sync, replace, stale-plan, wipe",
         "               clients that retry",
         "               workloads: config, counter, cart, feed, bank, tickets, lock",

@@ -18,10 +18,10 @@ from capgame.game.rerun import arguments_with_faults
 from capgame.game.results.serialization import as_json
 from capgame.i18n import tr, tr_lazy
 from capgame.report.frontier_chart import frontier_svg, frontier_text
-from capgame.report.text import format_fraction
 from capgame.runtime.named_files import require_parent_folder, write_text
 from capgame.runtime.user_files import load_arguments
 from capgame.search.frontier import DEFAULT_RUNS, DEFAULT_SEEDS
+from capgame.values.units import format_fraction
 
 SVG = arguments.CliArgument("--svg", tr_lazy("usage.frontier-svg"), "FILE")
 SEARCH = arguments.CliArgument("--search", tr_lazy("search.usage-search"))

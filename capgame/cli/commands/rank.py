@@ -30,7 +30,7 @@ from capgame.records.ranking import (
     rank_recordings,
 )
 from capgame.records.recording import Recording
-from capgame.records.roster import ClassList, Roster, find_heading
+from capgame.records.roster import ClassList, Roster, cell_under, find_heading
 from capgame.records.roster_file import parse_roster
 from capgame.report.ranking_page import RANKING_GENERATOR, ranking_charts, ranking_page
 from capgame.report.spreadsheet import RANKING_COLUMNS, night_label, outcome_label, ranking_csv, ranking_row
@@ -126,11 +126,14 @@ def _read_class_list(options: argparse.Namespace, decoder: Decoder, skip: SkipHa
 
 def _match_roster(class_list: ClassList, recordings: Sequence[Recording], options: argparse.Namespace) -> Roster:
     if options.column is not None:
-        tables = dict.fromkeys((class_list.headings, *(run.headings for run in recordings)))
+        tables = dict.fromkeys((class_list.headings, *(row for run in recordings for row in run.top_rows)))
         headings = list(dict.fromkeys(heading for table in tables for heading in table if heading))
         if find_heading(headings, options.column) is None:
             advice = suggest_name(options.column, headings) if headings else tr("roster.advice")
             raise BadInput(Problem("--column", options.column, tr("roster.a-heading"), advice))
+        lacking = (run.file for run in recordings if run.top_rows and cell_under(run, options.column) is None)
+        for file in dict.fromkeys(lacking):
+            print_error(sanitize(tr("roster.lacks-column", file=file, heading=options.column)))
     paths = [*filter(names_a_file, options.file_or_dir_or_code)]
     return Roster(class_list, recordings, paths, by_seed=options.seed_per, column=options.column or "")
 

@@ -37,11 +37,11 @@ from capgame.levels.edition_fallback import EditionChoice, RunArguments, resolve
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
 from capgame.report.spreadsheet import SweepSummary, csv_line, summarize_sweep, sweep_columns, sweep_row
-from capgame.report.text import format_fraction
 from capgame.runtime import shell
 from capgame.runtime.named_files import write_text
 from capgame.runtime.user_files import load_arguments
 from capgame.values.seed import PRONOUNCEABLE_SEED_COUNT
+from capgame.values.units import format_fraction
 
 FORMAT = "capgame-sweep-1"
 DEFAULT_SEEDS = 10

@@ -19,6 +19,7 @@ _LIST_ITEM = re.compile(r"^ *(?:- +)+(?P<value>[^\s'\"{-].*?) *$")
 _NEEDS_QUOTES = re.compile(r"^[*&!\[\]{}%@`|>?]|[|~\[]|-/|->|: ")
 _CUT_OPERATOR = re.compile(r"[|~]|-/|->")
 _WITH_APOSTROPHE = re.compile(r"(?:: |- |[\[,] ?)'((?:[^']|'')*+(?<=\w)'(?! *(?:[,}\]#:]|$)).*?)'(?= *(?:[,}\]#]|$))")
+_APOSTROPHES_MAX = 100  # the search takes quadratic time
 _CUT_KEYS = ("cut", "partition", "link")
 
 
@@ -36,7 +37,7 @@ def quoting_advice(line: str, column: int) -> str:
 
 def apostrophe_advice(line: str) -> str:
     """Return advice for a text in single quotes that an apostrophe ends early, or ""."""
-    match = _WITH_APOSTROPHE.search(line)
+    match = _WITH_APOSTROPHE.search(line) if line.count("'") <= _APOSTROPHES_MAX else None
     return tr("loader.use-double-quotes", text=double_quote(match[1].replace("''", "'"))) if match else ""
 
 

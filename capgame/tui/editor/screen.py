@@ -66,6 +66,7 @@ NARROW_KEYS: KeyHints = (
     ("ctrl+s", tr_lazy("keys.save")),
     ("f5", tr_lazy("keys.play-here")),
     ("f4", tr_lazy("keys.lint")),
+    ("f12", tr_lazy("search.key")),
     ("f8", tr_lazy("keys.mistake")),
     ("ctrl+q", tr_lazy("keys.leave")),
 )
@@ -319,7 +320,7 @@ class EditorScreen(GameScreen, inherit_bindings=False):
             self._linter.start(self._text.text)
 
     def action_search(self) -> None:
-        if self._search.is_running:
+        if self._search.is_open:
             self._search.take_best()
         elif self._parser.level is None:
             self._defer_or_refuse(self.action_search)

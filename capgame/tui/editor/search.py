@@ -23,24 +23,27 @@ class BackgroundSearch:
         self._text, self._report = text, report
         self._task: asyncio.Task[None] | None = None
         self._searched = self._found = ""  # the text as it was, and with what has been found so far
-
-    @property
-    def is_running(self) -> bool:
-        return self._task is not None and not self._task.done()
+        self.is_open = False  # it is running, or its result waits to be taken
+        self._is_done = False
 
     def start(self) -> None:
         self._searched, self._found = self._text.text, ""
+        self.stop()
+        self.is_open, self._is_done = True, False
         self._task = asyncio.create_task(self._search())
         self._report(tr("search.editor-running", status=""))
 
     def take_best(self) -> None:
         self.stop()
-        self._finish("" if self._found else tr("search.nothing-yet"))
+        if self._is_done:
+            self._searched = self._text.text  # the author has been warned
+            self._finish("")
+        else:
+            self._finish(tr("search.interrupted" if self._found else "search.nothing-yet"))
 
     def stop(self) -> None:
         if self._task is not None:
             self._task.cancel()
-            self._task = None
 
     async def _search(self) -> None:
         files = (file.name for file in LOADED_FILES.values())
@@ -49,20 +52,22 @@ class BackgroundSearch:
                 ["-c", WORKER_SCRIPT, current_language(), str(DEFAULT_RUNS), *files], self._searched, self._on_line
             )
         except (OSError, ValueError) as error:
+            self.is_open = False
             self._report(tr("search.editor-failed", error=sanitize(str(error))))
 
     def _on_line(self, line: bytes) -> None:
         is_done, status, self._found = json.loads(line)
         if is_done:
-            self._task = None
             self._finish(sanitize(status))
         else:
             self._report(tr("search.editor-running", status=sanitize(status)))
 
     def _finish(self, status: str) -> None:
+        self.is_open, self._is_done = False, True
         if not self._found:
             self._report(status)
         elif self._text.text != self._searched:
+            self.is_open = True
             self._report(tr("search.editor-changed"))
         else:
             self._text.reload_text(self._found)
