@@ -67,15 +67,11 @@ def parse_roster(text: str, name: str, student_column: str = "") -> ClassList:
     if "\0" in text:
         raise BadInput(Problem("--roster", name, tr("errors.utf-8"), tr("roster.advice")))
     rows = read_rows(text.rstrip("\x1a"))
-    if malformed := next((row for row in rows if row.is_malformed), None):
-        raise BadInput(
-            Problem("--roster", "", tr("records.stray-quote", where=f"{name}:{malformed.line}"), missing=True)
-        )
     with_column = (row for row in rows[:TITLE_ROWS_MAX] if find_heading(row.cells, student_column) is not None)
     header = next(with_column, None) or _find_header(rows)
     layout = _Layout.of(header, student_column)
     students: dict[object, Student] = {}
-    notices = []
+    notices = [tr("records.stray-quote", where=f"{name}:{row.line}") for row in rows if row.is_malformed]
     for row in rows:
         is_heading = header and (row.line <= header.line or row.cells == header.cells)
         if is_heading or _REMARK.match(row.cells[0]) or row.cells[0] == _CANVAS_SUBHEADING:

@@ -49,7 +49,8 @@ def _split(text: str, separator: str) -> list[Row]:
 
 
 def _has_stray_quote(source: str, separator: str) -> bool:
-    lines = io.StringIO(re.sub('" +', '"', source), newline="").readlines()  # padding after a cell is harmless
+    padding = " \t".replace(separator, "")  # harmless after a cell
+    lines = io.StringIO(re.sub(f'"[{padding}]+', '"', source), newline="").readlines()
     try:
         list(csv.reader(lines, delimiter=separator, skipinitialspace=True, strict=True))
     except csv.Error:

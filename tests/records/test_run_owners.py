@@ -9,7 +9,6 @@ from command import capgame
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from capgame.errors import BadInput
 from capgame.i18n import tr
 from capgame.records.extraction import read_submissions
 from capgame.records.roster import NotedRun, Roster
@@ -74,8 +73,7 @@ def test_runs_after_an_open_quote_go_to_nobody_with_a_notice():
     done = capgame("rank", "form.tsv", "--roster=roster.csv", "--jobs=1")
     assert tr("records.stray-quote", where="form.tsv:3") in done.stderr
     assert tr("roster.nothing-received") not in done.stdout
-    with pytest.raises(BadInput, match=r"form\.tsv:3"):
-        parse_roster(table, "form.tsv")
+    assert parse_roster(table, "form.tsv").notices == (tr("records.stray-quote", where="form.tsv:3"),)
 
 
 def test_each_mail_of_a_mailbox_is_decoded_by_its_own_charset():
