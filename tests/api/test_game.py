@@ -159,6 +159,7 @@ def test_a_fault_on_one_line_may_start_with_a_wildcard():
     assert capgame.run(LEVEL, faults=[line], until="4s") == capgame.run(LEVEL, faults=[keys], until="4s")
 
 
+@pytest.mark.slow
 def test_observation_under_fog_does_not_depend_on_step_size():
     whole, stepped = capgame.start("your-monitor-is-lying"), capgame.start("your-monitor-is-lying")
     for game in (whole, stepped):
@@ -371,6 +372,7 @@ def test_a_repeated_key_in_a_fault_is_named():
     assert error.value.problems[0].value == "for"
 
 
+@pytest.mark.slow
 def test_a_scripted_run_loads_no_screen_views():
     program = "import sys, capgame; capgame.run('first-cut', until='1s'); print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout

@@ -41,6 +41,7 @@ def test_policy_gives_the_same_run_as_its_moves_in_the_api_run_and_sweep(bot):
     assert rows[1]["outcome"] == "won"
 
 
+@pytest.mark.slow
 def test_a_stopped_run_is_scored_with_the_moves_of_the_policy(bot):
     result = capgame.run("first-cut", policy=bot, until="18s")
     assert result.script == ["15s route eu n1"]

@@ -52,6 +52,7 @@ def test_unbroken_original_passes_the_same_random_faults(name: str, numbers: ran
         assert wrongs <= ({AnomalyKind.STALE_READ} if twin.late else set())
 
 
+@pytest.mark.slow
 def test_reads_without_write_back_cause_inversions_but_no_lost_writes() -> None:
     twin = TWINS["reads without write-back"]
     outcomes = [run_case(twin.strategy, twin.night(f"TW{number}")) for number in range(8)]

@@ -141,6 +141,7 @@ def test_a_level_is_small_and_explains_itself(name):
 
 
 @pytest.mark.parametrize("name", NAMES)
+@pytest.mark.slow
 def test_each_offer_has_a_best_play_that_ends_as_it_claims(name):
     level = find_level(name)
     plays = best_plays(level)

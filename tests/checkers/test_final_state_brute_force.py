@@ -146,6 +146,7 @@ def test_durability_matches_brute_force(name, chunk):
 
 
 @pytest.mark.parametrize("chunk", RUNS)
+@pytest.mark.slow
 def test_a_linearizable_counter_is_always_durable(chunk):
     """The converse is not required: a sum can be wrong although no particular add is provably missing."""
     verdicts = Tally()

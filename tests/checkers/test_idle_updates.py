@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import random
 
+import pytest
+
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.registers import search_spec
 from capgame.checkers.registers.pruning import prune_key
@@ -32,6 +34,7 @@ def verdict(operations):
     return linearizable.check_linearizable({"": operations}, 0, search_spec.SEARCHABLE_REGISTER, CheckBudget()).verdict
 
 
+@pytest.mark.slow
 def test_pruning_idle_updates_keeps_the_verdict():
     rng = random.Random(5)
     fewer, verdicts = 0, []

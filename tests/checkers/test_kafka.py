@@ -354,6 +354,7 @@ def noisy_step(name: str, rng: random.Random) -> tuple[Any, ...]:
 
 
 @pytest.mark.parametrize("few", seeds(500, 20_000))
+@pytest.mark.slow
 def test_anomalies_match_the_reference_checker_on_random_histories(few: range) -> None:
     seen: Counter[str] = Counter()
     for seed in few:

@@ -32,6 +32,7 @@ def _charged(store):
 
 
 @RUNS
+@pytest.mark.slow
 def test_online_check_and_brute_force_charge_the_same_operations(numbers):
     assert not list(differences(RegisterChecker, numbers))
 

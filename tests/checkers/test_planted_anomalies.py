@@ -75,6 +75,7 @@ def planted():
     return found
 
 
+@pytest.mark.slow
 def test_planted_anomalies_cover_every_kind_and_model(planted):
     assert len(planted) >= HISTORIES // 2
     assert set(Counter(name for _, name, _, _ in planted)) == set(PLANTS)

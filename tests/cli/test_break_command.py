@@ -107,6 +107,7 @@ def test_bad_options_are_rejected_before_the_search(
     assert says in QuotableText(capsys.readouterr().err)
 
 
+@pytest.mark.slow
 def test_resumed_search_reports_only_the_range_that_it_covered(capsys):
     sound = ["break", "watch.yaml", "--jobs", "1", "--knob", "reads=log", "--most", "5"]
     assert broken(capsys, *sound[4:], "--from", "2", "--runs", "1")[1]["place"] == 3

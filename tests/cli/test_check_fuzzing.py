@@ -54,6 +54,7 @@ def history(dice, names):
 @pytest.mark.parametrize("kind", NAMES)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("rounds", seeds(2, 40))
+@pytest.mark.slow
 def test_random_history_gets_a_verdict_or_an_error_message(model, kind, rounds, tmp_path, capsys):
     dice = random.Random(f"{model} {kind} {rounds}")
     path = tmp_path / "h.edn"

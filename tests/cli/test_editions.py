@@ -140,6 +140,7 @@ def test_a_level_with_one_edition_has_no_advice():
     assert "@" not in failed.stderr
 
 
+@pytest.mark.slow
 def test_a_sweep_keeps_editions_apart_and_falls_back():
     ran = capgame("sweep", "first-cut", "first-cut@1", *LATE, "--strategies", "raft", "--seeds=1", "--jobs=1", "--json")
     swept = json.loads(ran.stdout)

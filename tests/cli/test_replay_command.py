@@ -26,6 +26,7 @@ def saved(tmp_path_factory: pytest.TempPathFactory) -> str:
     return path.read_text(encoding="ascii")
 
 
+@pytest.mark.slow
 def test_verified_replay_prints_its_level_offer_seed_and_outcome(saved: str) -> None:
     completed = capgame("replay", "-", given=saved)
     assert (completed.returncode, completed.stderr) == (0, "")

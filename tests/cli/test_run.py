@@ -28,6 +28,7 @@ def document(words: list[str], capsys: pytest.CaptureFixture[str]) -> dict[str, 
     return found
 
 
+@pytest.mark.slow
 def test_plain_output_fits_40_lines_and_ends_with_the_command_to_repeat_it(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["run", "first-cut", "--strategy", "raft"]) == 0
     page = capsys.readouterr().out
@@ -65,6 +66,7 @@ def test_moves_file_is_merged_with_move_options_in_time_order(
     assert [move["text"] for move in found["moves"]] == ["route us n2", "route eu n1"]
 
 
+@pytest.mark.slow
 def test_failed_expectation_exits_1_and_prints_the_command_to_reproduce_it(capsys: pytest.CaptureFixture[str]) -> None:
     """Standard output still has only the JSON."""
     assert run([*SHORT, "--json", "--expect", "13s leader is n3", "--expect", "truth is 100%"]) == 1
@@ -92,6 +94,7 @@ def test_seed_per_gives_each_name_a_stable_seed(capsys: pytest.CaptureFixture[st
     assert seeds[0] == seeds[1] != seeds[2]
 
 
+@pytest.mark.slow
 def test_history_and_trace_are_written(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for name in ("h.edn", "h.jsonl"):
         assert run([*SHORT, "--history", str(tmp_path / name)]) == 0

@@ -122,6 +122,7 @@ def test_every_anomaly_kind_has_a_scenario() -> None:
 
 
 @pytest.mark.parametrize("kind", NIGHTS, ids=str)
+@pytest.mark.slow
 def test_scenario_produces_its_anomaly_kind(kind: AnomalyKind) -> None:
     night = NIGHTS[kind]
     level = load_text(PAGE.format(**{name: getattr(night, name) for name in Night.__dataclass_fields__}))

@@ -194,6 +194,7 @@ def test_availability_bounds_are_ordered_on_random_shifts(tried: range) -> None:
 
 
 @pytest.mark.parametrize("tried", seeds(30, 600))
+@pytest.mark.slow
 def test_one_history_bound_matches_brute_force(tried: range) -> None:
     for seed in tried:
         shift = random_shift(seed, nodes=(2, 4), segments=(1, 5), asks=25)

@@ -55,6 +55,7 @@ def test_expectation_after_the_end_of_a_stopped_run_fails() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_checking_an_instant_does_not_change_the_digest() -> None:
     claims = ExpectationChecker(["7.3s leader is n1"])
     level = find_level("first-cut")

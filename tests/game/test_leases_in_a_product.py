@@ -31,6 +31,7 @@ def test_the_bank_serves_while_the_directory_has_a_quorum() -> None:
     assert in_time > 0.95 * offered
 
 
+@pytest.mark.slow
 def test_bank_stops_when_the_directory_loses_its_quorum() -> None:
     """Two of five are down and one is cut off; the primary itself is well."""
     in_time, offered = served(played(), range(40, 60))

@@ -32,6 +32,7 @@ def operations(run: HeadlessRun, f: str) -> list[Operation]:
     return [op for op in run.session.judge.history.operations if op.f == f]
 
 
+@pytest.mark.slow
 def test_paused_holder_with_an_expired_lease_causes_a_double_execution() -> None:
     run = played("raft")
     assert run.result.counts == {"double-execution": 1}
@@ -49,6 +50,7 @@ def test_long_lease_prevents_double_execution_but_lowers_uptime() -> None:
     assert long.uptime.value < short.uptime.value - 0.02
 
 
+@pytest.mark.slow
 def test_fencing_resource_refuses_the_paused_holder() -> None:
     run = played("fenced")
     assert run.result.counts == {}
@@ -133,6 +135,7 @@ score: {uptime: 50%}
 """
 
 
+@pytest.mark.slow
 def test_unreplicated_grant_is_reissued_with_the_same_token_after_failover() -> None:
     lost, kept = (run_level(load_text(HANDED), strategy=way, moves=["6.6s promote n2"]) for way in ("async", "sync"))
     assert lost.result.counts == {"double-execution": 1}
@@ -217,6 +220,7 @@ def after_amnesia() -> Session:
     return session
 
 
+@pytest.mark.slow
 def test_job_with_a_wrong_step_is_charged_once_when_it_ends() -> None:
     session = after_amnesia()
     run_stepped(session.advance(24 * S))

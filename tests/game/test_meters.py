@@ -198,6 +198,7 @@ stories = st.lists(st.tuples(st.integers(0, 20 * S), st.sampled_from(["eu", "us"
 
 @settings(deadline=None)  # a busy machine is no failure
 @given(stories, st.lists(st.integers(0, 22 * S), max_size=10))
+@pytest.mark.slow
 def test_meter_totals_add_up_for_random_operations(
     story: list[tuple[int, str, tuple[int, Completion | None, str, bool]]], looks: list[int]
 ) -> None:

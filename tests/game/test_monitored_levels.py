@@ -32,6 +32,7 @@ ENDS = {"robot-awake": 40, "who-shoots-first": 60}  # seconds; by then the monit
 
 
 @pytest.mark.parametrize("level", LEVELS, ids=lambda level: level.id)
+@pytest.mark.slow
 def test_kernels_give_equal_traces_with_a_monitor(level: Level) -> None:
     """Covers the monitor's machines, its failovers, the witness and the lag."""
     digests = []

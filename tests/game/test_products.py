@@ -58,6 +58,7 @@ def test_level_result_is_that_of_its_worst_product() -> None:
         assert getattr(result, key) == getattr(prices, key)
 
 
+@pytest.mark.slow
 def test_traffic_is_split_by_product_share() -> None:
     prices, bank = (each.uptime.offered for each in played().result.products)
     assert prices / (prices + bank) == pytest.approx(0.6, abs=0.05)

@@ -162,6 +162,7 @@ def test_a_refund_that_takes_effect_at_the_very_end_gives_a_result():
     assert play("11500ms refund 5").result.moves[0].why == ""
 
 
+@pytest.mark.slow
 def test_more_tickets_than_seats_can_lack_a_seat_where_overselling_is_charged_too():
     regions = "eu: {nodes: n2, clients: 10/s}, ap: {nodes: n3, clients: 10/s}}"
     text = LEVEL.format(**DEFAULTS | {"score": "prices: {no-seat: 5, oversold: 1}", "seats": 20})

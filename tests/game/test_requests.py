@@ -75,6 +75,7 @@ def route(report):
     ("strategy", "workload"),
     [(name, kind) for name in STRATEGIES for kind in supported_workloads(name) if kind in SCRIPTS],
 )
+@pytest.mark.slow
 def test_every_strategy_serves_the_operations_of_every_workload_it_supports(strategy, workload):
     key, updates, read, expected = SCRIPTS[workload]
     session = session_of(text_of(strategy, workload))

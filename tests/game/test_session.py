@@ -138,6 +138,7 @@ def test_move_takes_effect_after_its_duration() -> None:
     assert {node for at, node in asked.items() if at > 16_500_000} == {"n1"}
 
 
+@pytest.mark.slow
 def test_moves_of_one_instant_apply_in_the_order_given() -> None:
     for first, last in (("n1", "n2"), ("n2", "n1")):
         run = play(f"16s route eu {first}", f"16s route eu {last}")
@@ -145,6 +146,7 @@ def test_moves_of_one_instant_apply_in_the_order_given() -> None:
         assert set(asked) == {last}
 
 
+@pytest.mark.slow
 def test_refused_move_changes_neither_digest_nor_attention() -> None:
     alone = play("14s route us n2", "15s route us n1", "16s route us n2")
     run = play("14s route us n2", "15s route us n1", "16s route us n2", "17s route us n3")
@@ -174,6 +176,7 @@ def test_invalid_move_text_is_refused_with_a_reason_and_not_recorded() -> None:
     assert session.operator.records == []
 
 
+@pytest.mark.slow
 def test_attention_is_refunded_when_a_move_fails_at_its_effect() -> None:
     """n3 is cut off by the time that the fence would reach it."""
     session = run_level(CONSOLE, moves=["13s fence n3"], until_us=13_900_000).session

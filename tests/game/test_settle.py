@@ -74,6 +74,7 @@ def test_replicas_awaiting_their_next_gossip_round_have_not_diverged() -> None:
     assert "diverged-write" not in run_level(load_text(REGIONS)).result.counts
 
 
+@pytest.mark.slow
 def test_a_wiped_replica_gets_the_second_round_that_it_needs() -> None:
     run = run_level(load_text(CARTS.read_text("utf-8")), strategy="crdt", seed="S642", moves=["25s repair n2"])
     assert "diverged-write" not in run.result.counts
@@ -100,6 +101,7 @@ def quorum(every: str, more: str = "") -> Level:
 
 
 @pytest.mark.parametrize("every", ["70s", "10m"])
+@pytest.mark.slow
 def test_quorum_awaiting_its_next_anti_entropy_round_has_not_diverged(every: str) -> None:
     result = run_level(quorum(every)).result
     assert "diverged-write" not in result.counts
@@ -146,6 +148,7 @@ DESTROYED = "{at: 3s, crash: [n2, n3, n5], disk: wipe}"
 
 @pytest.mark.parametrize("until_us", [None, 11_000_000], ids=["at the end", "if it ended now"])
 @pytest.mark.parametrize("strategy", ["raft, leader: n4", "chain"])
+@pytest.mark.slow
 def test_forced_out_node_that_serves_stale_reads_is_not_a_split_brain(strategy: str, until_us: int | None) -> None:
     level = load_text(FIVE % (strategy, DESTROYED))
     result = run_level(level, moves=["4s reads n1 stale", "5s force n4"], until_us=until_us).result
@@ -154,6 +157,7 @@ def test_forced_out_node_that_serves_stale_reads_is_not_a_split_brain(strategy: 
     assert set(result.contracts.values()) == {"kept"}
 
 
+@pytest.mark.slow
 def test_stale_reads_do_not_hide_an_old_cluster_that_lives_on() -> None:
     moves = [*(f"4s reads {name} stale" for name in ("n1", "n2", "n3")), "5s force n4 n5"]
     run = run_level(load_text(FIVE % ("raft, leader: n1", "")), moves=moves)
@@ -162,6 +166,7 @@ def test_stale_reads_do_not_hide_an_old_cluster_that_lives_on() -> None:
 
 
 @pytest.mark.parametrize("strategy", ["raft, leader: n2", "chain"])
+@pytest.mark.slow
 def test_survivors_without_a_leader_that_read_their_own_copies_are_no_split_brain(strategy: str) -> None:
     """n1 has heard more than n4 has, and nobody is left who could tell n4."""
     level = load_text(FIVE % (strategy, DESTROYED.replace("3s", "6s")))
@@ -171,6 +176,7 @@ def test_survivors_without_a_leader_that_read_their_own_copies_are_no_split_brai
     assert result.contracts["no-split-brain"] == "kept"
 
 
+@pytest.mark.slow
 def test_stale_reads_of_a_wiped_replica_do_not_make_writes_lost() -> None:
     level = load_text(FIVE % ("chain", "{at: 2s, crash: [n2, n3, n4, n5], disk: wipe}"))
     assert "lost-write" not in run_level(level, moves=["1s reads n2 stale"]).result.counts

@@ -45,6 +45,7 @@ score: {{uptime: 10%, {score}}}
 """)
 
 
+@pytest.mark.slow
 def test_overwrites_do_not_hide_a_split_brain_and_the_summary_names_both_primaries():
     shift = level(PRIMARY_BACKUP, WRITES, "contracts: [no-lost-writes, no-split-brain]", allow="promote")
     run = run_level(shift, moves=["3s promote n3"])

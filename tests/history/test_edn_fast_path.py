@@ -5,6 +5,8 @@ from __future__ import annotations
 import io
 import random
 
+import pytest
+
 from capgame.errors import BadInput
 from capgame.history.formats import edn_fast_path, jepsen_edn
 from capgame.history.source import HistorySource
@@ -56,6 +58,7 @@ def parse_outcome(text):
         return str(error)
 
 
+@pytest.mark.slow
 def test_fast_path_matches_the_full_parser(monkeypatch):
     dice = random.Random(6)
     texts = ["\n".join(line(dice, number) for number in range(12)) for _ in range(400)]

@@ -138,6 +138,7 @@ def test_missing_timestamps_fall_back_to_line_order():
     assert (found.operations[0].at, found.operations[0].ended) == (0, 1)
 
 
+@pytest.mark.slow
 def test_tokens_may_span_read_chunks():
     """Chunks end inside forms, comments, strings and multi-byte characters."""
     lines = [

@@ -210,6 +210,7 @@ def test_a_process_id_may_be_reused_after_info() -> None:
     ],
     ids=["text", "vector", "comment", "discards", "JSON", "log", "one line"],
 )
+@pytest.mark.slow
 def test_a_line_of_a_megabyte_is_read_in_time(content: bytes) -> None:
     began = time.process_time()
     assert read_history(io.BytesIO(content), "h").operations

@@ -79,6 +79,7 @@ def complete(history: History, op: Operation, at: int, draw: random.Random) -> N
 
 
 @pytest.mark.parametrize("form", WRITERS)
+@pytest.mark.slow
 def test_random_histories_round_trip_and_their_format_is_detected(form: str) -> None:
     for seed in range(60):
         history = story(seed)

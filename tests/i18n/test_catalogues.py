@@ -57,6 +57,7 @@ def test_every_message_used_in_code_exists_with_matching_placeholders() -> None:
         assert chooses.union(*map(placeholders_in, forms)) == given or "None" in given, id_
 
 
+@pytest.mark.slow
 def test_no_message_is_unused() -> None:
     """An id counts as used if the source has it as a literal or a matching f-string."""
     found = [one for text in SOURCES for one in AN_ID.findall(text)]

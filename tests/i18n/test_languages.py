@@ -249,6 +249,7 @@ def test_new_language_is_created_once_and_named_by_its_code(folder: Path) -> Non
 
 
 @pytest.mark.parametrize("language", i18n.languages()[1:])
+@pytest.mark.slow
 def test_translations_have_the_same_placeholders_as_the_english(language: str) -> None:
     english = {path.stem: list(polib.pofile(str(path))) for path in i18n.CATALOGUE_FOLDER.glob("*.po")}
     found = list(words.entry_states(language, english))
@@ -256,6 +257,7 @@ def test_translations_have_the_same_placeholders_as_the_english(language: str) -
     assert any(state == "done" for state, _, _ in found)
 
 
+@pytest.mark.slow
 def test_daily_shifts_on_older_editions_are_translated(tmp_path: Path) -> None:
     count = len(ROTATIONS[0].levels)
     with using_language(ZH):
@@ -264,6 +266,7 @@ def test_daily_shifts_on_older_editions_are_translated(tmp_path: Path) -> None:
     assert sum(day.story.isascii() for day in days) < count / 2  # one that was just reworded may be English
 
 
+@pytest.mark.slow
 def test_earlier_editions_of_a_level_are_offered_for_translation() -> None:
     """Old replays are shown with the text of their own edition."""
     gathered = {entry.msgid for entry in words.english_entries()[i18n.PROSE]}

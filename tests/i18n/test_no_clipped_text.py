@@ -239,6 +239,7 @@ def test_week_screens_are_not_clipped(tour: Tour, nights: int) -> None:
     tour(way)
 
 
+@pytest.mark.slow
 def test_maelstrom_screen_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
     async def way(player: Player) -> None:
         (folder := tmp_path / "nodes").mkdir()
@@ -285,6 +286,7 @@ def test_puzzle_screens_are_not_clipped(tour: Tour) -> None:
     tour(way)
 
 
+@pytest.mark.slow
 def test_history_screen_is_not_clipped(tour: Tour) -> None:
     async def way(player: Player) -> None:
         events = (0, "write", 1, 1), (0, "write", 2, 2), (1, "read", "nil", 1)
@@ -301,6 +303,7 @@ def test_history_screen_is_not_clipped(tour: Tour) -> None:
     tour(way)
 
 
+@pytest.mark.slow
 def test_editor_is_not_clipped(tour: Tour, tmp_path: Path) -> None:
     async def way(player: Player) -> None:
         desk = EditorScreen(OpenFile(tmp_path / "night.yaml", tmp_path / DRAFTS_FOLDER, new_level_text("night")))

@@ -45,6 +45,7 @@ def test_json_and_saved_files_are_the_same_in_every_language(tmp_path: Path) -> 
     assert english | {"wall_s": 0} == chinese | {"wall_s": 0}
 
 
+@pytest.mark.slow
 def test_share_code_is_the_same_in_every_language() -> None:
     def code(language: str) -> str:
         with using_language(language):
@@ -68,6 +69,7 @@ def test_plain_text_reason_is_translated_with_the_punctuation_of_the_language() 
     ]
 
 
+@pytest.mark.slow
 def test_language_changed_in_settings_applies_at_once_and_is_saved(tmp_path: Path) -> None:
     async def main() -> None:
         async with playing(tmp_path, won=True) as player:
@@ -88,6 +90,7 @@ def test_language_changed_in_settings_applies_at_once_and_is_saved(tmp_path: Pat
 
 
 @pytest.mark.parametrize("language", [ZH, PSEUDO_LANGUAGE])
+@pytest.mark.slow
 async def test_screens_before_a_shift_fit_80x24_when_translated(language: str, tmp_path: Path) -> None:
     """Covers home, briefing, plan, help and shift, and the main key hint of each."""
     options = PlayerOptions(language=language, reduced_motion=True, kernel="stepped", prepares_rewind=False)

@@ -61,6 +61,7 @@ def test_a_forced_fork_is_charged_for_the_updates_since_the_cut_and_no_earlier_o
 
 
 @pytest.mark.parametrize("workload", WORKLOADS)
+@pytest.mark.slow
 def test_fencing_every_node_repairs_nothing(workload):
     quiet_end = {"workload": (CART, workload), "clients": ("10/s", "{0s: 10/s, 18s: 0/s}")}
     fenced = play("fence-all", *(f"18.9s fence n{number}" for number in (1, 2, 3)), **quiet_end)

@@ -128,6 +128,7 @@ def test_wiping_a_quorum_replica_after_the_copies_have_converged_is_free(read_re
     assert run.result.counts == {}
 
 
+@pytest.mark.slow
 def test_the_debrief_counts_keys_that_differ_in_unanswered_writes_apart_from_diverged_updates():
     lost_replies = ("faults: [", 'faults: [{at: 9s, for: 2s, cut: "[n3] -/> c:eu"}, ')
     run = play("never-repairs", keys=("keys: 2", "keys: fresh"), replies=lost_replies)

@@ -76,6 +76,7 @@ def test_a_user_s_report_makes_the_count_exact(workload, identity, capsys):
     ids=["nothing", "everything", "malformed", "raises", "property", "partial"],
 )
 @pytest.mark.parametrize("workload", WORKLOADS)
+@pytest.mark.slow
 def test_a_wrong_report_is_ignored_with_one_notice(workload, hook, notice, capsys):
     result = run(type("Wrong", (NeverReplicates,), {"reported_updates": hook}), workload)
     assert capsys.readouterr().err.count(notice) == 1
@@ -110,6 +111,7 @@ def test_salvage_does_not_excuse_leaderless_replicas_that_never_agree(hooks):
     assert result.ledger.diverged == count_updates(result)
 
 
+@pytest.mark.slow
 def test_the_live_ledger_checks_a_report_that_calls_every_key_safe():
     class Boasts(PrimaryBackup):
         id = "boasts"

@@ -30,6 +30,7 @@ TEXTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted(LEVELS.r
 @pytest.mark.parametrize(
     "text", [*TEXTS.values(), new_level_text("mine"), HARBOUR], ids=[*TEXTS, "template", "harbour"]
 )
+@pytest.mark.slow
 def test_editor_schema_accepts_valid_levels(text: str) -> None:
     assert complaints(text) == []
 

@@ -182,6 +182,7 @@ def test_a_preview_includes_a_coming_cut_only_if_it_is_announced(announcement, e
     assert (tr("preview.two-primaries", nodes="n1 and n2") in sentence) == ("By 0:22" in sentence) == expected
 
 
+@pytest.mark.slow
 def test_a_preview_includes_a_heal_that_precedes_the_move():
     level = level_with("{faults: exact}")
     session = session_at(level, (level.faults[0].at + level.faults[0].for_us) // S - 1)

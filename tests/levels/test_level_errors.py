@@ -36,6 +36,7 @@ def complaints() -> str:
     return "\n\n".join(errors) + "\n"
 
 
+@pytest.mark.slow
 def test_level_errors_match_the_golden_file() -> None:
     check_golden_with_messages(GOLDEN, complaints)
 

@@ -85,6 +85,7 @@ def test_a_pack_does_not_change_the_hash_of_a_level(tmp_path):
         ("pack.toml", b""),
     ],
 )
+@pytest.mark.slow
 def test_bad_file_in_a_pack_is_reported_and_the_other_levels_load(tmp_path, name, content):
     pack = write_pack(tmp_path / "mine", "one", "two")
     (pack / name).parent.mkdir(exist_ok=True)

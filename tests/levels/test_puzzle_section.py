@@ -54,6 +54,7 @@ def filled(level: Level, word: str) -> list[str]:
     return [fault.target for fault in expand_placeholders(dict(level.chair.words)[word].fault, build_topology(level))]
 
 
+@pytest.mark.slow
 def test_placeholders_expand_to_each_distinct_fault_once() -> None:
     """`n1 n2 | *` and `n2 n1 | *` are the same fault."""
     level = load_text(TEXT + CHAIR)

@@ -244,6 +244,7 @@ def rounds(rows: Rows, side: int) -> Iterable[dict[str, str]]:
 FIRST = {key: right[0] for key, (right, _) in ROWS.items()} | FIXED
 
 
+@pytest.mark.slow
 def test_schema_and_loader_agree_on_every_value() -> None:
     """Only for values that are valid or invalid regardless of other keys."""
     assert by_loader(level(FIRST)) == set()
@@ -253,6 +254,7 @@ def test_schema_and_loader_agree_on_every_value() -> None:
 
 
 @pytest.mark.parametrize("kind", WORKLOADS)
+@pytest.mark.slow
 def test_schema_and_loader_agree_on_workloads(kind: str) -> None:
     workload, asked = WORKLOADS[kind], next(iter(WORKLOADS[kind].operations))
     common = [row for row in COMMON_PARAMETERS if row is HOT_PARAMETER or row.name in workload.habits]

@@ -76,6 +76,7 @@ def test_level_without_variation_is_the_same_for_every_seed() -> None:
     assert load_text(OPEN).hash != level.hash
 
 
+@pytest.mark.slow
 def test_moves_and_claims_are_timed_from_the_drawn_pages() -> None:
     """The result records absolute times."""
     level = load_text(OPEN)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from pathlib import Path
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
@@ -43,6 +44,7 @@ def test_random_yaml_fragments_load_or_raise_bad_input(pieces: list[str]) -> Non
 
 @settings(max_examples=75)
 @given(st.integers(0, len(HARBOUR) - 1), st.sampled_from(PIECES), st.integers(0, 12))
+@pytest.mark.slow
 def test_corrupted_level_loads_or_raises_bad_input(at: int, piece: str, gone: int) -> None:
     loads_or_is_refused(HARBOUR[:at] + piece.encode() + HARBOUR[at + gone :])
 
@@ -51,6 +53,7 @@ def test_corrupted_level_loads_or_raises_bad_input(at: int, piece: str, gone: in
 @given(
     st.lists(st.sampled_from(range(len(LINES))), max_size=4), st.sampled_from(("{}", "[]", "[a]", "{a: b}", "", "9"))
 )
+@pytest.mark.slow
 def test_level_with_wrongly_shaped_values_loads_or_raises_bad_input(places: list[int], shape: str) -> None:
     lines = list(LINES)
     for place in places:
@@ -61,6 +64,7 @@ def test_level_with_wrongly_shaped_values_loads_or_raises_bad_input(places: list
 
 @settings(max_examples=50)
 @given(st.integers(0, 60), st.sampled_from(("{}", "[]", "[[]]", "{a: {b: c}}", "''", "[{}]")))
+@pytest.mark.slow
 def test_level_with_a_wrongly_shaped_inner_value_loads_or_raises_bad_input(which: int, shape: str) -> None:
     parts = HARBOUR.split(b": ")
     which %= len(parts) - 1

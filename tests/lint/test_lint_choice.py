@@ -118,6 +118,7 @@ def test_choice_level_gets_no_nothing_new_warning():
 
 
 @pytest.mark.parametrize("lesson", ["{}", "{choice: off}", "{foresight: Planned.}"])
+@pytest.mark.slow
 def test_a_lesson_must_name_a_move_or_the_choice(lesson):
     with pytest.raises(BadInput, match=r"pick.yaml:\d+.*lesson"):
         changed(("{choice: on}", lesson))

@@ -53,6 +53,7 @@ def test_lint_json_lists_findings_and_exits_1(quick: Path, capsys: pytest.Captur
         assert all(finding.values())
 
 
+@pytest.mark.slow
 def test_lint_text_wraps_prose_but_not_paths_or_commands(quick: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["lint", str(quick), "--jobs", "1"]) == 1
     lines = capsys.readouterr().out.splitlines()
@@ -89,6 +90,7 @@ def test_the_shipped_levels_have_no_schema_findings(capsys: pytest.CaptureFixtur
     "words",
     [["none.yaml"], ["no-such-level"], ["some.playtest.yaml"], ["--jobs", "0"], ["--jobs", "many"], ["--watch", "-"]],
 )
+@pytest.mark.slow
 def test_bad_lint_argument_exits_2_with_empty_stdout(
     words: list[str], capsys: pytest.CaptureFixture[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

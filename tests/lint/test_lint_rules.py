@@ -162,6 +162,7 @@ def test_level_without_a_tempting_losing_play_gets_a_note(report: Linted) -> Non
     assert [(finding.rule, finding.is_note) for finding in report(honest).findings] == [("tempting", True)]
 
 
+@pytest.mark.slow
 def test_level_without_a_lesson_may_be_won_by_idling(report: Linted) -> None:
     """The lint adds a note about the missing lesson."""
     changes, _ = SABOTAGE["left alone it is won"]

@@ -26,6 +26,7 @@ def found(**chair):
     return {finding.rule for finding in report.findings if not finding.is_note}
 
 
+@pytest.mark.slow
 def test_shipped_puzzle_is_clean_and_lists_its_single_fault_breaks():
     report = lint_level(SOUND, InlinePool(), OutcomeCache(None))
     assert (report.clean, report.findings) == (True, ())

@@ -100,6 +100,7 @@ def got(expected: str, found: str) -> str:
     return tr("loader.expected-got", expected=expected, got=found)
 
 
+@pytest.mark.slow
 def test_failure_shows_expected_actual_time_and_rerun_command(project: pytest.Pytester) -> None:
     """There is no traceback."""
     found = project.runpytest_inprocess(*PLUGIN, "mine.playtest.yaml")
@@ -122,6 +123,7 @@ def test_failure_of_a_level_play_suggests_the_play_option(project: pytest.Pytest
     found.stdout.fnmatch_lines([f"  {got('outcome is lost', 'won')}, *", "again: capgame run *mine.yaml* --play idle"])
 
 
+@pytest.mark.slow
 def test_broken_playtest_is_one_collection_error_with_all_positions(project: pytest.Pytester) -> None:
     """Other files are still collected."""
     project.makefile(".playtest.yaml", broken="level: mine.yaml\nplays: [{name: a, moves: [soon], seed: U}]\n")
@@ -132,6 +134,7 @@ def test_broken_playtest_is_one_collection_error_with_all_positions(project: pyt
     found.stdout.no_fnmatch_line("*Traceback*")
 
 
+@pytest.mark.slow
 def test_capgame_update_rewrites_stale_figures(project: pytest.Pytester) -> None:
     """The rest of the file is unchanged, and a false claim about the outcome still fails."""
     text = """\
@@ -156,6 +159,7 @@ plays:
     again.assert_outcomes(passed=1)
 
 
+@pytest.mark.slow
 def test_plugin_imports_nothing_heavy_in_unrelated_projects(tmp_path: Path) -> None:
     (tmp_path / "test_theirs.py").write_text("def test_theirs():\n    pass\n", encoding="utf-8")
     (tmp_path / "data").mkdir()
@@ -271,6 +275,7 @@ def test_playtest_is_recognized_in_any_encoding_or_yaml_style(other_project: pyt
     other_project.runpytest_inprocess(*PLUGIN, "--collect-only", "-q").stdout.fnmatch_lines(["4 tests collected*"])
 
 
+@pytest.mark.slow
 def test_editions_are_reported_in_the_summary_and_in_a_failure(other_project: pytest.Pytester) -> None:
     other_project.makefile(
         ".playtest.yaml",

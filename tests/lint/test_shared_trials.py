@@ -34,6 +34,7 @@ def trials() -> dict[RunChoices, bool]:
 
 
 @pytest.mark.parametrize("copies", [True, False], ids=["with copies", "without"])
+@pytest.mark.slow
 def test_shared_trials_match_separate_runs(copies: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     """Including refused moves and false claims."""
     monkeypatch.setattr(branching, "CAN_FORK", copies and fork.CAN_FORK)

@@ -176,6 +176,7 @@ def test_broken_node_error_says_what_was_expected(
     assert expected in QuotableText(answer.stdout)
 
 
+@pytest.mark.slow
 def test_output_flood_keeps_the_verdict_and_a_small_recording(tmp_path: Path) -> None:
     each = """
         if kind == "init":
@@ -219,6 +220,7 @@ def test_message_storm_is_reported_and_clients_are_still_answered(tmp_path: Path
 
 @pytest.mark.skipif(sys.platform != "linux", reason="finds escaped processes in /proc")
 @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGKILL, "crash"])
+@pytest.mark.slow
 def test_no_process_outlives_the_runner(end, tmp_path: Path) -> None:
     """Not even a child that has left its session. All hold a pipe, which is closed with the last of them."""
     fifo = tmp_path / "alive"

@@ -95,6 +95,7 @@ def transactions(story: Story, count: int) -> maelstrom.MaelstromReport:
 
 
 @pytest.mark.parametrize(("served", "passes"), [(327, False), (4_999, False), (5_000, True)])
+@pytest.mark.slow
 def test_a_challenge_needs_a_quarter_of_its_intended_load(tmp_path: Path, served: int, passes: bool) -> None:
     report = transactions(challenge(tmp_path, "txn-alone"), served)
     missed = tr("nodes.missed-load", served=served, intended=20_000, sent=served, least=5_000)

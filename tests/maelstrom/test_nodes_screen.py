@@ -47,6 +47,7 @@ async def after_each(screen: MaelstromScreen, folder: Path, *keys: str) -> list[
     return pages
 
 
+@pytest.mark.slow
 def test_pages_trace_a_wrong_answer_to_its_cause(tmp_path: Path) -> None:
     report = lost_in_a_cut(tmp_path).end()
     screen = MaelstromScreen(report.recording, report=report)

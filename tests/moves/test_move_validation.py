@@ -123,6 +123,7 @@ BOARDS = st.builds(
 
 
 @given(BOARDS)
+@pytest.mark.slow
 def test_every_listed_move_is_legal_and_completes_word_by_word(board: LegalMoves) -> None:
     for move in enumerate_moves(board):
         validate_move(move, board)

@@ -73,6 +73,7 @@ def test_mend_clears_both_faults_that_cut_a_link() -> None:
     assert ("n1", "n5") in down(run)
 
 
+@pytest.mark.slow
 def test_a_mended_link_can_be_cut_again() -> None:
     faults = ("at: 4s, for: 20s, cut: us | eu", "at: 20s, for: 4s, cut: us | eu")
     cut = level("raft", faults=faults)
@@ -80,6 +81,7 @@ def test_a_mended_link_can_be_cut_again() -> None:
     assert not down(play(cut, "5s mend us eu", until_s=24.5))
 
 
+@pytest.mark.slow
 def test_availability_bounds_count_a_mended_link() -> None:
     cut = level("raft", faults=("at: 5s, cut: us | eu",))
     alone, mended = (play(cut, *moves).result.uptime.ceilings for moves in ((), ("6s mend us eu",)))
@@ -91,6 +93,7 @@ def test_availability_bounds_count_a_mended_link() -> None:
 
 @pytest.mark.parametrize("word", ["crash: n5", "crash: n5, disk: lose", "crash: n5, disk: wipe", "pause: n5"])
 @pytest.mark.parametrize("verb", ["restart", "replace"])
+@pytest.mark.slow
 def test_restart_or_replace_ends_a_crash_or_pause(word: str, verb: str) -> None:
     held = level("raft", faults=(f"at: 3s, for: 20s, {word}",))
     run = play(held, f"4s {verb} n5", until_s=13)
@@ -197,6 +200,7 @@ MOVES = ("4s shed eu 30", "5s restart n2", "6s drain n3", "8s mend n1 n4", "24s 
 
 
 @pytest.mark.parametrize("strategy", ["raft"])
+@pytest.mark.slow
 def test_kernels_give_equal_results_with_moves(strategy: str) -> None:
     storm = level(strategy, faults=STORM, budget=9)
     stepped, live = (play(storm, *MOVES, kernel=kernel).result for kernel in ("stepped", "live"))
@@ -227,6 +231,7 @@ def test_move_fails_if_the_console_cannot_reach_the_leader(strategy: str, move: 
     )
 
 
+@pytest.mark.slow
 def test_chain_reconfiguration_goes_through_any_reachable_node() -> None:
     shift = level("chain", faults=("at: 5s, cut: ops | n1",))
     assert move_status(play(shift, "12s reconfigure n1 n2 n3", until_s=16)) == "done"

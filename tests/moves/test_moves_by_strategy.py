@@ -49,6 +49,7 @@ def test_tune_changes_the_knob(strategy: str) -> None:
 
 
 @pytest.mark.parametrize(("strategy", "verb"), PROTOCOL_OUTCOMES)
+@pytest.mark.slow
 def test_protocol_move_has_its_expected_outcome(strategy: str, verb: str) -> None:
     run = play(level(strategy, of(strategy)), f"6s {PROTOCOL_MOVES[verb]}", until_s=12)
     assert move_status(run) == PROTOCOL_OUTCOMES[strategy, verb]
@@ -77,6 +78,7 @@ def test_undo_move_is_free_and_clears_the_flag(both: tuple[str, str]) -> None:
 
 
 @pytest.mark.parametrize("both", sample_cases(product(STRATEGIES, ("restart", "replace")), 5), ids=" ".join)
+@pytest.mark.slow
 def test_restarted_or_replaced_node_serves_again(both: tuple[str, str]) -> None:
     strategy, kind = both
     run = play(level(strategy, of(strategy)), f"2s {kind} n5", until_s=24)

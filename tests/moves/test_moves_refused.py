@@ -47,6 +47,7 @@ def served(run: HeadlessRun) -> int:
         ("8s mend us eu", "done"),
     ],
 )
+@pytest.mark.slow
 def test_move_on_a_node_that_the_console_cannot_reach_is_refused(move: str, why: str) -> None:
     run = play(level("raft", faults=CUT), move, until_s=21)
     assert move_status(run) == why
@@ -86,6 +87,7 @@ def test_move_on_a_node_that_the_console_cannot_reach_is_refused(move: str, why:
         ),
     ],
 )
+@pytest.mark.slow
 def test_pointless_or_impossible_move_is_refused_at_no_cost(moves: tuple[str, ...], why: str) -> None:
     few = level("raft", budget=4) if {"mend", "reconfigure"} & {*moves[-1].split()} else level("raft", budget=3)
     at, move = moves[-1].split("s ", 1)
@@ -173,6 +175,7 @@ def test_move_on_a_crashed_or_paused_node_fails(verb: str) -> None:
         assert move_status(play(down, f"5s {verb}", until_s=9)) == tr("console.silent", node="n4")
 
 
+@pytest.mark.slow
 def test_node_moves_are_refused_for_a_lock_resource() -> None:
     run = play(level("raft", "lock"), "2s route eu r1", "3s drain r1", "4s transfer r1", until_s=6)
     assert {move_status(run, place) for place in range(3)} == {tr("console.is-resource", name="r1")}

@@ -80,6 +80,7 @@ def test_overload_refusals_have_a_reason_and_queues_can_be_asserted() -> None:
     assert "refused: the disk of n2 is full" in causes
 
 
+@pytest.mark.slow
 def test_slow_node_is_shown_on_the_map_and_timeline() -> None:
     session = Session(configure_run(LEVEL, offer="raft"))
 

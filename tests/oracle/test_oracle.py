@@ -55,6 +55,7 @@ def false_kinds(report):
     return {finding.kind for finding in report.findings}
 
 
+@pytest.mark.slow
 def test_an_outage_is_described_truthfully():
     report = watch_first_cut()
     assert_all_true(report)
@@ -244,6 +245,7 @@ def test_a_set_of_faults_that_is_too_small_or_too_large_is_caught(monkeypatch, s
     assert check_case(name) == {"FaultsSuffice"}
 
 
+@pytest.mark.slow
 def test_blaming_quorum_sizes_for_stand_ins_is_caught(monkeypatch):
     confused = replace(NO_OVERLAP, state=mechanisms.RareState.STAND_IN_COUNTED)
     monkeypatch.setattr(STRATEGIES["quorum"], "mechanisms", (confused,))

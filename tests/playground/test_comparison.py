@@ -84,6 +84,7 @@ def test_candidates_are_the_current_setting_its_pins_and_every_compatible_strate
     assert "escrow" in [candidate.name for candidate in list_candidates(tickets)]
 
 
+@pytest.mark.slow
 def test_measurement_equals_a_run_with_that_setting() -> None:
     night = measured(CUT, ONE_AND_ONE)
     result = run_level(load_text(with_setting(CUT, ONE_AND_ONE))).result
@@ -97,6 +98,7 @@ def test_latency_counts_the_round_trip_between_regions() -> None:
     assert local.p99_us < 10_000 < agreed.mean_us < 80_000 < agreed.p99_us
 
 
+@pytest.mark.slow
 def test_fault_costs_add_up_and_blame_the_first_of_two_equal_cuts() -> None:
     text = add_fault(add_fault(NEW, {"at": "4s", "cut": "eu | us"}), {"at": "2s", "cut": "eu | us"})
     nights = [measured(text, StrategySetting("raft"), count) for count in (0, 1, None)]

@@ -43,6 +43,7 @@ def answer(experiment, node):
 @given(
     st.sampled_from(STRATEGIES), st.lists(st.tuples(st.sampled_from(ACTIONS), st.booleans()), min_size=1, max_size=8)
 )
+@pytest.mark.slow
 def test_steps_added_to_a_running_session_equal_a_headless_run_of_the_text(strategy, actions):
     experiment = Experiment(strategy=strategy, length="10s")
     for action, races in actions:
@@ -96,6 +97,7 @@ def test_an_election_takes_seven_steps_with_its_timer_and_votes():
     assert "n2 took over" in views[-1].headline.sentence
 
 
+@pytest.mark.slow
 def test_a_node_that_keeps_campaigning_does_not_slow_later_steps():
     experiment = Experiment().begin(CUT)
     assert {source for source, _, _ in routes(experiment.frames())} == {"n3"}
@@ -103,6 +105,7 @@ def test_a_node_that_keeps_campaigning_does_not_slow_later_steps():
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
+@pytest.mark.slow
 def test_no_action_plays_for_more_than_fifteen_seconds(strategy):
     experiment = Experiment(strategy=strategy)
     assert max(len(list(experiment.begin(action).frames())) for action in (CUT, "write n1", "heal", "crash n1")) < 150
@@ -135,6 +138,7 @@ def test_a_read_is_stale_where_its_quorum_misses_the_writes(r, marks, read):
         ("cost-of-consistency", "n3", "2", set()),
     ],
 )
+@pytest.mark.slow
 def test_each_shipped_experiment_answers_its_question(name, node, last, counts):
     level, experiment = TRY[name], Experiment(TRY[name].source)
     for _ in list_steps(level):
@@ -214,6 +218,7 @@ def test_an_inspector_that_raises_does_not_stop_the_run(monkeypatch, member):
     assert {hop.target for hop in experiment.session.request_report(0).path} == {None, "n1", "n2", "n3"}
 
 
+@pytest.mark.slow
 def test_the_readme_has_the_table_of_the_manuals_five_steps():
     level = Experiment().do("write n3", CUT, "write n1", "read n3", "write n3", "heal", "read n1").level
     assert step_table_text(level.source) in (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
@@ -236,6 +241,7 @@ def test_the_overlap_names_the_last_acknowledged_write_however_old():
     assert answer(experiment, "n1") == "ok"
 
 
+@pytest.mark.slow
 def test_a_cut_stops_the_messages_that_are_on_their_way():
     experiment = Experiment(strategy="crdt").begin("write n3")
     assert [message.lost for message in next(experiment.frames()).requests.messages] == [False, False]

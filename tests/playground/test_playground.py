@@ -153,6 +153,7 @@ def test_workloads_that_a_strategy_loses_updates_on_come_last_with_a_warning() -
     assert [quote("sandbox.not-for") in QuotableText(text) for text in helps.values()] == [False, True]
 
 
+@pytest.mark.slow
 def test_changing_the_cluster_keeps_region_names() -> None:
     """It also keeps what the form has no field for, such as monitors."""
     text = find_level("43-seconds").source
@@ -163,6 +164,7 @@ def test_changing_the_cluster_keeps_region_names() -> None:
     assert [region.name for region in larger.cluster.regions] == ["east", "west"]
 
 
+@pytest.mark.slow
 def test_play_is_dropped_only_when_the_fault_that_it_answers_is_removed() -> None:
     text = find_level("first-cut").source
     assert describe_dropped(text, add_fault(text, {"at": "40s", "crash": "n2"})) == ""
@@ -179,6 +181,7 @@ def test_faults_can_be_replaced_and_removed_by_index() -> None:
 
 
 @pytest.mark.parametrize("name", ["first-cut", "43-seconds"])
+@pytest.mark.slow
 def test_removing_a_fault_of_a_shipped_level_keeps_the_times_of_the_others(name: str) -> None:
     """Plays, rules and other faults may be timed relative to it."""
     level = PlaygroundState(find_level(name).source).config.level
@@ -217,6 +220,7 @@ def test_exported_level_always_allows_a_move() -> None:
     assert load_text(export_level_text(shipped, "mine", "Mine", "", "")).moves == shipped.level.moves
 
 
+@pytest.mark.slow
 def test_exported_shipped_level_keeps_its_plays_and_allows_the_new_moves() -> None:
     """The products keep their promises."""
     stage = PlaygroundState(

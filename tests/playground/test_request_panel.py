@@ -56,6 +56,7 @@ def test_a_reply_in_flight_has_a_label():
     assert "answer" in panel_rows(experiment)[6]
 
 
+@pytest.mark.slow
 def test_a_lost_write_is_marked_while_another_product_is_shown():
     experiment = Experiment(TWO_PRODUCTS).do("next", "next")
     assert "✓ ok" in panel_rows(experiment)[2]

@@ -49,6 +49,7 @@ def test_every_cell_equals_a_whole_run(tmp_path: Path, text: str) -> None:
         assert marked == {(anomaly.operations[0], anomaly.kind) for anomaly in result.anomalies}, candidate.name
 
 
+@pytest.mark.slow
 def test_a_write_that_the_final_check_finds_lost_is_marked() -> None:
     assert own_row(PlaygroundState(LATE_FAILOVER)) == ["ok ✕ lost"]
 

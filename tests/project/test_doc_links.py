@@ -55,6 +55,7 @@ def test_broken_links_and_missing_paths_are_detected(tmp_path):
     assert missing_paths(page) == ["sim/gone.py", "tests/gone/"]
 
 
+@pytest.mark.slow
 def test_pages_named_in_messages_and_code_exist():
     sources = [*PAGES, *CATALOGUE_FOLDER.rglob("*.po"), *(ROOT / "capgame").rglob("*.py")]
     mention = re.compile(r"capgame docs ([a-z][a-z-]+)\b(?! the manual)|(?<![\w/])docs/([\w-]+)\.md")

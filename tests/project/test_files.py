@@ -40,6 +40,7 @@ def texts() -> list[tuple[Path, str]]:
 
 
 @pytest.mark.parametrize("pattern", [PRIVATE_HOSTS, MACHINE_PATHS], ids=["private host", "machine path"])
+@pytest.mark.slow
 def test_no_file_names_a_private_host_or_machine_path(pattern: re.Pattern[str]) -> None:
     found = [
         f"{path.relative_to(ROOT)}:{number}: {line.strip()[:80]}"

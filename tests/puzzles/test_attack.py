@@ -18,6 +18,7 @@ from tests.puzzles.clusters import ASKS, ASYNC, LEASE, puzzle, script
 WATCH, CUT = "{at: 3s, clock: n1, drift: -80%}", "{at: 4s, cut: n1 | *}"
 
 
+@pytest.mark.slow
 def test_lease_reads_break_only_with_both_a_slow_clock_and_a_cut() -> None:
     """Reads through the log survive both."""
     both = script(f"[{WATCH}, {CUT}]")
@@ -54,6 +55,7 @@ def test_attack_script_is_saved_as_a_playable_level() -> None:
     assert run_level(level).result.counts["stale-read"]
 
 
+@pytest.mark.slow
 def test_any_level_can_be_attacked_with_any_strategy() -> None:
     """The level's own faults are dropped. With several products, each has its own knobs."""
     level = find_level("first-cut")
@@ -70,6 +72,7 @@ def test_any_level_can_be_attacked_with_any_strategy() -> None:
     assert night.level.products[1].offers[0].presets == (("leader", "n1"), ("reads", "lease"))
 
 
+@pytest.mark.slow
 def test_default_puzzle_uses_the_claim_of_the_strategy_and_only_faults_it_tolerates() -> None:
     found = build_puzzle(find_level("first-cut"))
     assert found.claim.model == "linearizable"

@@ -72,6 +72,7 @@ def test_attack_code_embeds_a_custom_puzzle():
     assert (again.hash, attack_price(again), original_puzzle(again)) == (level.hash, 5, None)
 
 
+@pytest.mark.slow
 def test_puzzle_with_a_changed_price_is_not_taken_for_the_shipped_one():
     cheap = load_text(WATCH.source.replace("price: 3", "price: 1").replace("par: 5", "par: 3"))
     assert original_puzzle(build_defence_level(cheap, PAR)) is None
@@ -96,6 +97,7 @@ def test_tampered_attack_script_is_rejected(old, new, error):
         verify(replace(replay, source=replay.source.replace(old, new)))
 
 
+@pytest.mark.slow
 def test_replay_says_what_an_attack_cost_and_what_it_broke(capsys):
     assert run(["replay", code(PAR)]) == 0
     output = capsys.readouterr()

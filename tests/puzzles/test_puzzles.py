@@ -33,6 +33,7 @@ def test_puzzles_are_no_part_of_the_campaign() -> None:
 
 
 @pytest.mark.parametrize("name", PUZZLES)
+@pytest.mark.slow
 def test_par_script_breaks_the_claim_and_obvious_scripts_do_not(name: str) -> None:
     """A puzzle whose claim holds has no par."""
     puzzle, chair = chair_of(name)

@@ -90,6 +90,7 @@ def test_kernels_give_equal_traces_under_random_faults() -> None:
 
 
 @pytest.mark.parametrize("scenario", OBJECTS.values(), ids=OBJECTS)
+@pytest.mark.slow
 def test_chain_keeps_counter_cart_and_bank_invariants(scenario: Scenario) -> None:
     """Retries are deduplicated, and updates that depend on the state see it in log order."""
     for number in range(1):
@@ -124,6 +125,7 @@ def test_chain_has_no_anomalies_under_gray_faults() -> None:
     assert reached["rejoined-at-tail"]
 
 
+@pytest.mark.slow
 def test_chain_survives_wiping_each_disk_in_turn() -> None:
     """Each node regains its data and its vote before the next is wiped."""
     wipes = [

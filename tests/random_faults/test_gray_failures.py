@@ -20,6 +20,7 @@ BUSY = [Scenario(nodes, retry=0, service_us=4_000) for nodes in (THREE, FIVE)]
 
 @pytest.mark.parametrize("numbers", seeds(2, 100))
 @pytest.mark.parametrize("strategy", ["raft", "majority"])
+@pytest.mark.slow
 def test_no_anomalies_under_faults_within_protocol_assumptions(strategy: str, numbers: range) -> None:
     for seed in numbers:
         scenario = BUSY[seed % 2]

@@ -27,6 +27,7 @@ def check_seeds(scenario: Scenario, numbers: range) -> None:
 
 
 @pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
+@pytest.mark.slow
 def test_majority_has_no_anomalies_under_random_faults(scenario: Scenario) -> None:
     """Random scripts of at least five faults each, 30 virtual seconds long."""
     check_seeds(scenario, range(2))
@@ -38,6 +39,7 @@ def test_majority_has_no_anomalies_on_many_seeds(scenario: Scenario) -> None:
     check_seeds(scenario, range(soak_size(500, 5)))
 
 
+@pytest.mark.slow
 def test_kernels_give_equal_traces_under_random_faults() -> None:
     scenario = SCENARIOS["5 nodes"]
     assert run_seed(scenario, 1, "stepped").digest == run_seed(scenario, 1, "live").digest

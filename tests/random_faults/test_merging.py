@@ -203,6 +203,7 @@ def test_unchecked_operations_are_counted_twice_when_duplicated() -> None:
 
 
 @pytest.mark.parametrize("wait", ["300ms", "off"])
+@pytest.mark.slow
 def test_rerouted_session_is_refused_or_else_loses_session_guarantees(wait: str) -> None:
     """Clients are routed to a region whose replicas have been cut off for seconds."""
     cut = Fault(2_000_000, "cut", "n1 n2 | n3 n4 n5", 10_000_000)

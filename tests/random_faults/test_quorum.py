@@ -74,6 +74,7 @@ def test_overlapping_quorums_are_regular(scenario: Scenario) -> None:
 
 
 @pytest.mark.parametrize("way", sample_cases(WAYS, 3))
+@pytest.mark.slow
 def test_quorum_replicas_converge_under_random_faults(way: str) -> None:
     check_convergence(SCENARIOS["5 nodes"], WAYS[way], range(1))
 
@@ -135,6 +136,7 @@ RARE_STATE_SEARCHES = {  # from the first seed that is worth it
 
 
 @pytest.mark.parametrize("hunt", RARE_STATE_SEARCHES)
+@pytest.mark.slow
 def test_random_faults_reach_the_rare_states(hunt: str) -> None:
     first, scenario, weather, knobs, wanted = RARE_STATE_SEARCHES[hunt]
     for number in range(first, first + 20):

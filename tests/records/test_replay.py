@@ -52,6 +52,7 @@ def test_written_replay_verifies(run: HeadlessRun, text: str) -> None:
     assert verified.level.shipped
 
 
+@pytest.mark.slow
 def test_replay_round_trips(run: HeadlessRun, text: str) -> None:
     read = parse_replay(text, "mine")
     assert read.moves == MOVES

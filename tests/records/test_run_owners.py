@@ -49,6 +49,7 @@ COMMENTS = st.lists(
     st.sampled_from(["\n", "\r\n", "\r"]),
     st.sampled_from([csv.QUOTE_ALL, csv.QUOTE_MINIMAL]),
 )
+@pytest.mark.slow
 def test_each_run_of_a_table_comes_back_with_its_own_student(comments, order, separator, line_end, quoting):
     sent = {ADA: "A", BO: "B", CY: "C"}
     rows = [("name", "comment", "code"), *zip(sent, comments, map(code, sent.values()), strict=True)]

@@ -273,6 +273,7 @@ def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, 
 
 
 @pytest.mark.parametrize("wins", range(20))
+@pytest.mark.slow
 def test_a_save_from_before_the_campaign_was_reordered_keeps_its_unlocked_levels(tmp_path: Path, wins: int) -> None:
     order = [name for act in FORMER_ACTS for name in act]
     entry = {"played": 1, "won": 1, "stars": 2, "score": 700}

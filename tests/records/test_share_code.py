@@ -108,6 +108,7 @@ TIMES = st.lists(st.tuples(st.integers(0, 3_600_000_000), st.sampled_from(["n1",
     stars=st.integers(0, 3), outcome=st.sampled_from(["won", "lost", "pending"]), at=st.integers(0, 600_000_000),
     digest=st.binary(min_size=8, max_size=8), knobs=st.dictionaries(NAMES, NAMES, max_size=4), shipped=st.booleans(),
 )  # fmt: skip
+@pytest.mark.slow
 def test_code_round_trips(
     times: list[tuple[int, str]], seed: str, offer: str, score: int, stars: int, outcome: str, at: int, digest: bytes,
     knobs: dict[str, str], shipped: bool,

@@ -348,6 +348,7 @@ def test_a_forged_run_fails_a_ranking_from_a_mail_but_not_from_a_file_that_was_p
     assert (checked.returncode, checked.stderr.count(tr("records.skipped", why=""))) == (0, 2)
 
 
+@pytest.mark.slow
 def test_one_week_among_runs_gives_the_released_ranking_of_weeks_unless_a_seed_is_assigned():
     week = (Path(__file__).parents[1] / "released/week-2.txt").read_text("utf-8")
     write({"ada.txt": code(), "bo.txt": code(), "cy.txt": week})

@@ -97,6 +97,7 @@ def play(strategy, kind, model, traffic="", rate=10):
 
 @pytest.mark.parametrize(("kind", "model"), CASES)
 @pytest.mark.parametrize("strategy", [NeverReplicates, StoresNothing, ReadsNone, ReadsConstant, RefusesReads])
+@pytest.mark.slow
 def test_strategy_that_drops_updates_breaks_its_contract(strategy, kind, model):
     result = play(strategy, kind, model)
     assert (result.outcome, *result.contracts.values()) == ("lost", "broken")

@@ -61,6 +61,7 @@ def generated_level(kind, model, number):
 
 @pytest.mark.parametrize(("kind", "model"), CASES)
 @pytest.mark.parametrize("strategy", [NeverReplicates, RefusesFinalReads, ClaimsToHaveALeader, OnlyOneNodeAnswers])
+@pytest.mark.slow
 def test_never_replicating_loses_without_a_contract(strategy, kind, model):
     assert capgame.run(generated_level(kind, model, CASES.index((kind, model))), strategy=strategy).outcome == "lost"
 
@@ -100,6 +101,7 @@ def test_charges_cover_the_updates_since_the_sides_parted(workload, cut_s):
     assert run.result.truth.spent == pytest.approx(sum(op.at > cut_s * 1_000_000 for op in updates), abs=6)
 
 
+@pytest.mark.slow
 def test_turning_repairs_off_does_not_pay():
     level = find_level(str(LEVELS / "norepair.yaml"))
     repairs, never = (run_level(level, strategy=offer) for offer in ("repairs", "never-repairs"))

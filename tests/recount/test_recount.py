@@ -15,6 +15,7 @@ LEVELS = sorted((Path(__file__).parents[2] / "levels").glob("*/*.yaml"))
 
 
 @pytest.mark.parametrize("number", [*range(40), 99, 139, 144, 6916])
+@pytest.mark.slow
 def test_generated_run_agrees_with_the_recount(number):
     assert disagreements(generated_run(number)) == []
 
@@ -112,6 +113,7 @@ def test_the_same_harm_done_again_is_charged_again(harm, workload, key, steps):
         ("feed, users: 1, post: 100%", "u0", "post 5", "read"),
     ],
 )
+@pytest.mark.slow
 def test_reading_a_lost_update_for_longer_costs_no_more(workload, key, update, read, model):
     def cost(reads):
         faults = ["{at: 500ms, for: 1s, cut: n1 | n2 n3}", "{at: 1200ms, crash: n1, disk: wipe}"]

@@ -32,6 +32,7 @@ def test_overdraft_after_a_deposit_is_charged_and_found_by_check():
     assert len(capgame.check_history(result.history(), model="bank").anomalies) == 2
 
 
+@pytest.mark.slow
 def test_payday_charges_the_overdrafts_after_the_salaries():
     assert capgame.run("payday", strategy="escrow", knobs={"stand-in-limit": "1000"}).counts == {"overdraft": 227}
 
@@ -68,6 +69,7 @@ def test_false_decline_is_counted_and_can_be_priced(name, score, counts, uncharg
     assert (result.counts, result.uncharged, result.truth.spent) == (counts, uncharged, spent)
 
 
+@pytest.mark.slow
 def test_payday_counts_the_customers_that_crdt_turns_away():
     assert capgame.run("payday", strategy="crdt").uncharged == {"false-decline": 156}
 
@@ -90,6 +92,7 @@ def test_no_leaks_is_checked_under_every_model(model):
 
 
 @pytest.mark.parametrize("offer", ["async", "semi-sync"])
+@pytest.mark.slow
 def test_forecast_does_not_revive_a_wiped_node_for_a_pending_promotion(offer):
     level = find_level("keep-the-receipt")
     session, losses = Session(configure_run(level, offer=offer)), []
@@ -104,6 +107,7 @@ def test_forecast_does_not_revive_a_wiped_node_for_a_pending_promotion(offer):
     assert sum(loss.count for loss in losses) == counts.get("lost-write", 0) == {"async": 34, "semi-sync": 0}[offer]
 
 
+@pytest.mark.slow
 def test_vote_gets_a_full_timeout_after_a_slow_pre_vote():
     on, off = (run_level(case("prevote-timer"), knobs={"pre-vote": value}).result for value in ("on", "off"))
     assert on.uptime.in_time > 0.8 * off.uptime.in_time > 0
@@ -134,6 +138,7 @@ def test_lint_notes_lost_writes_that_the_score_would_miss():
     assert noted(find_level("two-rooms")) == []
 
 
+@pytest.mark.slow
 def test_meter_counts_overdrafts_and_shows_the_free_declines():
     session = run_level(find_level("payday"), strategy="crdt").session
     tally = session.judge.meters.tally

@@ -73,6 +73,7 @@ def test_a_promised_name_is_at_every_path_that_a_release_gave_it():
     assert [problem for module, names in lines for problem in problems(import_module(module), names)] == []
 
 
+@pytest.mark.slow
 def test_merged_module_exposes_the_names_of_its_target():
     for old, merged in MERGED_INTO.items():
         names = " ".join(re.sub(r"[:(].*", "", line) for line in SNAPSHOT[merged])

@@ -137,6 +137,7 @@ def test_run_that_differs_today_still_reports_its_recorded_result(
     assert document["today"]["outcome"] == "won"
 
 
+@pytest.mark.slow
 def test_loss_that_is_charged_differently_today_is_not_called_a_forgery(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -186,6 +187,7 @@ def test_no_released_level_or_puzzle_has_changed_without_its_edition_being_kept(
     assert [line for line in lines if find_edition(*line.split()) is None] == []
 
 
+@pytest.mark.slow
 def test_every_earlier_edition_is_found_by_its_hash() -> None:
     files = [path for path in (shipped_folder() / EARLIER_EDITIONS_FOLDER).iterdir() if path.suffix == ".level"]
     assert len(files) >= 3
@@ -198,6 +200,7 @@ def test_every_earlier_edition_is_found_by_its_hash() -> None:
 
 
 @pytest.mark.parametrize("sample", RESULTS, ids=lambda path: path.stem)
+@pytest.mark.slow
 def test_result_json_keeps_every_released_key(sample: Path) -> None:
     recorded = json.loads(sample.read_text(encoding="utf-8"))
     recorded.pop("wall_s", None)
@@ -253,6 +256,7 @@ def test_released_export_still_imports_runs_and_drafts(tmp_path: Path) -> None:
     assert [stage.level.seed for _, stage in list(DraftStore(tmp_path))] == ["MOON"]
 
 
+@pytest.mark.slow
 def test_released_best_run_can_still_be_replayed() -> None:
     campaign = Campaign(find_level("two-rooms"), Progress(Path(__file__).parent / "85a7d0d" / "save"))
     best = campaign.best_run
@@ -273,6 +277,7 @@ def test_released_hollow_stars_and_puzzle_progress_still_load() -> None:
     assert run_attack(best.puzzle, best.script).violation is not None
 
 
+@pytest.mark.slow
 def test_replay_in_which_lost_writes_were_read_repeatedly_shows_both_results(tmp_path, capsys):
     """Until rules 14 every such read was charged."""
     path = tmp_path / "old"
@@ -293,6 +298,7 @@ def missing(recorded: Any, found: Any, path: str = "result") -> list[str]:
 
 
 @pytest.mark.parametrize("samples", [REPLAYS, CODES], ids=["file", "code"])
+@pytest.mark.slow
 def test_a_split_brain_that_rules_11_missed_shows_both_results(samples, tmp_path, capsys):
     path = tmp_path / "old"
     path.write_text(samples[HIDDEN_SPLIT], encoding="ascii")

@@ -15,6 +15,7 @@ FILES = sorted(Path(__file__).parent.glob("*/*.py"))
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.slow
 def test_released_strategy_file_loads_and_passes_a_soak(path: Path) -> None:
     with mock.patch.dict(STRATEGIES):
         completed = capgame("soak", "--load", str(path), "--runs", "3", "--json")

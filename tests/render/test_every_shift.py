@@ -74,6 +74,7 @@ def seen(text: str, until_us: int) -> ShiftView:
 
 
 @pytest.mark.parametrize("pair", sample_cases(map("-".join, pairs()), 18))
+@pytest.mark.slow
 def test_every_strategy_and_workload_pair_shows_all_nodes(pair: str) -> None:
     """At both sizes and in every mode."""
     strategy, workload = pair.rsplit("-", 1)

@@ -79,6 +79,7 @@ def test_headlines_of_shipped_levels_take_two_lines_and_do_not_move_the_map(name
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.slow
 def test_a_loss_alert_begins_with_the_promise_and_the_outlook(language):
     with using_language(language):
         view = build_shift_view(run_until(find_level("sold-out"), 18 * SECOND_US, offer="crdt"))

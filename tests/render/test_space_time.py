@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from contextlib import closing
 
+import pytest
+
 from capgame.game.config import configure_run
 from capgame.levels.catalogue import find_level
 from capgame.levels.level import Level
@@ -91,6 +93,7 @@ def test_wrong_answer_is_shown_with_only_the_messages_of_its_proof() -> None:
     assert "?" not in in_ascii  # every glyph has a twin
 
 
+@pytest.mark.slow
 def test_key_filter_keeps_only_the_requests_for_that_key() -> None:
     whole = two_rooms(24 * S, explains=False)
     key = whole.keys[1]  # the latest; the wrong answer's is first

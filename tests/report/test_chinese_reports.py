@@ -37,6 +37,7 @@ def shot() -> CapturedRun:
     return taken
 
 
+@pytest.mark.slow
 def test_asciicast_positions_are_in_cells_not_characters() -> None:
     _, *events = map(json.loads, asciicast(shot(), (80, 24)).splitlines())
     sent = "".join(text for _, _, text in events if "\r\n" not in text)

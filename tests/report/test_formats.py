@@ -41,6 +41,7 @@ SIZE = (100, 30)
 SENT = re.compile("\x1b\\[(?:([0-9]+);([0-9]+)H|[?0-9;]*[a-zA-Z])")
 
 
+@pytest.mark.slow
 def test_card_is_valid_svg_without_external_references() -> None:
     picture = social_card(shot())
     words = "".join(element.text or "" for element in ElementTree.fromstring(picture).iter())
@@ -185,6 +186,7 @@ def test_code_is_saved_as_an_equivalent_replay_file(tmp_path: Path) -> None:
     assert parse_replay(path.read_text(), "theirs").digests == shot().result.digests
 
 
+@pytest.mark.slow
 def test_asciicast_shows_the_whole_report_and_restores_the_cursor() -> None:
     _, *events = map(json.loads, asciicast(shot(), (80, 24)).splitlines())
     pages = [text.partition("\x1b[H")[2].split("\r\n") for _, _, text in events if "\x1b[H" in text]

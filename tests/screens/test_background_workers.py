@@ -149,6 +149,7 @@ def test_stopping_the_analysis_worker_does_not_wait_for_its_task() -> None:
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_analysis_exception_degrades_the_debrief_and_writes_a_crash_report(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -37,6 +37,7 @@ async def finish(player: Player, **changed: Any) -> None:
     await player.end_with(replace(idle_result(setting.level.id, strategy=setting.offer.name), **changed))
 
 
+@pytest.mark.slow
 async def test_enter_goes_from_home_to_briefing_to_a_paused_shift_and_escape_goes_back(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("enter")
@@ -169,6 +170,7 @@ async def test_mouse_selects_level_offer_and_page(tmp_path: Path) -> None:
         assert player.shift.config.offer.name == "pb-sync"
 
 
+@pytest.mark.slow
 async def test_tab_cycles_the_briefing_pages_at_80x24(tmp_path: Path) -> None:
     """Enter starts from any page. At 120x40, details and plan share one page."""
     async with playing(tmp_path, won=True, size=(80, 24)) as player:
@@ -188,6 +190,7 @@ async def test_tab_cycles_the_briefing_pages_at_80x24(tmp_path: Path) -> None:
         assert screen_of(player) is ShiftScreen
 
 
+@pytest.mark.slow
 async def test_p_opens_the_paper_and_i_steps_through_the_hints(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("enter", "p")

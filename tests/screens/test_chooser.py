@@ -26,6 +26,7 @@ def briefed(folder, level=SOLD_OUT, **how):
 
 
 @pytest.mark.parametrize("size", SIZES)
+@pytest.mark.slow
 async def test_nothing_starts_until_a_strategy_is_chosen(tmp_path, size):
     async with briefed(tmp_path, size=size) as player:
         assert quote("chooser.choose") in player.text
@@ -47,6 +48,7 @@ async def test_the_only_visible_offer_needs_no_choosing(tmp_path):
         assert player.shift.config.offer.name == "raft"
 
 
+@pytest.mark.slow
 async def test_each_product_is_chosen_in_turn(tmp_path):
     async with briefed(tmp_path, find_level("opening-night"), size=(80, 24)) as player:
         for product, key in (("cart", "1"), ("seats", "2"), ("wallet", "2")):
@@ -125,6 +127,7 @@ async def test_after_a_loss_with_an_offer_that_cannot_win_enter_leads_to_the_cho
         assert player.text.count(tr("verdict.no-known-win")) == 1
 
 
+@pytest.mark.slow
 async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
     def refuse(_):
         raise OSError

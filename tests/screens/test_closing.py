@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from players import playing
 from textual import events
 
@@ -21,6 +22,7 @@ async def test_extra_close_key_does_not_close_the_screen_below(tmp_path: Path) -
         assert player.app.is_running
 
 
+@pytest.mark.slow
 async def test_search_after_the_palette_has_closed_does_not_crash(tmp_path: Path) -> None:
     """This happens when a letter and Escape arrive together."""
     async with playing(tmp_path) as player:
@@ -32,6 +34,7 @@ async def test_search_after_the_palette_has_closed_does_not_crash(tmp_path: Path
         assert player.app.is_running
 
 
+@pytest.mark.slow
 async def test_a_click_beyond_a_terminal_that_has_shrunk_does_not_crash_the_palette(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("ctrl+p")

@@ -52,6 +52,7 @@ async def act(player: Player, deed: str | int) -> None:
         await player.press(deed)
 
 
+@pytest.mark.slow
 async def test_the_terminal_shows_what_the_compositor_would_paint(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

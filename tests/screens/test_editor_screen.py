@@ -96,6 +96,7 @@ async def test_play_key_waits_for_parsing_and_is_cancelled_by_more_typing(tmp_pa
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
 
 
+@pytest.mark.slow
 async def test_unsaved_text_is_offered_on_the_next_start(tmp_path: Path) -> None:
     async with writing(tmp_path, "id: night\n") as player:
         await player.press("h", "i")
@@ -120,6 +121,7 @@ async def test_externally_changed_file_is_overwritten_only_after_confirmation(tm
         assert (tmp_path / "night.yaml.theirs").read_text() == "theirs\n"
 
 
+@pytest.mark.slow
 async def test_burst_of_keys_is_completed_and_indented_in_order(tmp_path: Path) -> None:
     async with writing(tmp_path, "x") as player:
         keys = [

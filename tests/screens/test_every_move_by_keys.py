@@ -179,6 +179,7 @@ def test_cases_cover_every_kind_of_argument() -> None:
     assert picked == {verb.arguments for verb in VERBS.values()}
 
 
+@pytest.mark.slow
 def test_same_key_undoes_freeze_fence_and_drain_for_free() -> None:
     for verb, undoing in (("freeze", "thaw"), ("fence", "unfence"), ("drain", "undrain")):
         session, console = at_the_console("", four_seconds_on)
@@ -226,6 +227,7 @@ async def test_list_and_number_arguments_and_product_switching_work_in_the_game(
         assert shift.live.session.service.name == "seats"
 
 
+@pytest.mark.slow
 async def test_strategy_specific_move_switches_to_its_product(tmp_path: Path) -> None:
     """Only the prices have a primary, so `promote` must show their state."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True) as player:
@@ -267,6 +269,7 @@ async def test_small_screen_shows_the_response_to_a_move(tmp_path: Path) -> None
         assert quote("evidence.accepted-standing", move="freeze n2") in player.text, player.text
 
 
+@pytest.mark.slow
 async def test_a_clicked_node_is_the_target_of_the_next_move(tmp_path: Path) -> None:
     async with playing(tmp_path, level=find_level("just-looking"), offer="crdt", skip_home=True) as player:
         await player.press("enter", "space")

@@ -34,6 +34,7 @@ def result_of(player: Player) -> RunResult:
     return screen._result
 
 
+@pytest.mark.slow
 async def test_shift_starts_paused_with_key_hints(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.frames(10)
@@ -170,6 +171,7 @@ async def test_refused_command_shows_why_and_stays_open_for_editing(tmp_path: Pa
         assert not player.shift.move_input.line.has_class("-open")
 
 
+@pytest.mark.slow
 async def test_move_without_attention_is_refused_with_the_time_to_refill(tmp_path: Path) -> None:
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         for node in ("n1", "n2", "n3"):
@@ -200,6 +202,7 @@ async def test_the_palette_lists_the_legal_moves(tmp_path: Path) -> None:
         assert player.shift.live.running
 
 
+@pytest.mark.slow
 async def test_leaving_an_unstarted_shift_goes_home_and_records_nothing(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("escape", "y")
@@ -225,6 +228,7 @@ async def test_first_win_unlocks_the_second_strategy(tmp_path: Path) -> None:
         assert player.shift.config.offer.name == "raft"
 
 
+@pytest.mark.slow
 async def test_outage_pause_is_explained_below_the_headline(tmp_path: Path) -> None:
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=True, stop_at_pages=False, kernel="stepped")
     async with playing(tmp_path, level=CONSOLE_OPEN, options=options) as player:

@@ -42,6 +42,7 @@ async def test_a_probe_by_keys_lifts_the_fog_from_a_node(tmp_path: Path) -> None
         assert player.shift.live.speed == 4
 
 
+@pytest.mark.slow
 async def test_inspector_hides_load_and_links_in_fog_until_probed(tmp_path: Path) -> None:
     async with playing(tmp_path, level=load_text(FOGGED), skip_home=True) as player:
         await player.press("enter")
@@ -51,6 +52,7 @@ async def test_inspector_hides_load_and_links_in_fog_until_probed(tmp_path: Path
         assert " 0/s" not in player.text
 
 
+@pytest.mark.slow
 async def test_promotion_warning_fits_the_smallest_screen(tmp_path: Path) -> None:
     async with playing(tmp_path, level=load_text(FOGGED), skip_home=True, size=(80, 24)) as player:
         await player.press("enter")

@@ -202,6 +202,7 @@ def test_look_back_from_a_lost_shift_starts_at_the_last_page() -> None:
     assert [played.look_back_screen(game, final_view=view).moment.at for view in views] == [14 * S, 42 * S]
 
 
+@pytest.mark.slow
 async def test_look_back_can_switch_products(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         past = RewindableRun(configure_run(find_level("the-long-night")), (), 2 * S)

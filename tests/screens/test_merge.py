@@ -34,6 +34,7 @@ async def run_to_merge(player):
 
 
 @pytest.mark.parametrize("key", ["", "g"])
+@pytest.mark.slow
 async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
     options = PlayerOptions(ink=RenderMode.FULL, reduced_motion=False, kernel="stepped", prepares_rewind=False)
     async with playing(
@@ -51,6 +52,7 @@ async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
 
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
+@pytest.mark.slow
 async def test_the_debrief_opens_with_both_strategies_outcomes(tmp_path, size):
     level = find_level("sold-out")
     oversold = capgame.run(level, strategy="crdt").counts["oversold"]

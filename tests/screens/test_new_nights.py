@@ -92,6 +92,7 @@ async def test_requested_seed_is_used_for_the_first_attempt(tmp_path: Path) -> N
     assert run.night
 
 
+@pytest.mark.slow
 async def test_theme_and_plan_persist_across_games(tmp_path: Path) -> None:
     """An unknown theme or offer falls back to the default."""
     async with playing(tmp_path, won=True, skip_home=True) as player:

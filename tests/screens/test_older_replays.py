@@ -43,6 +43,7 @@ async def test_older_replay_opens_unverified_with_both_scores(tmp_path, monkeypa
         assert notice.count("995") == 2
 
 
+@pytest.mark.slow
 def test_a_mismatch_under_the_current_rules_does_not_open(tmp_path, monkeypatch):
     forged = tmp_path / "forged.capreplay"
     forged.write_text(
@@ -57,6 +58,7 @@ def test_unplayable_replay_does_not_open(tmp_path, monkeypatch):
     assert look(unknown, monkeypatch) == (3, [])
 
 
+@pytest.mark.slow
 def test_pasted_older_replay_is_undecided_but_viewable():
     view = verify_pasted_code(OLD_CART.read_text(encoding="ascii"))
     assert (view.state, view.result.score) == (CodeState.UNDECIDED, 995)

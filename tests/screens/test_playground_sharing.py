@@ -25,6 +25,7 @@ async def open_pasted(player, text):
     return app.screen
 
 
+@pytest.mark.slow
 async def test_pasted_playground_keeps_earlier_ones_and_can_be_shared_again(tmp_path):
     own = PlaygroundState(FIVE_STEPS.replace("KIWI", "MANGO"))
     other = PlaygroundState(FIVE_STEPS.replace("title: Playground", "title: '[/b] [red]'"))
@@ -52,6 +53,7 @@ async def test_code_that_cannot_be_opened_says_why(tmp_path, code, reason):
         assert isinstance(player.app.screen, HomeScreen)
 
 
+@pytest.mark.slow
 async def test_pasted_playground_does_not_end_a_shift(tmp_path):
     async with playing(tmp_path, notifications=True) as player:
         shift = player.shift

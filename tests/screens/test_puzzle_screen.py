@@ -168,6 +168,7 @@ def test_puzzle_given_to_play_opens_directly_outside_the_campaign(
     assert app.campaign.level.id == "first-cut"
 
 
+@pytest.mark.slow
 def test_puzzle_without_par_is_rejected_before_the_tui_starts(tmp_path: Path) -> None:
     with refusal("puzzles.unscored-advice"):
         launch.launch_game(load_text(LEASE), saves=str(tmp_path))

@@ -16,6 +16,7 @@ CUT = replace(ROOMS.faults[0], at=200_000, chance=None)
 AWAKE = replace(ROOMS, faults=(CUT,), moves=replace(ROOMS.moves, from_page=False))
 
 
+@pytest.mark.slow
 async def test_harmful_move_typed_in_a_burst_waits_until_its_warning_was_shown(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, level=AWAKE, skip_home=True, offer="pb-async") as player:
         await player.press("enter", "space")

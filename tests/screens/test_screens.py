@@ -88,6 +88,7 @@ async def test_ascii_mode_is_ascii_on_every_screen(tmp_path: Path) -> None:
     assert all(text.isascii() and len(set(text)) > 20 for text in texts)
 
 
+@pytest.mark.slow
 async def test_no_color_variable_selects_line_mode(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("NO_COLOR", "1")
     monkeypatch.setenv("LC_ALL", "C.UTF-8")
@@ -108,6 +109,7 @@ def test_empty_no_color_variable_is_ignored(tmp_path: Path, monkeypatch: pytest.
     asyncio.run(main())
 
 
+@pytest.mark.slow
 async def test_theme_change_applies_at_once(tmp_path: Path) -> None:
     async with playing(tmp_path, options=PlayerOptions()) as player:
         for theme in ("cap-day", "gruvbox", "textual-light", "nord"):
@@ -131,6 +133,7 @@ async def test_shift_is_paused_while_help_covers_it(tmp_path: Path) -> None:
         assert shift.live.session.now > before
 
 
+@pytest.mark.slow
 async def test_step_key_pauses_and_advances_by_one_event(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")

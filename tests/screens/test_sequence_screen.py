@@ -48,6 +48,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
         assert "≠" not in marked
 
 
+@pytest.mark.slow
 async def test_sequence_screen_does_not_open_without_a_cause(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         result = idle_result()

@@ -62,6 +62,7 @@ async def test_palette_does_not_open_twice_under_another_screen(tmp_path):
         assert isinstance(player.app.screen, SettingsScreen)
 
 
+@pytest.mark.slow
 async def test_click_on_a_stale_palette_entry_is_ignored(tmp_path):
     """The list may have changed before the click arrives."""
     async with playing(tmp_path, won=True) as player:

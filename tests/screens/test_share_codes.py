@@ -186,6 +186,7 @@ def test_slow_verification_times_out(result: RunResult) -> None:
     assert quote("game.too-slow", limit_s=0.01) in QuotableText(view.sentences[0])
 
 
+@pytest.mark.slow
 async def test_leaving_during_verification_is_safe(tmp_path: Path, result: RunResult) -> None:
     """Both going back and quitting."""
     async with playing(tmp_path, won=True) as player:

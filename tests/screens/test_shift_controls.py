@@ -173,6 +173,7 @@ async def test_strategy_error_while_leaving_is_shown_and_the_game_continues(
         assert isinstance(player.app.screen, HomeScreen)
 
 
+@pytest.mark.slow
 async def test_too_small_window_pauses_the_shift_until_it_grows(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.press("space")
@@ -186,6 +187,7 @@ async def test_too_small_window_pauses_the_shift_until_it_grows(tmp_path: Path) 
         assert player.shift.live.session.now > before
 
 
+@pytest.mark.slow
 async def test_restart_key_starts_a_new_shift_with_a_new_seed(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         before = player.shift
@@ -273,6 +275,7 @@ async def test_move_typed_during_a_confirmation_is_made_and_the_confirmation_ret
         ("route eu n9", tr("errors.choices", names="n1, n2, n3, home", count=4)),
     ],
 )
+@pytest.mark.slow
 async def test_clipped_refusal_keeps_its_advice(tmp_path: Path, typed: str, advice: str) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await until(player, 14 * S)
@@ -282,6 +285,7 @@ async def test_clipped_refusal_keeps_its_advice(tmp_path: Path, typed: str, advi
         assert player.shift.move_input.line.value == typed
 
 
+@pytest.mark.slow
 async def test_extra_argument_is_flagged_while_typing(tmp_path: Path) -> None:
     advice = tr("moves.one-way", undo="route us home")
     async with playing(tmp_path, size=(80, 24)) as player:

@@ -28,6 +28,7 @@ async def begin(player, text=PRICES):
     await player.look()
 
 
+@pytest.mark.slow
 async def test_a_listed_detail_is_explained_and_one_key_shows_the_rest(tmp_path):
     async with playing(tmp_path) as player:
         await begin(player, PRICES.replace("show: {", "show: {details: [terms], "))
@@ -52,6 +53,7 @@ async def test_the_first_alert_offers_moves_that_its_keys_make(tmp_path):
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["reads n3 stale"]
 
 
+@pytest.mark.slow
 async def test_the_first_alert_of_on_call_offers_a_move_too(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.press("space")
@@ -71,6 +73,7 @@ async def test_a_hint_stops_a_running_shift_in_which_nothing_is_lost(tmp_path):
 
 
 @pytest.mark.parametrize("show", ["show: {}", ""])
+@pytest.mark.slow
 async def test_a_level_without_moves_does_not_ask_for_one(tmp_path, show):
     lines = [line for line in PRICES.splitlines() if not line.startswith(("moves:", "show:"))]
     async with playing(tmp_path) as player:
@@ -79,6 +82,7 @@ async def test_a_level_without_moves_does_not_ask_for_one(tmp_path, show):
         assert not any(word in player.text for word in ("MOVES", "ATTENTION", "type a move", ": command"))
 
 
+@pytest.mark.slow
 async def test_the_pager_is_a_drawer_where_the_level_has_no_side_panel(tmp_path):
     async with playing(tmp_path) as player:
         await begin(player)
@@ -87,6 +91,7 @@ async def test_the_pager_is_a_drawer_where_the_level_has_no_side_panel(tmp_path)
 
 
 @pytest.mark.parametrize("name", SHIPPED)
+@pytest.mark.slow
 def test_alert_offers_the_first_move_of_the_reference_play(name):
     level = find_level(name)
     play = reference_play(level)
@@ -107,6 +112,7 @@ async def until_the_alert(player, name, offer, seed=""):
         await player.frames(1, 1_000_000)
 
 
+@pytest.mark.slow
 async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "just-looking", "raft")
@@ -119,6 +125,7 @@ async def test_alert_banner_explains_an_ignored_pause_key(tmp_path):
         assert tr("game.already-paused") not in player.text
 
 
+@pytest.mark.slow
 async def test_the_hint_key_gives_a_hint_while_a_target_is_picked(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         await until_the_alert(player, "two-out-of-three", "majority")

@@ -3,6 +3,7 @@
 import asyncio
 from datetime import timedelta
 
+import pytest
 from players import idle_result, playing
 from quotes import quote
 
@@ -14,6 +15,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.tonight_screen import TonightScreen
 
 
+@pytest.mark.slow
 def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path, monkeypatch):
     monkeypatch.setattr(of, "ROTATIONS", (of.DailyRotation(of.FIRST_DATE, of.ROTATIONS[0].levels[:1]),))
 
@@ -44,6 +46,7 @@ def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_any_day_since_the_first_can_be_played(tmp_path, monkeypatch):
     monkeypatch.setattr(of, "ROTATIONS", (of.DailyRotation(of.FIRST_DATE, of.ROTATIONS[0].levels[:1]),))
     monkeypatch.setattr("capgame.tui.week.tonight_screen.today", lambda: of.FIRST_DATE + timedelta(days=40))

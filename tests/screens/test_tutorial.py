@@ -93,6 +93,7 @@ def test_every_step_fits(size, language, ink):
             assert text.isascii() or ink is not RenderMode.ASCII
 
 
+@pytest.mark.slow
 async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tmp_path):
     async with playing(tmp_path, size=(80, 24), tutorial=None) as player:
         await player.press("w")
@@ -132,6 +133,7 @@ async def test_the_notice_for_a_wrong_key_covers_nothing(tmp_path, key):
         assert [rows[y].strip() for y in player.app.screen.query_one("Toast").region.line_range] == [""]
 
 
+@pytest.mark.slow
 async def test_tutorial_is_played_and_skipped_by_mouse_and_repeated_from_home(tmp_path):
     async with playing(tmp_path, tutorial=None) as player:
         await player.click("Write $10")

@@ -50,6 +50,7 @@ def test_home_opens_on_the_main_campaign_until_it_is_tried_and_then_on_the_last_
         assert campaign.level == then
 
 
+@pytest.mark.slow
 async def test_one_key_switches_campaigns_and_keeps_the_stars(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         assert str(winning_result().score) in player.text

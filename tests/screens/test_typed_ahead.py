@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from players import CONSOLE_OPEN, playing
 from textual import events
 
 
+@pytest.mark.slow
 async def test_several_moves_typed_in_a_burst_are_all_made(tmp_path: Path) -> None:
     """Including one corrected with Backspace."""
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:

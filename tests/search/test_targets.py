@@ -33,6 +33,7 @@ def test_a_score_equal_to_a_threshold_earns_its_star(above, stars):
 
 
 @pytest.mark.parametrize("runs", ["starred", "late", "other_nights"])
+@pytest.mark.slow
 def test_a_promise_is_loosened_if_a_run_that_should_win_misses_it(runs):
     assert proposed(Vetting(**{runs: (night(0.85),)})) == PROMISES
     assert proposed(Vetting(**{runs: (night(0.749),)})).uptime <= 0.749
@@ -43,6 +44,7 @@ def test_a_slow_player_need_only_just_win():
 
 
 @pytest.mark.parametrize(("uptime", "is_tightened"), [(0.749, False), (0.75, True)])
+@pytest.mark.slow
 def test_a_promise_is_tightened_only_if_a_run_that_should_lose_keeps_it(uptime, is_tightened):
     runs = (night(uptime),)
     for promises in (proposed(idle=uptime), proposed(tricks=runs), proposed(Vetting(without_lesson=runs))):
@@ -57,6 +59,7 @@ def test_a_play_no_better_than_idling_gets_no_targets():
     assert propose_targets([ConfirmedPlay(FREEZE, (night(0.8),))], PROMISES, [night(0.8)]) is Obstacle.IDLE_AS_GOOD
 
 
+@pytest.mark.slow
 def test_the_reference_is_the_playable_play_whose_bad_nights_cost_least():
     steady = ConfirmedPlay(FREEZE, (night(0.9), night(0.9)))
     lucky = ConfirmedPlay(ROUTE, (night(1), night(0.8)))
@@ -70,6 +73,7 @@ def test_of_plays_with_as_many_moves_the_best_has_fewer_knobs_and_then_the_highe
     assert best_play({tuned: 805, FREEZE: 800, ROUTE: 801}) == ROUTE
 
 
+@pytest.mark.slow
 def test_the_third_star_ignores_the_two_worst_of_the_other_nights():
     others = (night(0.76), night(0.77), night(0.9), *[night(0.95)] * 7)
     play = ConfirmedPlay(FREEZE, (night(0.95),), Vetting(other_nights=others))
@@ -81,6 +85,7 @@ def test_promises_are_loosened_until_the_stars_can_tell_wins_apart():
     assert targets.stars == (600, 700)
 
 
+@pytest.mark.slow
 def test_a_play_that_is_better_on_most_nights_is_the_reference_despite_a_slightly_worse_one():
     steady = ConfirmedPlay(FREEZE, (night(0.9), night(0.9), night(0.9)))
     better = ConfirmedPlay(ROUTE, (night(0.95), night(0.95), night(0.88)))

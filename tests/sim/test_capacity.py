@@ -110,6 +110,7 @@ def test_operations_are_served_one_at_a_time_in_arrival_order(kernel: type[Timel
     assert made.heard == expected == [11 * MS, 21 * MS, 31 * MS, 60 * MS, 70 * MS, 80 * MS]
 
 
+@pytest.mark.slow
 def test_mean_wait_under_poisson_arrivals_matches_queueing_theory() -> None:
     """M/D/1: at a load of a half the mean wait is half a service (Pollaczek 1930, Khinchine 1932)."""
     made, at, arrivals = desk(), 0, []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from harness import Lab, S
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -37,5 +38,6 @@ WHOLE = storm(SteppedTimeline)
 
 @settings(deadline=None, max_examples=12)
 @given(st.lists(st.integers(0, 7 * S), max_size=30), st.sampled_from((SteppedTimeline, LiveTimeline)))
+@pytest.mark.slow
 def test_digest_does_not_depend_on_step_boundaries_or_kernel(stops: list[int], kernel: type[SteppedTimeline]) -> None:
     assert storm(kernel, *sorted(stops)) == WHOLE

@@ -83,6 +83,7 @@ def visit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None
     return lambda play, link="": asyncio.run(main(play, link))
 
 
+@pytest.mark.slow
 def test_level_and_puzzle_links_open_and_can_be_copied_back(visit) -> None:
     night, puzzle = "#level=two-rooms&seed=MANGO&strategy=pb-sync", "#puzzle=sold-twice"
 
@@ -100,6 +101,7 @@ def test_level_and_puzzle_links_open_and_can_be_copied_back(visit) -> None:
     visit(play, night)
 
 
+@pytest.mark.slow
 def test_playground_links_open_and_can_be_copied_back(visit) -> None:
     steps = PlaygroundState(FIVE_STEPS)
 
@@ -144,6 +146,7 @@ def test_escape_is_a_separate_key_even_if_another_follows_at_once() -> None:
     assert asyncio.run(heard()) == ["escape", "ctrl+o", "escape", "left_square_bracket", "up"]
 
 
+@pytest.mark.slow
 def test_run_link_is_verified_and_played_back(visit) -> None:
     async def play(page: Page) -> None:
         await page.shows(quote("shared.tag-verified"))

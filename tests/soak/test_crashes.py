@@ -58,6 +58,7 @@ def test_a_stopped_node_stays_down_until_it_is_restarted() -> None:
     assert is_up == [False, True]
 
 
+@pytest.mark.slow
 def test_run_reports_the_stopped_node_and_the_lost_writes() -> None:
     result = capgame("run", str(LEVELS / "lint-crash-power-blip.yaml"), "--move", "22s replace n3", "--json")
     assert result.returncode == 0

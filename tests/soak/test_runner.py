@@ -113,6 +113,7 @@ def test_soak_result_does_not_depend_on_the_number_of_processes() -> None:
     assert (alone.digest, alone.runs_by_setup, alone.reached) == (shared.digest, shared.runs_by_setup, shared.reached)
 
 
+@pytest.mark.slow
 def test_saved_case_replays_with_the_same_digest(tmp_path: Path) -> None:
     for strategy in ("raft", "escrow"):
         cases = [generate_case(strategy, case_seed("TESTS", number)) for number in range(20)]
@@ -135,6 +136,7 @@ def test_liveness_is_checked_in_many_generated_cases() -> None:
 # ── a violation
 
 
+@pytest.mark.slow
 def test_planted_bug_is_found_and_shrunk(planted: str, tmp_path: Path) -> None:
     def until_found(tally: SoakTotals) -> None:
         if any(found.violation.kind == "stale-read" for found in tally.failures):
@@ -164,6 +166,7 @@ def test_replicas_that_agree_only_by_losing_all_writes_are_caught(amnesiac: str)
         assert run_soak_plan(SoakPlan((amnesiac,), word, runs=8), until_found).violations
 
 
+@pytest.mark.slow
 def test_printed_command_reproduces_the_violation(tmp_path: Path) -> None:
     completed = command(
         "--load", PLANTED, "--seed", "TWO", "--runs", "1", "--shrink", "1", "--out", str(tmp_path / "new"), "--json"
@@ -182,6 +185,7 @@ def test_printed_command_reproduces_the_violation(tmp_path: Path) -> None:
 # ── the command
 
 
+@pytest.mark.slow
 def test_soak_json_prints_one_document() -> None:
     completed = command("--runs", "2", "--strategy", "crdt", "--json")
     assert completed.returncode == 0, completed.stderr
@@ -207,6 +211,7 @@ def test_invalid_soak_arguments_are_rejected(words: tuple[str, ...], complaint: 
     assert complaint in completed.stderr
 
 
+@pytest.mark.slow
 def test_interrupted_soak_reports_its_partial_results() -> None:
     """Ctrl-C comes after the third run."""
 

@@ -32,6 +32,7 @@ def line_of(text: str) -> int:
     return SOURCE[: SOURCE.index(text)].count("\n") + 1
 
 
+@pytest.mark.slow
 def test_an_exception_in_a_handler_shows_the_file_and_line(tmp_path: Path) -> None:
     result = run_changed(tmp_path, ".values()", "")
     assert result.returncode == 70

@@ -85,6 +85,7 @@ def level_with(offer, workload):
 
 
 @pytest.mark.parametrize(("offer", "workload", "expected"), CASES)
+@pytest.mark.slow
 def test_the_label_matches_linearizability_and_availability_under_partitions(offer, workload, expected):
     level = level_with(offer, workload)
     assert strategy_card(configure_run(level)).label is expected
@@ -97,6 +98,7 @@ def test_the_label_matches_linearizability_and_availability_under_partitions(off
 
 
 @pytest.mark.parametrize("offer", ["is: quorum, r: 2, w: 2, sloppy: off", "is: majority, write-back: off"])
+@pytest.mark.slow
 def test_overlapping_quorums_without_a_write_back_are_neither(offer):
     """Their inversions are rare, so this run has one busy key and nodes whose distances vary widely."""
     text = LEVEL.format(offer=offer, workload="{kind: register, keys: 1, reads: 90%}", promote="")
@@ -164,6 +166,7 @@ def test_shipped_cp_offers_stay_linearizable_and_ap_offers_answer_at_every_node(
 
 
 @pytest.mark.parametrize(("nodes", "expected"), [("n2", AP), ("n2 n4", NEITHER)])
+@pytest.mark.slow
 def test_causal_is_ap_only_if_each_node_has_every_key(nodes, expected):
     text = LEVEL.format(offer="is: causal", workload="{kind: register, keys: 8}", promote="")
     level = load_text(text.replace("nodes: n2,", f"nodes: {nodes},").replace("cut: c | a b", "cut: n2 | *"))
@@ -204,6 +207,7 @@ def test_offers_that_both_refuse_when_a_region_is_split_have_the_same_label():
     assert card_of("not-for-the-boss", "causal").label is card_of("not-for-the-boss", "eventual").label is NEITHER
 
 
+@pytest.mark.slow
 def test_the_card_of_a_fixed_chain_says_that_reads_need_the_tail():
     assert card_of("go-on-without-me", "chain").description.partition == tr("cards.chain-fixed-cut")
     run = run_level(find_level("go-on-without-me"), strategy="chain", traced=False)

@@ -133,6 +133,7 @@ def test_a_backlog_is_sent_without_waiting_for_the_next_round() -> None:
     assert shown(lab) == [1_000] * 3
 
 
+@pytest.mark.slow
 def test_a_replica_too_far_behind_gets_the_full_state() -> None:
     lab = Lab("crdt", sequential=Counter())
     lab.cut("n3", "n1 n2")
@@ -148,6 +149,7 @@ def test_a_replica_too_far_behind_gets_the_full_state() -> None:
     assert lab.cluster.reached["whole-state-sent"] > 0
 
 
+@pytest.mark.slow
 def test_op_based_replicas_catch_up_without_a_full_state() -> None:
     """The full state of an op-based counter cannot be merged."""
     lab = Lab("crdt", sequential=Counter(), type="op")

@@ -57,6 +57,7 @@ def test_only_a_full_batch_follows_an_acknowledgement_without_waiting_for_a_roun
     assert gossip.unheard == updates
 
 
+@pytest.mark.slow
 def test_a_peer_more_than_4000_deltas_behind_gets_the_full_state() -> None:
     lab, outbox = with_updates(4000)
     node = lab.node("n1")

@@ -75,6 +75,7 @@ def test_sync_loses_no_acknowledged_write_under_any_promotion(events: list[tuple
 
 @settings(max_examples=40, deadline=None)
 @given(st.lists(Event, max_size=40), st.integers(0, 31), st.sampled_from(["async", "semi-sync"]))
+@pytest.mark.slow
 def test_without_failover_no_acknowledged_write_is_lost(
     events: list[tuple[str, str, int]], seed: int, replication: str
 ) -> None:

@@ -92,6 +92,7 @@ def test_an_idle_cluster_sends_only_heartbeats_and_acks(strategy):
 
 
 @pytest.mark.parametrize("strategy", KNOBS)
+@pytest.mark.slow
 def test_every_message_has_a_kind_under_faults(strategy):
     faults = [{"at": "2s", "for": "12s", "cut": "n1 n3 | n2 n4 n5"}, {"at": "20s", "for": "2s", "crash": "n4"}]
     sent = sent_kinds(start(strategy, clients="3/s", faults=faults, requests=[]))
@@ -109,6 +110,7 @@ def test_every_type_with_a_handler_has_a_kind(strategy):
 
 
 @pytest.mark.parametrize("strategy", ["raft", "primary-backup", "chain"])
+@pytest.mark.slow
 def test_timers_are_overdue_only_between_a_crash_and_the_takeover(strategy):
     session = start(strategy, faults=[{"at": "5s", "for": "30s", "crash": "n1"}])
 
@@ -156,6 +158,7 @@ def test_a_leader_keeps_the_votes_that_are_on_its_voters_disks():
         ("chain", {}, WRITE | {"to": "n3"}, "copies", "n1 n2 n3 n4 n5"),
     ],
 )
+@pytest.mark.slow
 def test_a_tally_grows_nearest_first_and_stops_at_the_answer(strategy, knobs, step, name, order):
     order = tuple(order.split())
     expected = [(order[0], Tally(name, NODES, order[: count + 1], len(order))) for count in range(len(order))]
@@ -179,6 +182,7 @@ def test_a_failed_write_keeps_its_short_tally_after_the_heal(strategy, knobs):
 
 @pytest.mark.parametrize("node", NODES)
 @pytest.mark.parametrize("faults", [[], [{"at": "100ms", "for": "30s", "cut": "n1 n4 | n2 n3 n5"}]])
+@pytest.mark.slow
 def test_a_sloppy_quorum_lists_the_nodes_that_hold_the_write_or_its_hint(node, faults):
     session = start("quorum", requests=[WRITE | {"to": node}], faults=faults)
     _, tally = tallies(session)[-1]

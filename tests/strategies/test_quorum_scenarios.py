@@ -143,6 +143,7 @@ def test_siblings_resurrect_a_removed_item_and_lose_no_add() -> None:
     assert lab.cluster.reached["sibling-made"] > 0
 
 
+@pytest.mark.slow
 def test_two_concurrent_repairs_deliver_all_hints() -> None:
     """Each repaired node asks the other for its own hints, which must not stop the handoff that is under way."""
     level = find_edition("somebody-elses-disk", "4d4d42f1c5046439")

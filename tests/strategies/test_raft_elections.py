@@ -66,6 +66,7 @@ def test_a_leader_or_candidate_steps_down_on_a_newer_term() -> None:
 
 
 @pytest.mark.parametrize("tried", seeds(8, 100))
+@pytest.mark.slow
 def test_at_most_one_leader_a_term(tried: range) -> None:
     """Over many split votes, no two nodes ever lead in one term."""
     for seed in tried:

@@ -142,6 +142,7 @@ def test_figure_8_an_uncommitted_entry_on_a_majority_can_be_overwritten() -> Non
 
 
 @pytest.mark.parametrize("tried", seeds(6, 100))
+@pytest.mark.slow
 def test_acknowledged_writes_are_in_the_log_of_every_later_leader(tried: range) -> None:
     """Leader Completeness, with the leaders crashing one after another."""
     for seed in tried:

@@ -84,6 +84,7 @@ def compare(servers: int, timeout: str, seeds: int, tolerances: dict[float, floa
         assert abs(ours - theirs) <= tolerance * theirs, (share, ours, theirs)
 
 
+@pytest.mark.slow
 def test_median_election_time_matches_the_model() -> None:
     compare(5, "300ms", 200, {0.5: 0.07})
 

@@ -127,6 +127,7 @@ def test_data_of_a_neighbouring_module_is_named(tmp_path: Path, monkeypatch: pyt
         assert session.shared_state.changed_names() == ("shared_store.DATA", "shared_store.LOG")
 
 
+@pytest.mark.slow
 def test_run_and_soak_name_the_attribute(tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(SHARING, encoding="utf-8")
     load, soak = ("--load", str(tmp_path / "mine.py")), ("soak", "--runs", "1", "--shrink", "0", "--out", str(tmp_path))

@@ -5,6 +5,8 @@ from __future__ import annotations
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
+
 from capgame.game.events import PageRang
 from capgame.game.headless import run_level
 from capgame.i18n import tr
@@ -128,6 +130,7 @@ def test_outage_that_a_move_has_just_fixed_does_not_pause() -> None:
     assert stops(Shift({"eu": [(20.4, 22)]}), s20=lambda shift: moves(shift, "probe n1")) == [("EU", 20.4)]
 
 
+@pytest.mark.slow
 def test_outage_headline_is_not_attributed_to_another_group() -> None:
     session = run_level(find_level("first-cut"), until_us=20 * S).session
     seen, tags = build_shift_view(session), []

@@ -40,6 +40,7 @@ def test_crash_report_falls_back_to_the_temp_folder_and_then_the_message(
     assert "in broken" in str(crashes.save_crash_report(broken(), tmp_path / "file", ""))
 
 
+@pytest.mark.slow
 def test_screen_crash_also_stops_the_trio_guest(tmp_path: Path) -> None:
     def breaks() -> None:
         raise broken()

@@ -16,6 +16,7 @@ from capgame.rewind.keeper import KeeperRequest
 from capgame.tui.engine.workers import KeeperProcess, KeeperUnavailable
 
 
+@pytest.mark.slow
 def test_keeper_ignores_sigint_and_is_unavailable_after_stop() -> None:
     """Every process on a terminal may get the signal."""
     keeper, setting = KeeperProcess(), configure_run(find_level("first-cut"))

@@ -50,6 +50,7 @@ def test_a_modifier_that_an_older_version_saved_is_ignored():
     assert Keymap({"r": "left_shift", "t": "add", "z": "Z"}).rebound == {"z": "Z"}
 
 
+@pytest.mark.slow
 async def test_move_keys_work_on_a_russian_layout(tmp_path):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await send(player, "ку1")  # r e 1
@@ -58,6 +59,7 @@ async def test_move_keys_work_on_a_russian_layout(tmp_path):
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["route eu n1"]
 
 
+@pytest.mark.slow
 async def test_full_width_colon_opens_the_command_line_and_typed_text_is_kept(tmp_path):
     async with playing(tmp_path, level=CONSOLE_OPEN) as player:
         await send(player, "：к人")
@@ -65,6 +67,7 @@ async def test_full_width_colon_opens_the_command_line_and_typed_text_is_kept(tm
         assert not list(player.app._notifications)
 
 
+@pytest.mark.slow
 async def test_unmapped_characters_get_one_notification(tmp_path):
     async with playing(tmp_path) as player:
         await send(player, "你好")

@@ -45,6 +45,7 @@ def test_spent_budget_is_reported_without_a_projection() -> None:
     ("level", "at", "moves"),
     [("first-cut", 16, ("route eu n1", "route eu n1")), ("two-rooms", 24, ("promote n2",))],
 )
+@pytest.mark.slow
 def test_cached_view_is_refreshed_after_a_move_language_change_or_advance(level, at, moves):
     session, viewer = Session(configure_run(find_level(level))), ShiftViewCache()
     run_stepped(session.advance(at * S))

@@ -116,6 +116,7 @@ def test_a_narrow_headline_wraps_its_keys():
     assert [row.count("now semi") for row in canvas.text().splitlines()] == [0, 2, 2, 1]
 
 
+@pytest.mark.slow
 def test_no_backup_is_suggested_for_promotion_while_each_side_has_a_primary():
     def suggested(*moves):
         _, view = begin("cash-in-hand", "", 22, "promote", moves)

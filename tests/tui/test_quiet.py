@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from capgame.game.config import configure_run
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_edition
@@ -12,6 +14,7 @@ from capgame.views.shift.quiet import is_quiet
 S = 1_000_000
 
 
+@pytest.mark.slow
 def test_shift_is_quiet_without_recent_events_or_failing_requests() -> None:
     """The cable is cut from 12 s to 42 s, eu is sent to n1 in between, and more customers come at 45 s."""
     level = find_edition("first-cut", "f25640f5f9c6d2d7")

@@ -66,6 +66,7 @@ async def play_at_random(live: LiveRun, dice: random.Random) -> None:
 
 
 @pytest.mark.parametrize("number", range(2))
+@pytest.mark.slow
 def test_live_run_equals_the_headless_run_whatever_the_frame_timing(number: int) -> None:
     dice, offer, kernel = random.Random(number), ("raft", "pb-async")[number], ("live", "stepped")[number]
     found: dict[str, Any] = {}
@@ -84,6 +85,7 @@ def test_live_run_equals_the_headless_run_whatever_the_frame_timing(number: int)
     assert found["result"] == again
 
 
+@pytest.mark.slow
 def test_two_sessions_in_one_trio_guest_are_independent() -> None:
     found = []
 
@@ -120,6 +122,7 @@ async def stops_of(live: LiveRun, until: int, speed: float = 4.0) -> list[tuple[
     return stops
 
 
+@pytest.mark.slow
 def test_groups_that_fail_together_pause_the_clock_once() -> None:
     """Zone a fails first, and b and c half a second later."""
     found = []
@@ -133,6 +136,7 @@ def test_groups_that_fail_together_pause_the_clock_once() -> None:
     assert [who for who, _ in found] == ["B"]
 
 
+@pytest.mark.slow
 def test_every_page_pauses_the_clock() -> None:
     """Even right after a pause for an outage."""
     found = []
@@ -145,6 +149,7 @@ def test_every_page_pauses_the_clock() -> None:
     assert found == [22 * S, 42 * S]
 
 
+@pytest.mark.slow
 def test_page_and_outage_pauses_can_each_be_switched_off() -> None:
     stops = []
 

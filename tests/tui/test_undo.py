@@ -41,6 +41,7 @@ async def play_to(attempt: ShiftAttempt, at: int) -> None:
 
 
 @pytest.mark.parametrize("number", range(2))
+@pytest.mark.slow
 def test_run_with_undos_equals_the_headless_run_of_the_kept_moves(number: int) -> None:
     dice = random.Random(number)
     level = replace(find_level(("first-cut", "two-rooms")[number % 2]), duration_us=30 * S)
@@ -75,6 +76,7 @@ def test_run_with_undos_equals_the_headless_run_of_the_kept_moves(number: int) -
     assert found["result"] == run_level(level, moves=found["moves"]).result
 
 
+@pytest.mark.slow
 def test_each_undo_goes_back_one_move_or_one_pause() -> None:
     """First this pause's moves one by one, then the previous pause with its moves undone, and finally 0:00."""
     messages, stood = [], []
@@ -105,6 +107,7 @@ def test_each_undo_goes_back_one_move_or_one_pause() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_rewind_prepared_before_an_undo_is_not_reused_after_it() -> None:
     found: dict[str, Any] = {}
 
@@ -125,6 +128,7 @@ def test_rewind_prepared_before_an_undo_is_not_reused_after_it() -> None:
     assert found["result"] == run_level(find_level("two-rooms"), moves=found["moves"], until_us=25 * S).result
 
 
+@pytest.mark.slow
 def test_final_result_includes_refused_and_later_accepted_moves() -> None:
     found: dict[str, Any] = {}
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
+import pytest
+
 from capgame.values.ring import HashRing, ring_position
 
 NODES = ("n1", "n2", "n3", "n4", "n5")
@@ -21,6 +23,7 @@ def test_ring_positions_are_stable_across_processes() -> None:
     assert HashRing(NODES).preference("k0") == ("n3", "n5", "n4", "n1", "n2")
 
 
+@pytest.mark.slow
 def test_keys_are_spread_roughly_evenly() -> None:
     """With sixteen positions per node, each is first for between a third of its share and twice its share."""
     first = Counter(HashRing(NODES).preference(key)[0] for key in KEYS)

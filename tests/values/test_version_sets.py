@@ -48,6 +48,7 @@ def histories(steps: list[tuple[int, int, int]], by_clock: bool) -> list[Version
 @BY_CLOCK
 @settings(max_examples=100, deadline=None)
 @given(steps=STEPS, dice=st.randoms(use_true_random=False))
+@pytest.mark.slow
 def test_merge_does_not_depend_on_order_or_repetition(
     by_clock: bool, steps: list[tuple[int, int, int]], dice: Random
 ) -> None:
@@ -65,6 +66,7 @@ def test_merge_does_not_depend_on_order_or_repetition(
 
 @settings(max_examples=100, deadline=None)
 @given(steps=STEPS)
+@pytest.mark.slow
 def test_write_is_dropped_only_if_a_later_write_has_seen_it(steps: list[tuple[int, int, int]]) -> None:
     whole = EMPTY_VERSION_SET
     replaced: set[int] = set()

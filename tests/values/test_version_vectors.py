@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -28,6 +29,7 @@ def test_joined_vector_covers_the_dots_of_either(a: VersionVector, b: VersionVec
 
 
 @given(VECTORS, DOTS)
+@pytest.mark.slow
 def test_a_vector_that_is_extended_covers_the_dot_and_all_before_it(a: VersionVector, dot: Dot) -> None:
     after = add_dot(a, dot)
     assert all(covers_dot(after, Dot(number, dot.actor)) for number in range(1, dot.number + 1))

@@ -32,6 +32,7 @@ def holders(session):
     return len(updates(session, "reserve")) - len(updates(session, "cancel"))
 
 
+@pytest.mark.slow
 def test_the_heal_reveals_the_sales_that_the_primary_lacks_until_they_are_replayed():
     assert not build_shift_view(at("two-box-offices", 37.9, *BOTH_SELL)).aftermath
     session = at("two-box-offices", 38.5, *BOTH_SELL)
@@ -46,6 +47,7 @@ def test_the_heal_reveals_the_sales_that_the_primary_lacks_until_they_are_replay
     assert not build_shift_view(at("two-box-offices", 40, *BOTH_SELL, "38.5s reconcile all replay")).aftermath
 
 
+@pytest.mark.slow
 def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
     session = at("two-box-offices", 38.5, "5s promote n2")
     preview = tried_preview(session, "reconcile all replay")
@@ -58,12 +60,14 @@ def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
     assert not preview.harmful
 
 
+@pytest.mark.slow
 def test_a_promotion_is_not_called_final_where_its_losses_can_be_replayed():
     sentence = tried_preview(at("two-box-offices", 5), "promote n2").sentence
     assert "unless you replay them" in sentence
     assert "for good" not in sentence
 
 
+@pytest.mark.slow
 def test_the_overbooking_shrinks_with_cancellations_and_refunds():
     counts = []
     for seconds, moves in ((33, ()), (38, ()), (39, ("38s refund 30",))):
@@ -74,6 +78,7 @@ def test_the_overbooking_shrinks_with_cancellations_and_refunds():
     assert counts[0] > counts[1] >= counts[2] + 30
 
 
+@pytest.mark.slow
 def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
     session = at("volunteers-wanted", 33, offer="crdt")
     excess = int(build_shift_view(session).aftermath.split()[2])
@@ -86,6 +91,7 @@ def test_the_preview_of_a_refund_has_its_price_and_the_remainder():
     assert instant_preview(at("volunteers-wanted", 49, offer="crdt"), "refund 30").is_noop
 
 
+@pytest.mark.slow
 def test_the_preview_of_a_refund_counts_no_seats_before_the_replicas_have_caught_up():
     (cut,) = at("volunteers-wanted", 33, offer="crdt").level.faults
     level = find_level("volunteers-wanted")
@@ -94,6 +100,7 @@ def test_the_preview_of_a_refund_counts_no_seats_before_the_replicas_have_caught
     assert instant_preview(session, "refund 30").sentence == "30 refunds × 2 = 60."
 
 
+@pytest.mark.slow
 def test_the_far_side_looks_the_same_however_busy_it_is():
     level = find_level("volunteers-wanted")
     views = []
@@ -109,6 +116,7 @@ def test_the_far_side_looks_the_same_however_busy_it_is():
     assert views[0] == views[1] == views[2]
 
 
+@pytest.mark.slow
 def test_a_preview_says_only_that_the_far_side_is_out_of_reach():
     session = at("volunteers-wanted", 20, offer="crdt")
     preview = tried_preview(session, "freeze n2")
@@ -124,12 +132,14 @@ def test_the_far_side_stays_visible_unless_the_level_hides_it():
 
 
 @pytest.mark.parametrize(("moves", "pauses"), [(BOTH_SELL, True), ((), False)])
+@pytest.mark.slow
 def test_a_heal_stops_the_clock_once_if_it_leaves_something_to_do(moves, pauses):
     autopause = AutoPause(PlayerOptions())
     reasons = [autopause.check_aftermath(at("two-box-offices", seconds, *moves)) for seconds in (38.29, 38.3, 39)]
     assert [reason is not None for reason in reasons] == [False, pauses, False]
 
 
+@pytest.mark.slow
 def test_refunds_are_closed_outside_their_window_and_then_leave_no_decision():
     def refund_is_closed(seconds):
         verbs = build_shift_view(at("volunteers-wanted", seconds, offer="crdt")).verbs
@@ -159,6 +169,7 @@ def test_every_move_stays_on_the_smallest_screen_beside_a_note(name, seconds):
     assert all(verb.verb in bar for verb in view.verbs if not verb.undoes)
 
 
+@pytest.mark.slow
 def test_a_promotion_with_money_is_not_called_final_either():
     assert "for good" not in tried_preview(at("cash-in-hand", 5, offer="primary-backup"), "promote n2").sentence
 

@@ -63,6 +63,7 @@ def test_peers_of_a_node_with_bad_links_are_not_blamed():
     assert blamed == ["n5"]
 
 
+@pytest.mark.slow
 def test_one_bad_link_explains_a_follower_if_it_is_the_one_to_its_leader():
     calm = run_until(level("raft"), 2 * S).service.leader_name()
     session = run_until(level("raft", faults=(f"at: 2s, link: n5 <-> {calm}, delay: 400ms",)), 3 * S)

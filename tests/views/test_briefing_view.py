@@ -32,6 +32,7 @@ def opened(level: Level, *knobs: str) -> Level:
 
 
 @pytest.mark.parametrize("name", NAMES)
+@pytest.mark.slow
 def test_stated_uptime_budget_approximates_that_of_a_run(name: str) -> None:
     """The run is of the cause with the least traffic, and its seed varies the rates a little."""
     level = find_level(name)

@@ -46,6 +46,7 @@ def test_diverged_write_diagram_runs_from_the_cut_to_the_lost_write(diagrams: Ca
     assert [(hop.source, hop.target, hop.lost) for hop in story.hops] == [("n1", "n2", True)]
 
 
+@pytest.mark.slow
 def test_unserved_request_diagram_ends_with_recovery(diagrams: CauseDiagrams) -> None:
     story = diagrams.unserved[0]
     assert story is not None
@@ -62,6 +63,7 @@ def test_every_cause_has_a_diagram(diagrams: CauseDiagrams, result: RunResult) -
     assert len(diagrams.unserved) == len(result.refusals)
 
 
+@pytest.mark.slow
 def test_traced_operations_have_the_times_of_the_original_run(result: RunResult) -> None:
     run = rerun_night(find_level("two-rooms"), result)
     trails = trace_operations(run, run.service.judge.history.operations[100:110]).values()

@@ -40,6 +40,7 @@ def test_every_shipped_strategy_has_its_own_texts():
     assert set(DESCRIBERS) == set(BUILTIN_STRATEGIES)
 
 
+@pytest.mark.slow
 def test_no_two_cards_of_a_level_read_the_same():
     for level in LEVELS:
         for product in chooser_view(level, {}, LevelExperience()).products:
@@ -61,6 +62,7 @@ def test_changing_a_knob_changes_the_card():
     assert labels == [CapLabel.AP, CapLabel.NEITHER]
 
 
+@pytest.mark.slow
 def test_card_order_ignores_file_order_and_does_not_reveal_the_winner():
     first_wins = []
     for level in LEVELS:
@@ -92,6 +94,7 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
     assert {card.name for card in cards(level, picks={"": "pb-async"}, unlocked=["raft"])} == {"raft", "pb-async"}
 
 
+@pytest.mark.slow
 def test_promises_are_exact_shares_with_estimated_counts():
     (rooms,) = chooser_view(find_level("two-rooms"), {}, LevelExperience()).products
     assert quote("chooser.uptime-of-every", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
@@ -140,6 +143,7 @@ def test_a_third_party_strategy_is_described_by_its_own_declarations(monkeypatch
         assert verbatim("Any copy may be read.") in page(level, size, {"": "mine"})
 
 
+@pytest.mark.slow
 def test_every_system_on_a_card_is_in_the_docs():
     sources = (Path(capgame.__file__).parents[1] / "docs" / "strategies.md").read_text(encoding="utf-8")
     for level in LEVELS:

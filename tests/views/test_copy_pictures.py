@@ -77,6 +77,7 @@ def history(game):
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
 @pytest.mark.parametrize("data", WORKLOADS)
+@pytest.mark.slow
 def test_pictures_match_the_replicas_and_do_not_depend_on_earlier_frames(data, strategy):
     faults = CUT + ", {at: 13s, for: 2s, crash: n2}"
     watched, fresh, report = start(data, strategy, faults), start(data, strategy, faults), Report()
@@ -104,11 +105,13 @@ def test_the_tracker_finds_the_gaps_of_the_ledgers_records(data):
 
 
 @pytest.mark.parametrize("strategy", ["raft: {}", "chain: {}", "escrow: {}"])
+@pytest.mark.slow
 def test_a_seat_that_is_cancelled_and_resold_is_never_drawn_as_oversold(strategy):
     game = start("seats", strategy, far=40)
     assert not any(own.number(Mark.OVER) for step in range(1, 150) for own in view_at(game, step * 0.087).copies)
 
 
+@pytest.mark.slow
 def test_the_oracle_notices_a_picture_that_hides_gaps(monkeypatch):
     monkeypatch.setattr(sight.Sight, "_held_by_some", lambda _: ())
     game, report = start("orders"), Report()
@@ -129,6 +132,7 @@ def test_an_oversell_can_be_seen_coming_while_every_replica_has_seats_left():
     assert view.customer.texts[0] == "a fan: paid, no seat"
 
 
+@pytest.mark.slow
 def test_discarded_sales_wait_and_are_then_marked_as_replayed():
     game = capgame.start("two-box-offices", play="reference")
     for seconds, mark in ((39, Mark.WAITING), (46, Mark.REPLAYED)):
@@ -150,6 +154,7 @@ def test_under_escrow_each_replica_marks_its_own_share():
         assert [part.size for part in picture.parts if part.mark is Mark.SHARE] == inspector.shares(picture.node)
 
 
+@pytest.mark.slow
 def test_a_returned_item_and_a_leaked_post_are_named():
     cart = view_at(capgame.start("one-cart-two-phones", strategy="siblings"), 28)
     feed = view_at(capgame.start("not-for-the-boss", strategy="eventual"), 15)
@@ -181,6 +186,7 @@ def test_a_sum_without_a_usable_report_shows_only_each_total(monkeypatch, report
 
 @pytest.mark.parametrize("strategy", ["crdt: {}", "raft: {}", "chain: {}", "primary-backup: {replication: async}"])
 @pytest.mark.parametrize("data", WORKLOADS)
+@pytest.mark.slow
 def test_a_healthy_cluster_never_shows_a_gap(data, strategy):
     game = start(data, strategy, faults="")
     for step in range(1, 30):
@@ -188,6 +194,7 @@ def test_a_healthy_cluster_never_shows_a_gap(data, strategy):
 
 
 @pytest.mark.parametrize("data", WORKLOADS)
+@pytest.mark.slow
 def test_a_hidden_far_side_leaves_no_gap_and_no_count(data):
     game = start(data, far=40, show="far-side: off")
     for step in range(20):
@@ -197,6 +204,7 @@ def test_a_hidden_far_side_leaves_no_gap_and_no_count(data):
         assert view.customer is None
 
 
+@pytest.mark.slow
 def test_the_hall_looks_the_same_however_much_the_hidden_side_sells():
     games = (start("seats", faults="{at: 0s, for: 9s, cut: us | eu}", far=far, show="far-side: off") for far in (1, 40))
     quiet, busy = (view_at(game, 5).copies for game in games)
@@ -212,6 +220,7 @@ def test_in_fog_no_copy_is_read(level):
     assert not any(picture.number(mark) for picture in view.copies for mark in (*HARM_MARKS, Mark.AHEAD))
 
 
+@pytest.mark.slow
 def test_nothing_is_all_good_while_copies_are_apart():
     game = start("orders", "quorum: {r: 1, w: 1, anti-entropy-every: off, read-repair: off}")
     assert view_at(game, 2).headline.mood == "calm"
@@ -233,6 +242,7 @@ def test_a_refused_customer_is_shown_only_while_the_refusals_last():
     assert (before, during.group, during.texts[0], after) == (None, "eu", "a fan: turned away", None)
 
 
+@pytest.mark.slow
 def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     level = find_level("sold-out")
     crdt, raft = (measure_outcome(level, RunChoices(offer, level.seed), "") for offer in ("crdt", "raft"))
@@ -241,6 +251,7 @@ def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     assert raft.unserved == capgame.run(level, strategy="raft").uptime.spent
 
 
+@pytest.mark.slow
 def test_an_overdraft_that_was_covered_later_stays_in_the_outcome():
     level = find_level("payday")
     outcome = measure_outcome(level, RunChoices("crdt", level.seed), "")
@@ -284,6 +295,7 @@ def test_no_offer_of_a_shipped_level_shows_a_gap_before_the_first_fault(level):
 
 
 @pytest.mark.parametrize("strategy", ["raft: {}", "majority: {}", "primary-backup: {replication: async}"])
+@pytest.mark.slow
 def test_a_write_that_lost_a_race_leaves_no_gap_while_the_next_one_spreads(strategy):
     game = start("prices", strategy, faults="", far=14)
     assert [step for step in range(1, 400) if view_at(game, step / 20).differing_pairs] == []

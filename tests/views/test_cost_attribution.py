@@ -132,6 +132,7 @@ score: {uptime: 10%, contracts: [no-lost-writes]}
 """
 
 
+@pytest.mark.slow
 def test_a_primary_that_boots_in_its_old_epoch_is_not_said_to_take_over():
     level = load_text(BOOTS)
     run = run_level(level, moves=("1s promote n2", "1s route a n2", "9s promote n3"))

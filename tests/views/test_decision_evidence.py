@@ -65,6 +65,7 @@ def test_probe_names_the_other_nodes_on_a_bad_time_server():
     assert "n3" not in probed("n1", "at: 1s, clock: [n1, n3], jump: 45s, unseen: 20s")
 
 
+@pytest.mark.slow
 def test_late_finding_gives_its_age_and_whether_the_node_is_used():
     faults = ("at: 1s, clock: n1, jump: -30s, unseen: 5s", "at: 3s, clock: n2, jump: 45s, unseen: 20s")
     text = read_out(run_until(level("quorum", faults=faults), 6 * S, moves=["1s route us n2"]))
@@ -98,6 +99,7 @@ REBOOT = (
 )
 
 
+@pytest.mark.slow
 def test_probes_show_the_fencing_tokens_of_resource_and_lock_service():
     session = run_until(level("raft", "lock", faults=REBOOT), 11 * S, moves=["10s probe r1", "10s probe n1"])
     nodes = {node.name: node for node in build_shift_view(session).nodes}

@@ -43,6 +43,7 @@ def steps(setting):
 
 
 @pytest.mark.parametrize(("level", "offer", "harms"), OFFERS)
+@pytest.mark.slow
 def test_demo_outcomes_follow_the_knobs_and_fit_the_smallest_screen(level, offer, harms):
     level = find_level(level)
     (product,) = chooser_view(level, {"": offer}, LevelExperience()).products

@@ -31,6 +31,7 @@ def stopped(*moves: str, us: int = 15_000_000) -> RunResult:
     return run_level(FIRST, moves=moves, until_us=us).result
 
 
+@pytest.mark.slow
 def test_diff_shows_the_move_at_which_runs_diverge(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """One run is a file and the other a code."""
     helped, alone = stopped("14s route eu n1"), stopped()
@@ -53,6 +54,7 @@ def test_diff_of_different_seeds_says_so_and_lists_all_moves(capsys: pytest.Capt
     assert output[1:4] == [tr("pages.diff-moves"), "  A: 3s route eu n1", "  B: 3s route eu n1"]
 
 
+@pytest.mark.slow
 def test_same_move_made_later_is_listed_for_its_run() -> None:
     early, late = diff_results(
         stopped("14s route eu n1", us=16_000_000), stopped("15s route eu n1", us=16_000_000)

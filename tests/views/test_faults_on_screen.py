@@ -91,6 +91,7 @@ def test_a_link_that_is_cut_is_not_marked_as_slow_too():
     assert quote("screens.wall-link") not in screen_with("cut: us | eu", "link: us <-> eu, delay: 5ms")
 
 
+@pytest.mark.slow
 def test_a_few_bad_links_between_regions_are_marked_individually():
     lunch = find_edition("odd-one-out", "f74dcfe0054347a8")
     screen = draw_shift(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
 from every_verb import level, run_until
 from quotes import QuotableText, quote
 
@@ -61,6 +62,7 @@ def test_many_findings_leave_the_map_its_minimum_height():
     assert shift_layout(80, 24, build_shift_view(session), read_out(session)).map.height == MIN_MAP_HEIGHT
 
 
+@pytest.mark.slow
 def test_load_and_resync_are_listed_with_the_finding_of_their_node():
     stampede = find_edition("stampede", "f208480ccf27f25e")
     first, second = findings(run_until(stampede, 25 * S, moves=["24s probe n1", "24s probe n2"]))

@@ -56,6 +56,7 @@ def test_node_out_of_sight_is_shown_as_last_seen() -> None:
     assert "? n4" in draw_shift((120, 40), seen, RenderState()).text()
 
 
+@pytest.mark.slow
 def test_probe_shows_the_true_state_of_a_node_for_a_while() -> None:
     """Without fog, this level offers no probe."""
     session = session_of(FOGGED, 25)
@@ -68,6 +69,7 @@ def test_probe_shows_the_true_state_of_a_node_for_a_while() -> None:
     assert "probe" not in session_of(CLEAR.replace("allow: [tune", "allow: [probe, tune"), 1).legal_moves.allow
 
 
+@pytest.mark.slow
 def test_budgets_are_five_seconds_late() -> None:
     """Accurate to a fifth of a second. Wrong answers aren't shown at once either."""
     session = session_of(FOGGED, 22)
@@ -81,6 +83,7 @@ def test_budgets_are_five_seconds_late() -> None:
     assert not any(group.wrong for group in seen.groups)
 
 
+@pytest.mark.slow
 def test_fog_does_not_change_the_trace() -> None:
     clear, fogged = (run_until(load_text(text), 30 * SECOND_US).timeline.trace for text in (CLEAR, FOGGED))
     assert clear.digest == fogged.digest

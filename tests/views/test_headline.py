@@ -172,6 +172,7 @@ def lost_primary(node: str):
         (SLEEPER, "raft", 29, (), tag("wrong", "DC"), quote("harm.double-execution.means")),
     ],
 )  # fmt: skip
+@pytest.mark.slow
 def test_headline_cause_is_the_first_obstacle_on_the_request_path(
     name, offer, second, moves, expected_tag, expected_cause
 ):
@@ -227,6 +228,7 @@ def test_stale_answers_outrank_some_failures_only_where_they_are_costly():
     assert heads(costly, "pb-async", 20)[0].tag == tr("workloads.past", group="SOUTH")
 
 
+@pytest.mark.slow
 def test_cheap_stale_answers_are_counted_and_not_called_good():
     (headline,) = heads("two-rooms", "pb-async", 43, moves=("19s promote n2",))
     assert headline.tag == tr("headline.tag-answered")
@@ -313,6 +315,7 @@ def test_a_routed_group_is_called_served_only_once_no_request_fails():
     assert served.sentence.startswith(f"{tr('headline.routed-to', node='n1', region='US')}: {detour}.")
 
 
+@pytest.mark.slow
 def test_route_within_a_region_is_not_called_a_detour():
     (served,) = heads(DEAF, "pb-async", 70, moves=("20s fence n1", "21s promote n2", "24s route west n2"))
     assert served.sentence.startswith(tr("headline.routed-to", node="n2", region="WEST") + ".")
@@ -332,12 +335,14 @@ def test_the_tag_does_not_flicker_between_refusals_and_timeouts():
     assert tags == {tag("refused", "A")}
 
 
+@pytest.mark.slow
 def test_the_headline_does_not_swing_between_two_groups_that_fare_alike():
     shift = level("raft", faults=("at: 5s, crash: [n1, n2, n3]",), rates=("30/s", "30/s"))
     tags = {headline.tag for headline in heads(shift, "it", *(7 + tick / 5 for tick in range(50)))}
     assert tags == {tag("unanswered", "US")}
 
 
+@pytest.mark.slow
 def test_late_answers_are_counted_next_to_failures():
     session = run_until(find_edition("r-plus-w", "f53db9d714449452"), 26 * S, seed="WERE9", offer="two-and-two")
     assert quote("headline.more-late") in QuotableText(build_shift_view(session).headline.sentence)

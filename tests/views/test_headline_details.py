@@ -27,6 +27,7 @@ def test_overload_refusals_are_named_in_fog():
     assert quote("reasons.overloaded", node="n2") in headline_at(BLIND, 33, "page 1 + 3s route tower n2")
 
 
+@pytest.mark.slow
 def test_full_disk_is_not_named_in_fog_without_a_probe():
     sentence = headline_at(BLIND, 44)
     assert quote("headline.failed") in sentence
@@ -49,6 +50,7 @@ def test_headline_says_that_clients_still_use_the_old_primary_after_its_restart(
     )
 
 
+@pytest.mark.slow
 def test_contract_at_risk_reports_wiped_data_and_promises_no_recovery():
     level = find_edition("stampede", "f208480ccf27f25e")
     settled = Session(configure_run(level, offer="escrow"))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from every_verb import run_until
 from quotes import quote
 
@@ -20,11 +21,13 @@ def head(shift, seconds, offer, seed, *moves) -> Headline:
     return build_shift_view(run_until(shift, round(seconds * S), offer=offer, seed=seed, moves=moves)).headline
 
 
+@pytest.mark.slow
 def test_an_old_slow_link_is_not_blamed_for_what_an_unseen_one_does():
     assert head(FEED, 23.6, "causal", "BEME8", "19.5s probe us-posts").tag == tr("headline.tag-missed")
     assert "eu-door and eu-lists" in head(FEED, 23.6, "causal", "BEME8", "19.5s probe eu-lists").sentence
 
 
+@pytest.mark.slow
 def test_refusals_mention_a_cut_at_their_nodes_once_a_probe_has_found_it():
     assert head(FEED, 22.4, "causal", "MESO6").sentence == quote("headline.failed", seconds=2) + "."
     cut = tr("headline.cut-off", count=1, nodes="us-lists", others="us-posts")
@@ -37,6 +40,7 @@ def test_single_failure_is_counted_but_names_no_group():
     assert head(LIGHT, 8.5, "raft", "RARO9").about == "AP"
 
 
+@pytest.mark.slow
 def test_headline_ignores_a_removed_chain_node_while_others_have_trouble():
     moves = "page 1 + 0s probe n4", "page 1 + 1s reconfigure n1 n2 n3"
     assert "n4" not in head(CHAIN, 17.9, "craq", "SAME4", *moves).sentence

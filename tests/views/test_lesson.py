@@ -52,6 +52,7 @@ def test_a_run_gets_the_ending_that_fits_it_or_else_the_general_lesson(choices, 
     assert lesson.aha == (expected or tr("lesson.general", text="Somebody waits."))
 
 
+@pytest.mark.slow
 def test_the_report_of_a_loss_has_its_lesson():
     run = run_level(load_text(LEVEL), strategy="raft")
     assert not run.result.won

@@ -99,6 +99,7 @@ def test_a_contract_stays_on_the_screen_once_wrong_answers_are_counted():
 
 
 @pytest.mark.parametrize(("name", "offer"), [("two-out-of-three", "one"), ("scan-now-ask-later", "loose")])
+@pytest.mark.slow
 def test_messages_do_not_cover_a_region_title(name, offer):
     session = run(name, offer, "", 6)
     for tick in range(120, 200):
@@ -151,6 +152,7 @@ def test_stale_reads_are_suggested_only_where_a_lone_replica_would_refuse_to_rea
     assert ("reads" in [verb.verb for verb in verbs]) is suggested
 
 
+@pytest.mark.slow
 def test_a_promotion_that_loses_nothing_explains_how_a_lagging_backup_catches_up():
     session = run("mind-the-gap", "primary-backup", "TRAM", 25)
     assert "behind now, but keeps copying for the 2s" in tried_preview(session, "promote n3").sentence

@@ -135,6 +135,7 @@ def test_a_shift_can_be_skipped_as_soon_as_the_replay_is_ordered():
     assert may_skip(session, build_shift_view(session))
 
 
+@pytest.mark.slow
 def test_stars_are_open_while_cancellations_can_still_win_the_shift():
     session, copy = (session_at(find_level("volunteers-wanted"), 36, offer="crdt", seed="JADE4") for _ in range(2))
     projection = run_stepped(project_run(copy))
@@ -180,6 +181,7 @@ def test_stale_reads_that_nothing_can_waive_lose_the_shift():
     assert (view.most_stars, view.savable) == (0, False)
 
 
+@pytest.mark.slow
 def test_a_move_just_before_a_heal_is_measured_beyond_it():
     session = session_at(load_text(ANNOUNCED.replace("[route]", "[fence]")), 17.9)
     assert "more unserved in A" in preview(session, "fence n1")
@@ -191,6 +193,7 @@ def test_a_freeze_before_any_fault_is_not_discounted():
 
 
 @pytest.mark.parametrize("more", ["", "  - {at: 17s, for: 3s, crash: n1}\n"])
+@pytest.mark.slow
 def test_a_forced_fork_is_put_down_to_the_move(more):
     level = case("forced-fork", "moves:", more + "moves:")
     happened = summarize_run(level, run_level(level, moves=["5s force n3"])).happened

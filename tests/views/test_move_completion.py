@@ -61,6 +61,7 @@ def test_repair_without_a_live_peer_is_not_reported_finished(strategy, workload)
     assert not when(session, SWAPPED)
 
 
+@pytest.mark.slow
 def test_repair_is_not_reported_finished_during_the_resync():
     moves = ["3s shed dc 100", "6s shed dc 0", "19s tune resync-slots 1", "22s repair n3"]
     (ended,) = when(

@@ -74,6 +74,7 @@ def foreseen(shift: Level, at: int, moves: list[str]) -> RunProjection:
     return run_stepped(project_run(session))
 
 
+@pytest.mark.slow
 def test_no_write_is_at_risk_because_a_forced_leader_is_yet_to_be_elected() -> None:
     raft = ONE % ("raft: {leader: n1}", "kind: register, keys: fresh, reads: 0%", "no-lost-writes")
     shift = small("{at: 1s, crash: n1, disk: wipe}, {at: 1s, crash: n3, disk: wipe}", raft)
@@ -101,6 +102,7 @@ def sloppy(faults: str, knobs: str = "handoff-every: 10m") -> Level:
 
 @pytest.mark.parametrize("knobs", ["handoff-every: 10m", "handoff-every: 10s, read-repair: off"])
 @pytest.mark.parametrize("lasts", ["3s", "9s"])
+@pytest.mark.slow
 def test_hinted_write_is_not_lost_whenever_the_shift_ends(lasts, knobs) -> None:
     shift = sloppy(f"{{at: 1s, for: {lasts}, cut: a | b}}", knobs)
     assert [run_level(shift, until_us=at * S).result.counts for at in (3, 6, 12)] == [{}] * 3
@@ -132,6 +134,7 @@ def test_a_hint_that_loses_to_a_timestamp_is_counted_once() -> None:
     assert at_risk == run_level(shift, until_us=5 * S).result.counts["lost-write"]
 
 
+@pytest.mark.slow
 def test_hinted_write_is_lost_if_the_disk_of_its_holder_is_wiped() -> None:
     shift = sloppy("{at: 1s, for: 3s, cut: a | b}, {at: 5s, for: 1s, crash: n1, disk: wipe}")
     risked = foreseen(shift, 4500_000, []).products[0].losses[0].count

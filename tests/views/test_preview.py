@@ -69,6 +69,7 @@ def test_the_first_sentence_of_every_preview_fits_in_a_row(strategy):
     assert [text for text in sentences.values() if len(text.split(". ")[0]) > ROW] == []
 
 
+@pytest.mark.slow
 def test_a_trial_leaves_the_run_unchanged():
     shift = level("primary-backup", faults=("at: 1s, cut: us | eu",), duration="4s")
     tried = run_level(shift, hooks=[(2 * S, lambda session: tried_preview(session, "promote n4"))])

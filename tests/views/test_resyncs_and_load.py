@@ -36,6 +36,7 @@ def inspected(seen, name):
     return QuotableText(canvas.text())
 
 
+@pytest.mark.slow
 def test_replica_shows_its_resync_progress_or_that_it_waits_for_a_slot():
     seen = build_shift_view(run_until(COPIES, PAGE + 4 * S, moves=RECOVERY))
     (going,) = (node for node in seen.nodes if node.resync and not node.resync.waits)
@@ -59,12 +60,14 @@ def test_repair_jumps_the_resync_queue_as_its_preview_says():
     assert [node.name for node in after if node.resync and not node.resync.waits] == [last]
 
 
+@pytest.mark.slow
 def test_headline_names_resyncing_and_waiting_replicas():
     text = QuotableText(build_shift_view(run_until(COPIES, PAGE + 7 * S, moves=RECOVERY)).headline.sentence)
     assert quote("trouble.resyncing", count=1) in text
     assert quote("trouble.resync-waiting", count=3) in text
 
 
+@pytest.mark.slow
 def test_replicas_that_came_back_with_their_data_are_not_resyncing():
     hot = next(seeds_with_cause(COPIES, "hot"))
     assert not any(node.resync for node in build_shift_view(run_until(COPIES, 22 * S, seed=hot)).nodes)
@@ -81,6 +84,7 @@ def test_probe_of_an_overloaded_primary_separates_requests_retries_and_resyncs()
     assert quote("trouble.load-other") not in report
 
 
+@pytest.mark.slow
 def test_a_probe_of_a_calm_primary_finds_the_background_job_and_no_retries():
     report = found(39 * S, [*RECOVERY[:2], "38s probe n1"])
     assert quote("trouble.load-other", count=22) in report
@@ -101,6 +105,7 @@ def test_probe_of_a_replica_reports_its_resync():
     )
 
 
+@pytest.mark.slow
 def test_probe_does_not_call_a_backup_healthy_that_is_saturated_by_replication():
     """Its queue is full one moment and nearly full the next, so the map's mark comes and goes."""
     reports = {}
@@ -130,6 +135,7 @@ def test_move_and_its_undo_share_one_key_on_the_bar():
     assert " d  undrain" not in bar
 
 
+@pytest.mark.slow
 def test_resync_outrun_by_new_writes_is_shown_in_headline_probe_and_inspector():
     session = run_until(COPIES, PAGE + 10 * S, moves=RECOVERY)
     seen = build_shift_view(session)
@@ -166,6 +172,7 @@ def busy(transactions, cost):
     return build_shift_view(run_until(load_text(SNAPSHOTS % (transactions, cost)), 5_200_000, moves=["4s probe n1"]))
 
 
+@pytest.mark.slow
 def test_get_transactions_cost_capacity_and_a_probe_shows_it_separately():
     assert [busy(*how).groups[0].refused > 0 for how in (("off", 2), ("on", 1), ("on", 2))] == [False, False, True]
     parts = busy("on", 2).nodes[0].load_parts
@@ -180,6 +187,7 @@ def test_an_overload_is_named_while_a_fault_is_unseen():
     assert "overloaded" in seen.groups[0].why
 
 
+@pytest.mark.slow
 def test_resync_that_just_started_has_no_rate_yet():
     waiting = build_shift_view(run_until(COPIES, PAGE + 10 * S, moves=RECOVERY)).nodes
     name = next(node.name for node in waiting if node.resync and node.resync.waits)

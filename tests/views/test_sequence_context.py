@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
+import pytest
 from quotes import QuotableText, quote
 
 from capgame.game.headless import HeadlessRun, run_level
@@ -53,6 +54,7 @@ def test_requests_are_called_refused_only_if_all_were() -> None:
     )
 
 
+@pytest.mark.slow
 def test_paused_worker_has_the_same_name_in_the_fault_and_its_job() -> None:
     level = load_file(Path(__file__).parent.parent / "levels" / "sleepy-worker.yaml")
     level = replace(level, faults=(replace(level.faults[0], at=S, for_us=6 * S),), duration_us=8 * S)

@@ -42,6 +42,7 @@ def view_at(name: str, seed: str, second: int) -> ShiftView:
 
 
 @pytest.mark.parametrize("shown", [ORDERS, PROFILES])
+@pytest.mark.slow
 def test_shift_is_neither_calm_nor_fast_forwarded_while_every_order_fails(shown):
     week = Week(week_seed("2026-12-21"), fair=False)
     week.begin_night("")
@@ -56,6 +57,7 @@ def test_shift_is_neither_calm_nor_fast_forwarded_while_every_order_fails(shown)
         assert not is_quiet(session, decision_window_us=QUIET_AFTER_MOVE_US)
 
 
+@pytest.mark.slow
 def test_failures_during_an_election_are_counted_and_not_called_fine():
     view = view_at("odd-one-out", "VADE4", 42)
     failing = next(claim for claim in view.headline.claims if isinstance(claim, RequestsFailing))

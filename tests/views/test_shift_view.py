@@ -101,6 +101,7 @@ def test_group_bar_counts_each_answer_once() -> None:
     [("first-cut", "raft", "eu", 20, "refused"), ("two-rooms", "pb-async", "north", 50, "unanswered")],
     ids=["n3 is alone and says no", "n1 is down and says nothing"],
 )
+@pytest.mark.slow
 def test_failure_has_the_same_name_in_the_shift_and_the_debrief(
     level: str, offer: str, group: str, at: int, word: str
 ) -> None:
@@ -164,6 +165,7 @@ def test_budgets_only_drain() -> None:
     assert [view.score for view in views] == sorted((view.score for view in views), reverse=True)
 
 
+@pytest.mark.slow
 def test_page_comes_two_seconds_after_the_fault() -> None:
     (later,) = seen(15 * S)
     assert [(line.at, line.kind) for line in later.log if line.kind == "fault"] == [(14 * S, "fault")]

@@ -206,6 +206,7 @@ def test_a_level_without_moves_has_no_move_bar(show):
 
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 @pytest.mark.parametrize("name", MAIN_IDS)
+@pytest.mark.slow
 def test_a_main_level_shows_data_and_whole_budgets_on_the_smallest_screen(name, language):
     level = find_level(name)
     with using_language(language):

@@ -67,6 +67,7 @@ def test_the_text_lists_the_costliest_kind_first_and_makes_one_rerun_in_the_seco
     assert len(sessions) <= 1
 
 
+@pytest.mark.slow
 def test_idle_loss_names_the_fault_and_the_affected_group() -> None:
     lines = summary_of("first-cut")
     assert lines.happened == (
@@ -80,6 +81,7 @@ def test_idle_loss_names_the_fault_and_the_affected_group() -> None:
     )
 
 
+@pytest.mark.slow
 def test_summary_blames_the_fault_that_caused_the_harm() -> None:
     """It is the second of two, although the first began nearer to the start of the harm."""
     assert QuotableText(summary_of("two-rooms").happened).startswith(
@@ -120,6 +122,7 @@ score: {uptime: 50%, weights: {add: 2}}
 """
 
 
+@pytest.mark.slow
 def test_cost_uses_the_terms_and_weights_of_the_workload() -> None:
     carts = load_text(CARTS)
     cost = QuotableText(summarize_run(carts, run_level(carts), advice="").cost)
@@ -127,6 +130,7 @@ def test_cost_uses_the_terms_and_weights_of_the_workload() -> None:
     assert tr("summary.weight", what=tr_term("adds"), weight=2) in cost
 
 
+@pytest.mark.slow
 def test_each_cost_has_its_own_sentence() -> None:
     """A list of groups already contains an "and"."""
     wrong = next(
@@ -139,6 +143,7 @@ PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-roo
 
 
 @pytest.mark.parametrize("name", sample_cases(PLAYS, 3))
+@pytest.mark.slow
 def test_every_play_gets_three_short_summary_lines(name: str) -> None:
     """After a loss, the advice is a question or a direction, not only a fact."""
     level, play = PLAYS[name]

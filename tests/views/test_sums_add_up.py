@@ -29,6 +29,7 @@ def early_promotion():
     return run_level(find_level("mind-the-gap"), strategy="primary-backup", seed="SATO3", moves=["18s promote n3"])
 
 
+@pytest.mark.slow
 def test_lost_writes_cost_their_price_and_their_reads_are_listed_as_not_charged():
     run = early_promotion()
     assert correctness_usage(run.config.level, run.result).text == "113 lost writes × 3 = 339 of 341"

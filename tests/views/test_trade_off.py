@@ -81,6 +81,7 @@ def explained(level, offer, *moves, **how):
         ({"fault": ""}, "crdt", (), "paid-in-consistency"),
     ],
 )
+@pytest.mark.slow
 def test_theorem_sentence_matches_the_run(level, offer, moves, sentence):
     _, theorem = explained(small(**level), offer, *moves)
     assert quote(f"tradeoff.{sentence}") in QuotableText(theorem)
@@ -159,6 +160,7 @@ def test_a_value_is_inside_the_region_exactly_if_it_keeps_the_promise(promised):
         ("not-for-the-boss", "eventual", [], "DEDE5", "weak-and-wrong"),
     ],
 )
+@pytest.mark.slow
 def test_the_theorem_is_not_blamed_for_an_empty_stock_or_a_bad_merge(name, offer, moves, seed, sentence):
     assert explained(find_level(name), offer, *moves, seed=seed)[1] == quote(f"tradeoff.{sentence}")
 
@@ -201,6 +203,7 @@ def test_a_lesson_that_restates_its_rule_is_shown_once():
     assert level.teaches[:30] not in text
 
 
+@pytest.mark.slow
 def test_regions_are_written_as_on_the_map():
     level = find_level("the-like-button")
     result, theorem = explained(level, "raft")

@@ -202,6 +202,7 @@ def test_a_thaw_is_offered_only_after_its_freeze():
     assert "thaw" not in [stop.label[0] for stop in what_if.stops]
 
 
+@pytest.mark.slow
 def test_the_what_if_opens_past_a_probe_and_leaves_a_dial_of_equal_bars():
     level = find_level("the-king-who-did-not-know")
     what_if = WhatIf(level, best_known_play(level, level.seed, "", "raft"), ["raft"])

@@ -60,6 +60,7 @@ def test_cart_replica_shows_its_item_count() -> None:
     )
 
 
+@pytest.mark.slow
 def test_lock_with_a_paused_holder_shows_the_remaining_lease() -> None:
     """The worker pauses with its lock at 20 s, and another has it after the lease."""
     shown = [build_shift_view(at(SLEEPER, second, offer="raft")).things for second in (21.5, 27.9)]
@@ -130,6 +131,7 @@ def test_invalid_chain_order_warns_in_its_preview() -> None:
     assert quote("strategies.chain-stranger", stranger="n5") in QuotableText(middle.sentence)
 
 
+@pytest.mark.slow
 def test_overdrawn_share_has_a_minus_sign_in_its_short_form() -> None:
     moves = ["page 1 + 1s tune stand-in-limit 800"]
     clear = load_text(find_level("stand-in").source.replace("  fog: on\n", ""))
@@ -141,6 +143,7 @@ def test_overdrawn_share_has_a_minus_sign_in_its_short_form() -> None:
 
 
 @pytest.mark.parametrize(("fault", "who"), [("crash: holder", "things.dead"), ("cut: 'c:us | *'", "things.abandoned")])
+@pytest.mark.slow
 def test_only_a_crashed_worker_is_called_dead(fault: str, who: str) -> None:
     session, seen = at(level("raft", "lock", faults=(f"at: 3s, {fault}",)), 2), set()
     for tenth in range(20, 60):
@@ -151,6 +154,7 @@ def test_only_a_crashed_worker_is_called_dead(fault: str, who: str) -> None:
     assert seen == {who}
 
 
+@pytest.mark.slow
 def test_share_in_fog_is_as_last_seen_unless_probed() -> None:
     def rows(second, *moves):
         return {row.name: row.text for row in build_shift_view(at(find_level("stand-in"), second, *moves)).things.rows}

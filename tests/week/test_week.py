@@ -121,6 +121,7 @@ def test_every_trouble_and_improvement_has_its_messages(edition):
 
 
 @pytest.mark.parametrize("name", WEEKDAYS)
+@pytest.mark.slow
 def test_safe_play_costs_uptime_fast_play_costs_correctness_and_idling_loses(name, monkeypatch):
     only(monkeypatch, name)
     safe = plainly(name, 0)
@@ -135,12 +136,14 @@ def test_safe_play_costs_uptime_fast_play_costs_correctness_and_idling_loses(nam
 @pytest.mark.parametrize(
     ("name", "move"), [("dead-disk", "promote {other}"), ("dead-disk", READ_NEAREST), ("query", "promote {fresh}")]
 )
+@pytest.mark.slow
 def test_wrong_move_costs_correctness_and_loses_the_night(name, move, monkeypatch):
     only(monkeypatch, name)
     booked = night(Week("A"), move)
     assert (booked.won, booked.cost.truth > 0) == (False, True)
 
 
+@pytest.mark.slow
 def test_restart_is_logged_as_a_boot_and_does_not_fix_a_power_cut(monkeypatch):
     only(monkeypatch, "crash", "blackout")
     week = Week("A", watched=True)
@@ -175,6 +178,7 @@ def test_matching_the_runbook_makes_par_even_if_the_table_is_stricter(monkeypatc
     assert other_node.par == played(Week("A")).par
 
 
+@pytest.mark.slow
 def test_early_move_does_not_avoid_a_second_trouble(monkeypatch):
     only(monkeypatch, "rollout")
     both = night(Week("A"), "drain {sick}", "drain {also}")
@@ -197,6 +201,7 @@ def test_the_page_says_how_many_orders_a_failover_loses(monkeypatch):
     assert quote("week.page.lacks", count=booked.lost_orders, node=fresh) in QuotableText(page)
 
 
+@pytest.mark.slow
 def test_console_opens_at_each_page_with_full_attention(monkeypatch):
     only(monkeypatch, "blackout", "cable")
     week = Week("A")
@@ -209,6 +214,7 @@ def test_console_opens_at_each_page_with_full_attention(monkeypatch):
     assert week.submit(READ_NEAREST).accepted
 
 
+@pytest.mark.slow
 def test_nights_share_one_budget_and_score_half_once_it_is_spent(monkeypatch):
     only(monkeypatch, "freeze", "freeze")
     week = Week("A")
@@ -218,6 +224,7 @@ def test_nights_share_one_budget_and_score_half_once_it_is_spent(monkeypatch):
     assert week.score == first.served + second.served // 2
 
 
+@pytest.mark.slow
 def test_a_split_brain_ends_the_week_unless_its_orders_are_replayed(monkeypatch):
     only(monkeypatch, "cable")
     week = Week("A")
@@ -226,6 +233,7 @@ def test_a_split_brain_ends_the_week_unless_its_orders_are_replayed(monkeypatch)
     assert night(Week("A", owned=["replay"]), "promote {far}").lost_orders == 0
 
 
+@pytest.mark.slow
 def test_a_deposed_primary_that_boots_is_no_split_brain(monkeypatch):
     only(monkeypatch, "crash", "freeze")
     week = Week("A")
@@ -243,6 +251,7 @@ def test_a_deposed_primary_that_boots_is_no_split_brain(monkeypatch):
         ("tracing", "freeze", 0), ("upkeep", "freeze", -1), ("colleague", "freeze", -1),
     ],
 )  # fmt: skip
+@pytest.mark.slow
 def test_improvement_makes_the_same_play_cheaper(name, trouble, way, monkeypatch):
     only(monkeypatch, trouble)
     assert played(Week("A", owned=[name]), way).cost.damage + 5 < plainly(trouble, way).cost.damage
@@ -296,6 +305,7 @@ def test_unpaid_debts_come_due_and_paid_ones_do_not(monkeypatch):
     assert night(by_night, *(debt.fix for debt in left.debts)).debts == ()
 
 
+@pytest.mark.slow
 def test_borrowing_gives_attention_now_and_two_clock_debts(monkeypatch):
     only(monkeypatch, "door")
     week = Week("A")
@@ -339,6 +349,7 @@ def test_improvement_is_measured_even_if_it_changed_the_primary(monkeypatch):
 # ── the same to the last byte
 
 
+@pytest.mark.slow
 def test_trial_leaves_the_week_unchanged_with_or_without_fork(monkeypatch):
     week = Week("A")
     week.begin_night()
@@ -374,6 +385,7 @@ def test_week_share_text_verifies_and_has_no_spoilers():
             weeks.verify_week_code(code, before=forged)
 
 
+@pytest.mark.slow
 def test_week_code_with_an_inflated_score_is_rejected():
     week = Week("A")
     night(week)
@@ -392,6 +404,7 @@ def test_released_week_verifies_and_resumes(edition, name, tmp_path):
     assert (found, found.name, week.edition.number, week.day, week.is_night) == (record, name, edition, 1, True)
 
 
+@pytest.mark.slow
 def test_released_chinese_share_text_verifies():
     assert run(["replay", str(RELEASED / "week-1.zh.txt")]) == 0
 
@@ -437,6 +450,7 @@ def test_week_name_shows_its_edition_only_if_it_is_not_the_default():
         weeks.parse_week_name("KIWI/9")
 
 
+@pytest.mark.slow
 def test_night_opens_on_its_day_and_practice_is_limited_to_played_nights(tmp_path, monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 23))
     progress, record = Progress(tmp_path), WeekRecord(weeks.parse_week_name("2026-12-22", "--date"))
@@ -451,6 +465,7 @@ def test_night_opens_on_its_day_and_practice_is_limited_to_played_nights(tmp_pat
         weeks.parse_week_name("2026-12-28", "--date")
 
 
+@pytest.mark.slow
 def test_week_resumes_from_a_save_in_the_middle_of_a_night(tmp_path):
     week = Week("A")
     night(week)

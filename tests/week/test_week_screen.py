@@ -101,6 +101,7 @@ async def test_night_is_saved_at_each_page_and_move_and_cannot_be_rewound(tmp_pa
         assert player.app.screen.week_attempt.week.tonight.now == paged
 
 
+@pytest.mark.slow
 async def test_runbook_opens_at_the_current_page(tmp_path, monkeypatch):
     nights = [NightPlan(((4_000_000, TROUBLES["cable"]),), (0, 0, 0), 1)] * 7
     monkeypatch.setattr("capgame.week.lifecycle.nights_of", lambda _: nights)
@@ -136,6 +137,7 @@ def test_a_kit_asks_before_it_is_used_and_is_saved(tmp_path, monkeypatch):
     assert [move for _, move in weeks.load_record(Progress(tmp_path), "KIWI").tonight.moves] == ["use circuit"]
 
 
+@pytest.mark.slow
 async def test_clock_stops_at_a_page_that_arises_during_a_long_frame(tmp_path, monkeypatch):
     rollout = TROUBLES["rollout"]
     nights = [

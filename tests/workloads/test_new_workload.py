@@ -102,6 +102,7 @@ def test_a_type_without_a_reader_is_not_taken_for_a_register(monkeypatch):
     assert (result.counts, result.ledger.exact) == ({"diverged-write": 2}, False)
 
 
+@pytest.mark.slow
 def test_the_debrief_plays_a_lost_update_in_plain_words():
     run = fork("18s fence n1")
     assert "sends “flag " in text_of(first_case(run.service.level, run.result))
