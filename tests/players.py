@@ -117,7 +117,7 @@ class Player:
                 await asyncio.sleep(0.001)
 
     async def look(self) -> None:
-        """Wait until all input is handled and the screen is painted.
+        """Wait until all input is handled and the screen is laid out.
 
         Tests use this instead of `pilot.pause`, which takes a process that gets no CPU time for an idle one.
         """
@@ -136,6 +136,11 @@ class Player:
             if not (waits or screen._scroll_required or screen._callbacks):
                 return
             screen._on_timer_update()
+
+    async def painted(self) -> None:
+        """Also wait for what is written to the terminal, which Textual does on a timer."""
+        await self.look()
+        await self.until(lambda: not (self.app.screen._dirty_widgets or self.app.screen._repaint_required))
 
     async def press(self, *keys: str) -> None:
         for key in keys:

@@ -167,7 +167,7 @@ def test_every_missing_part_of_an_incomplete_move_is_listed() -> None:
     [
         ("g", "shift.pager"),
         ("r", "route"),
-        ("k", "night.kit"),
+        ("k", "shift.run_plan"),
         ("V", "build.compare"),
         ("equals_sign", "shift.faster"),
         ("home", "past.end_back"),

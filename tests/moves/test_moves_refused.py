@@ -78,7 +78,13 @@ def test_move_on_a_node_that_the_console_cannot_reach_is_refused(move: str, why:
         (("4s probe n1",), tr("console.no-fog")),
         (
             ("2s force n1 n2 n3", "8s fence n1"),
-            tr("console.too-dear", verb="fence", cost=2, have=0, wait=tr("console.enough-in", when="34.0 s")),
+            tr(
+                "console.too-dear", verb="fence", cost=2, have=0, wait=tr("console.never-enough")
+            ),  # only after the shift
+        ),
+        (
+            ("2s force n1 n2 n3", "8s freeze n1"),
+            tr("console.too-dear", verb="freeze", cost=1, have=0, wait=tr("console.enough-in", when="14.0 s")),
         ),
         (("28s mend us eu",), tr("console.too-late", verb="mend", takes="12s")),
         (

@@ -66,6 +66,6 @@ async def test_the_terminal_shows_what_the_compositor_would_paint(
         await player.press("enter")
         for deed in DEEDS:
             await act(player, deed)
-            await player.look()
+            await player.painted()
             whole = player.app.screen._compositor.render_full_update().render_segments(player.app.console)
             assert terminal.cells == Terminal(whole).cells, deed
