@@ -1,11 +1,13 @@
 """Times `capgame rank --roster` on a class list and on one ten times as long: python -m tests.bench.rosters"""
 
+import io
 import time
+from contextlib import redirect_stdout
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from capgame.cli.app import run
 from tests.bench.submissions import CODE
-from tests.command import capgame
 
 
 def cpu_seconds(students: int) -> float:
@@ -14,8 +16,9 @@ def cpu_seconds(students: int) -> float:
         rows = (f"Pupil N{number},s{number},p{number}@example.org\n" for number in range(students))
         roster.write_text("name,id,email\n" + "".join(rows))
         began = time.process_time()
-        done = capgame("rank", CODE, f"--roster={roster}", "--json", "--jobs=1")
-        assert f"Pupil N{students - 1}" in done.stdout, done.stderr
+        with redirect_stdout(io.StringIO()) as output:
+            run(["rank", CODE, f"--roster={roster}", "--json", "--jobs=1"], "en")
+        assert f"Pupil N{students - 1}" in output.getvalue()
         return time.process_time() - began
 
 
