@@ -63,7 +63,7 @@ def test_each_run_of_a_table_comes_back_with_its_own_student(comments, order, se
 
 
 def test_a_chat_line_in_one_row_does_not_claim_the_next_row():
-    table = f'{BO},{code("B")},"see\n[16:05] {BO}: hi"\nStranger,{code("C")},\n{CY},{code("D")},\n'
+    table = f'{BO},{code("B")},"see\n[16:05] {ANN}: hi"\nStranger,{code("C")},\n{CY},{code("D")},\n'
     assert owners({"form.csv": table}) == {BO: "B", CY: "D"}
 
 
