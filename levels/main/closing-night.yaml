@@ -94,7 +94,7 @@ plays:
       - page 3 + 15s freeze n1 if north-rush
       - page 3 + 25.5s reconcile all replay if south-rush or south-calm or north-calm
       - page 3 + 26s thaw n1 if north-rush
-      - page 3 + 27s refund 100 if north-rush
+      - page 3 + 27s refund 101 if north-rush
       - page 3 + 27s refund 196 if south-rush
       - page 3 + 27s refund 65 if south-calm
       - page 3 + 27s refund 35 if north-calm
