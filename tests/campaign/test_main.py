@@ -156,7 +156,8 @@ def test_the_lint_passes_the_main_campaign():
     with ProcessPool(1) as pool:
         reports = list(lint_levels(levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN), pool, OutcomeCache(None)))
     findings = [(report.level.id, finding.tried, finding.is_note) for report in reports for finding in report.findings]
-    assert findings == []
+    # That plan wins each of the level's nights, but not with three stars.
+    assert findings == [("skeleton-crew", "the fix for long-detour", True)]
     assert build_pack_report(reports).warnings == ()
 
 
