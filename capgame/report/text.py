@@ -8,11 +8,13 @@ left out if that is not enough.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from dataclasses import replace
 
 from capgame.checkers.budget import CheckBudget
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.errors import sanitize
 from capgame.game.headless import HeadlessRun
+from capgame.game.ledger.entries import UpdateState
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import MoveResult, RunResult, standing_by_kind
 from capgame.game.scoring.budgets import RunOutcome
@@ -38,6 +40,11 @@ PAGE_WIDTH = 80
 MAX_LINES = 40
 MAX_CAUSES = 4
 MAX_ANOMALY_KINDS = 3
+_REST_MESSAGES = {
+    UpdateState.COMPENSATED: "ledger.rest-compensated",
+    UpdateState.DIVERGED: "ledger.rest-diverged",
+    UpdateState.LOST: "ledger.rest-lost",
+}
 
 
 def text_report(run: HeadlessRun, lines: DebriefSummary | None = None) -> str:
@@ -133,11 +140,20 @@ def _count_lines(result: RunResult, level: Level, lines: DebriefSummary | None) 
     counts = tr("pages.counts", offered=result.uptime.offered, in_time=result.uptime.in_time)
     kept = " · ".join(tr(f"pages.contract-{status}", name=name) for name, status in result.contracts.items())
     is_told = lines is not None and any(isinstance(claim, LedgerCount) for claim in lines.claims)
-    bar = None if is_told or result.ledger.kept == result.ledger.acknowledged else final_ledger_bar(result, level)
-    return [
-        counts,
-        *map(_single_line, filter(None, (bar.text if bar else "", kept and tr("pages.contracts", kept=kept)))),
-    ]
+    notes = "" if is_told else _ledger_line(result, level), kept and tr("pages.contracts", kept=kept)
+    return [counts, *map(_single_line, filter(None, notes))]
+
+
+def _ledger_line(result: RunResult, level: Level) -> str:
+    """The last count is left out if it is the table's figure."""
+    bar = final_ledger_bar(result, level)
+    if bar is None or result.ledger.kept == result.ledger.acknowledged:
+        return ""
+    if len(bar.segments) > 1 and result.ledger.exact:
+        *others, last = bar.segments
+        if last.state in _REST_MESSAGES and last.count == correctness_usage(level, result).used:
+            bar = replace(bar, segments=(*others, replace(last, label=tr(_REST_MESSAGES[last.state]))))
+    return bar.text
 
 
 def _refusal_lines(result: RunResult, max_count: int) -> list[str]:

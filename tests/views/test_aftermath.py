@@ -55,7 +55,7 @@ def test_the_preview_of_a_replay_counts_only_the_sales_that_find_a_seat():
     before, kept = (set(run.cluster.machines["n2"].node.copy_of("e0")) for run in (session, after))
     missing = {op.value for op in updates(session, "reserve")} - before
     assert 0 < len(missing & kept) < len(missing)
-    assert preview.sentence.startswith(f"That recovers {len(missing & kept)} ")
+    assert preview.sentence.startswith(f"This move recovers {len(missing & kept)} ")
     assert f"redo {len(missing)} reservations." in preview.sentence
     assert not preview.harmful
 

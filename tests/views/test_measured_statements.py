@@ -215,6 +215,12 @@ def test_the_report_states_no_bound_and_each_figure_once():
         assert text.split().count(str(figure)) == 1
 
 
+@pytest.mark.parametrize(("price", "ending"), [(1, "the rest diverged"), (3, "61 diverged")])
+def test_the_ledgers_line_has_its_last_count_unless_the_table_has_it(price, ending):
+    level = case("forced-fork", "score: {", f"score: {{prices: {{diverged-write: {price}}}, ")
+    assert f"72 writes: 11 kept, {ending}\n" in text_report(run_level(level, moves=["5s force n3"]))
+
+
 @pytest.mark.parametrize("fault", ["link: n2 <-> n3, loss: 1%", "slow: n3, factor: 2", "crash: n3", "cut: n3 | n1 n2"])
 def test_an_unrelated_fault_does_not_hide_a_missed_replay(fault):
     level = case("diagnosis-background-fault", "link: n2 <-> n3, loss: 1%", fault)

@@ -62,7 +62,7 @@ def test_the_text_lists_the_costliest_kind_first_and_makes_one_rerun_in_the_seco
     run = run_level(find_level("mind-the-gap"), strategy="primary-backup", moves=["20s promote n3"])
     sessions, start = [], Session.__init__
     monkeypatch.setattr(Session, "__init__", lambda *given, **named: sessions.append(start(*given, **named)))
-    wrong = text_report(run).partition(tr("pages.wrong", count=len(run.service.judge.standing_charges)))[2]
+    wrong = text_report(run).partition(tr("pages.wrong"))[2]
     assert wrong.split()[:2] == ["92", "lost-write,"]
     assert len(sessions) <= 1
 

@@ -212,7 +212,8 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
     fact = Statement(text if ledger.exact else tr("diagnosis.estimate", fact=text), claim)
     if has_no_replay and ledger.refundable:
         unseated = LedgerCount(claim.product, "refundable", ledger.refundable)
-        message_id = "diagnosis.unrefunded" if MoveKind.REFUND in night.moves.allow else "diagnosis.unseated"
+        lack = "unrefunded" if MoveKind.REFUND in night.moves.allow else "unseated"
+        message_id = f"diagnosis.all-{lack}" if unseated.count == claim.count else f"diagnosis.{lack}"
         fact = join_statements(fact, Statement(tr(message_id, count=unseated.count), unseated))
     return HarmKind.NOT_REPLAYED if total == "replayable" else HarmKind.WRONG_ANSWERS, fact
 
