@@ -40,6 +40,7 @@ from capgame.lint.variations import (
     opening_move_trials,
     other_night_trials,
     play_per_cause,
+    precedes_surprise,
     reference_play,
     route_all_to_one_node_trials,
     single_move_trials,
@@ -279,10 +280,13 @@ def _judge_reference_run(level: Level, play: Play, outcome: TrialOutcome) -> Ite
         tried = _label_with_cause(level, play, tr("linter.the-reference-play"))
         yield finding_for_run(level, "winnable", tried, outcome, where=play.where)
     for at, move in timed_moves(level, play):
-        # A move at the page's instant is fair: the clock pauses.
-        if latest_page_time(level, at, play.seed) is None and not is_forewarned(level, at, play.seed):
-            happened = tr("linter.before-page")
-            yield LintFinding("winnable", play.where, tr("linter.reference-move", line=move.line), happened)
+        if latest_page_time(level, at, play.seed) is not None:  # a move at its instant is fair: the clock pauses
+            continue
+        tried = tr("linter.reference-move", line=move.line)
+        if not is_forewarned(level, at, play.seed):
+            yield LintFinding("winnable", play.where, tried, tr("linter.before-page"))
+        elif precedes_surprise(level, at, play.seed):  # only the author knows which fault the move is for
+            yield LintFinding("winnable", play.where, tried, tr("linter.before-surprise"), is_note=True)
 
 
 def _late_trials(level: Level, outcomes: TrialOutcomes) -> Iterable[RunChoices]:

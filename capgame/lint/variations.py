@@ -55,6 +55,16 @@ def is_forewarned(level: Level, at: int, seed: str = "") -> bool:
     return bool(forecast.faults or forecast.crowds)
 
 
+def precedes_surprise(level: Level, at: int, seed: str = "") -> bool:
+    """Return whether an unannounced fault comes next, sooner than any announced fault or change of a crowd."""
+    night = draw_night(level, seed)
+    forecast = forecast_at(night, at)
+    expected = [fault.begins.low for fault in forecast.faults]
+    expected += [step.begins for steps in forecast.crowds.values() for step in steps[1:] if step.begins >= at]
+    hidden = (fault for fault in night.faults if not any(announced.may_be(fault) for announced in forecast.faults))
+    return any(at <= fault.at < min(expected, default=night.duration_us) for fault in hidden)
+
+
 def _can_be_planned(night: Level, page: int, move: Move) -> bool:
     """Return whether the move's page brought no news, or the move meets the start or end of a foretold fault."""
     if not night.forecast:

@@ -51,3 +51,13 @@ def test_only_the_answer_to_a_surprise_is_delayed():
 def test_a_slow_loss_is_a_note_if_the_forecast_differs_by_night(start, is_note):
     findings = lint(SURPRISE.replace("2s..3s", start)).findings
     assert [finding.is_note for finding in findings if finding.rule == "in-time"] == [is_note]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("announcement", "notes"),
+    [("faults: range, until: 30s", []), ("faults: range, since: 30s", [True]), ("crowds: exact", [True])],
+)
+def test_an_early_move_gets_a_note_if_the_next_fault_is_unannounced(announcement, notes):
+    findings = lint(ANNOUNCED.replace("faults: range, until: 30s", announcement)).findings
+    assert [finding.is_note for finding in findings if finding.rule == "winnable"] == notes
