@@ -107,11 +107,18 @@ def _decode_parts(message: Message, guess_encoding: Callable[[], str]) -> None:
 def _decode_raw(raw: str, charset: str, guess: Callable[[], str]) -> str:
     """UTF-8 goes first: other text is hardly ever valid in it, and an editor may have saved the mail anew."""
     data = raw.encode(RAW_BYTES)
-    for encoding in ("utf-8", _SUPERSETS.get(charset, charset)):
+    for encoding in ("utf-8", charset):
         with suppress(LookupError, ValueError):
             if b"cap1".decode(encoding) == "cap1":
-                return data.decode(encoding)
+                return _decode_declared(data, encoding)
     return data.decode(guess(), "replace")
+
+
+def _decode_declared(data: bytes, charset: str) -> str:
+    try:
+        return data.decode(_SUPERSETS.get(charset, charset))
+    except UnicodeError:  # cp1252 leaves five bytes undefined
+        return data.decode(charset)
 
 
 def _is_transfer_encoded(part: Message) -> bool:
@@ -204,7 +211,7 @@ def _read_content(part: Message) -> str | bytes:
     if _is_transfer_encoded(part) and isinstance(data := part.get_payload(decode=True), bytes):
         is_body = part.get_content_maintype() == "text" and not _file_name(part)
         try:
-            text = data.decode(part.get_content_charset(""))
+            text = _decode_declared(data, part.get_content_charset(""))
         except (LookupError, ValueError):
             if not is_body:
                 return data

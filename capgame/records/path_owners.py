@@ -18,6 +18,7 @@ _SEPARATOR = re.compile(r"[\s!-/:-@\[-`{-~’–—，、（）【】]+")
 _YEAR, _MONTH, _DAY = r"(?:19|20)\d\d", r"(?:0[1-9]|1[0-2])", r"(?:0[1-9]|[12]\d|3[01])"
 _NOT_AN_ID = re.compile(rf"\d\d?|{_YEAR}(?:{_MONTH}{_DAY})?")
 _TIME_AFTER_DATE = re.compile(rf"(?<!\d)({_YEAR}[-_.]?{_MONTH}[-_.]?{_DAY})[-_ ][0-2]\d(?:[0-5]\d){{1,2}}(?!\d)")
+_DOUBLE_NAME = re.compile(r"(?<![^\s_,])[^\W\d_]+-[^\W\d_]+(?![^\s_,])")
 _NUMBERED_THING = re.compile(
     "lab|assignment|homework|hw|exercise|task|sheet|quiz|project|week|level|course|class|section|group|row|attempt|"
     "score|作业|实验"
@@ -46,13 +47,17 @@ def _parts_below(file: PurePath, root: int) -> list[str]:
 
 
 def _find_keys(part: str, known: Collection[Tokens]) -> Iterator[Tokens]:
-    """Leave out a name that lies inside a longer one, as Ann Lee does in Mary Ann Lee."""
+    """Leave out a name that lies inside a longer one, as Ann Lee does in Mary Ann Lee or Ann Lee-Smith."""
     tokens, covered = tokenize(_TIME_AFTER_DATE.sub(r"\1", part)), 0
+    double_names = {tokenize(name) for name in _DOUBLE_NAME.findall(part) if name.istitle()}
     for start, token in enumerate(tokens):
         ends = range(min(len(tokens), start + _TOKENS_MAX), max(start, covered), -1)
         end = next((end for end in ends if tokens[start:end] in known), None)
         is_numbered = start and token.isdigit() and _NUMBERED_THING.fullmatch(tokens[start - 1])
-        if end and not (end == start + 1 and (is_numbered or _NOT_AN_ID.fullmatch(token))):
+        if not end or (end == start + 1 and (is_numbered or _NOT_AN_ID.fullmatch(token))):
+            continue
+        borders = double_names & {tokens[start - 1 : start + 1], tokens[end - 1 : end + 1]}
+        if end == start + 1 or all(any(map(_NUMBERED_THING.fullmatch, pair)) for pair in borders):
             covered = end
             yield tokens[start:end]
 

@@ -2,6 +2,7 @@
 
 import csv
 import io
+from base64 import b64encode
 from pathlib import Path
 
 import pytest
@@ -87,6 +88,12 @@ def test_each_mail_of_a_mailbox_is_decoded_by_its_own_charset():
     assert owners({"all.mbox": b"\n".join(mails)}, "\n".join(sent)) == {name: seed for name, (_, seed) in sent.items()}
 
 
+def test_an_encoded_body_may_use_the_superset_of_its_charset():
+    body = b64encode(f"王喆: {code('A')}\n李明: {code('B')}\n".encode("gbk")).decode()
+    mail = "From: t@example.org\nContent-Type: text/plain; charset=gb2312\nContent-Transfer-Encoding: base64\n\n"
+    assert owners({"all.eml": mail + body}, "王喆\n李明") == {"王喆": "A", "李明": "B"}
+
+
 @pytest.mark.parametrize(("line", "expected"), [("my second try", {BO: "B"}), ("- Mon Jan  1 00:00:00 2026", {})])
 def test_only_an_envelope_begins_a_mail_without_a_sender(line, expected):
     mailbox = (
@@ -104,6 +111,8 @@ def test_only_an_envelope_begins_a_mail_without_a_sender(line, expected):
         ("lab-3-bo-reed7/run.txt", BO), ("hw_ann_cy_lee.txt", ANN), ("lab-501-clee.txt", CY),
         ("x_5010.txt", None), ("aquill2.txt", None), ("aquill_503.txt", None), ("run-2026-12-30.txt", None),
         ("run-7.txt", None), ("assignment_501.txt", None), ("x_701.txt", None),
+        ("x_Bo Reed-Smith.txt", None), ("x_Jim-Bo Reed.txt", None), ("x_Bo Reed-Lab 3.txt", BO),
+        ("x_Bo Reed-late.txt", BO), ("x_Bo-Reed-Final.txt", BO), ("x_Bo-Reed.txt", BO), ("run_501.txt", ADA),
         ("Zed Guest_503_file/run.txt", None),
     ],
 )  # fmt: skip
