@@ -5,7 +5,7 @@ A run that the lint finds winning when it should not is a counterexample, which 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from statistics import median, median_low
 from typing import Any
@@ -132,14 +132,7 @@ def search_frontier(
     points = tuple(map(searched, frontier))
     tried = {space.choices(play, ""): result for play, result in measured.items()}
     tuner = Tuner(level, runner, seeds)
-    tuner.confirm(space.choices(play, "") for play in _spread(frontier, measured))
-    tuner.confirm([*_best_by_offer(tried, Promises.of_level(level)), *filter(_is_idle, tried)])
-    with_lesson = (play for play in measured if any(move.verb in level.lesson.without for move in play.moves))
-    tuner.confirm(
-        _best_by_offer({space.choices(play, ""): measured[play] for play in with_lesson}, Promises.of_level(level))
-    )
-    if own_reference := reference_play(level):  # the author may know a better play than the search finds
-        tuner.confirm([written_choices(level, own_reference)])
+    tuner.confirm(_finalists(space, frontier, measured))
     if writes:
         _keep_written(level, tuner)
     targets = _targets(level, tuner, varied=len(explorer.measured) > len(level.offers))
@@ -248,6 +241,23 @@ def _spread(frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOut
     return taken
 
 
+def _finalists(
+    space: PlaySpace, frontier: Sequence[Candidate], measured: Mapping[Candidate, TrialOutcome]
+) -> Iterator[RunChoices]:
+    """Yield the plays that are worth running on every seed."""
+    level = space.level
+
+    def best_of(plays: Iterable[Candidate]) -> list[RunChoices]:
+        return _best_by_offer({space.choices(play, ""): measured[play] for play in plays}, Promises.of_level(level))
+
+    yield from (space.choices(play, "") for play in _spread(frontier, measured))
+    yield from best_of(measured)
+    yield from filter(_is_idle, (space.choices(play, "") for play in measured))
+    yield from best_of(play for play in measured if any(move.verb in level.lesson.without for move in play.moves))
+    if own_reference := reference_play(level):  # the author may know a better play than the search finds
+        yield written_choices(level, own_reference)
+
+
 def _keep_written(level: Level, tuner: Tuner) -> None:
     tuner.plans_ahead = True
     tuner.kept_promises, own = written_promises(level), own_play_names(level)
@@ -319,7 +329,8 @@ def _found_plays(
     results = runner.measure(replace(play.choices, seed=level.seed) for play in ordered)
     own_nights = {replace(run, seed=""): night for run, night in results.items()}
     promises = targets.promises if isinstance(targets, Targets) else Promises.of_level(level)
-    names = _name_plays(list(own_nights), _best_by_offer(own_nights, promises), targets)
+    reference = targets.reference if isinstance(targets, Targets) else None
+    names = _name_plays(list(own_nights), _best_by_offer(own_nights, promises), reference or tuner.kept_reference)
     found = []
     for play, night in own_nights.items():
         stars = targets.stars_for(night) if isinstance(targets, Targets) else night.stars
@@ -330,11 +341,10 @@ def _found_plays(
 
 
 def _name_plays(
-    plays: Sequence[RunChoices], best: Sequence[RunChoices], targets: Targets | Obstacle
+    plays: Sequence[RunChoices], best: Sequence[RunChoices], reference: RunChoices | None
 ) -> dict[RunChoices, str]:
     """Use the names that the lint looks for: `reference`, `best OFFER` and `idle OFFER`. The others are numbered."""
     names = {play: f"idle {play.offer}" for play in plays if _is_idle(play)}
-    reference = targets.reference if isinstance(targets, Targets) else None
     names |= {play: f"best {play.offer}" for play in best if not reference or play.offer != reference.offer}
     if reference:
         names[reference] = REFERENCE_PLAY

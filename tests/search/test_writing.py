@@ -129,3 +129,4 @@ def test_a_reference_that_no_longer_works_is_replaced_only_if_it_was_found(path,
     )
     done = write(path, text)
     assert ("[0s freeze n1]" in path.read_text(), "Your `reference` loses" in done.stdout) == (not mark, not mark)
+    assert re.search(r"^\W*reference  ", done.stdout, re.MULTILINE)
