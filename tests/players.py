@@ -8,7 +8,7 @@ import time
 from collections.abc import AsyncIterator, Callable
 from concurrent.futures import Future
 from contextlib import asynccontextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -103,7 +103,7 @@ class Player:
 
     app: CapgameApp
     pilot: Pilot[Any]
-    clock: ManualFrameClock
+    clock: ManualFrameClock = field(default_factory=ManualFrameClock)
 
     @property
     def shift(self) -> ShiftScreen:
@@ -231,7 +231,6 @@ class Player:
         """Click on the first occurrence of the words."""
         x, y = self.where(words)
         await self.pilot.click(offset=(x + (len(words) // 2 if isinstance(words, str) else 1), y), times=times)
-        await self.pilot.pause()
         await self.look()
 
 
@@ -297,18 +296,15 @@ async def playing(
     if not projected:
         app.projector.stop()
     async with app.run_test(size=size, notifications=notifications) as pilot:
-        await pilot.pause()
-        while isinstance(app.screen, SplashScreen):
-            await pilot.pause(0.05)
+        player = Player(app, pilot, clock)
+        await player.until(lambda: not isinstance(app.screen, SplashScreen))
         if isinstance(app.screen, HomeScreen):
             app.screen.select_level((level or FIRST_CUT).id)  # a win has marked the next one
-            await pilot.pause()  # on a busy machine it is not laid out yet
+            await player.look()
             if not (progress.won_any or home):  # most tests are about a shift, and not about the way to it
                 app.post_message(
                     StartShift() if app.campaign.level.id == FIRST_CUT.id else OpenBriefing(app.campaign.level.id)
                 )
-                await pilot.pause()
-        player = Player(app, pilot, clock)
         await player.look()
         yield player
     assert app.failure.error is None, app.failure.error

@@ -191,13 +191,12 @@ async def test_the_palette_lists_the_legal_moves(tmp_path: Path) -> None:
         await player.press("space")
         await player.frames(5)
         await player.press("ctrl+p")
-        await player.pilot.pause(0.3)
+        await player.until(lambda: "route us n1" in player.text)
         assert not shift.live.running
-        assert "route us n1" in player.text
         await player.press(*"eu", "space", *"n2")
-        await player.pilot.pause(0.4)
+        await player.until(lambda: "route eu n2" in player.text and "route eu n1" not in player.text)
         await player.press("enter")
-        await player.pilot.pause(0.2)
+        await player.until(lambda: shift.live.session.operator.records)
         assert [record.move.text for record in shift.live.session.operator.records] == ["route eu n2"]
         assert player.shift.live.running
 

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from command import capgame
+from players import Player
 
 from capgame.cli import terminal
 from capgame.game.results.schema import RULES_VERSION
@@ -35,7 +36,7 @@ async def test_older_replay_opens_unverified_with_both_scores(tmp_path, monkeypa
     app.projector.stop()
     app.keeper.stop()
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        await Player(app, pilot).look()
         assert isinstance(app.screen, LookBackScreen)
         assert not app.screen.verified
         (notice,) = [notification.message for notification in app._notifications]

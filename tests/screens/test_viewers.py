@@ -7,7 +7,7 @@ import io
 from pathlib import Path
 
 import pytest
-from players import idle_result
+from players import Player, idle_result
 from quotes import QuotableText, quote
 
 from capgame.checkers.budget import CheckBudget
@@ -54,9 +54,10 @@ async def shown(screen: HistoryScreen, tmp_path: Path, *keys: str) -> list[str]:
     app.projector.stop()
     pages = []
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        player = Player(app, pilot)
+        await player.look()
         for key in keys:
-            await pilot.press(key)
+            await player.press(key)
             strips = app.screen._compositor.render_strips()
             pages.append("\n".join("".join(segment.text for segment in strip).rstrip() for strip in strips))
     assert app.return_code == 0
@@ -111,13 +112,14 @@ async def test_recorded_run_opens_at_its_start(tmp_path: Path) -> None:
     app.projector.stop()
     app.keeper.stop()  # the run itself is not looked at
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        player = Player(app, pilot)
+        await player.look()
         assert isinstance(app.screen, LookBackScreen)
         assert app.screen.moment.at == 0
-        await pilot.press("escape")
+        await player.press("escape")
         assert app.screen is screen
         assert screen.view.state is CodeState.VERIFIED
-        await pilot.press("escape")
+        await player.press("escape")
     assert app.return_code == 0
 
 
