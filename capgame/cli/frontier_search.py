@@ -157,6 +157,8 @@ def _print_text(level: Level, result: SearchResult, *, writes: bool) -> None:
         )
     if isinstance(result.targets, Obstacle):
         _print_paragraph("" if writes else tr("search.no-targets"), describe_obstacle(level, result))
+        if result.targets is Obstacle.PROMISE_UNMET and not result.exhausted and result.budget < RUNS_MAX:
+            _print_paragraph(tr("search.more-runs", runs=min(RUNS_MAX, max(DEFAULT_RUNS, 4 * result.budget))))
     else:
         offers = join_names(result.targets.winning_offers)
         _print_paragraph(

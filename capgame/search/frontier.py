@@ -38,7 +38,7 @@ from capgame.values.seed import canonical_seed
 DEFAULT_RUNS = 240
 DEFAULT_SEEDS = 5
 LINT_ROUNDS_MAX = 3
-UNFINISHED_PLAY = "found so far"
+NUMBERED_PLAY, UNFINISHED_PLAY = "frontier", "found so far"
 SHORTCUT_SHARE = 0.25  # of the budget; these runs are extra
 FRONTIER_PLAYS_MAX = 8  # neighbours on a long frontier differ by a second, which tells an author nothing
 
@@ -68,6 +68,11 @@ class FoundPlay:
     @property
     def wins(self) -> int:
         return sum(night.won for night in self.nights)
+
+    @property
+    def is_beaten_extra(self) -> bool:
+        """Whether it was measured only as a candidate, and has no place in a level."""
+        return self.name.startswith(NUMBERED_PLAY) and not self.on_frontier
 
     @property
     def median_score(self) -> int:
@@ -146,7 +151,7 @@ def search_frontier(
         tuner.confirm(_best_by_offer(tried, targets.promises))  # other promises favour other plays
         targets = _targets(level, tuner)
         plays = _found_plays(level, runner, tuner, targets, on_frontier)
-        keys = proposed_keys(level, targets, plays)
+        keys = proposed_keys(level, targets, [play for play in plays if not (writes and play.is_beaten_extra)])
         text = with_proposal(level, targets, keys["plays"]) if writes and isinstance(targets, Targets) else ""
         unmet = _lint_with(level, text or replace_keys(level.source, keys), pool)
         if not _learn_from(unmet, level, tuner):
@@ -263,7 +268,8 @@ def _keep_written(level: Level, tuner: Tuner) -> None:
     tuner.kept_promises, own = written_promises(level), own_play_names(level)
     if (reference := reference_play(level)) and reference.name in own:
         tuner.kept_reference = written_choices(level, reference)
-    tuner.confirm(written_choices(level, play) for play in level.plays if play.name.startswith(UNFINISHED_PLAY))
+    rivals = (play for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best ")))
+    tuner.confirm(written_choices(level, play) for play in rivals)
     for play in [*tuner.plays.values()]:  # an earlier search's moves may no longer be allowed
         if play.nights[0].refused_moves and play.choices != tuner.kept_reference:
             del tuner.plays[play.choices]
@@ -349,4 +355,4 @@ def _name_plays(
     if reference:
         names[reference] = REFERENCE_PLAY
     unnamed = [play for play in plays if play not in names]
-    return names | {play: f"frontier {number}" for number, play in enumerate(unnamed, 1)}
+    return names | {play: f"{NUMBERED_PLAY} {number}" for number, play in enumerate(unnamed, 1)}

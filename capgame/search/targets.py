@@ -99,8 +99,11 @@ def propose_targets(
         return Obstacle.PROMISE_UNMET if kept and not idle else Obstacle.IDLE_AS_GOOD
     _, promises, reference = min(rated, key=lambda entry: entry[0])
     stars = _stars(promises, reference)
-    offers = dict.fromkeys(play.choices.offer for play in _winners(promises, plays))
-    return Targets(promises, stars, tuple(offers), reference.choices)
+    return Targets(promises, stars, winning_offers(promises, plays), reference.choices)
+
+
+def winning_offers(promises: Promises, plays: Sequence[ConfirmedPlay]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(play.choices.offer for play in _winners(promises, plays)))
 
 
 def best_play(scores: Mapping[RunChoices, int]) -> RunChoices:

@@ -16,7 +16,7 @@ from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.writer import InlineMapping
 from capgame.lint.promises import Promises
 from capgame.lint.variations import delayed_trial, other_night_trials, play_per_cause, trial_without_lesson
-from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets
+from capgame.search.targets import ConfirmedPlay, Obstacle, Targets, Vetting, propose_targets, winning_offers
 from capgame.trials.outcome import TrialOutcome
 from capgame.trials.plays import trial_of_play, trial_on_night
 from capgame.trials.runner import Runner
@@ -47,10 +47,12 @@ class Tuner:
         idle = [night for play in self.plays.values() if play.choices in losers for night in play.nights]
         while True:
             plays = [play for play in self.plays.values() if play.choices not in losers]
-            plays = [play for play in plays if self.kept_reference in (None, play.choices)]
-            targets = propose_targets(plays, Promises.of_level(self._level), idle, self.tricks, self.kept_promises)
-            if isinstance(targets, Obstacle) or (play := self.plays[targets.reference]).vetting != Vetting():
+            references = [play for play in plays if self.kept_reference in (None, play.choices)]
+            targets = propose_targets(references, Promises.of_level(self._level), idle, self.tricks, self.kept_promises)
+            if isinstance(targets, Obstacle):
                 return targets
+            if (play := self.plays[targets.reference]).vetting != Vetting():
+                return replace(targets, winning_offers=winning_offers(targets.promises, plays))
             self.plays[play.choices] = replace(play, vetting=self._vet(play.choices))
 
     def _vet(self, choices: RunChoices) -> Vetting:

@@ -10,6 +10,7 @@ from command import capgame
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.loader import load_file, load_text
+from capgame.levels.template import new_level_text
 from capgame.levels.yaml.reader import read_yaml
 from capgame.lint.promises import Promises
 from capgame.search.targets import Targets
@@ -130,3 +131,12 @@ def test_a_reference_that_no_longer_works_is_replaced_only_if_it_was_found(path,
     done = write(path, text)
     assert ("[0s freeze n1]" in path.read_text(), "Your `reference` loses" in done.stdout) == (not mark, not mark)
     assert re.search(r"^\W*reference  ", done.stdout, re.MULTILINE)
+
+
+@pytest.mark.slow
+def test_the_authors_best_plays_compete_and_no_beaten_play_is_added(path):
+    text = new_level_text("seats")
+    done = write(path, text, runs=30)
+    assert "possible with raft, pb-async and quorum," in " ".join(done.stdout.split())
+    added = load_file(path).plays[len(load_text(text).plays) :]
+    assert [play.moves for play in added if play.moves] == [("page 1 + 0s route south n1",)]
