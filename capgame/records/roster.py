@@ -21,6 +21,7 @@ from capgame.records.senders import split_address
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
 
 _FIELD_SEPARATOR = re.compile(r'[,;|<>()\[\]"，（）]')
+_FULL_NAME = re.compile(r"[^\d ]+ \D+")
 _EAST_ASIAN_NAME = re.compile("[\u3040-\ud7af ]+")  # written without a space between its parts
 
 
@@ -110,7 +111,7 @@ class Roster:
                 owned[owners.pop()].append(position)
                 continue
             picked.others.append(NotedRun(recording, self._explain_mismatch(recording, owners, problem)))
-            for index in owners or self._find_senders(recording):
+            for index in owners or self._find_senders(recording) or self._named_in_path(recording):
                 doubtful[index].append(recording.name)
         malformed = [*dict.fromkeys(str(run.recording.file) for run in picked.others if run.recording.doubt)]
         for index, student in enumerate(self._students):
@@ -170,10 +171,13 @@ class Roster:
         return self._find_named(list(_identifying_fields(recording)), (min(own) for own in identified if len(own) == 1))
 
     def _find_in_path(self, recording: Recording) -> set[int]:
-        """A run that bears the name of someone who is not on the roster stays theirs."""
+        """A run that bears the name of someone who is not on the roster stays theirs. `Lab 3` is not a name."""
         names = (recording.label, *map(folder_owner, recording.file.parents))
-        is_signed = recording.sender != recording.label or any(" " in name for name in names)
-        if is_signed or (recording.top_rows and recording.has_position) or not _is_named_by_path(recording):
+        is_signed = recording.sender != recording.label or any(_FULL_NAME.fullmatch(name) for name in names)
+        return set() if is_signed else self._named_in_path(recording)
+
+    def _named_in_path(self, recording: Recording) -> set[int]:
+        if (recording.top_rows and recording.has_position) or not _is_named_by_path(recording):
             return set()
         return set(self._by_path.get(recording.file, ()))
 

@@ -184,3 +184,14 @@ def test_a_path_does_not_claim_the_run_of_someone_else():
 def test_a_stray_quote_that_joins_no_rows_is_harmless():
     table = f'name,note,code\n{BO},"one\ntwo" ok,{code("B")}\n{CY},,{code("C")}\n'
     assert owners({"form.csv": table}, table) == {BO: "B", CY: "C"}
+
+
+@pytest.mark.parametrize("label", ["Lab 3", "Attempt 2", "Score 861", "Answer"])
+def test_a_label_before_the_code_does_not_hide_the_path(label):
+    assert owners({"x_501_answer.txt": f"{label}: {code('A')}"}) == {ADA: "A"}
+
+
+def test_a_student_whose_path_holds_another_name_is_not_called_absent():
+    write({"in/x_501.txt": f"First Cut: {code()}", "roster.csv": "Name,ID\nAda Quill,501\n"})
+    done = capgame("rank", "in", "--roster=roster.csv", "--jobs=1")
+    assert tr("roster.nothing-matched", sources=Path("in/x_501.txt")) in done.stdout
