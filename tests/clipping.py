@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from unittest import mock
 
+from capgame.i18n import tr
 from capgame.render import text as render_text
 from capgame.render.canvas import Canvas
 from capgame.tui.widgets.canvas_widget import CanvasWidget
@@ -27,10 +28,11 @@ class ClippedText:
     def look(self, canvas: Canvas) -> None:
         text = canvas.text() + MARK * (getattr(canvas, "lowest", -1) >= canvas.height)
         for line in text.splitlines():
+            offers_rest = f" !  {tr('game.more')}" in line
             if (
                 MARK in line
                 or LINE_STARTS_WITH_PUNCTUATION.search(line)
-                or ("…" in line and any(end in line for end in self._ends))
+                or ("…" in line and not offers_rest and any(end in line for end in self._ends))
             ):
                 self.found.setdefault(line.strip(), text)
 
@@ -54,6 +56,12 @@ def watch_for_clipping() -> Iterator[ClippedText]:
     def clipped(text, width):
         cuts.shortened(text, shown_text := first_cells(text, width))
         return shown_text
+
+    split_word = render_text._split_long_word
+
+    def splitting(*args):  # the rest of the word goes on the next line
+        with mock.patch.object(render_text, "first_cells", first_cells):
+            return list(split_word(*args))
 
     def goes_on(line):
         cuts._ends.add((extended := more(line))[-13:])
@@ -83,7 +91,7 @@ def watch_for_clipping() -> Iterator[ClippedText]:
 
     render_text._break_lines.cache_clear()
     with (
-        mock.patch.multiple(render_text, first_cells=clipped, _append_ellipsis=goes_on),
+        mock.patch.multiple(render_text, first_cells=clipped, _append_ellipsis=goes_on, _split_long_word=splitting),
         mock.patch.multiple(Canvas, put=marking, paste=pasting),
         mock.patch.object(CanvasWidget, "show", shown),
     ):

@@ -7,6 +7,7 @@ from itertools import combinations
 import pytest
 
 from capgame.game.config import configure_run
+from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.session import Session
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
@@ -67,7 +68,8 @@ def symptoms(session):
 def banner_map_and_pager(session):
     view = build_shift_view(session)
     return {
-        "headline": (view.headline.tag, view.headline.sentence, view.headline.mood, view.headline.suggestions),
+        "tag": view.headline.tag,
+        "headline": (view.headline.sentence, view.headline.mood, view.headline.suggestions),
         "pager": [line.text for line in view.log],
         "timeline": [fault.label for fault in view.faults],
         "map": (view.cuts, view.noise, [region.cut_off for region in view.regions], view.groups),
@@ -125,6 +127,12 @@ def announced(session):
     ]
 
 
+def stored(session):
+    probe = ReplicaProbe(session.service)
+    keys = dict.fromkeys(op.key for op in session.service.judge.history.operations)
+    return [probe.value(node, key) for node in probe.nodes for key in keys]
+
+
 @pytest.mark.soak
 def test_the_causes_of_a_shipped_level_read_the_same_until_their_symptoms_differ():
     compared = 0
@@ -141,5 +149,8 @@ def test_the_causes_of_a_shipped_level_read_the_same_until_their_symptoms_differ
                 first, second = (sessions[name] for name in pair)
                 if first.nemesis.begun or second.nemesis.begun:
                     compared += 1
-                    assert banner_map_and_pager(first) == banner_map_and_pager(second), (level.id, pair, at)
+                    one, other = banner_map_and_pager(first), banner_map_and_pager(second)
+                    if "calm" in one["headline"] and not level.cluster.fog and stored(first) != stored(second):
+                        del one["tag"], other["tag"]  # it follows the copies on the map, and lag is a symptom
+                    assert one == other, (level.id, pair, at)
     assert compared

@@ -341,7 +341,8 @@ def _command_row(move_input: MoveInput, view: ShiftView, idle_note: str) -> Comm
             shown = replace(shown, text=f"{input_state.time.typed or format_duration(entered[0])} {entered[1].text}")
         if view.shows(ScreenDetail.ATTENTION) and not view.is_playground:
             return shown
-        return replace(shown, note=tr("display.takes", seconds=input_state.draft.verb.takes_us / 1_000_000))
+        takes = tr("display.takes", seconds=input_state.draft.verb.takes_us / 1_000_000)
+        return replace(shown, note=takes, short_note="")
     if input_state.mode is InputMode.TYPING:
         # Blanks keep the note clear of the input that lies over this row.
         note = input_state.note if input_state.refused else input_state.syntax_advice or line.note
@@ -359,7 +360,7 @@ def draft_command_row(draft: MoveDraft, *, is_valid: bool = True) -> CommandLine
     )
     note = tr("game.price", price=price, seconds=draft.verb.takes_us / 1_000_000)
     if draft.ready_move is not None and is_valid:
-        return CommandLineState(text=tr("game.confirm", move=draft.ready_move.text), note=note)
+        return CommandLineState(text=tr("game.confirm", move=draft.ready_move.text), note=note, short_note=price)
     ghost = "" if draft.typed else f"{draft.marked_candidate} …".lstrip()
     return CommandLineState(text=draft.text, completion=ghost, note=note)
 
