@@ -316,7 +316,7 @@ class ScoreRules:
             "prices",
             tr_lazy("reference.what-a-wrong-answer"),
             takes="`{stale-read: 2}`",
-            unset=tr_lazy("reference.1-each"),
+            unset=tr_lazy("reference.usually-1"),
         ),
     ] = ()
     weights: Annotated[

@@ -307,13 +307,17 @@ def workload_reference_rows() -> Iterator[ReferenceRow]:
         }
         description = tr("reference.operation", workloads=", ".join(helps), does=next(iter(helps.values())))
         yield ReferenceRow(operation, tr_lazy("reference.a-share"), "0%", description)
-    by_name = {parameter.name: parameter for workload in WORKLOADS.values() for parameter in workload.parameters}
-    for name, parameter in by_name.items():
-        kinds = [
-            kind for kind, workload in WORKLOADS.items() if any(other.name == name for other in workload.parameters)
-        ]
-        description = f"{parameter.help} ({', '.join(kinds)})"
-        yield ReferenceRow(name, PARAMETER_TYPES[parameter.takes].says, parameter.default or "", description)
+    by_name: dict[str, dict[str, WorkloadParameter]] = {}
+    for kind, workload in WORKLOADS.items():
+        for parameter in workload.parameters:
+            by_name.setdefault(parameter.name, {})[kind] = parameter
+    for name, by_kind in by_name.items():
+        kinds: dict[str, list[str]] = {}
+        for kind, parameter in by_kind.items():
+            kinds.setdefault(str(parameter.help), []).append(kind)
+        description = "; ".join(f"{text} ({', '.join(own)})" for text, own in kinds.items())
+        first = next(iter(by_kind.values()))
+        yield ReferenceRow(name, PARAMETER_TYPES[first.takes].says, first.default or "", description)
     for parameter in COMMON_PARAMETERS:
         yield ReferenceRow(
             parameter.name, PARAMETER_TYPES[parameter.takes].says, parameter.default or "", parameter.help
