@@ -16,6 +16,7 @@ from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import allow_partial_results, make_pool
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
+from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
 from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
@@ -42,14 +43,18 @@ class CheckedWeek(NamedTuple):
     lines: tuple[str, ...] = ()
     error: str = ""
     exit_code: int = 0
+    rules_note: str = ""  # set if it claims another result under older rules
 
 
-def _verify_week(code: str, name: str, before: str) -> CheckedWeek:
+def _verify_week(code: str, name: str, before: str, *, rescores: bool = False) -> CheckedWeek:
     try:
         if not weeks.is_week_code(code):
             raise BadInput(Problem(name, "", tr("week.code.a-week"), tr("week.code.apart")))
         week, record = weeks.verify_week_code(code, name, before)
     except CapgameError as error:
+        if rescores and isinstance(error, weeks.RescoredWeek) and error.rules < RULES_VERSION:
+            note = tr("records.rescored", rules=error.rules, score=error.claimed.score)
+            return CheckedWeek(error.today, exit_code=error.exit_code, rules_note=note)
         return CheckedWeek(error=str(error), exit_code=error.exit_code)
     return CheckedWeek(record, weeks.week_as_json(week, record), tuple(weeks.share_lines(week, record)))
 
@@ -94,9 +99,8 @@ def rank_weeks(
         make_pool(options, max_jobs=len(recordings)) as pool,
         BatchProgressBar("weeks", len(recordings)) as bar,
     ):
-        for answer in submit_in_order(
-            pool, (partial(_verify_week, recording.code, recording.name, recording.before) for recording in recordings)
-        ):
+        jobs = (partial(_verify_week, run.code, run.name, run.before, rescores=True) for run in recordings)
+        for answer in submit_in_order(pool, jobs):
             checked.append(answer.result())
             bar.complete_item()
     pairs = list(zip(assign_unique_names(recordings), checked, strict=False))
@@ -118,7 +122,7 @@ def rank_weeks(
 def _show_weeks(
     pairs: Sequence[tuple[Recording, CheckedWeek]], skipped: Sequence[str], options: argparse.Namespace
 ) -> None:
-    ranked = _ranking_rows([(recording, week.record) for recording, week in pairs if week.record])
+    ranked = _ranking_rows(pairs)
     refused = [
         ("", recording.who, "", "", "", "", week.error, recording.name) for recording, week in pairs if week.error
     ]
@@ -148,7 +152,7 @@ def _show_class(
 
     ordered = sorted(pairs, key=lambda pair: merit(pair[1].record))
     runs = roster.pick_best([NotedRun(recording, week.error) for recording, week in ordered])
-    best = [(runs.best[index], record) for index in sorted(runs.best) if (record := ordered[index][1].record)]
+    best = [(runs.best[index], ordered[index][1]) for index in sorted(runs.best)]
     show_class_ranking(LAYOUT, _ranking_rows(best), runs, skipped, options)
 
 
@@ -156,12 +160,13 @@ def _order(record: WeekRecord) -> tuple[str, bool, bool, int]:
     return weeks.canonical_name(record.name), record.practice, record.late, -record.score
 
 
-def _ranking_rows(verified: Sequence[tuple[Recording, WeekRecord]]) -> list[RankedRow]:
+def _ranking_rows(pairs: Sequence[tuple[Recording, CheckedWeek]]) -> list[RankedRow]:
+    scored = ((recording, week.record, week.rules_note) for recording, week in pairs if week.record)
     rows = []
     first_player: dict[object, str] = {}  # who first submitted each sequence of improvements and moves
     ranked_scores: dict[tuple[str, bool], list[int]] = {}  # by (week, played late)
 
-    for recording, record in sorted(verified, key=lambda pair: _order(pair[1])):
+    for recording, record, rules_note in sorted(scored, key=lambda entry: _order(entry[1])):
         week = weeks.canonical_name(record.name)
         notes, scores = record.notes, ranked_scores.setdefault((week, record.late and weeks.is_dated(week)), [])
         rank: int | str = ""
@@ -171,7 +176,8 @@ def _ranking_rows(verified: Sequence[tuple[Recording, WeekRecord]]) -> list[Rank
             rank = 1 + sum(score > record.score for score in scores)
             scores += [record.score] * ((week, record.nights) not in first_player)
         first_player.setdefault((week, record.nights), recording.who)
-        figures, note = (record.score, record.outcome, record.name, record.marks), ", ".join(notes)
+        figures = record.score, record.outcome, record.name, record.marks
+        note = ", ".join(filter(None, (*notes, rules_note)))
         shown = (*map(str, (rank, *figures)), ": ".join(filter(None, (recording.who, note))))
         rows.append(RankedRow(recording, (rank, recording.who, *figures, note, recording.name), shown))
     return rows

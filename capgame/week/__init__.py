@@ -23,6 +23,7 @@ from capgame.compat import lazy
 
 if TYPE_CHECKING:
     from capgame.week.codes import (
+        RescoredWeek,
         describe_outcome,
         encode_week,
         is_week_code,
@@ -84,7 +85,8 @@ else:  # the home screen needs only the saved weeks
         __name__,
         {
             "capgame.week.codes": (
-                "describe_outcome encode_week is_week_code share_lines share_text verify_pasted_week verify_week_code"
+                "describe_outcome encode_week is_week_code share_lines share_text verify_pasted_week verify_week_code "
+                "RescoredWeek"
             ),
             "capgame.week.counterfactuals": "ImprovementEffect measure_improvement runbook_costs",
             "capgame.week.debts": "Debt",
@@ -134,6 +136,7 @@ __all__ = [
     "NightCost",
     "NightResult",
     "NodeRoles",
+    "RescoredWeek",
     "Week",
     "WeekRecord",
     "WeekSession",

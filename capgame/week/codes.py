@@ -49,6 +49,16 @@ _ZLIB_DICTIONARY = (
 )
 
 
+class RescoredWeek(Undecided):
+    """A week from other rules, whose moves have another result `today`."""
+
+    def __init__(self, name: str, rules: int, claimed: WeekRecord, today: WeekRecord) -> None:
+        super().__init__(
+            tr("week.code.rules", theirs=rules, ours=RULES_VERSION, came=describe_outcome(claimed)), of=name
+        )
+        self.rules, self.claimed, self.today = rules, claimed, today
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VerifiedWeekView(CodeView):
     week_name: str
@@ -88,9 +98,7 @@ def verify_week_code(code: str, name: str = "code", before: str = "") -> tuple[W
         raise NotVerified(tr("week.code.early"), of=name)
     week, actual = resume_week(claimed)
     if actual != claimed and rules != RULES_VERSION:
-        raise Undecided(
-            tr("week.code.rules", theirs=rules, ours=RULES_VERSION, came=describe_outcome(claimed)), of=name
-        )
+        raise RescoredWeek(name, rules, claimed, actual)
     if actual != claimed:
         raise NotVerified(
             tr("week.code.differs", claims=describe_outcome(claimed), came=describe_outcome(actual)), of=name
