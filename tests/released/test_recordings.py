@@ -19,6 +19,8 @@ from capgame.game.results.serialization import as_json
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_edition, find_level
 from capgame.levels.discovery import EARLIER_EDITIONS_FOLDER, shipped_folder
+from capgame.levels.loader import load_file
+from capgame.playground.codes import decode_playground
 from capgame.playground.drafts import DraftStore
 from capgame.puzzles.attempt import restore_attempt
 from capgame.puzzles.puzzle import build_puzzle
@@ -345,3 +347,27 @@ def test_released_distinction_still_loads():
 def test_released_rival_of_a_week_still_loads():
     (night,) = load_rival(Progress(Path(__file__).parent / "e95e5167" / "save"), "KIWI").nights
     assert (night.score, night.cost[:2]) == (412, (31, 7))
+
+
+def test_released_experiment_gives_the_same_answers_as_a_draft_a_file_and_a_code():
+    folder = Path(__file__).parent / "b57e081e"
+    shared = decode_playground((folder / "playground.txt").read_text("ascii").split()[-1])
+    for level in (
+        dict(DraftStore(folder / "save"))[1].level,
+        load_file(folder / "save" / "my-shift.yaml"),
+        shared.level,
+    ):
+        answers = [(op.asked, op.f, op.in_time) for op in run_level(level).service.judge.offered]
+        assert answers == [("n3", "write", True), ("n1", "write", True), ("n3", "read", False)]
+
+
+def test_released_pin_keeps_its_strict_quorum():
+    (pin,) = dict(DraftStore(Path(__file__).parent / "b57e081e" / "save"))[2].pins
+    assert (pin.strategy, pin.presets) == ("quorum", {"sloppy": "off", "r": "1"})
+
+
+@pytest.mark.slow
+def test_released_save_keeps_a_planned_run():
+    campaign = Campaign(find_level("rain-or-shine"), Progress(Path(__file__).parent / "b57e081e" / "save"))
+    _, result = replay_best_run(campaign.best_run, campaign.level)
+    assert (result.score, list(result.script)) == (925, ["1s transfer n3", "31s transfer n1"])
