@@ -18,7 +18,6 @@ _SEPARATOR = re.compile(r"[\s!-/:-@\[-`{-~’–—，、（）【】]+")
 _YEAR, _MONTH, _DAY = r"(?:19|20)\d\d", r"(?:0[1-9]|1[0-2])", r"(?:0[1-9]|[12]\d|3[01])"
 _NOT_AN_ID = re.compile(rf"\d\d?|{_YEAR}(?:{_MONTH}{_DAY})?")
 _TIME_AFTER_DATE = re.compile(rf"(?<!\d)({_YEAR}[-_.]?{_MONTH}[-_.]?{_DAY})[-_ ][0-2]\d(?:[0-5]\d){{1,2}}(?!\d)")
-_DOUBLE_NAME = re.compile(r"(?<![^\s_,])[^\W\d_]+-[^\W\d_]+(?![^\s_,])")
 _NUMBERED_THING = re.compile(
     "lab|assignment|homework|hw|exercise|task|sheet|quiz|project|week|level|course|class|section|group|row|attempt|"
     "score|作业|实验"
@@ -27,6 +26,12 @@ _NUMBERED_THING = re.compile(
 
 def tokenize(text: str) -> Tokens:
     return tuple(filter(None, _SEPARATOR.split(normalize_name(text))))
+
+
+def holds_full_name(label: str) -> bool:
+    """Return whether two words remain without the numbering: `Bo Reed 502` has them, and `Lab 3` has not."""
+    words = [word for word in tokenize(label) if not (word.isdigit() or _NUMBERED_THING.fullmatch(word))]
+    return " " in label and len(words) > 1
 
 
 def find_path_owners(
@@ -47,17 +52,13 @@ def _parts_below(file: PurePath, root: int) -> list[str]:
 
 
 def _find_keys(part: str, known: Collection[Tokens]) -> Iterator[Tokens]:
-    """Leave out a name that lies inside a longer one, as Ann Lee does in Mary Ann Lee or Ann Lee-Smith."""
+    """Leave out a name that lies inside a longer one, as Ann Lee does in Mary Ann Lee."""
     tokens, covered = tokenize(_TIME_AFTER_DATE.sub(r"\1", part)), 0
-    double_names = {tokenize(name) for name in _DOUBLE_NAME.findall(part) if name.istitle()}
     for start, token in enumerate(tokens):
         ends = range(min(len(tokens), start + _TOKENS_MAX), max(start, covered), -1)
         end = next((end for end in ends if tokens[start:end] in known), None)
         is_numbered = start and token.isdigit() and _NUMBERED_THING.fullmatch(tokens[start - 1])
-        if not end or (end == start + 1 and (is_numbered or _NOT_AN_ID.fullmatch(token))):
-            continue
-        borders = double_names & {tokens[start - 1 : start + 1], tokens[end - 1 : end + 1]}
-        if end == start + 1 or all(any(map(_NUMBERED_THING.fullmatch, pair)) for pair in borders):
+        if end and not (end == start + 1 and (is_numbered or _NOT_AN_ID.fullmatch(token))):
             covered = end
             yield tokens[start:end]
 

@@ -14,14 +14,13 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from capgame.i18n import join_names, tr
-from capgame.records.path_owners import Tokens, find_path_owners, tokenize
+from capgame.records.path_owners import Tokens, find_path_owners, holds_full_name, tokenize
 from capgame.records.recording import NothingSubmitted, Recording, folder_owner, run_identity
 from capgame.records.replay_file import Replay
 from capgame.records.senders import split_address
 from capgame.values.seed import canonical_seed, normalize_name, seed_from_name
 
 _FIELD_SEPARATOR = re.compile(r'[,;|<>()\[\]"，（）]')
-_FULL_NAME = re.compile(r"[^\d ]+ \D+")
 _EAST_ASIAN_NAME = re.compile("[\u3040-\ud7af ]+")  # written without a space between its parts
 
 
@@ -171,9 +170,9 @@ class Roster:
         return self._find_named(list(_identifying_fields(recording)), (min(own) for own in identified if len(own) == 1))
 
     def _find_in_path(self, recording: Recording) -> set[int]:
-        """A run that bears the name of someone who is not on the roster stays theirs. `Lab 3` is not a name."""
+        """A run that bears the name of someone who is not on the roster stays theirs."""
         names = (recording.label, *map(folder_owner, recording.file.parents))
-        is_signed = recording.sender != recording.label or any(_FULL_NAME.fullmatch(name) for name in names)
+        is_signed = recording.sender != recording.label or any(map(holds_full_name, names))
         return set() if is_signed else self._named_in_path(recording)
 
     def _named_in_path(self, recording: Recording) -> set[int]:

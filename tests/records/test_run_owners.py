@@ -111,8 +111,7 @@ def test_only_an_envelope_begins_a_mail_without_a_sender(line, expected):
         ("lab-3-bo-reed7/run.txt", BO), ("hw_ann_cy_lee.txt", ANN), ("lab-501-clee.txt", CY),
         ("x_5010.txt", None), ("aquill2.txt", None), ("aquill_503.txt", None), ("run-2026-12-30.txt", None),
         ("run-7.txt", None), ("assignment_501.txt", None), ("x_701.txt", None),
-        ("x_Bo Reed-Smith.txt", None), ("x_Jim-Bo Reed.txt", None), ("x_Bo Reed-Lab 3.txt", BO),
-        ("x_Bo Reed-late.txt", BO), ("x_Bo-Reed-Final.txt", BO), ("x_Bo-Reed.txt", BO), ("run_501.txt", ADA),
+        ("Bo Reed-Final.txt", BO), ("Final-Ann_Cy_Lee.txt", ANN), ("Ada Quill-Bo Reed.txt", None),
         ("Zed Guest_503_file/run.txt", None),
     ],
 )  # fmt: skip
@@ -178,6 +177,7 @@ def test_an_id_in_a_form_matches_and_is_not_overruled_by_a_partner():
 
 def test_a_path_does_not_claim_the_run_of_someone_else():
     assert owners({"via aquill.txt": f"Zed Guest: {code()}"}) == {}
+    assert owners({"x_501.txt": f"Zed Guest 999: {code()}"}) == {}
     assert owners({"Max P.txt": code()}, "name,login\nMax Power,mp\nBo Reed,max\n") == {}
 
 
