@@ -12,6 +12,7 @@ from typing import Any
 
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
+from capgame.game.decisions import unoffered_knobs
 from capgame.game.headless import RunChoices
 from capgame.game.sweep import sweep_seeds
 from capgame.levels.editing.rewrite import replace_keys
@@ -268,8 +269,8 @@ def _keep_written(level: Level, tuner: Tuner) -> None:
     tuner.kept_promises, own = written_promises(level), own_play_names(level)
     if (reference := reference_play(level)) and reference.name in own:
         tuner.kept_reference = written_choices(level, reference)
-    rivals = (play for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best ")))
-    tuner.confirm(written_choices(level, play) for play in rivals)
+    rivals = (written_choices(level, play) for play in level.plays if play.name.startswith((UNFINISHED_PLAY, "best ")))
+    tuner.confirm(play for play in rivals if not unoffered_knobs(level, play.offer, dict(play.knobs)))
     for play in [*tuner.plays.values()]:  # an earlier search's moves may no longer be allowed
         if play.nights[0].refused_moves and play.choices != tuner.kept_reference:
             del tuner.plays[play.choices]

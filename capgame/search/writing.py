@@ -15,7 +15,7 @@ from capgame.i18n import tr
 from capgame.levels.editing.in_place import append_items, set_value
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
-from capgame.levels.reference_plays import REFERENCE_PLAY
+from capgame.levels.reference_plays import REFERENCE_PLAY, best_play_name
 from capgame.levels.spellings import read_level_tree
 from capgame.levels.yaml.tree import YamlMapping
 from capgame.lint.promises import PROMISE_NAMES, Promises
@@ -41,11 +41,9 @@ def with_proposal(level: Level, targets: Targets, plays: Sequence[PlayKeys]) -> 
     """Return the level's text with the targets, and these plays in place of those found earlier. Raises BadInput."""
     own = own_play_names(level)
     scripts = _scripts(level, own)
-    new = [
-        play
-        for play in plays
-        if (play["name"] == REFERENCE_PLAY and REFERENCE_PLAY not in own) or _script(play) not in scripts
-    ]
+    best_names = [best_play_name(offer.name) for offer in level.offers if level.lesson.choice]
+    missing = {REFERENCE_PLAY, *best_names}.difference(own)  # the lint looks for these names
+    new = [play for play in plays if play["name"] in missing or _script(play) not in scripts]
     current = Promises.of_level(level).texts
     values: dict[str, str | list[str]] = {
         name: text for name, text in targets.promises.texts.items() if text != current[name]

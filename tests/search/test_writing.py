@@ -61,6 +61,12 @@ def test_a_found_play_takes_neither_the_name_nor_the_script_of_the_authors():
     assert [(play.name, len(play.moves)) for play in plays] == [("best crdt", 0), ("best crdt 2", 1)]
 
 
+def test_a_lesson_about_the_choice_gets_its_best_play_even_if_that_repeats_the_authors():
+    level = load_text(SCENARIO + SCORES[0] + "lesson: {choice: on}\nplays: [{name: idle, strategy: raft}]\n")
+    plays = load_text(with_proposal(level, TARGETS, [{"name": "best raft", "strategy": "raft"}])).plays
+    assert [play.name for play in plays] == ["idle", "best raft"]
+
+
 @pytest.fixture
 def path(tmp_path):
     return tmp_path / "seats.yaml"
