@@ -53,7 +53,7 @@ def _verify_week(code: str, name: str, before: str, *, rescores: bool = False) -
         week, record = weeks.verify_week_code(code, name, before)
     except CapgameError as error:
         if rescores and isinstance(error, weeks.RescoredWeek) and error.rules < RULES_VERSION:
-            note = tr("records.rescored", rules=error.rules, score=error.claimed.score)
+            note = tr("records.rescored", rules=error.rules, score=f"{error.claimed.score} {error.claimed.marks}")
             return CheckedWeek(error.today, exit_code=error.exit_code, rules_note=note)
         return CheckedWeek(error=str(error), exit_code=error.exit_code)
     return CheckedWeek(record, weeks.week_as_json(week, record), tuple(weeks.share_lines(week, record)))

@@ -60,7 +60,7 @@ def precedes_surprise(level: Level, at: int, seed: str = "") -> bool:
     night = draw_night(level, seed)
     forecast = forecast_at(night, at)
     expected = [fault.begins.low for fault in forecast.faults]
-    expected += [step.begins for steps in forecast.crowds.values() for step in steps[1:] if step.begins >= at]
+    expected += [step.begins for steps in forecast.crowds.values() for step in steps if step.begins > at]
     hidden = (fault for fault in night.faults if not any(announced.may_be(fault) for announced in forecast.faults))
     return any(at <= fault.at < min(expected, default=night.duration_us) for fault in hidden)
 

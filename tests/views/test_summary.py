@@ -144,11 +144,12 @@ PLAYS = {f"{name}: {play.name}": (name, play) for name in ("first-cut", "two-roo
 
 @pytest.mark.parametrize("name", sample_cases(PLAYS, 3))
 @pytest.mark.slow
-def test_every_play_gets_three_short_summary_lines(name: str) -> None:
-    """After a loss, the advice is a question or a direction, not only a fact."""
+def test_every_play_gets_a_short_summary_with_advice_below_three_stars(name: str) -> None:
     level, play = PLAYS[name]
     lines = summary_of(level, *play.moves, strategy=play.strategy)
-    for line in (lines.happened, lines.cost, lines.advice):
+    has_three_stars = run_level(find_level(level), strategy=play.strategy, moves=play.moves).result.stars == 3
+    assert bool(lines.advice) is not has_three_stars
+    for line in (lines.happened, lines.cost, *filter(None, [lines.advice])):
         assert line.endswith((".", "?"))
         assert len(line) < 4 * 72, line
         assert "  " not in line

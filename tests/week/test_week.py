@@ -414,7 +414,7 @@ def test_released_weeks_are_all_ranked_and_two_that_rules_15_corrected_get_a_not
     assert run(["rank", str(RELEASED / "week-1-chat.txt"), "--json", "--jobs", "1"]) == 3
     rows = json.loads(capsys.readouterr().out)["weeks"]
     assert [row["rank"] for row in rows] == [1] * 7
-    assert sorted(re.findall(r"claims (\d+) under rules 6", str(rows))) == ["2226", "2300"]
+    assert sorted(re.findall(r"claims (\d+) \S{7} under rules 6", str(rows))) == ["2226", "2300"]
 
 
 def test_code_with_nights_that_are_not_open_yet_is_rejected(monkeypatch):

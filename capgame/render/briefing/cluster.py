@@ -60,7 +60,8 @@ def _draw_region(
         )
     bottom = y + rows - 1
     if not region.load:
-        canvas.put(x + 2, bottom, clip(tr("screens.no-customers"), width - 3), palette.muted, background)
+        label = tr("screens.no-customers")
+        canvas.put(x + 2, bottom, label if text_width(label) <= width - 3 else "⌂ 0/s", palette.muted, background)
         return
     after = canvas.put(x + 2, bottom, f"⌂ {format_rate_range(region.load[:1])}", palette.text, background, bold=True)
     operation, ppm = brief.commonest_operation
