@@ -9,6 +9,7 @@ from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.promise_chart import ChartPoint, draw_promise_chart
 from capgame.render.flow import NO_BREAK_SPACE, StyledText, join_styled
 from capgame.render.indicators import format_percent
+from capgame.render.text import text_width
 from capgame.values.units import format_share
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import ChartAxes
@@ -78,10 +79,11 @@ def draw_runs(
     canvas: Canvas, points: Sequence[ChartPoint], axes: ChartAxes, frontier: Sequence[tuple[int, int]] | None
 ) -> None:
     """Fill the canvas with the chart of correctness against uptime, and say below it what its line is."""
-    has_legend = bool(frontier) and canvas.height >= MIN_ROWS_FOR_LEGEND
+    legend = Span("─╮ ", canvas.palette.data), Span(tr("tradeoff.line"), canvas.palette.muted)
+    has_room = canvas.height >= MIN_ROWS_FOR_LEGEND and sum(text_width(span.text) for span in legend) <= canvas.width
+    has_legend = bool(frontier) and has_room
     draw_promise_chart(canvas, Rect(0, 0, canvas.width, canvas.height - has_legend), points, axes, frontier)
     if has_legend:
-        legend = Span("─╮ ", canvas.palette.data), Span(tr("tradeoff.line"), canvas.palette.muted)
         canvas.put_right(canvas.width - 1, canvas.height - 1, *legend)
 
 
