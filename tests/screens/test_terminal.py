@@ -193,8 +193,9 @@ def press_at_random(terminal: Terminal, dice: random.Random) -> None:
 def leave_by(terminal: Terminal, key: bytes) -> None:
     """Press Escape, `y` and the key in turn until the game exits."""
     terminal.type(b"\x1b[201~")
-    for _ in range(60):
-        for one in (b"\x1b", b"y", key):
+    for turn in range(60):
+        # `q` asks whether to leave a shift, and an Escape straight after it would always decline.
+        for one in (b"\x1b", key, b"y") if turn % 2 else (b"\x1b", b"y", key):
             if ALTERNATE_OFF in terminal.shown:
                 return
             terminal.type(one)
