@@ -137,7 +137,8 @@ def test_playground_is_saved_as_a_level_and_resumed_from_its_draft(
             await player.look()
             await built(player)
             await player.press("ctrl+s", *"Dead", "enter")
-            await player.look()
+            # The promises reopen the banner when they arrive, which would use up an Escape.
+            await player.until(lambda: player.shift.workshop._saver.status != tr("sandbox.proving"))
             await player.press("plus", "escape", "escape")
             await player.look()
             assert isinstance(player.app.screen, HomeScreen)
