@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Set
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from capgame.errors import SimulationError
@@ -13,9 +13,8 @@ from capgame.runtime.user_errors import print_notice
 from capgame.values.sequential import State
 
 if TYPE_CHECKING:
+    from capgame.game.forks import HeldUpdates
     from capgame.game.service_state import ServiceState
-
-WipedUpdates = Mapping[str, Set[int] | None]
 
 
 class KeyCopies(NamedTuple):
@@ -26,12 +25,12 @@ class KeyCopies(NamedTuple):
     unreadable: tuple[str, ...] = ()
 
 
-def check_final_state(service: ServiceState, wiped: WipedUpdates) -> None:
+def check_final_state(service: ServiceState, forked: HeldUpdates) -> None:
     """Close the ledger, after the settle phase and while the fences are still lifted."""
     promotions = [(takeover.at, takeover.node) for takeover in service.cluster.takeovers]
     offer, probe = service.config.offer.name, ReplicaProbe(service)
     try:
-        copies = FinalCopies(service, probe).collect(wiped)
+        copies = FinalCopies(service, probe).collect(forked)
         records = build_records(service.workload.reader, service.judge.history.operations, copies, promotions)
         service.judge.close(records, promotions, probe.recovery())
     except (TypeError, ValueError) as error:  # a user's strategy may answer with values of another data type
@@ -65,7 +64,7 @@ class FinalCopies:
         dispensable = set(self._names) if self._has_leaders else self._may_lag
         self._outside = dispensable - answering if answering else set()
 
-    def collect(self, wiped: WipedUpdates) -> Copies:
+    def collect(self, forked: HeldUpdates) -> Copies:
         reader = self._service.workload.reader
         completed = {
             key: self._complete(key, answers)
@@ -74,7 +73,7 @@ class FinalCopies:
         }
         values = {**self._answers, **{key: copies.values for key, copies in completed.items()}}
         differ = any(len({*by_node.values()}) > 1 for by_node in values.values())
-        in_doubt = differ or wiped or self._outside or reader.is_sum
+        in_doubt = differ or forked or self._outside or reader.is_sum
         return Copies(
             values,
             self._probe.reports(values, self._responders) if in_doubt else {},
@@ -83,7 +82,7 @@ class FinalCopies:
             outside=self._outside,
             may_lag={key: copies.may_lag for key, copies in completed.items() if copies.may_lag},
             unreadable={key: copies.unreadable for key, copies in completed.items() if copies.unreadable},
-            wiped=wiped,
+            forked=forked,
         )
 
     def _complete(self, key: str, answers: Mapping[str, State]) -> KeyCopies:

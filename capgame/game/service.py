@@ -19,6 +19,7 @@ from capgame.compat.members import aliased
 from capgame.game.config import RunConfig, build_client_config, build_geography, build_workload
 from capgame.game.events import EventLog
 from capgame.game.final_check import check_final_state
+from capgame.game.forks import ForkLog
 from capgame.game.ledger.entries import LiveLedger
 from capgame.game.ledger.records import ClusterRecords
 from capgame.game.log_growth import LOG_GROWTH_WINDOW_S, LogGrowthMeter
@@ -28,7 +29,6 @@ from capgame.game.requests import RequestSender
 from capgame.game.scoring.budgets import Tally, offered_value, parse_amounts
 from capgame.game.scoring.judge import Charge, Judge
 from capgame.game.scoring.meters import GROUP_WINDOW_US, Meters
-from capgame.game.wipes import WipeLog
 from capgame.i18n import punctuate
 from capgame.levels.level import checks_split_brain
 from capgame.levels.sections.cluster import RateStep
@@ -98,7 +98,7 @@ class Service:
         self.probe_reports: dict[str, str] = {}  # the latest probe report for each machine
         self.reported_links: set[tuple[int, str]] = set()  # node-to-node link measurements that were already reported
         self._live_ledger: tuple[tuple[int, int], LiveLedger] | None = None  # the latest, after its instant
-        self.wipes = WipeLog(self)
+        self.forks = ForkLog(self)
         self.move_tracker = MoveTracker(self)
         self._log_growth = LogGrowthMeter(self)
         timeline.onlookers.append(self.move_tracker.report_progress)
@@ -199,7 +199,7 @@ class Service:
 
     def settle(self) -> None:
         """Check the final state, after the settle phase has read every replica. Then put the fences back."""
-        check_final_state(self, self.wipes.erased)
+        check_final_state(self, self.forks.held_updates())
         for name in self.lifted_fences:
             self.cluster.machines[name].fenced = True
         for key, answers in self.final_values.items() if self.lifted_fences else ():

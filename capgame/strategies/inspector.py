@@ -67,6 +67,11 @@ class ReplicaInspector:
         """Whether replicas may go on with different data after every fault has ended."""
         return not self.merges_updates
 
+    @property
+    def may_be_forked(self) -> bool:
+        """Whether such a fork may exist by now. One leader's copies only lag."""
+        return self.can_stay_forked and len({reign.node for reign in self.cluster.reigns}) != 1
+
     def stores(self, name: str, key: str) -> bool | None:
         """Return whether a running node is meant to have the key, where keys are partitioned; None if unknown."""
         return None

@@ -57,11 +57,11 @@ def test_a_second_wipe_does_not_erase_the_record_of_the_first():
     assert blamed(run) == ids(updates(run, 2, node="n1")) != set()
 
 
-@pytest.mark.parametrize(("disk", "is_charged"), [("keep", True), ("wipe", False)])
-def test_wiping_a_side_that_is_down_costs_what_was_on_its_disk(disk, is_charged):
+@pytest.mark.parametrize(("disk", "moves"), [("keep", ["15s replace n1"]), ("wipe", ["15s replace n1"]), ("wipe", [])])
+def test_wiping_a_side_costs_what_was_on_its_disk_whether_a_move_or_a_fault_does_it(disk, moves):
     crash = ("faults:", f"faults:\n  - {{at: 14s, crash: n1, disk: {disk}}}")
-    run = play("overwritten", FORCE, "15s replace n1", crash=crash)
-    assert blamed(run) == (ids(updates(run, 2, node="n1")) if is_charged else set())
+    run = play("overwritten", FORCE, *moves, crash=crash)
+    assert blamed(run) == ids(updates(run, 2, node="n1")) != set()
 
 
 @pytest.mark.parametrize("node", ["n1", "n2"])
@@ -150,3 +150,34 @@ def test_a_removed_node_with_the_same_values_leaves_the_count_exact():
     run = RunChoices.of_play(next(play for play in level.plays if play.name == "reference")).run(level)
     assert all(len(answers) < len(run.service.cluster.copies) for answers in run.service.final_values.values())
     assert run.result.ledger.exact
+
+
+FORK = "2s promote n2"
+
+
+@pytest.mark.parametrize("ending", ["20s tune old-primary steps-down", "10.5s tune old-primary steps-down"])
+@pytest.mark.parametrize("crash", ["", ", {at: 10.2s, for: 12s, crash: n1}"], ids=["running", "down"])
+def test_telling_an_old_primary_to_step_down_costs_what_fencing_it_does(ending, crash):
+    run = play("tune-away-fork", FORK, ending, crash=("cut: a | b}", "cut: a | b}" + crash))
+    assert blamed(run) == blamed(play("tune-away-fork", FORK, "20s fence n1")) == ids(updates(run, 1, node="n1"))
+    assert (len(blamed(run)), run.result.outcome, run.result.ledger.exact) == (23, "lost", True)
+
+
+def test_tuning_before_any_takeover_leaves_an_ordinary_failover():
+    tuned = play("tune-away-fork", "1s tune old-primary steps-down", FORK)
+    assert tuned.result.counts == play("tune-away-fork", FORK, knob=("stays", "steps-down")).result.counts == {}
+
+
+def test_a_move_that_leaves_a_fork_alone_changes_no_charge():
+    changes = {"allow": ("fence, tune", "restart, freeze, tune")}
+    plain = play("tune-away-fork", FORK, **changes)
+    for move in ("restart n1", "restart n2", "freeze n1"):
+        assert blamed(play("tune-away-fork", FORK, f"14s {move}", **changes)) == blamed(plain) != set()
+
+
+@pytest.mark.parametrize("strategy", ["raft: {leader: n1}", "primary-backup: {old-primary: stays}"])
+def test_wiped_disks_without_a_fork_are_no_split_brain(strategy):
+    changes = {"strategy": ("raft: {leader: n2}", strategy), "allow": ("force", "freeze")}
+    wipes = ("faults:", "faults:\n  - {at: 6s, for: 1s, crash: n1 n2 n3, disk: wipe}")
+    run = play("overwritten", "3s freeze n3", "8s thaw n3", wipes=wipes, **changes)
+    assert "diverged-write" not in run.result.counts

@@ -134,10 +134,10 @@ def test_without_a_leader_or_a_report_every_disk_counts_even_if_it_is_fenced():
         ("n1 write 1", (1, 0), {}, True),
         ("n1 write 1", (1,), {"unreadable": {"k": ["n2"]}}, False),
         ("n1 write 1, n1 write 2", (2,), {"outside": {"n2"}}, False),
-        ("n1 write 1", (0,), {"wiped": {"n1": None}}, True),
-        ("n1 write 1, n2 write 2", (2,), {"wiped": {"n1": None}}, False),
-        ("n1 write 1, n2 write 2", (2,), {"wiped": {"n1": {1}}}, False),
-        ("n1 write 1, n2 write 2", (2,), {"wiped": {"n1": {1}}, "applied": [{2}]}, True),
+        ("n1 write 1", (0,), {"forked": {"n1": None}}, True),
+        ("n1 write 1, n2 write 2", (2,), {"forked": {"n1": None}}, False),
+        ("n1 write 1, n2 write 2", (2,), {"forked": {"n1": {1}}}, False),
+        ("n1 write 1, n2 write 2", (2,), {"forked": {"n1": {1}}, "applied": [{2}]}, True),
     ],
 )
 def test_a_count_is_exact_only_if_nothing_was_guessed_or_unread(text, values, copies, exact):
@@ -146,8 +146,8 @@ def test_a_count_is_exact_only_if_nothing_was_guessed_or_unread(text, values, co
 
 def test_a_wiped_side_s_sale_is_lost_although_an_unanswered_cancellation_could_explain_its_absence():
     arguments = Tickets(9), "n2 reserve 1, n1 cancel 1 ?", ()
-    assert fates(close(*arguments, applied=[set()], wiped={"n2": {1}})) == "lost"
-    assert fates(close(*arguments, applied=[{1, 2}], wiped={"n2": {1}})) == "kept"
+    assert fates(close(*arguments, applied=[set()], forked={"n2": {1}})) == "lost"
+    assert fates(close(*arguments, applied=[{1, 2}], forked={"n2": {1}})) == "kept"
 
 
 @pytest.mark.parametrize(("attempts", "contradicted"), [(1, "k"), (2, "")])

@@ -56,7 +56,7 @@ SCOPES = {
     ),
     "ledger": Scope(
         sources=["game/ledger/*.py", "game/scoring/judge.py", "workloads/copies/*.py", "strategies/inspector.py"]
-        + [f"game/{name}.py" for name in ("final_check", "replica_reports", "settling", "wipes")],
+        + [f"game/{name}.py" for name in ("final_check", "replica_reports", "settling", "forks")],
         tests=[f"ledger/test_{name}.py" for name in ("rules", "records", "charges", "cheats", "ending", "reports")],
         quick_tests=["recount", "game", "workloads", "views/test_ledger.py"],
         counts_goldens=False,

@@ -34,18 +34,18 @@ def unreadable_updates(
 def stranded_updates(
     reader: CopyReader, ending: FinalState, records: ClusterRecords, sides: Sides, blamed: Container[int]
 ) -> Iterator[Anomaly]:
-    """Yield the updates that only a side which was shut out or wiped ever had. Later writes would hide them."""
+    """Yield the updates that only a side which was shut out or gave way ever had. Later writes would hide them."""
     shut_out = {node: record.held for node, record in records.replicas.items() if node not in sides.judged}
-    wiped = records.copies.wiped if records.copies.reports else {}
-    for key in records.keys_with_gaps(sides.judged) if shut_out or wiped else ():
+    forked = records.copies.forked if records.copies.reports else {}
+    for key in records.keys_with_gaps(sides.judged) if shut_out or forked else ():
         showing = [node for node in sides.judged if node in records.copies.values[key]]
         absent = set.intersection(*(set(records.replicas[node].lacks(key)) for node in showing))
         for op in (op for op in records.updates[key] if op.id in absent and op.id not in blamed):
             if holder := next((node for node, held in shut_out.items() if op.id in held), ""):
                 message_id = "ledger.fenced" if holder in records.copies.fenced else "ledger.no-answer"
                 yield _out_of_reach(message_id, reader, op, (holder, *showing), ending)
-            elif holder := next((node for node, held in wiped.items() if op.id in (held or ())), ""):
-                yield _out_of_reach("ledger.wiped", reader, op, (holder,), ending)
+            elif holder := next((node for node, held in forked.items() if op.id in (held or ())), ""):
+                yield _out_of_reach("ledger.gave-way", reader, op, (holder,), ending)
 
 
 def divergences(

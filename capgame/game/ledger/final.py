@@ -1,8 +1,8 @@
 """Closes the ledger: decides the fate of each acknowledged update, and lists the harm to charge for.
 
 1. An update is lost if no judged replica ends with it, and diverged if only some sides do.
-2. A write that a later write replaced is kept, unless only a side that was shut out or wiped ever had it. An update of
-   unknown outcome has no entry.
+2. A write that a later write replaced is kept, unless only a side of a lasting fork ever had it, and that side
+   was shut out or gave way. An update of unknown outcome has no entry.
 3. A report can add to what the history and the values prove, and can't take from it.
 4. A sale that ends without a seat is lost, if the level charges for that.
 """
@@ -99,8 +99,8 @@ def _is_exact(reader: CopyReader, records: ClusterRecords) -> bool:
         return True
     if copies.unreadable or not (reader.shows_updates or (reader.is_sum and copies.reports)):
         return False
-    has_unknown_wipe = any(ids is None or not copies.reports for ids in copies.wiped.values())
-    has_unknown_copy = has_unknown_wipe or any(node not in records.replicas for node in copies.outside)
+    has_unknown_side = any(ids is None or not copies.reports for ids in copies.forked.values())
+    has_unknown_copy = has_unknown_side or any(node not in records.replicas for node in copies.outside)
     if has_unknown_copy and reader.overwrites and any(len(updates) > 1 for updates in records.updates.values()):
         return False
     may_hide_fork = any(reader.differ(copies.values[key].values()) for key in copies.may_lag)

@@ -30,7 +30,7 @@ class Copies:
     outside: Set[str] = frozenset()  # silent nodes that the cluster goes on without
     may_lag: NodesByKey = field(default_factory=dict)  # values that prove no fork, unless there are reports
     unreadable: NodesByKey = field(default_factory=dict)  # nodes that owe a value and show none
-    wiped: Mapping[str, Set[int] | None] = field(default_factory=dict)  # what the player erased; None if unknown
+    forked: Mapping[str, Set[int] | None] = field(default_factory=dict)  # what each held in a fork; None if unknown
 
 
 @dataclass(frozen=True, slots=True)

@@ -29,7 +29,7 @@ class MoveEffects(MoveContext):
             return why
         if move.row.protocol and not self.supporting(move.verb):
             return describe_unsupported_verb((service.config for service in self.services), move.verb)
-        return HANDLERS[move.verb].apply(self, move)
+        return self._apply(move)
 
     def report(self, move: Move) -> str:
         """Return the pager text for a move that has just been applied."""
@@ -85,4 +85,9 @@ class MoveEffects(MoveContext):
             return Reason(ReasonCode.NOT_ANSWERING, target=target)
         if machine.fenced and move.row.appoints:
             return Reason(ReasonCode.FENCED, node=target)
-        return HANDLERS[kind].apply(self, move)
+        return self._apply(move)
+
+    def _apply(self, move: Move) -> str | None:
+        for service in self.services:
+            service.forks.before_move(wiped=move.args if move.row.wipes else ())
+        return HANDLERS[move.verb].apply(self, move)

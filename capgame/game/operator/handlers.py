@@ -89,9 +89,6 @@ class ProtocolHandler(MoveHandler):
         if fenced:
             return tr("console.fenced", count=len(fenced), nodes=join_names(fenced))
         services = context.supporting(move.verb)
-        for service in services if move.verb == MoveKind.FORCE else ():
-            for name in move.args:
-                service.wipes.note_wipe(name)
         epochs = [service.cluster.new_epoch() for service in services]
         reasons = [
             service.config.strategy.operate(service.cluster, move.verb, move.args, epoch)
@@ -202,8 +199,6 @@ class RestartHandler(MoveHandler):
     """Restarts a machine, with an empty disk if the verb `wipes`."""
 
     def apply(self, context: MoveContext, move: Move) -> None:
-        for service in context.services if move.row.wipes else ():
-            service.wipes.note_wipe(move.args[0])
         context.nemesis.restart(move.args[0], WIPE if move.row.wipes else "keep")
 
 

@@ -54,6 +54,11 @@ from capgame.values.sequential import READ_OPERATIONS, SequentialSpec, State
 class RaftInspector(LogInspector):
     message_kinds = MESSAGE_KINDS
 
+    @property
+    def may_be_forked(self) -> bool:
+        """Only `force` founds a second cluster."""
+        return any(node.server.log.origin > 0 for node in self.components(Raft).values())
+
     def timer(self, name: str) -> Timer | None:
         """All timers are drawn against the longest timeout, so the shortest bar runs out first."""
         node = self.component(name, Raft)
