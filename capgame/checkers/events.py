@@ -51,4 +51,9 @@ def had_no_effect(op: Operation) -> bool:
     return op.completion is FAIL or (bool(op.no) and not op.anew)
 
 
+def precedes(first: Operation, second: Operation) -> bool:
+    """Return whether `first` had completed when `second` was invoked."""
+    return first.returned is not None and first.returned < second.called
+
+
 NEVER: Final = sys.maxsize  # the return index of an operation that has not returned

@@ -11,7 +11,7 @@ Running the same checker during and after a run guarantees that both agree. Ever
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import Protocol
 
@@ -54,6 +54,29 @@ class CombinedChecker:
     def complete(self, op: Operation) -> Anomaly | None:
         anomaly, extra = self._main.complete(op), self._extra.complete(op)
         return extra if extra is not None and extra.kind is self._kind else anomaly
+
+
+class FallbackChecker:
+    """Runs the checkers of a model and of a weaker one, and reports an anomaly if either does.
+
+    Where both do, it reports that of `main`, unless it `prefers` the other, which is its second argument.
+    """
+
+    def __init__(
+        self,
+        main: OnlineChecker,
+        weaker: OnlineChecker,
+        prefers: Callable[[Anomaly, Anomaly], bool] = lambda _main, _weaker: False,
+    ) -> None:
+        self._main, self._weaker, self._prefers = main, weaker, prefers
+
+    def invoke(self, op: Operation) -> None:
+        self._main.invoke(op)
+        self._weaker.invoke(op)
+
+    def complete(self, op: Operation) -> Anomaly | None:
+        anomaly, other = self._main.complete(op), self._weaker.complete(op)
+        return other if anomaly is None or (other is not None and self._prefers(anomaly, other)) else anomaly
 
 
 def replay_anomalies(referee: OnlineChecker, operations: Iterable[Operation], budget: CheckBudget) -> Iterator[Anomaly]:

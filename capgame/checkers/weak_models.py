@@ -7,6 +7,9 @@ object's invariant (an oversold seat, an overdraft) stays wrong under every mode
 Session guarantees (Terry et al., PDIS 1994) then forbid some of the older states again: a session sees its own
 acknowledged updates, and does not lose what it has seen. Only what the history proves is reported. A sum that can both
 rise and fall may return to an earlier value, so on accounts only read-your-writes is checked.
+
+The real-time models check the sessions too. Their own checkers judge each read by the updates alone, so they accept a
+session that sees an update of unknown outcome, and then no longer sees it.
 """
 
 from __future__ import annotations
@@ -34,18 +37,22 @@ class SessionGuaranteeChecker(Protocol):
         """Return the violated guarantee, and the session's earlier operation that this answer contradicts."""
 
 
-class WeakConsistencyChecker:
-    """Allows stale reads, except those that `sessions` objects to.
+class ObjectModelChecker:
+    """Reports what `strict` finds, and otherwise what `sessions` objects to.
 
-    A stale "insufficient" or "sold out" is allowed too, but turns a customer away, so `stale_declines` lists it.
+    If it `allows_stale` answers, that includes a stale "insufficient" or "sold out". Those turn a customer away, so
+    `stale_declines` lists them.
     """
 
     def __init__(
         self,
         strict: OnlineChecker,
-        sessions: SessionGuaranteeChecker | None = None,
-        context: phrases.NodeContext = phrases.no_context,
+        sessions: SessionGuaranteeChecker | None,
+        context: phrases.NodeContext,
+        *,
+        allows_stale: bool,
     ) -> None:
+        self._allows_stale = allows_stale
         self._strict = strict
         self._sessions = sessions
         self._context = context
@@ -66,7 +73,7 @@ class WeakConsistencyChecker:
         # A session must see its own update even if that oversold, but learns nothing from an impossible read.
         if self._sessions and took_effect(op) and op.value is not None and not (is_wrong and op.f in READ_OPERATIONS):
             violation = self._sessions.complete(op)
-        if is_wrong:
+        if is_wrong or (anomaly is not None and not self._allows_stale):
             return anomaly
         if anomaly is not None and anomaly.operations[0] in self._declined:
             self.stale_declines.append(anomaly)
@@ -183,14 +190,16 @@ class SetSessionChecker:
 
     def _check(self, read: Operation, known: _SetKnowledge) -> tuple[AnomalyKind, Operation] | None:
         shown = dict.fromkeys(read.value, read)
-        missing = [element for element in known.present if element not in shown]
-        contradicted = [
-            known.present[element] for element in missing if (read.key, element) not in self._removal_invoked
-        ]
-        contradicted += [known.gone[element] for element in shown if element in known.gone]
-        if contradicted:
-            earlier = contradicted[0]
-            return AnomalyKind.WENT_BACK if earlier.f in READ_OPERATIONS else AnomalyKind.LOST_OWN_WRITE, earlier
-        known.gone.update(dict.fromkeys(missing, read))
-        known.present = {element: known.present.get(element, read) for element in shown}
-        return None
+        missing = known.present.keys() - shown.keys()
+        vanished = {element for element in missing if (read.key, element) not in self._removal_invoked}
+        if vanished:
+            earlier = next(op for element, op in known.present.items() if element in vanished)
+        elif not known.gone.keys().isdisjoint(shown.keys()):
+            earlier = next(known.gone[element] for element in shown if element in known.gone)
+        else:
+            for element in missing:  # `gone` is used only for lookups, so its order doesn't matter
+                known.gone[element] = read
+                del known.present[element]
+            known.present = shown | known.present
+            return None
+        return AnomalyKind.WENT_BACK if earlier.f in READ_OPERATIONS else AnomalyKind.LOST_OWN_WRITE, earlier

@@ -123,7 +123,7 @@ def _is_lost(session: Session) -> bool:
     """Return whether the run can no longer be won."""
     for service in session.services:
         service.judge.meters.update(session.now)
-    return any(service.judge.is_lost for service in session.services)
+    return not all(service.judge.meters.tally.holds for service in session.services)
 
 
 def _run_due_hooks(session: Session, run: ActiveTrial) -> None:

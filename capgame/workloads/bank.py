@@ -98,7 +98,8 @@ class BankWorkload(Workload):
         from capgame.checkers.numeric import bank, repeats  # imported late: a run needs only its own checker
 
         opening = self.sequential.initial
-        sessions = SumSessionChecker(bank.postings, opening)
+        # The real-time bounds already include a session's own payments.
+        sessions = SumSessionChecker(bank.postings, opening) if model == "sessions" else None
         checker = checker_for_model(model, bank.BankChecker(opening, context), sessions, context)
         return repeats.RepeatTolerantChecker(
             checker, bank.postings, (AnomalyKind.DOUBLE_CHARGE, AnomalyKind.MONEY_MADE)

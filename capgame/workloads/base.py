@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from decimal import Decimal
 from enum import Enum
 from functools import cached_property
 from typing import Any, ClassVar
@@ -18,7 +19,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.online import OnlineChecker
-from capgame.checkers.weak_models import SessionGuaranteeChecker, WeakConsistencyChecker
+from capgame.checkers.weak_models import ObjectModelChecker, SessionGuaranteeChecker
 from capgame.history.operation import Operation
 from capgame.i18n import tr_term
 from capgame.sim.group import Arrival
@@ -27,12 +28,12 @@ from capgame.values.units import WHOLE_PPM
 from capgame.workloads.arrivals import DRAW_RANGE
 from capgame.workloads.copies import CopyReader, reader_for
 
-# The models for objects other than registers. `invariant` and `linearizable` both use the object's real-time checker;
-# the other two use `checker_for_model`'s weaker one.
-OBJECT_MODELS = ("invariant", "linearizable", "sessions", "eventual")
+REAL_TIME_MODELS = ("invariant", "linearizable")
+OBJECT_MODELS = (*REAL_TIME_MODELS, "sessions", "eventual")  # for objects other than registers; see `checker_for_model`
 # For each model that does not depend on real time, the next weaker one.
 WEAKER_MODEL = {"sequential": "causal", "transactional-causal": "causal", "causal": "sessions"}
 SESSION_ANOMALIES = frozenset((AnomalyKind.LOST_OWN_WRITE, AnomalyKind.WENT_BACK))
+OUTDATED_READ_KINDS = SESSION_ANOMALIES | {AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION, AnomalyKind.LEAK}
 
 
 class ArgumentKind(Enum):
@@ -104,6 +105,8 @@ class Workload:
     final_rounds: ClassVar[int] = 1  # consecutive rounds that must agree; sums can match by chance
     letter: ClassVar[str] = "k"  # the prefix of its keys
     anomalies: ClassVar[frozenset[AnomalyKind]] = frozenset()  # its own kinds, beyond those common to all objects
+    # the kinds that its real-time checker reports for answers which only a weaker model's checker catches
+    weaker_anomalies: ClassVar[frozenset[AnomalyKind]] = frozenset()
     words: ClassVar[WorkloadVocabulary] = WorkloadVocabulary()
     reader_class: ClassVar[type[CopyReader] | None] = None  # by default, the one for a shipped data type
     takes_locks: ClassVar[bool] = False  # its clients are workers, which run each job under a lock
@@ -142,7 +145,7 @@ class Workload:
         kinds = {AnomalyKind.PHANTOM_READ, AnomalyKind.STALE_READ, *cls.anomalies}
         if cls.final:
             kinds.add(AnomalyKind.DIVERGED_WRITE)
-        if model in ("invariant", "linearizable"):
+        if model in REAL_TIME_MODELS:
             return frozenset(kinds - SESSION_ANOMALIES - {AnomalyKind.LEAK})
         kinds.discard(AnomalyKind.NEW_OLD_INVERSION)
         if model != "sequential":  # its checker reports a read that fits no total order as stale
@@ -150,6 +153,28 @@ class Workload:
         if model == "eventual":
             return frozenset(kinds - SESSION_ANOMALIES - {AnomalyKind.LEAK})
         return frozenset((kinds - {AnomalyKind.LEAK} if model == "sessions" else kinds) | SESSION_ANOMALIES)
+
+    @classmethod
+    def dearer_models(cls, model: str, prices: Mapping[str, Decimal]) -> list[str]:
+        """Return the weaker models that name some wrong answers otherwise, where `prices` lists more for that name."""
+        own = cls.possible_anomalies(model) & OUTDATED_READ_KINDS
+        dearer: list[str] = []
+        for weaker in (name for name in ("causal", "sessions") if name in cls.models):
+            names = cls.possible_anomalies(weaker) & OUTDATED_READ_KINDS
+            own_prices = [prices.get(kind, 1) for kind in own - names]  # none unless `model` is the stronger one
+            if own_prices and any(prices[kind] > min(own_prices) for kind in names & prices.keys()):
+                dearer.append(weaker)
+        return dearer
+
+    @classmethod
+    def charged_anomalies(cls, model: str, prices: Mapping[str, Decimal]) -> frozenset[AnomalyKind]:
+        """Return `possible_anomalies`, and the kinds that the model takes over from weaker ones."""
+        kinds = cls.possible_anomalies(model)
+        if cls.checked_as(model) in REAL_TIME_MODELS:
+            kinds |= cls.weaker_anomalies
+        for weaker in cls.dearer_models(model, prices):
+            kinds |= {kind for kind in cls.possible_anomalies(weaker) & OUTDATED_READ_KINDS if kind in prices}
+        return kinds
 
     @classmethod
     def noun(cls, f: str) -> str:
@@ -219,9 +244,10 @@ class Workload:
 
 
 def checker_for_model(
-    model: str, strict: OnlineChecker, sessions: SessionGuaranteeChecker, context: NodeContext
+    model: str, strict: OnlineChecker, sessions: SessionGuaranteeChecker | None, context: NodeContext
 ) -> OnlineChecker:
     """Return the checker for one of `OBJECT_MODELS`, given the object's real-time checker `strict`."""
-    if model in ("sessions", "eventual"):
-        return WeakConsistencyChecker(strict, sessions if model == "sessions" else None, context)
-    return strict
+    allows_stale = model not in REAL_TIME_MODELS
+    if sessions is None and not allows_stale:
+        return strict
+    return ObjectModelChecker(strict, None if model == "eventual" else sessions, context, allows_stale=allows_stale)

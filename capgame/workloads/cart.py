@@ -20,6 +20,7 @@ from capgame.sim.group import Arrival
 from capgame.values.sequential import CART_ADD, REMOVE, VIEW, Cart
 from capgame.workloads.base import (
     OBJECT_MODELS,
+    SESSION_ANOMALIES,
     ArgumentKind,
     Workload,
     WorkloadConfig,
@@ -46,6 +47,7 @@ class CartWorkload(Workload):
     final = VIEW
     models = OBJECT_MODELS
     anomalies = frozenset((AnomalyKind.LOST_ADD, AnomalyKind.DOUBLE_ADD, AnomalyKind.RESURRECTED_ITEM))
+    weaker_anomalies = SESSION_ANOMALIES
     words = WorkloadVocabulary(
         "cart",
         "workloads.cart-past",

@@ -17,6 +17,7 @@ from capgame.sim.group import Arrival
 from capgame.values.sequential import ADD, COUNTER_READ, Counter
 from capgame.workloads.base import (
     OBJECT_MODELS,
+    SESSION_ANOMALIES,
     ArgumentKind,
     Workload,
     WorkloadParameter,
@@ -38,6 +39,7 @@ class CounterWorkload(Workload):
     parameters = (WorkloadParameter("keys", "count", tr_lazy("workloads.counters"), "8"),)
     models = OBJECT_MODELS
     anomalies = frozenset((AnomalyKind.LOST_ADD, AnomalyKind.DOUBLE_ADD))
+    weaker_anomalies = SESSION_ANOMALIES
     words = WorkloadVocabulary("counter", "workloads.counter-past", held="workloads.counter-held", subject="count")
     sequential = Counter()
 

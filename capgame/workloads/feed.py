@@ -12,7 +12,7 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.final_state import FinalState
 from capgame.checkers.messages.phrases import NodeContext, no_context
-from capgame.checkers.online import OnlineChecker
+from capgame.checkers.online import FallbackChecker, OnlineChecker
 from capgame.i18n import tr_lazy
 from capgame.sim.group import Arrival
 from capgame.values.sequential import FEED_READ, POST, SET_ACL, Feed
@@ -42,6 +42,7 @@ class FeedWorkload(Workload):
     models = ("causal", "transactional-causal", "sessions", "eventual", "linearizable", "sequential")
     letter = "u"
     anomalies = RegisterWorkload.anomalies
+    weaker_anomalies = frozenset((AnomalyKind.LEAK,))
     words = WorkloadVocabulary(
         past="workloads.feed-past",
         harms={
@@ -87,7 +88,10 @@ class FeedWorkload(Workload):
 
         self._model = model
         self._checker = create_register_checker(model, context, plain=True)
-        return FeedChecker(self._checker, at_once=model == "transactional-causal")
+        checker = FeedChecker(self._checker, at_once=model == "transactional-causal")
+        if model == "linearizable":  # a slow read can leak, although each of its two registers is linearizable
+            return FallbackChecker(checker, FeedChecker(create_register_checker("causal", context)))
+        return checker
 
     def finish(self, ending: FinalState) -> list[Anomaly]:
         from capgame.checkers.registers.feeds import feed_history_as_registers, final_feeds_as_registers

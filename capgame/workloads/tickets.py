@@ -21,6 +21,7 @@ from capgame.sim.group import Arrival
 from capgame.values.sequential import CANCEL, LIST, RESERVE, Tickets
 from capgame.workloads.base import (
     OBJECT_MODELS,
+    SESSION_ANOMALIES,
     ArgumentKind,
     Workload,
     WorkloadConfig,
@@ -58,6 +59,7 @@ class TicketsWorkload(Workload):
     anomalies = frozenset(
         (AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT, AnomalyKind.RESURRECTED_ITEM, AnomalyKind.FALSE_DECLINE)
     )
+    weaker_anomalies = SESSION_ANOMALIES
     words = WorkloadVocabulary(
         "event",
         "workloads.tickets-past",
@@ -108,7 +110,8 @@ class TicketsWorkload(Workload):
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.reservations import tickets
 
-        strict = tickets.TicketsChecker(self.seats, context, stale_lists=model in ("sessions", "eventual"))
+        is_weak = model in ("sessions", "eventual")
+        strict = tickets.TicketsChecker(self.seats, context, stale_lists=is_weak, learns_from_stale=True)
         return checker_for_model(model, strict, SetSessionChecker(RESERVE, CANCEL), context)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:

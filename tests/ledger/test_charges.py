@@ -1,7 +1,6 @@
 """From answers and the ledger to charges, on a judge that is fed by hand."""
 
 from collections import Counter
-from dataclasses import replace
 
 import pytest
 
@@ -21,13 +20,14 @@ TICKETS = "tickets, seats: 2, reserve: 100%"
 def judged(workload, score, *steps):
     """Each step is (node, operation, value), and takes 0.4 s. A fourth item is the reason why it failed.
 
-    Both budgets are 5 if the promises are 80%.
+    The key is `k`, unless the operation names another, as in "read j". Both budgets are 5 if the promises are 80%.
     """
     judge = Session(configure_run(make_level(workload, "raft", score=f"correctness: 80%, {score}", rate=0))).judge
     judge.meters.tally.uptime.offered = judge.meters.tally.truth.offered = 25
-    for number, (node, f, value, *why) in enumerate(steps, 1):
-        argument = None if f in ("read", "balance", "list") else value
-        op = Operation(number, number, "a", f, "k", argument, judge.timeline.now, -1, deadline_us=500_000)
+    for number, (node, operation, value, *why) in enumerate(steps, 1):
+        f, _, key = operation.partition(" ")
+        argument = None if f in ("read", "balance", "list", "view") else value
+        op = Operation(number, number, "a", f, key or "k", argument, judge.timeline.now, -1, deadline_us=500_000)
         judge.invoke(op)
         judge.timeline.now += 400_000
         judge.complete(op, FAIL if why else OK, Ok(value, node), "".join(why))
@@ -36,23 +36,6 @@ def judged(workload, score, *steps):
 
 def charges(judge):
     return [(item.anomaly.kind, item.anomaly.operations[0], item.price, item.refunded) for item in judge.charges]
-
-
-def test_reads_that_only_showed_a_lost_write_are_waived_and_others_stand():
-    steps = ("n1", "write", 1), ("n2", "read", 0), ("n1", "write", 2), ("n2", "read", 1)
-    judge = judged("register", "prices: {stale-read: 2, lost-write: 7}", *steps)
-    judge.settle({"k": {"n2": 1}}, ())
-    assert charges(judge) == [("stale-read", 2, 2, False), ("stale-read", 4, 0, True), ("lost-write", 3, 7, False)]
-    totals = judge.meters.totals()
-    assert (judge.meters.tally.truth.spent, totals.wrong, totals.waived, len(judge.standing_charges)) == (9, 3, 1, 2)
-
-
-@pytest.mark.parametrize(("price", "waived"), [(1, 0), (2, 1), (5, 2), (6, 3)])
-def test_reads_that_missed_a_diverged_write_are_waived_up_to_its_price(price, waived):
-    steps = [("n1", "write", 1), *[("n2", "read", 0)] * 4]
-    judge = judged("register", f"prices: {{stale-read: 2, diverged-write: {price}}}", *steps)
-    judge.settle({"k": {"n1": 1, "n2": 0}}, ())
-    assert [item.refunded for item in judge.charges] == [True] * waived + [False] * (5 - waived)
 
 
 def test_the_disks_of_a_silent_key_need_not_agree():
@@ -93,21 +76,6 @@ def test_only_a_missing_payment_breaks_no_lost_writes(f, final, kept):
     judge = judged(BANK, "contracts: [no-lost-writes, money-conserved, no-split-brain]", ("n1", f, 7))
     judge.settle({"k": {"n1": final}}, ())
     assert judge.meters.tally.contracts == {"no-lost-writes": kept, "money-conserved": False, "no-split-brain": True}
-
-
-@pytest.mark.parametrize(
-    ("score", "steps", "is_lost"),
-    [
-        ("", [("n1", "reserve", 9, "busy")] * 5, False),
-        ("", [("n1", "reserve", 9, "busy")] * 6, True),
-        ("contracts: [no-oversell]", [("n1", "reserve", 3)], True),
-        ("prices: {oversold: 6}", [("n1", "reserve", 3)], True),
-        ("prices: {oversold: 5}", [("n1", "reserve", 3), ("n2", "list", ())], False),
-        ("prices: {stale-read: 9}", [("n2", "list", ())], False),
-    ],
-)
-def test_a_shift_is_lost_early_only_by_what_cannot_be_waived(score, steps, is_lost):
-    assert judged(TICKETS, score, ("n1", "reserve", 1), ("n1", "reserve", 2), *steps).is_lost == is_lost
 
 
 def test_nothing_reads_as_zero_and_a_value_of_the_wrong_type_is_a_phantom():
@@ -151,11 +119,3 @@ def test_a_diverged_payment_costs_and_breaks_what_its_loss_would(f, ahead, price
     judge.settle({"k": {"n1": ahead, "n2": 100}}, ())
     assert charges(judge) == [("diverged-write", 1, price, False)]
     assert judge.meters.tally.contracts == {"money-conserved": False}
-
-
-def test_a_read_with_two_diverged_writes_as_evidence_is_waived_once():
-    judge = judged("register", "prices: {diverged-write: 5}", ("n1", "write", 1), ("n1", "write", 2), ("n2", "read", 1))
-    (stale,) = judge.charges
-    judge.charges[0] = replace(stale, anomaly=replace(stale.anomaly, operations=(3, 2, 1)))
-    judge.settle({"k": {"n1": 2, "n3": 0}}, ())
-    assert (judge.meters.tally.truth.spent, judge.meters.totals().waived) == (10, 1)

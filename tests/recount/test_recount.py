@@ -114,16 +114,18 @@ def test_the_same_harm_done_again_is_charged_again(harm, workload, key, steps):
     ],
 )
 @pytest.mark.slow
-def test_reading_a_lost_update_for_longer_costs_no_more(workload, key, update, read, model):
+def test_a_lost_update_and_the_reads_that_missed_it_cost_the_dearer_of_the_two(workload, key, update, read, model):
     def cost(reads):
         faults = ["{at: 500ms, for: 1s, cut: n1 | n2 n3}", "{at: 1200ms, crash: n1, disk: wipe}"]
         requests = [*scripted([f"n1 {update}"], 1000, key), *scripted([f"n2 {read}"] * reads, 6000, key)]
+        prices = ", ".join(f"{kind}: 7" for kind in ("lost-write", "lost-add", "lost-seat", "money-lost", "money-made"))
+        score = f"model: {model}, prices: {{{prices}}}"
         level = make_level(
-            workload, "primary-backup", score=f"model: {model}", faults=faults, requests=requests, rate=0, seconds=18
+            workload, "primary-backup", score=score, faults=faults, requests=requests, rate=0, seconds=18
         )
         return run_level(level, moves=["2s promote n2"]).result.truth.spent
 
-    assert cost(2) == cost(20) == 1
+    assert (cost(2), cost(20)) == (7, 7 if model == "eventual" else 20)
 
 
 @pytest.mark.parametrize("model", ["linearizable", "eventual"])

@@ -169,14 +169,14 @@ score: {uptime: 50%, correctness: 90%}
     ],
     ids=["overspent", "one star", "before the move"],
 )
-def test_stars_are_open_while_the_final_check_may_waive_reads(text, second, move):
+def test_reads_that_the_final_check_waives_leave_no_star_open(text, second, move):
     level = load_text(text)
-    view = build_shift_view(session_at(level, second, move))
-    assert view.stars < run_level(level, moves=[move]).result.stars <= view.most_stars
-    assert view.stars or view.savable
+    view, result = build_shift_view(session_at(level, second, move)), run_level(level, moves=[move]).result
+    assert result.waived
+    assert (result.stars, view.most_stars, view.savable) == (view.stars, view.stars, False)
 
 
-def test_stale_reads_that_nothing_can_waive_lose_the_shift():
+def test_stale_reads_lose_the_shift_at_once():
     view = build_shift_view(session_at(load_text(NIGHT.replace("[route]", "[reads]")), 18, "1s reads n3 stale"))
     assert (view.most_stars, view.savable) == (0, False)
 

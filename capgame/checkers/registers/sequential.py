@@ -19,15 +19,18 @@ That is too expensive during a run. `SequentialChecker` reports causal violation
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Collection, Iterator, Sequence
 from itertools import pairwise
 from typing import Any
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
-from capgame.checkers.budget import BudgetExhausted, CheckBudget
+from capgame.checkers.budget import BudgetExhausted, CheckBudget, unlimited_budget
 from capgame.checkers.events import group_by_key
 from capgame.checkers.messages import phrases, register_anomalies
+from capgame.checkers.online import replay_anomalies
 from capgame.checkers.registers import causal_convergence, linearizable, search_spec
+from capgame.checkers.registers.cas import CasRegisterChecker
 from capgame.checkers.registers.causal import CausalChecker
 from capgame.checkers.registers.interleaving import InterleavingSearch
 from capgame.checkers.registers.phantoms import find_phantoms
@@ -93,9 +96,15 @@ def sequential_final_anomalies(
     budget: CheckBudget,
     context: phrases.NodeContext = phrases.no_context,
 ) -> list[Anomaly]:
-    """Return the anomalies other than those already `charged` online, as far as the budget allows."""
+    """Return the anomalies other than those already `charged` online, as far as the budget allows.
+
+    The history is sequential without the answers that are not linearizable, so only those are blamed. Otherwise one
+    stale read that is let pass could put every later, correct read in the wrong.
+    """
     anomalies: list[Anomaly] = []
-    _collect_anomalies(operations, INITIAL_VALUE, set(charged), anomalies, budget, context)
+    real_time = replay_anomalies(CasRegisterChecker(), operations, unlimited_budget())
+    suspects = {anomaly.operations[0] for anomaly in real_time}
+    _collect_anomalies(operations, INITIAL_VALUE, set(charged), anomalies, budget, context, suspects)
     return anomalies
 
 
@@ -124,6 +133,7 @@ def _collect_anomalies(
     anomalies: list[Anomaly],
     budget: CheckBudget,
     context: phrases.NodeContext,
+    suspects: Collection[int] = (),
 ) -> Verdict:
     """Blame and exclude operations until an order exists or the budget runs out. Return the last verdict."""
     while True:
@@ -131,7 +141,8 @@ def _collect_anomalies(
         verdict = find_interleaving(kept, initial, budget)
         if verdict is not Verdict.INVALID:
             return verdict
-        blamed = _first_impossible_operation(kept, initial, budget)
+        blamed = _first_impossible_suspect(kept, suspects, initial, budget)
+        blamed = blamed or _first_impossible_operation(kept, initial, budget)
         message = register_anomalies.no_interleaving_message(blamed, context)
         anomalies.append(make_anomaly(AnomalyKind.STALE_READ, message, blamed))
         excluded.add(blamed.id)
@@ -144,6 +155,20 @@ def _without_excluded(operations: Sequence[Operation], excluded: Collection[int]
             yield op
         elif op.f not in READ_OPERATIONS:
             yield with_unknown_outcome(op)
+
+
+def _first_impossible_suspect(
+    operations: Sequence[Operation], suspects: Collection[int], initial: Any, budget: CheckBudget
+) -> Operation | None:
+    """Return the first suspect that leaves no order, even without the later ones; None if the others leave none."""
+    candidates = [op for op in {op.id: op for op in operations}.values() if op.id in suspects and _has_response(op)]
+
+    def is_impossible(count: int) -> bool:
+        kept = list(_without_excluded(operations, {op.id for op in candidates[count:]}))
+        return find_interleaving(kept, initial, budget) is Verdict.INVALID
+
+    count = bisect_left(range(len(candidates)), True, key=is_impossible)
+    return candidates[count - 1] if count else None
 
 
 def _first_impossible_operation(operations: Sequence[Operation], initial: Any, budget: CheckBudget) -> Operation:

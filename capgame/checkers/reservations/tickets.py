@@ -74,7 +74,8 @@ class BoxOfficeState:
 class TicketsChecker:
     """An online checker for box offices with `seats` seats per event.
 
-    With `stale_lists`, a list may be out of date, which is much cheaper to check.
+    With `stale_lists`, a list may be out of date, which is much cheaper to check. Its tickets are still known to
+    be reserved from then on. With `learns_from_stale`, that also holds for a list that is blamed as stale.
     """
 
     def __init__(
@@ -84,8 +85,9 @@ class TicketsChecker:
         budget: CheckBudget | None = None,
         *,
         stale_lists: bool = False,
+        learns_from_stale: bool = False,
     ) -> None:
-        self._stale_lists = stale_lists
+        self._stale_lists, self._learns_from_stale = stale_lists, learns_from_stale
         self.unjudged: dict[str, str] = {}
         self._limit = seats
         self._context = context
@@ -249,6 +251,8 @@ class TicketsChecker:
             return self._anomaly(AnomalyKind.OVERSOLD, message, op)
         observe = event.shelf.observe_stale_view if self._stale_lists else event.shelf.observe_view
         violation = observe(op, shown)
+        if violation and self._learns_from_stale and violation.kind is not ViolationKind.PHANTOM:
+            event.shelf.observe_stale_view(op, shown)
         return self._violation_anomaly(violation, op.ended) if violation else None
 
     def _violation_anomaly(self, violation: ElementViolation | None, at: int | None) -> Anomaly:

@@ -31,7 +31,7 @@ class ProjectedLoss:
     f: str  # the acknowledged operation
     nodes: tuple[str, ...]  # the nodes that acknowledged it
     count: int
-    price: Decimal  # the total for the group
+    price: Decimal  # what the group would add to the charges
     is_certain: bool = False  # the updates are gone already, and no move of the level brings them back
 
 
@@ -45,7 +45,7 @@ class ProductProjection:
     losses: tuple[ProjectedLoss, ...]
     spent: tuple[Decimal, Decimal] | None = None  # uptime and truth spent when the projection was made
     recovery: Recovery | None = None  # None unless it would help
-    waives: bool = False  # the final check would take back some of the charges so far
+    waives: bool = False  # whether the final check would waive any read; released for scripts
 
     def recovered(self) -> ProductProjection:
         """Return the costs after the `recovery`."""
@@ -126,7 +126,7 @@ def _project_product(
     new_charges = judge.charges[charge_count:]
     blamed = {charge.anomaly.operations for charge in new_charges}
     at_risk = [Charge(anomaly, ZERO) for anomaly in hinted if anomaly.operations not in blamed]
-    charged = max(ZERO, DECIMAL_CONTEXT.subtract(tally.truth.spent, before.truth.spent))
+    charged = DECIMAL_CONTEXT.subtract(tally.truth.spent, before.truth.spent)
     broken = tuple(name for name, kept in before.contracts.items() if kept and not tally.contracts[name])
     estimates = (estimate_recovery(judge, new_charges, verbs) for verbs in recoveries)
     best = min(estimates, key=lambda recovery: (len(recovery.broken), recovery.charged))

@@ -128,7 +128,7 @@ class WrongAnswer:
     operations: tuple[int, ...]
     nodes: tuple[str, ...]
     sentence: str
-    refunded: bool = field(default=False, kw_only=True)  # waived: a read that only showed a lost or doubled update
+    refunded: bool = field(default=False, kw_only=True)  # waived: a read that an update's own price covers
 
 
 @wire("OneSecond", "second offered in_time late refused unanswered wrong waived")

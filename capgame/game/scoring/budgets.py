@@ -3,8 +3,7 @@
 1. Each budget is (1 - SLO) x V, where V is the total weight of the operations that the seed offers. Only a request that
    is made by hand adds to V during a shift.
 2. With s = spent / budget, each SLO earns 1000 x 2^-s points. The score is their harmonic mean, 2000 / (2^s_uptime +
-   2^s_truth). During a shift both budgets only drain. The final check then adds its own charges, and waives the reads
-   that only showed a lost or doubled update (`judge.py`), so the final score can be above or below the last live one.
+   2^s_truth). Both budgets only drain: the final check waives no more than it adds (`waiver.py`).
 3. A run is won if it exceeds neither budget and breaks no contract. A lost run scores at most 499.
 
 Two budgets that are exactly used up give 500, so the cap only affects runs in which one good SLO would hide a bad one.

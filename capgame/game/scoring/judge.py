@@ -4,8 +4,8 @@
 2. An operation costs the price of its dearest anomaly (1 if the level lists none). An update's loss is always listed,
    so that every count agrees with the ledger. Its cheaper anomalies are then listed at a price of 0.
 3. During the shift, verdicts depend only on the history. The final charges are those of the ledger (`game/ledger`).
-4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. A lost or doubled
-   update costs its full price, and the final check waives the reads that only showed it.
+4. One harm is charged once. A wrong total that a read has revealed is not charged again at the end. The price of a
+   lost, doubled or diverged update also covers the reads that showed it (`waiver.py`).
 5. The operator's refunds are checked like other operations, but are not traffic. A refund and a missing seat are no
    wrong answers, so their prices come on top of any other.
 """
@@ -13,17 +13,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Container, Mapping, Sequence
+from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
-from functools import partial
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import CONTRACTS, DATA_LOSS_KINDS, NO_LOST_WRITES
 from capgame.checkers.events import had_no_effect
-from capgame.checkers.final_state import FinalState, FinalValues, Promotions, is_disagreement
+from capgame.checkers.final_state import FinalState, FinalValues, Promotions
 from capgame.checkers.messages import phrases, timed_text
-from capgame.checkers.online import CombinedChecker, OnlineChecker
+from capgame.checkers.online import OnlineChecker
 from capgame.checkers.split_brain import SplitBrainChecker
 from capgame.game.events import AnomalyCharged, EventLog, RequestFailed
 from capgame.game.ledger.entries import NO_REPORT, Ledger, StrategyReport
@@ -32,14 +31,16 @@ from capgame.game.ledger.records import ClusterRecords, Copies, build_records
 from capgame.game.ledger.seats import allows_overbooking, refund_anomaly
 from capgame.game.scoring.budgets import DECIMAL_CONTEXT, ZERO, lookup_amount
 from capgame.game.scoring.meters import Meters
+from capgame.game.scoring.models import create_checker
 from capgame.game.scoring.refusals import is_stale_token
+from capgame.game.scoring.waiver import HarmedUpdate, find_waivers
 from capgame.history.events import History
 from capgame.history.operation import FAIL, OK, Completion, Operation
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.requests import Ok
 from capgame.sim.timeline import Timeline
 from capgame.values.sequential import CONDITIONAL_UPDATES, READ, READ_OPERATIONS
-from capgame.workloads.base import SESSION_ANOMALIES, Workload
+from capgame.workloads.base import OUTDATED_READ_KINDS, Workload
 
 STALE_TOKEN_LOG_INTERVAL_US = 5_000_000  # log at most one stale-token refusal per group in this period
 # Anomalies in which acknowledged data is on no replica. Unlike `DATA_LOSS_KINDS`, this excludes diverged replicas.
@@ -51,7 +52,6 @@ LASTING_KINDS = (
     AnomalyKind.DOUBLE_ADD,
     AnomalyKind.RESURRECTED_ITEM,
 )
-OUTDATED_READ_KINDS = SESSION_ANOMALIES | {AnomalyKind.STALE_READ}
 
 OVERDRAFT_UNIT = 100  # an overdraft is charged once per this amount, rounded up
 
@@ -62,8 +62,8 @@ class Charge:
 
     anomaly: Anomaly
     price: Decimal
-    refunded: bool = False  # waived: a read that only showed a lost or doubled update; its price is 0
-    replaces: Decimal = ZERO  # the price of the operation's earlier charge, which fell to 0 for this one
+    refunded: bool = False  # waived: a read that the price of a lost, doubled or diverged update covers; its price is 0
+    replaces: Decimal = ZERO  # what fell away for this one: the operation's earlier charge, and any waived reads
 
 
 @dataclass(slots=True)
@@ -90,12 +90,8 @@ class Judge:
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        workload, leak = self.workload, AnomalyKind.LEAK
-        unchecked = workload.anomalies - workload.possible_anomalies(self.model)
-        needs_causal = "no-leaks" in self.meters.tally.contracts and leak in unchecked
-        causal = workload.referee("causal", self.explain) if needs_causal else None
-        checker = workload.referee(self.model, self.explain)  # last, because the workload remembers the model
-        self._checker = checker if causal is None else CombinedChecker(checker, causal, leak)
+        contracts = self.meters.tally.contracts
+        self._checker = create_checker(self.workload, self.model, self.prices, contracts, self.explain)
 
     @property
     def free_declines(self) -> list[Anomaly]:
@@ -106,18 +102,6 @@ class Judge:
     def standing_charges(self) -> list[Charge]:
         """The charges that were not waived. Every count of wrong answers that a player sees is of these."""
         return [charge for charge in self.charges if not charge.refunded]
-
-    @property
-    def is_lost(self) -> bool:
-        """Whether the run is lost even if the final check waives every outdated read."""
-        tally = self.meters.tally
-        if not (tally.uptime.kept and all(tally.contracts.values())):
-            return True
-        return not tally.truth.kept and self.unwaivable_cost > tally.truth.size
-
-    @property
-    def unwaivable_cost(self) -> Decimal:
-        return sum((charge.price for charge in self.charges if charge.anomaly.kind not in OUTDATED_READ_KINDS), ZERO)
 
     @property
     def counts_seats(self) -> bool:
@@ -277,7 +261,7 @@ class Judge:
         records = build_records(reader, operations, Copies(reader.split(finals)), promotions)
         losses = [anomaly for anomaly in self.workload.finish(run) if anomaly.kind in DATA_LOSS_KINDS]
         self.ledger = close_ledger(reader, run, records, lambda _: losses)
-        self._charge_ledger(run, LASTING_KINDS)
+        self._charge_ledger()
 
     def settle(
         self,
@@ -317,13 +301,10 @@ class Judge:
             refunds=self.ticket_refunds,
             counts_seats=self.counts_seats,
         )
-        self._charge_ledger(run._replace(finals=self.ledger.finals), (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE))
+        self._charge_ledger()
 
-    def _charge_ledger(self, final_state: FinalState, lasting: Container[AnomalyKind]) -> None:
-        """Charge the ledger's anomalies, and waive the reads that only showed those of the `lasting` kinds."""
-        anomalies = self.ledger.anomalies
-        losses = [anomaly for anomaly in anomalies if anomaly.kind in lasting and not is_disagreement(anomaly)]
-        self._waive_aftereffects(final_state, losses)
+    def _charge_ledger(self) -> None:
+        """Charge the ledger's anomalies, and waive the reads that those charges cover."""
         earlier = len(self.charges)
         revealed = Counter(
             (charge.anomaly.key, charge.anomaly.kind)
@@ -331,7 +312,7 @@ class Judge:
             if charge.anomaly.kind in (*LASTING_KINDS, AnomalyKind.OVERSOLD)
             and self._parent_operation(charge.anomaly.operations[0]).f in READ_OPERATIONS
         )
-        for anomaly in anomalies:
+        for anomaly in self.ledger.anomalies:
             if revealed[anomaly.key, anomaly.kind]:
                 revealed[anomaly.key, anomaly.kind] -= 1
                 self._break_contracts(anomaly)
@@ -339,45 +320,40 @@ class Judge:
                 self._charge_on_top(anomaly)
             else:
                 self._charge(anomaly, self._price(anomaly))
-        self._waive_reads_of_diverged_writes(self.charges[earlier:])
+        self._waive_reads(range(earlier, len(self.charges)))
 
-    def _waive_aftereffects(self, final_state: FinalState, anomalies: Sequence[Anomaly]) -> None:
-        """Waive the reads that were wrong only because an update was lost or doubled."""
-        losses: dict[str, list[Anomaly]] = {}
-        for anomaly in anomalies:
-            losses.setdefault(anomaly.key, []).append(anomaly)
-        reads: dict[str, dict[int, Anomaly]] = {}  # by key, then by index in `charges`
-        for index, charge in enumerate(self.charges):
-            if charge.anomaly.key in losses and charge.anomaly.kind in OUTDATED_READ_KINDS and not charge.refunded:
-                reads.setdefault(charge.anomaly.key, {})[index] = charge.anomaly
-        reader, create_checker = self.workload.reader, partial(self.workload.referee, self.model)
-        for key, stale in reads.items():
-            if final_state.finals.get(key) == {}:
-                continue  # nobody answered, so no final value explains a read
-            explained = reader.explained_reads(final_state, losses[key], list(stale.values()), create_checker)
-            for index, anomaly in stale.items():
-                if anomaly.operations[0] in explained:
-                    self._waive(index)
+    def _waive_reads(self, added: range) -> None:
+        """Waive reads against the charges at the indexes `added`."""
+        reads = {
+            charge.anomaly.operations[0]: index
+            for index, charge in enumerate(self.charges)
+            if charge.price and charge.anomaly.kind in OUTDATED_READ_KINDS
+        }
+        harmed = {index: update for index in added if reads and (update := self._harmed_update(self.charges[index]))}
+        if not harmed:
+            return
+        prices = {op_id: self.charges[index].price for op_id, index in reads.items()}
+        for op_id, index, amount in find_waivers(self.workload.reader, self.history.operations, prices, harmed):
+            read, loss = self.charges[reads[op_id]], self.charges[index]
+            self.charges[index] = replace(loss, replaces=DECIMAL_CONTEXT.add(loss.replaces, amount))
+            rest = DECIMAL_CONTEXT.subtract(read.price, amount)
+            self.charges[reads[op_id]] = replace(read, price=rest or ZERO, refunded=not rest)
+            self.meters.waive(self._parent_operation(op_id), amount, is_whole=not rest)
 
-    def _waive_reads_of_diverged_writes(self, final_charges: Sequence[Charge]) -> None:
-        """Waive the reads that missed a diverged write, up to its price. A replica had it: the rest were stale."""
-        diverged = (charge for charge in final_charges if charge.anomaly.kind is AnomalyKind.DIVERGED_WRITE)
-        credit = {charge.anomaly.operations[0]: charge.price for charge in diverged}
-        for index, charge in enumerate(self.charges if credit else ()):
-            if charge.anomaly.kind not in (*OUTDATED_READ_KINDS, AnomalyKind.NEW_OLD_INVERSION):
-                continue
-            if charge.anomaly.operations[0] in self.ledger.missing:
-                continue  # a stale compare-and-set, whose charge also covers its own loss
-            for write in charge.anomaly.operations[1:]:
-                if ZERO < charge.price <= credit.get(write, ZERO):
-                    credit[write] = DECIMAL_CONTEXT.subtract(credit[write], charge.price)
-                    self._waive(index)
-                    break
-
-    def _waive(self, index: int) -> None:
-        charge = self.charges[index]
-        self.charges[index] = Charge(charge.anomaly, ZERO, refunded=True)
-        self.meters.waive(self._parent_operation(charge.anomaly.operations[0]), charge.price)
+    def _harmed_update(self, charge: Charge) -> HarmedUpdate | None:
+        """Return the lost, doubled or diverged update for which a final charge adds something, or else None."""
+        anomaly, reader = charge.anomaly, self.workload.reader
+        update = self._parent_operation(anomaly.operations[0])
+        if anomaly.kind not in (*LASTING_KINDS, AnomalyKind.DIVERGED_WRITE) or update.f in READ_OPERATIONS:
+            return None
+        amount = DECIMAL_CONTEXT.subtract(charge.price, charge.replaces)
+        if self.counts_seats and self._loss_kind(anomaly) is AnomalyKind.LOST_SEAT:
+            # Discarding a sale can save that price for another buyer, so it may not really be added.
+            amount = DECIMAL_CONTEXT.subtract(amount, self.prices[AnomalyKind.NO_SEAT])
+        keys = reader.spec.keys(update.f, update.key, update.value)
+        is_doubled = anomaly.kind not in DATA_LOSS_KINDS and not reader.is_missing(anomaly, update)
+        key = anomaly.key if anomaly.key in keys else keys[0]
+        return HarmedUpdate(update, key, is_doubled, amount) if amount > 0 else None
 
     def _price(self, anomaly: Anomaly) -> Decimal:
         kind = anomaly.kind

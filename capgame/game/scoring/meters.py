@@ -115,9 +115,9 @@ class Meters:
         self._row(op).wrong += 1
         self.tally.truth.spend(price)
 
-    def waive(self, op: Operation, price: Decimal) -> None:
-        """Take a charge back."""
-        self._row(op).waived += 1
+    def waive(self, op: Operation, price: Decimal, *, is_whole: bool = True) -> None:
+        """Take a charge back, or a part of it."""
+        self._row(op).waived += is_whole
         self.tally.truth.refund(price)
 
     def is_open(self, op: Operation) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from decimal import Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
@@ -116,7 +117,8 @@ def _has_locks(level: Level) -> bool:
 
 def possible_anomalies(product: Product | Level) -> frozenset[AnomalyKind]:
     """Return the kinds of wrong answer that a run of the product can have, with any offer."""
-    possible = WORKLOADS[product.workload.kind].possible_anomalies(product.score.model)
+    prices = {kind: Decimal(price) for kind, price in product.score.prices}
+    possible = WORKLOADS[product.workload.kind].charged_anomalies(product.score.model, prices)
     if any(not STRATEGIES[offer.strategy].leaderless for offer in product.offers):
         possible |= {AnomalyKind.SPLIT_BRAIN}
     if product.workload.kind == VERBS[MoveKind.REFUND].workload:

@@ -12,10 +12,8 @@ from dataclasses import dataclass, replace
 from capgame.game.recovery import RecoveryVerbs
 from capgame.game.results.projection import ProjectedLoss, RunProjection
 from capgame.game.scoring.budgets import ErrorBudget, Tally, truth_budget_unit
-from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr, tr_term
-from capgame.levels.nights import with_all_causes
 from capgame.views.shift.budget_usage import correctness_usage, uptime_usage
 from capgame.views.shift.view import BudgetUsage, BudgetView, ProductView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -37,7 +35,6 @@ class BudgetStatus:
     as_of_us: int
     tallies: tuple[Tally, ...]
     live: tuple[Tally, ...]  # without the projected losses
-    lenient: tuple[Tally, ...]  # also without the reads that the final check may waive
     losses: tuple[tuple[ProjectedLoss, ...], ...]  # the projected losses, by product
     recovery: RecoveryVerbs = ()  # the moves that `tallies` assume
     unsaved: int = 0  # the updates that those moves would not save
@@ -45,13 +42,12 @@ class BudgetStatus:
     @property
     def is_savable(self) -> bool:
         """Whether the shift would be lost if it ended now, but that is not final."""
-        return all(tally.holds for tally in self.lenient) and not all(tally.holds for tally in self.tallies)
+        return all(tally.holds for tally in self.live) and not all(tally.holds for tally in self.tallies)
 
     @property
     def at_best(self) -> tuple[Tally, ...]:
         """The budgets if whatever is only projected goes the player's way."""
-        is_open = self._has_open_losses or self.is_savable or self.lenient != self.live
-        return self.lenient if is_open else self.tallies
+        return self.live if self._has_open_losses or self.is_savable else self.tallies
 
     @property
     def _has_open_losses(self) -> bool:
@@ -70,45 +66,14 @@ def budget_status(session: Session, projected: ProjectionLookup) -> BudgetStatus
     live = tuple(service.judge.meters.tally for service in session.services)
     at, live = session.delayed_tallies.known(session.now) if is_delayed else (session.now, live)
     projection = None if visibility.out_of_sight else _stable_projection(session, projected, at)
-    lenient = tuple(_after_waivers(session, index, tally, projection) for index, tally in enumerate(live))
     # A projection ends all faults, which can itself cause a loss. In fog the current projection can rule that out.
     if projection is None or (is_delayed and _has_losses(projection) and not _has_losses(projected(session.now))):
-        return BudgetStatus(at, live, live, lenient, tuple(() for _ in live))
+        return BudgetStatus(at, live, live, tuple(() for _ in live))
     tallies = tuple(product.recovered().on(tally) for product, tally in zip(projection.products, live, strict=True))
     recoveries = [product.recovery for product in projection.products if product.recovery]
     verbs = tuple({verb: None for recovery in recoveries for verb in recovery.verbs})
     losses = tuple(product.losses for product in projection.products)
-    return BudgetStatus(at, tallies, live, lenient, losses, verbs, sum(recovery.unsaved for recovery in recoveries))
-
-
-def _after_waivers(session: Session, product: int, tally: Tally, projection: RunProjection | None) -> Tally:
-    """Return the tally without its outdated reads, if the updates that they missed are gone or may yet be."""
-    service = session.services[product]
-    is_shared = sum(other.judge.meters.tally is service.judge.meters.tally for other in session.services) > 1  # a week
-    if session.over or is_shared or (cost := service.judge.unwaivable_cost) >= tally.truth.spent:
-        return tally
-    if (
-        (projection and projection.products[product].waives)
-        or _may_discard(session, service)
-        or _lacks_updates(service)
-    ):
-        return replace(tally, truth=replace(tally.truth, spent=cost))
-    return tally
-
-
-def _lacks_updates(service: Service) -> bool:
-    totals = service.live_ledger().totals
-    return bool(totals.lost or totals.waiting)
-
-
-def _may_discard(session: Session, service: Service) -> bool:
-    """Return whether a move, a failover or some night's fault could discard updates that a fault is holding back."""
-    strategy = service.config.strategy
-    return (bool(session.nemesis.active) or VisibilityFilter(session).hides_reasons) and (
-        any(verb.irreversible for verb in session.legal_moves.verbs)
-        or (strategy.has_primary() and bool(strategy.failover_scope(service.cluster.knobs)))
-        or any(fault.wipes_disk for fault in with_all_causes(session.level).faults)
-    )
+    return BudgetStatus(at, tallies, live, losses, verbs, sum(recovery.unsaved for recovery in recoveries))
 
 
 def _stable_projection(session: Session, projected: ProjectionLookup, at: int) -> RunProjection | None:

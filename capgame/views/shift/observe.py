@@ -290,7 +290,7 @@ def _loss(session: Session, status: BudgetStatus) -> ShiftLost | None:
     if projected.holds:
         return None
     what = _exceeded(projected if charged.holds else charged)
-    return ShiftLost(session.service.name, session.now, what, projected=status.lenient[session.shown].holds)
+    return ShiftLost(session.service.name, session.now, what, projected=charged.holds)
 
 
 def _exceeded(tally: Tally) -> str:

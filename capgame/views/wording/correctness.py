@@ -78,9 +78,10 @@ class CorrectnessUsage:
 def expected_prices(level: Level) -> dict[str, Decimal]:
     """Return the prices of the harms that a level is about, highest first, without those that a contract forbids."""
     workload = WORKLOADS[level.workload.kind]
-    possible = {*workload.possible_anomalies(level.score.model), *KINDS_THAT_LEVELS_ADD}
+    listed = parse_amounts(level.score.prices)
+    possible = {*workload.charged_anomalies(level.score.model, listed), *KINDS_THAT_LEVELS_ADD}
     possible -= {kind for name in level.score.contracts for kind in CONTRACTS[name]}
-    prices = {kind: price for kind, price in parse_amounts(level.score.prices).items() if kind in possible}
+    prices = {kind: price for kind, price in listed.items() if kind in possible}
     if all(price in (ZERO, ONE) for price in prices.values()):
         return {ANY_KIND: ONE}
     if charges_stale_reads(level):

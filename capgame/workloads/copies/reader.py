@@ -5,23 +5,24 @@ Keys here are the stored ones, as in `SequentialSpec.keys`. They differ from the
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence, Set
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence, Set
 from dataclasses import replace
 from enum import Enum
+from functools import cache
 from typing import ClassVar, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.contracts import DATA_LOSS_KINDS
-from capgame.checkers.events import group_by_key, took_effect
+from capgame.checkers.events import group_by_key, precedes, took_effect
 from capgame.checkers.final_state import FinalState, FinalValues
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.timed_text import tr
-from capgame.checkers.online import OnlineChecker
 from capgame.history.operation import Operation
 from capgame.values.sequential import READ_OPERATIONS, Lock, SequentialSpec, State
 
 UpdatesByKey = Mapping[str, Sequence[Operation]]  # in order of invocation, whatever their outcome
 IdsByKey = Mapping[str, Set[int]]
+ShownValues = Sequence[tuple[Operation, State]]  # a key's answered reads, in order of invocation, with their values
 
 
 class UpdateReport(NamedTuple):
@@ -42,6 +43,16 @@ class Gaps(NamedTuple):
 
 
 NO_GAPS = Gaps()
+
+
+class ReadErrors(NamedTuple):
+    """The ids of the updates that a read may be wrong about."""
+
+    missing: Container[int] = ()
+    doubled: Container[int] = ()
+
+
+ErrorFinder = Callable[[Operation, State], ReadErrors]  # takes a read, and what it shows of the key
 
 
 class Limit(NamedTuple):
@@ -147,20 +158,26 @@ class CopyReader:
         keys = {op_id: key for key, ids in lost.items() for op_id in sorted(ids) if op_id not in blamed}
         return [*proven, *(self.loss_anomaly(ending.operations[op_id - 1], keys[op_id], ending) for op_id in keys)]
 
-    def explained_reads(
-        self,
-        ending: FinalState,
-        losses: Sequence[Anomaly],
-        reads: Sequence[Anomaly],
-        create_checker: Callable[[], OnlineChecker],
-    ) -> set[int]:
-        """Return the ids of one key's stale `reads` that only showed its `losses`, which may be doubled updates too.
+    def lasting_errors(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> ErrorFinder:
+        """Return a function that finds the updates whose loss or repetition one of the key's `reads` shows.
 
-        While the run lasts, such a read looks the same as one from a replica that lags.
+        It finds none for a read that also missed an update which its replica showed later: that replica lagged. By
+        default, `gaps` and the replica's last read decide that.
         """
-        lost = {loss.operations[0] for loss in losses}
-        missed = (ending.operations[read.operations[0] - 1] for read in reads if lost & {*read.operations[1:]})
-        return {read.id for read in missed if read.value in ending.finals.get(read.key, {}).values()}
+        last = {read.node: value for read, value in reads}
+        acknowledged = {op.id: op for op in updates if took_effect(op)}
+        lacks = cache(lambda value: self.gaps(key, updates, value, None).missing)
+
+        def errors_of(read: Operation, value: State) -> ReadErrors:
+            missed = {op_id for op_id in lacks(value) if precedes(acknowledged[op_id], read)}
+            gained = [acknowledged[op_id] for op_id in missed - lacks(last[read.node])]
+            return ReadErrors() if self.has_received(gained, updates, last[read.node]) else ReadErrors(missed)
+
+        return errors_of
+
+    def has_received(self, gained: Sequence[Operation], updates: Sequence[Operation], value: State) -> bool:
+        """Return whether a copy with this value has received any of `gained`, the updates that it no longer lacks."""
+        return bool(gained)
 
     def loss_kind(self, update: Operation, key: str) -> AnomalyKind:
         return self.losses.get(update.f, AnomalyKind.LOST_WRITE)

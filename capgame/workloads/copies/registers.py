@@ -76,6 +76,11 @@ class RegisterReader(CopyReader):
         """The checker has the last word: a weak model lets an earlier write replace a later one."""
         return list(proven)
 
+    def has_received(self, gained: Sequence[Operation], updates: Sequence[Operation], value: State) -> bool:
+        """A later write from the other side of a fork hides these too, so it must come from the same node."""
+        origins = {op.node for op in gained}
+        return any(op.node in origins for op in _writers(updates, value))
+
     def describe(self, update: Operation) -> str:
         return describe_acknowledged_write(update)
 

@@ -2,18 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Mapping, Sequence
 from typing import ClassVar
 
-from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.budget import unlimited_budget
-from capgame.checkers.events import took_effect
+from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.events import precedes, took_effect
 from capgame.checkers.final_state import FinalState
-from capgame.checkers.online import OnlineChecker, replay_anomalies
 from capgame.history.operation import OK, Operation
-from capgame.values.sequential import CANCEL, CART_ADD, READ_OPERATIONS, REMOVE, RESERVE, Cart, State, Tickets
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, Limit, PictureKind, UpdateReport, UpdatesByKey
+from capgame.values.sequential import CANCEL, CART_ADD, REMOVE, RESERVE, Cart, State, Tickets
+from capgame.workloads.copies.reader import (
+    NO_GAPS,
+    CopyReader,
+    ErrorFinder,
+    Gaps,
+    Limit,
+    PictureKind,
+    ReadErrors,
+    ShownValues,
+    UpdateReport,
+    UpdatesByKey,
+)
 
 
 class SetReader(CopyReader):
@@ -77,22 +85,25 @@ class SetReader(CopyReader):
                 return True
         return False
 
-    def explained_reads(
-        self,
-        ending: FinalState,
-        losses: Sequence[Anomaly],
-        reads: Sequence[Anomaly],
-        create_checker: Callable[[], OnlineChecker],
-    ) -> set[int]:
-        """Check the key's history again without the elements that were lost or came back."""
-        gone = {ending.operations[loss.operations[0] - 1].value for loss in losses}
-        rest = [
-            replace(op, value=tuple(item for item in op.value if item not in gone)) if type(op.value) is tuple else op
-            for op in ending.operations
-            if op.key == losses[0].key and (op.f in READ_OPERATIONS or op.value not in gone)
-        ]
-        wrong = {anomaly.operations[0] for anomaly in replay_anomalies(create_checker(), rest, unlimited_budget())}
-        return {op.id for op in rest if op.f in READ_OPERATIONS} - wrong
+    def lasting_errors(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> ErrorFinder:
+        """An element may come and go between two reads, so every later read of the replica counts."""
+        last_read = {read.node: read.called for read, _ in reads}
+        last_shown: dict[str | None, dict[State, int]] = {node: {} for node in last_read}
+        for read, value in reads:
+            last_shown[read.node].update(dict.fromkeys(value, read.called))
+        adds = {op.value: op for op in updates if op.f == self.add and took_effect(op)}
+        removes = {op.value: op for op in updates if op.f == self.remove and took_effect(op)}
+
+        def errors_of(read: Operation, value: State) -> ReadErrors:
+            shown_until = last_shown[read.node]
+            absent = [adds[element] for element in adds.keys() - value if precedes(adds[element], read)]
+            present = [removes[element] for element in removes.keys() & value if precedes(removes[element], read)]
+            arrives = any(shown_until.get(op.value, 0) > read.called for op in absent)
+            if arrives or any(shown_until[op.value] < last_read[read.node] for op in present):
+                return ReadErrors()
+            return ReadErrors({op.id for op in (*absent, *present)})
+
+        return errors_of
 
 
 class CartReader(SetReader):

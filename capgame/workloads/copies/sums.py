@@ -5,7 +5,7 @@ A strategy's report names the updates. Without one they are guessed from the his
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 from itertools import combinations
 
@@ -15,11 +15,20 @@ from capgame.checkers.events import had_no_effect, iter_events, took_effect
 from capgame.checkers.final_state import FinalState, is_disagreement
 from capgame.checkers.messages.timed_text import tr
 from capgame.checkers.numeric.reconciliation import ImbalanceKinds, Posting, final_bounds, find_imbalances
-from capgame.checkers.online import OnlineChecker
-from capgame.checkers.value_types import is_number
 from capgame.history.operation import INFO, Operation
 from capgame.values.sequential import ADD, DEPOSIT, READ_OPERATIONS, TRANSFER, WITHDRAW, Bank, Counter, State
-from capgame.workloads.copies.reader import NO_GAPS, CopyReader, Gaps, IdsByKey, PictureKind, UpdateReport, UpdatesByKey
+from capgame.workloads.copies.reader import (
+    NO_GAPS,
+    CopyReader,
+    ErrorFinder,
+    Gaps,
+    IdsByKey,
+    PictureKind,
+    ReadErrors,
+    ShownValues,
+    UpdateReport,
+    UpdatesByKey,
+)
 
 PostingsByKey = dict[str, list[Posting]]
 GuessedGap = tuple[str, str, int]  # a key, a node, and the id of an update that it seems to lack
@@ -109,25 +118,26 @@ class SumReader(CopyReader):
         others = (anomaly for anomaly in proven if anomaly not in replaced)
         return [*losses.values(), *self._imbalances(rest, ending), *others]
 
-    def explained_reads(
-        self,
-        ending: FinalState,
-        losses: Sequence[Anomaly],
-        reads: Sequence[Anomaly],
-        create_checker: Callable[[], OnlineChecker],
-    ) -> set[int]:
-        """Return the reads that are off in the same direction as the final sum, and by no more."""
-        key = losses[0].key
-        bounds, (least, most) = self._read_bounds(ending.operations, key)
-        sums = ending.finals[key].values()
-        shortfall, surplus = max(0, least - max(sums)), max(0, min(sums) - most)
-        explained = set()
-        for read, low, high in reversed(bounds):
-            if low - shortfall <= read.value <= high + surplus:
-                explained.add(read.id)
-            if self.only_grows:  # what this read shows had not been lost before
-                shortfall = min(shortfall, max(0, high - read.value))
-        return explained
+    def lasting_errors(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> ErrorFinder:
+        """A sum shows only the direction of its error. A replica lagged if it was later off by less.
+
+        With debits, what a replica lacks can cancel out for a while, so only its last read counts.
+        """
+        bounds = self._read_bounds(key, updates, reads)
+        raising = {op.id for op in updates if self.amount(op, key) > 0}
+        lowering = {op.id for op in updates if self.amount(op, key) < 0}
+        errors: dict[int, ReadErrors] = {}
+        lasting: dict[str | None, tuple[int, int]] = {}  # by node: the most that it stays too low, and too high
+        for read, value in reversed(reads):
+            low, high = bounds[read.id]
+            shortfall, surplus = lasting.setdefault(read.node, (high - value, value - low))
+            if 0 < low - value <= shortfall:
+                errors[read.id] = ReadErrors(missing=raising, doubled=lowering)
+            elif 0 < value - high <= surplus:
+                errors[read.id] = ReadErrors(missing=lowering, doubled=raising)
+            if self.only_grows:
+                lasting[read.node] = min(shortfall, high - value), surplus
+        return lambda read, _: errors.get(read.id, ReadErrors())
 
     def describe_disagreement(self, key: str, values: Mapping[str, State]) -> str:
         if self.differ(values.values()):
@@ -141,20 +151,18 @@ class SumReader(CopyReader):
         anomalies = find_imbalances(entries, ending, self.spec.initial, self.imbalance_kinds())
         return [anomaly for anomaly in anomalies if not is_disagreement(anomaly)]
 
-    def _read_bounds(
-        self, operations: Sequence[Operation], key: str
-    ) -> tuple[list[tuple[Operation, int, int]], tuple[int, int]]:
-        """Return each read of the key with its lowest and highest valid result, and those of a final read."""
+    def _read_bounds(self, key: str, updates: Sequence[Operation], reads: ShownValues) -> dict[int, tuple[int, int]]:
+        """Return the lowest and highest valid result of each read, by its id."""
         from capgame.checkers.numeric.ledger import SumLedger  # imported late: few runs need it
 
-        sums, bounds = SumLedger(self.spec.initial, unlimited_budget()), []
-        for invoked, op in iter_events(op for op in operations if key in self.spec.keys(op.f, op.key, op.value)):
+        sums, bounds = SumLedger(self.spec.initial, unlimited_budget()), {}
+        for invoked, op in iter_events([*updates, *(read for read, _ in reads)]):
             if op.f in READ_OPERATIONS:
                 if invoked:
                     sums.ask(op)
-                elif is_number(op.value):
+                else:
                     totals = sums.asked(op)
-                    bounds.append((op, sums.low(totals), sums.high(totals)))
+                    bounds[op.id] = sums.low(totals), sums.high(totals)
             elif amount := self.amount(op, key):
                 if invoked:
                     sums.begin(op, amount)
@@ -162,7 +170,7 @@ class SumReader(CopyReader):
                     sums.happened(op)
                 elif had_no_effect(op):
                     sums.withdrawn(op)
-        return bounds, (sums.low(sums.must), sums.high(sums.must))
+        return bounds
 
 
 class CounterReader(SumReader):

@@ -1,0 +1,86 @@
+"""A stronger model charges whatever a weaker one does."""
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.history.operation import OK, Operation
+from capgame.sim.requests import Ok
+from tests.ledger.test_charges import judged
+from tests.ledger.test_cheats import play
+from tests.recount.recount_runs import make_level
+
+CUT = "{at: 500ms, cut: n1 | n2 n3}"
+
+
+def scripted(workload, steps, score, faults=(CUT,), strategy="crdt"):
+    """Each step is `NODE OPERATION [VALUE]`. They all come from one customer, if they go to n1 or n2."""
+    key = {"feed": "u0", "tickets": "e0"}.get(workload.split(",")[0], "k0")
+    requests = [
+        f"{{at: {1 + index}s, to: {node}, op: {f}, key: {key}{''.join(f', value: {value}' for value in values)}}}"
+        for index, (node, f, *values) in enumerate(map(str.split, steps))
+    ]
+    level = make_level(workload, strategy, score=score, faults=faults, requests=requests, rate=0, seconds=10)
+    return run_level(level, traced=False).result
+
+
+def blamed(result):
+    return [(wrong.operations[0], wrong.kind, wrong.price) for wrong in result.anomalies]
+
+
+@pytest.mark.parametrize("model", ["linearizable", "invariant", "sessions"])
+def test_a_counter_that_goes_back_after_an_unconfirmed_add_is_charged(model):
+    result = play("counter-goes-back", "11s promote n3", model=("linearizable", model)).result
+    assert (result.outcome, result.counts) == ("lost", {"went-back": 2})
+
+
+def test_a_counter_may_gain_an_unconfirmed_add_late():
+    faults = ["{at: 500ms, for: 3s, cut: n1 | n2 n3}", '{at: 1s, for: 500ms, cut: "[n1] -/> c:a"}']
+    steps = ["n1 add 5", "n2 read", "n2 read", "n2 read", "n2 read", "n2 read", "n1 read"]
+    assert blamed(scripted("counter, add: 100%", steps, "model: linearizable", faults)) == []
+
+
+@pytest.mark.parametrize(
+    ("workload", "update", "read"),
+    [
+        ("register", "write 5", "read"),
+        ("counter, add: 100%", "add 5", "read"),
+        ("bank, accounts: 1, deposit: 100%", "deposit 5", "balance"),
+        ("cart, carts: 1, add: 100%", "add 5", "view"),
+        ("tickets, seats: 3, reserve: 100%", "reserve 5", "list"),
+        ("feed, users: 1, post: 100%", "post 5", "read"),
+    ],
+)
+@pytest.mark.parametrize(
+    ("prices", "charge"),
+    [
+        ("stale-read: 2, lost-own-write: 7", ("lost-own-write", 7)),
+        ("stale-read: 7, lost-own-write: 2", ("stale-read", 7)),
+        ("stale-read: 2, lost-own-write: 2, went-back: 3", ("stale-read", 2)),
+        ("stale-read: 0.5", ("stale-read", 0.5)),
+    ],
+)
+def test_a_stale_read_costs_the_dearest_of_its_names_that_has_a_price(workload, update, read, prices, charge):
+    result = scripted(workload, [f"n1 {update}", f"n2 {read}"], f"model: linearizable, prices: {{{prices}}}")
+    assert blamed(result) == [(2, *charge)]
+
+
+@pytest.mark.parametrize(("price", "is_used"), [(3, True), (1, False)])
+def test_a_price_for_a_session_guarantee_has_an_effect_on_registers_if_it_is_the_higher_one(price, is_used):
+    level = make_level("register", "crdt", score=f"prices: {{stale-read: 2, went-back: {price}}}")
+    assert any("went-back" in str(warning) for warning in level.warnings) != is_used
+
+
+def test_a_slow_feed_read_that_leaks_is_charged_although_both_registers_are_linearizable():
+    def kinds(model):
+        judge = judged("feed, users: 1, post: 100%", f"model: {model}")
+        read = Operation(1, 1, "a", "read", "u0", None, 0, -1)
+        updates = Operation(2, 2, "a", "set-acl", "u0", 1, 0, -1), Operation(3, 2, "a", "post", "u0", 2, 0, -1)
+        judge.invoke(read)
+        for update in updates:
+            judge.invoke(update)
+            judge.complete(update, OK, Ok(update.value, "n1"), "")
+        judge.complete(read, OK, Ok((2, 0), "n2"), "")
+        return [charge.anomaly.kind for charge in judge.charges]
+
+    assert kinds("linearizable") == kinds("causal") == ["leak"]
+    assert kinds("sessions") == []
