@@ -59,19 +59,27 @@ class HoldingsTracker:
 
     def update(self, probe: ReplicaProbe, names: Sequence[str]) -> None:
         """Read these running replicas, and no others."""
-        cluster, reader = self._service.cluster, self._service.workload.reader
-        self._follow_history()
-        generation = (*names, *probe.nodes.values(), len(cluster.reigns))
-        if generation != self._generation:  # after a restart or a takeover, any copy may have lost anything
-            self._generation, self._states, self._ancestries = generation, {}, {}
-            self.unsettled = dict.fromkeys(self.indexes)
-        probe.inspector.trace_versions = self._trace_versions
+        reader = self._service.workload.reader
+        self.catch_up(probe, names)
         keys = list(self.unsettled)
         rows = zip(*(probe.states(name, keys) for name in names), strict=True) if names else [()] * len(keys)
         for key, states in zip(keys, rows, strict=True):
             if self._states.get(key) != states or (reader.is_sum and self._has_other_report(probe, key)):
                 self._states[key] = states
                 self._read(probe, names, key)
+
+    def catch_up(self, probe: ReplicaProbe, names: Sequence[str]) -> None:
+        """Index the new operations, and let the probe reuse the reports on sums. This reads no replica."""
+        self._follow_history()
+        generation = (*names, *probe.nodes.values(), len(self._service.cluster.reigns))
+        if generation != self._generation:  # after a restart or a takeover, any copy may have lost anything
+            self._generation, self._states, self._ancestries = generation, {}, {}
+            self.unsettled = dict.fromkeys(self.indexes)
+        probe.inspector.trace_versions = self._trace_versions
+
+    def index_of(self, key: str) -> UpdateIndex:
+        """Return an empty index, which is not kept, for a key without updates."""
+        return self.indexes.get(key) or create_index(self._service.workload.reader, key)
 
     def acknowledged_since(self, since_us: int) -> set[int]:
         return {op.id for op in takewhile(lambda op: (op.ended or 0) > since_us, reversed(self._acknowledged))}
@@ -93,8 +101,7 @@ class HoldingsTracker:
     def _touch(self, update: Operation) -> Iterable[UpdateIndex]:
         reader = self._service.workload.reader
         for key in reader.spec.keys(update.f, update.key, update.value):
-            if key not in self.indexes:
-                self.indexes[key] = create_index(reader, key)
+            self.indexes[key] = self.index_of(key)
             self.unsettled[key] = None
             self._states.pop(key, None)
             yield self.indexes[key]
@@ -111,10 +118,8 @@ class HoldingsTracker:
 
     def _read(self, probe: ReplicaProbe, names: Sequence[str], key: str) -> None:
         index = self.indexes[key]
-        stores = [name for name in names if probe.stores(name, key)]
-        values = {name: value for name in stores if (value := probe.value(name, key)) is not None}
-        if (values or probe.inspector.shows_all_data) and not probe.inspector.polls_copies:
-            values = dict.fromkeys(stores, index.reader.spec.initial) | values
+        stores = probe.stored_values(names, key)
+        values = {name: value for name, value in stores.items() if value is not None}
         if index.reader.is_sum:
             found = {name: index.gaps(value, probe.applied(name, key)) for name, value in values.items()}
         else:

@@ -66,6 +66,15 @@ class ReplicaProbe:
         initial = self._service.workload.sequential.initial
         return self.nodes[name].keeps_every_key or self.value(name, key) not in (None, initial)
 
+    def stored_values(self, names: Sequence[str], key: str) -> dict[str, State]:
+        """Return the value on each of these replicas that `stores` the key; None if that can't be told."""
+        values = {name: self.value(name, key) for name in names if self.stores(name, key)}
+        is_readable = self.inspector.shows_all_data or any(value is not None for value in values.values())
+        if not is_readable or self.inspector.polls_copies:
+            return values
+        initial = self._service.workload.sequential.initial
+        return {name: initial if value is None else value for name, value in values.items()}
+
     def applied(self, name: str, key: str) -> Set[int] | None:
         """Return that part of a `report` which is in the value. The ledger gives the notice if it fails."""
         try:

@@ -6,7 +6,7 @@ An index gives the reader only the updates that a value leaves in doubt, instead
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Set
+from collections.abc import Sequence, Set
 
 from capgame.checkers.events import had_no_effect, took_effect
 from capgame.checkers.registers.durability import stored_value
@@ -45,6 +45,10 @@ class UpdateIndex:
         """Return the update that stored this whole value, if there is one."""
         return None
 
+    def rivals(self, update: Operation, value: State) -> Sequence[Operation]:
+        """Return the updates that decide whether a copy with this value lacks the given one. It may be among them."""
+        return self.updates
+
     def total_before(self, event: int) -> int:
         """Return `total` as it was at an event of the history."""
         first = bisect_left(self.acknowledged, event, key=lambda op: op.returned or 0)
@@ -64,6 +68,10 @@ class RegisterIndex(UpdateIndex):
 
     def writer(self, value: State) -> Operation | None:
         return self.updates[self._positions[value]] if value in self._positions else None
+
+    def rivals(self, update: Operation, value: State) -> Sequence[Operation]:
+        writer = self.writer(value)
+        return [] if writer is None else [writer]
 
     def gaps(self, value: State, applied: Set[int] | None) -> Gaps | None:
         position = self._positions.get(value, -1)
@@ -100,6 +108,9 @@ class SetIndex(UpdateIndex):
         if self._removed:
             unshown.update(map(self._removed.__getitem__, self._removed.keys() & value))
         return Gaps(unshown - self.doubtful, unshown & self.doubtful)
+
+    def rivals(self, update: Operation, value: State) -> Sequence[Operation]:
+        return self._by_element.get(update.value, ())
 
     def _reconsider(self, element: State) -> None:
         updates = self._by_element[element]

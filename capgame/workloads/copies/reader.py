@@ -107,6 +107,10 @@ class CopyReader:
         """Return what the update adds to the key's value, or to its size; negative for a debit or a removal."""
         return 0
 
+    def removes(self, update: Operation) -> bool:
+        """Return whether a copy shows the update by lacking something."""
+        return False
+
     def updates(self, operations: Iterable[Operation]) -> list[Operation]:
         """Return the operations whose effect must last, whatever their outcome."""
         return [op for op in operations if op.f not in READ_OPERATIONS]

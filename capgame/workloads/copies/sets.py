@@ -38,6 +38,9 @@ class SetReader(CopyReader):
     def amount(self, update: Operation, key: str) -> int:
         return 1 if update.f == self.add else -1
 
+    def removes(self, update: Operation) -> bool:
+        return update.f == self.remove
+
     def differ(self, values: Iterable[State]) -> bool:
         return len(set(map(frozenset, set(values)))) > 1
 
