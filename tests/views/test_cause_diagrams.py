@@ -66,11 +66,12 @@ def test_every_cause_has_a_diagram(diagrams: CauseDiagrams, result: RunResult) -
 @pytest.mark.slow
 def test_traced_operations_have_the_times_of_the_original_run(result: RunResult) -> None:
     run = rerun_night(find_level("two-rooms"), result)
-    trails = trace_operations(run, run.service.judge.history.operations[100:110]).values()
+    operations = run.service.judge.history.operations[100:110]
+    trails = trace_operations(run, operations, {op.id: op.ended for op in operations}).values()
     for trail in trails:
         assert trail.hops[0].sent_us == trail.operation.at
         assert trail.operation.ended in [hop.arrives_us for hop in trail.hops if hop.target is None]
-    assert any(trail.holder_changes for trail in trails)
+    assert any(trail.holders_at(trail.operation.ended) for trail in trails)
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ from capgame.game.request_path import RequestHop
 from capgame.game.results.schema import standing_anomalies
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
+from capgame.game.update_holders import Holding, find_holdings
 from capgame.history.operation import OK, Operation
 from capgame.i18n import capitalize, join_names, join_sentences, punctuate, tr, tr_prose, tr_reason
 from capgame.nemesis.descriptions import describe_past_fault
@@ -34,7 +35,7 @@ from capgame.views.replica_pair import (
 from capgame.views.sequence.layout import SurroundingEvents, next_invocation_us
 from capgame.views.sequence.recording import sample_service, trace_requests
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
-from capgame.views.sequence.tracing import REPLICATION_GRACE_US, holds_update
+from capgame.views.sequence.tracing import REPLICATION_GRACE_US
 from capgame.views.shift.workload_state import describe_key_share
 from capgame.workloads.lock import WORK
 
@@ -49,7 +50,7 @@ HALFWAY = 0.5
 @dataclass(frozen=True, slots=True)
 class _Snapshot:
     picture: PairFrame  # without customers
-    holdings: frozenset[tuple[int, str]]  # (operation id, side) for each update that a side shows
+    holdings: Mapping[tuple[int, str], Holding]  # by operation id and side
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,14 +146,11 @@ class CaseNarrator:
         return next((other for other in self._sides if other is not side), None)
 
     def _snapshot(self, service: Service) -> _Snapshot:
-        updates = [op for op in self._case.ops if op.f not in READ_OPERATIONS and self._wording.shows_updates]
-        holdings = frozenset(
-            (op.id, side.node)
-            for op in updates
-            for side in self._sides
-            if isinstance(replica := service.cluster.machines[self._holder(side, op)].node, Strategy)
-            if holds_update(replica, op)
-        )
+        holdings = {}
+        for op in self._case.ops:
+            by_node = find_holdings(service, op)
+            for side in self._sides:
+                holdings[op.id, side.node] = by_node.get(self._holder(side, op), Holding.UNKNOWN)
         boxes = {side.node: self._box(service, side) for side in self._sides}
         return _Snapshot(PairFrame(boxes, tuple(self._links(service)), {}), holdings)
 
@@ -287,23 +285,23 @@ class CaseNarrator:
         """Say what became of the other side's copy of an update that was confirmed without it."""
         op, hop, name = journey.op, journey.crossing, self._wording.replica(other)
         before, after = self._snapshots[self._start_us].holdings, self._snapshots[journey.until_us].holdings
-        if (op.id, other.node) in after - before:
+        holding = after[op.id, other.node]
+        if holding.is_applied and not before[op.id, other.node].is_applied:
             return tr("case.copy-shown", other=name)
         if hop is not None and hop.lost:
             return tr("case.copy-lost", other=name)
         if hop is not None and hop.arrives_us > journey.until_us:
             return tr("case.copy-on-its-way", other=name)
-        # A later update may have replaced it already, and then its absence says nothing.
-        if (op.id, journey.side.node) not in after or (op.id, other.node) in after:
-            return ""
-        return tr("case.copy-missing" if hop is None else "case.copy-held-back", other=name)
+        if hop is None:
+            return tr("case.copy-missing", other=name) if holding is Holding.MISSING else ""
+        return tr("case.copy-held-back", other=name) if holding in (Holding.MISSING, Holding.LOGGED) else ""
 
     def _describe_replacement(self, journey: _Journey) -> str:
         """Explain why a replica that has just confirmed a value shows another one."""
         op = journey.op
         later = (other for other in self._service.judge.history.operations[op.id :] if other.at <= journey.until_us)
-        is_shown = (op.id, journey.side.node) in self._snapshots[journey.until_us].holdings
-        if op.f != WRITE or op.completion is not OK or is_shown:
+        holding = self._snapshots[journey.until_us].holdings[op.id, journey.side.node]
+        if op.f != WRITE or op.completion is not OK or holding not in (Holding.REPLACED, Holding.SUPERSEDED):
             return ""
         return tr("case.replaced") if any((other.f, other.key) == (op.f, op.key) for other in later) else ""
 

@@ -17,13 +17,12 @@ from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import ProductResult, RunResult
 from capgame.game.scoring.judge import Charge
 from capgame.game.scoring.refusals import response_status
+from capgame.game.update_holders import Holding, find_holdings
 from capgame.history.operation import OK, Operation
-from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, SET_ACL
 from capgame.values.units import SECOND_US
 from capgame.views.case.sides import ClusterLayout
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
-from capgame.views.sequence.tracing import holds_update
 
 T = TypeVar("T")
 
@@ -69,8 +68,7 @@ class CaseFinder:
 
     def survives(self, op: Operation) -> bool:
         """Return whether some replica shows an update after the night."""
-        replicas = (self.service.cluster.machines[name].node for name in self.service.cluster.copies)
-        return any(isinstance(replica, Strategy) and holds_update(replica, op) for replica in replicas)
+        return Holding.SHOWN in find_holdings(self.service, op).values()
 
     def counterpart(self, case: Case) -> Case | None:
         """Return the same requests in this run, or None if one of them had another key or cannot be drawn."""

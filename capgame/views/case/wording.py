@@ -29,7 +29,6 @@ class CaseWording:
 
     subject: ClassVar[str]
     conclusions: ClassVar[tuple[AnomalyKind, ...]] = PLAIN_CONCLUSIONS  # other kinds use the checker's sentence
-    shows_updates: ClassVar[bool] = False  # one can tell from a replica's state whether it has a given update
 
     def __init__(self, service: Service, case: Case) -> None:
         self._service, self._case = service, case
@@ -146,7 +145,6 @@ class LockWording(CaseWording):
 class RegisterWording(CaseWording):
     subject = "register"
     conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.LOST_WRITE)
-    shows_updates = True
 
     def message_label(self, op: Operation) -> str:
         return super().message_label(op) if op.f in READ_OPERATIONS else self._argument(op)
@@ -225,7 +223,6 @@ class TicketsWording(CaseWording):
 
     subject = "tickets"
     conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.OVERSOLD, AnomalyKind.LOST_SEAT)
-    shows_updates = True
 
     @property
     def _seats(self) -> int:
@@ -273,7 +270,6 @@ class CartWording(CaseWording):
 
     subject = "cart"
     conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.LOST_ADD, AnomalyKind.RESURRECTED_ITEM)
-    shows_updates = True
 
     @property
     def _named_update(self) -> Operation | None:
@@ -302,7 +298,6 @@ class FeedWording(CaseWording):
     """A list change is told as the removal of the feed's reader, which is the example that the workload models."""
 
     subject = "feed"
-    shows_updates = True
 
     def thing(self, op: Operation) -> str:
         return tr_prose(self._nouns.things[op.f]) if op.f in self._nouns.things else tr(f"case.feed-{op.f}-thing")

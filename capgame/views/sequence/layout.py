@@ -19,7 +19,7 @@ from capgame.nemesis.descriptions import describe_past_fault
 from capgame.nemesis.runner import ActiveFault
 from capgame.sim.cluster import client_endpoint
 from capgame.values.units import SECOND_US
-from capgame.views.sequence.tracing import REPLICATION_GRACE_US, TRACEABLE_UPDATES, OperationTrail
+from capgame.views.sequence.tracing import REPLICATION_GRACE_US, SAMPLE_INTERVAL_US, OperationTrail
 from capgame.views.sequence.view import Lifeline, SequenceHop, SequenceStep, SequenceView, StepKind
 
 
@@ -30,7 +30,6 @@ class SequenceBuilder:
         self._trails = trails
         self._context = SurroundingEvents(run)
         self._members = tuple(run.service.cluster.machines)
-        self._end_us = run.judged.now
 
     def build(
         self,
@@ -45,7 +44,7 @@ class SequenceBuilder:
         hops = {
             op.id: first_hops(self._trails[op.id], next_invocation_us(op, ops))
             for op in ops
-            if not is_wrong_answer or op.f in TRACEABLE_UPDATES
+            if not is_wrong_answer or self._trails[op.id].is_update
         }
         nodes = [node for op in ops for node in (op.node, op.asked) if node]
         nodes += [hop.target for op_hops in hops.values() for hop in op_hops]
@@ -93,7 +92,7 @@ class SequenceBuilder:
         asked = {step_indices[op.id]: op.at for op in ops if op is not write}
         begins = [asked.get(index, step.at_us) for index, step in enumerate(steps)]
         ends = [max(begin, after - 1) for begin, after in pairwise(begins)]
-        ends.append(begins[-1] if len(steps) - 1 in asked else self._end_us)
+        ends.append(begins[-1] if len(steps) - 1 in asked else begins[-1] + SAMPLE_INTERVAL_US)
         lines = [
             Lifeline(name, True, tuple(trail is not None and name in trail.holders_at(end) for end in ends))
             for name in self._members

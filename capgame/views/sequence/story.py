@@ -17,6 +17,7 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.checkers.events import NEVER
 from capgame.checkers.messages.operations import describe_operation, operation_label, short_operation_label
 from capgame.checkers.messages.phrases import session_name
 from capgame.checkers.messages.timed_text import without_timestamps
@@ -24,20 +25,16 @@ from capgame.game.headless import HeadlessRun
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.judge import Judge
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus, response_status
+from capgame.game.update_holders import Holding
 from capgame.history.operation import Operation
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_reason
 from capgame.levels.level import Level
 from capgame.values.units import SECOND_US, format_seconds
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.sequence.layout import SequenceBuilder, SurroundingEvents, first_hops, next_invocation_us
-from capgame.views.sequence.tracing import (
-    REMOVING_OPERATIONS,
-    SAMPLE_INTERVAL_US,
-    TRACEABLE_UPDATES,
-    OperationTrail,
-    trace_operations,
-)
+from capgame.views.sequence.tracing import SAMPLE_INTERVAL_US, OperationTrail, trace_operations
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView, StepKind
+from capgame.workloads.copies import CopyReader
 
 MAX_PROOF_OPERATIONS = 4  # an anomaly's further operations are not shown
 # updates that were acknowledged and later undone
@@ -45,7 +42,7 @@ UNDONE_UPDATE_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.RESURRECTED_ITEM)
 
 
 def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> CauseDiagrams:
-    """Return a diagram for each cause. `since` is when the blamed fault began. This takes three reruns."""
+    """Return a diagram for each cause. `since` is when the blamed fault began. It takes up to three reruns."""
     run = rerun_night(level, result)
     judge = run.service.judge
     wrong = {
@@ -53,7 +50,8 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
     }
     missed = [_first_operation_of(judge, cause) for cause in result.refusals]
     operations = [op for ops in wrong.values() for op in ops] + [op for op in missed if op is not None]
-    narrator = SequenceNarrator(run, trace_operations(run, operations))
+    follow_until = _follow_until(wrong, run.service.workload.reader)
+    narrator = SequenceNarrator(run, trace_operations(run, operations, follow_until))
     return CauseDiagrams(
         {str(kind): narrator.narrate_anomaly(kind, [op.id for op in ops]) for kind, ops in wrong.items()},
         tuple(
@@ -61,6 +59,20 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
             for op, cause in zip(missed, result.refusals, strict=True)
         ),
     )
+
+
+def _follow_until(examples: Mapping[AnomalyKind, Sequence[Operation]], reader: CopyReader) -> dict[int, int]:
+    """Return the last moment at which a diagram may show who holds each operation's update, by its id."""
+    until: dict[int, int] = {}
+    for kind, ops in examples.items():
+        last_us = max((op.ended or op.at for op in ops), default=0) + SAMPLE_INTERVAL_US
+        for op in ops:
+            until[op.id] = NEVER if _may_be_loss(kind, reader) else max(last_us, until.get(op.id, 0))
+    return until
+
+
+def _may_be_loss(kind: AnomalyKind, reader: CopyReader) -> bool:
+    return kind in UNDONE_UPDATE_KINDS or kind in reader.losses.values()
 
 
 def _anomalies_by_kind(run: HeadlessRun, judge: Judge, since: int) -> dict[AnomalyKind, list[Anomaly]]:
@@ -114,6 +126,7 @@ class SequenceNarrator:
         self._service = run.service
         self._operations = self._service.judge.history.operations
         self._versions = self._service.workload.words.versions
+        self._reader = self._service.workload.reader
         self._builder = SequenceBuilder(run, trails)
 
     def narrate_anomaly(self, kind: AnomalyKind, numbers: Sequence[int]) -> SequenceView:
@@ -121,8 +134,8 @@ class SequenceNarrator:
         guilty = numbers[-1] if kind in UNDONE_UPDATE_KINDS else numbers[0]
         ops = sorted((self._operations[number - 1] for number in numbers), key=lambda op: op.called)
         steps = [self._operation_step(op, ops, wrong=op.id == guilty) for op in ops]
-        write = next((op for op in ops if op.f in TRACEABLE_UPDATES), None)
-        if write is not None and kind in UNDONE_UPDATE_KINDS:
+        write = next((op for op in ops if self._trails[op.id].is_update), None)
+        if write is not None and _may_be_loss(kind, self._reader):
             steps += self._loss_steps(write)
         return self._builder.build(ops, steps, is_wrong_answer=True, write=write)
 
@@ -137,7 +150,7 @@ class SequenceNarrator:
         sentence = punctuate(
             "{}.", without_timestamps(judged[0].sentence if judged else describe_operation(op, self._versions))
         )
-        spread = self._describe_spread(op, next_invocation_us(op, ops)) if op.f in TRACEABLE_UPDATES else ""
+        spread = self._describe_spread(op, next_invocation_us(op, ops)) if self._trails[op.id].is_update else ""
         at = op.at if op.ended is None else op.ended
         touched = (session_name(op), op.node or op.asked or "")
         return SequenceStep(
@@ -150,24 +163,25 @@ class SequenceNarrator:
 
     def _describe_spread(self, write: Operation, until: int | None) -> str:
         """Say which other replicas had the write just after it was acknowledged, but no later than `until`."""
-        if write.ended is None or write.f in REMOVING_OPERATIONS:
+        if write.ended is None or write.no or self._reader.removes(write):
             return ""
         trail = self._trails[write.id]
         soon = write.ended + SAMPLE_INTERVAL_US
-        others = [name for name in trail.holders_at(soon if until is None else min(soon, until)) if name != write.node]
+        holdings = trail.holdings_at(soon if until is None else min(soon, until))
+        peers = {name: holding for name, holding in holdings.items() if name != write.node}
+        others = [name for name, holding in peers.items() if holding.is_applied]
         lost = [hop.target for hop in first_hops(trail, until) if hop.lost and hop.target not in others]
         have = tr("story.have-it", count=len(others), nodes=join_names(others)) if others else ""
         missed = tr("story.message-was-lost", nodes=join_names(lost)) if lost else ""
-        return join_sentences(have, missed) or tr("story.only-copy")
+        is_only_copy = all(holding is Holding.MISSING for holding in peers.values())
+        return join_sentences(have, missed) or (tr("story.only-copy") if is_only_copy else "")
 
     def _loss_steps(self, write: Operation) -> Iterator[SequenceStep]:
         """Yield the step at which the last replica dropped the write, if one did."""
-        trail = self._trails[write.id]
-        if trail.lost_at is None or len(trail.holder_changes) < 2:
-            return
-        last = trail.holder_changes[-2][1]
-        message_id = "story.show-again" if write.f in REMOVING_OPERATIONS else "story.give-up"
-        yield SequenceStep(trail.lost_at, StepKind.LOST, tr(message_id, count=len(last), nodes=join_names(last)), last)
+        if loss := self._trails[write.id].loss:
+            message_id = "story.show-again" if self._reader.removes(write) else "story.give-up"
+            sentence = tr(message_id, count=len(loss.nodes), nodes=join_names(loss.nodes))
+            yield SequenceStep(loss.at_us, StepKind.LOST, sentence, loss.nodes)
 
     def narrate_unserved(self, number: int, cause: RefusalCause) -> SequenceView:
         """Return the diagram of one unserved operation and of the recovery that followed."""

@@ -7,33 +7,30 @@ whenever a traced operation is invoked or completes, so that the order of events
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from capgame.checkers.registers.durability import stored_value
 from capgame.game.headless import HeadlessRun
 from capgame.game.request_path import RequestHop
 from capgame.game.results.schema import worst_product_index
 from capgame.game.service import Service
+from capgame.game.update_holders import Holding, find_holdings
 from capgame.history.operation import Operation
-from capgame.strategies.strategy import Strategy
 from capgame.values.units import SECOND_US
 from capgame.views.sequence.recording import sample_service, trace_requests
 
 SAMPLE_INTERVAL_US = SECOND_US // 10
 REPLICATION_GRACE_US = SECOND_US // 2  # replication messages may follow the answer by this long
-REMOVING_OPERATIONS = ("remove", "cancel")  # these take effect when their value is absent
-# Updates whose effect can be checked in a replica's state.
-TRACEABLE_UPDATES = (
-    "write",
-    "cas",
-    "post",
-    "set-acl",
-    "add",
-    "remove",
-    "reserve",
-    "cancel",
-)
+# What a holding means if it has lasted since before the invocation. A removal shows where its element never arrived.
+SINCE_BEFORE_INVOCATION = {Holding.SHOWN: Holding.SUPERSEDED, Holding.DOWN: Holding.MISSING}
+
+Holdings = Mapping[str, Holding]  # by replica
+
+
+@dataclass(frozen=True, slots=True)
+class Loss:
+    at_us: int
+    nodes: tuple[str, ...]  # the last replicas that had the update
 
 
 @dataclass(slots=True)
@@ -42,58 +39,63 @@ class OperationTrail:
 
     operation: Operation
     hops: list[RequestHop]
-    # (time, replicas holding the update from then on), one entry per change.
-    holder_changes: list[tuple[int, tuple[str, ...]]] = field(default_factory=list)
+    is_update: bool
+    changes: list[tuple[int, Holdings]] = field(default_factory=list)  # each holds from its time on
+    _unchanged: Holdings = field(default_factory=dict)  # the part of the first sample that all later ones repeat
+
+    def record(self, at: int, holdings: Holdings) -> None:
+        """Add a sample. The first must be from before the invocation."""
+        earlier = self._unchanged if self.changes else holdings
+        self._unchanged = {name: holding for name, holding in earlier.items() if holdings.get(name) is holding}
+        known = {name: SINCE_BEFORE_INVOCATION.get(holding, holding) for name, holding in self._unchanged.items()}
+        if (current := {**holdings, **known}) != self.holdings_at(at):
+            self.changes.append((at, current))
+
+    def holdings_at(self, at: int) -> Holdings:
+        index = bisect_right(self.changes, at, key=lambda change: change[0])
+        return self.changes[index - 1][1] if index else {}
 
     def holders_at(self, at: int) -> tuple[str, ...]:
-        index = bisect_right(self.holder_changes, at, key=lambda change: change[0])
-        return self.holder_changes[index - 1][1] if index else ()
+        """Return the replicas that are known to have applied the update, even if another has replaced it since."""
+        return tuple(name for name, holding in self.holdings_at(at).items() if holding.is_applied)
 
     @property
-    def lost_at(self) -> int | None:
-        """When the last replica dropped the update; None if one still holds it or none ever did."""
-        if not self.holder_changes or self.holder_changes[-1][1]:
+    def loss(self) -> Loss | None:
+        """When the last replicas were first seen without the update; None unless some had it and all end without."""
+        if not self.changes or any(holding is not Holding.MISSING for holding in self.changes[-1][1].values()):
             return None
-        return self.holder_changes[-1][0]
+        for index, (_, holdings) in reversed(list(enumerate(self.changes))):
+            if nodes := tuple(name for name, own in holdings.items() if own.is_applied or own is Holding.LOGGED):
+                later = self.changes[index:]
+                return Loss(next(at for at, own in later if all(own[name] is Holding.MISSING for name in nodes)), nodes)
+        return None
 
 
-def trace_operations(run: HeadlessRun, operations: Sequence[Operation]) -> dict[int, OperationTrail]:
-    """Return the trails of operations of the run's weakest product, by id."""
-    product = worst_product_index(run.result.products)
+def trace_operations(
+    run: HeadlessRun, operations: Sequence[Operation], follow_until: Mapping[int, int]
+) -> dict[int, OperationTrail]:
+    """Return the trails of operations of the run's weakest product, by id.
+
+    Holders are recorded only for the updates in `follow_until`, up to their times. `NEVER` includes the settled
+    replicas.
+    """
+    product, reader = worst_product_index(run.result.products), run.service.workload.reader
     paths = trace_requests(run, product, operations) if operations else {}
-    trails = {op.id: OperationTrail(op, paths[op.id]) for op in operations}
-    updates = [trail for trail in trails.values() if trail.operation.f in TRACEABLE_UPDATES]
+    trails = {op.id: OperationTrail(op, paths[op.id], bool(reader.updates([op]))) for op in operations}
+    followed = [trail for trail in trails.values() if trail.is_update and trail.operation.id in follow_until]
+    if not followed:
+        return trails
+    end_us = run.result.stopped_us or run.judged.duration
 
     def record_holders(service: Service) -> None:
         now = service.timeline.now
-        for trail in (trail for trail in updates if trail.operation.at <= now):
-            if (holders := _replicas_holding(service, trail.operation)) != trail.holders_at(now):
-                trail.holder_changes.append((now, holders))
+        for trail in followed:
+            if trail.operation.at - 1 <= now <= follow_until[trail.operation.id]:
+                trail.record(now, find_holdings(service, trail.operation))
 
-    end_us = run.result.stopped_us or run.judged.duration
-    times = [*range(0, end_us + 1, SAMPLE_INTERVAL_US), *(at for op in operations for at in (op.at, op.ended or op.at))]
-    if updates:
-        sample_service(run, product, (at for at in times if at <= end_us), record_holders)
-        record_holders(run.service)
+    last_us = min(end_us, max(follow_until[trail.operation.id] for trail in followed))
+    times = [*range(0, last_us + 1, SAMPLE_INTERVAL_US)]
+    times += [at for op in operations for at in (max(0, op.at - 1), op.at, op.ended or op.at)]
+    sample_service(run, product, (at for at in times if at <= last_us), record_holders)
+    record_holders(run.service)
     return trails
-
-
-def _replicas_holding(service: Service, op: Operation) -> tuple[str, ...]:
-    holders = []
-    for name in service.cluster.copies:
-        node = service.cluster.machines[name].node
-        if isinstance(node, Strategy) and holds_update(node, op):
-            holders.append(name)
-    return tuple(holders)
-
-
-def holds_update(node: Strategy, op: Operation) -> bool:
-    """Return whether a replica shows the effect of one of `TRACEABLE_UPDATES`."""
-    keys: Sequence[str] = node.sequential.keys(op.f, op.key, op.value)
-    state = node.copy_of(keys[0])
-    value = stored_value(op)
-    if state is None:
-        return False
-    if isinstance(state, tuple):
-        return (value in state) is (op.f not in REMOVING_OPERATIONS)
-    return bool(state == value)
