@@ -167,7 +167,8 @@ def test_no_replica_holds_a_declined_update():
 @pytest.mark.parametrize("versions", [None, []], ids=["no report", "a report that the sum contradicts"])
 def test_nothing_is_said_about_the_copies_of_a_sum_without_a_usable_report(monkeypatch, versions):
     monkeypatch.setattr(GossipInspector, "sum_versions", lambda *_: versions)
-    run = cut_run("crdt: {}", COUNTER)
+    no_lost_messages = CUT_LEVEL.replace("cut: us | eu", "link: n1 <-> n2, duplicate: 10%%")
+    run = run_level(load_text(no_lost_messages % ("crdt: {gossip: 1s}", COUNTER)), traced=False)
     assert {holding for op in updates_of(run) for holding in find_holdings(run.service, op).values()} == {UNKNOWN}
     diagram = build_cause_diagrams(run.service.level, run.result).wrong["stale-read"]
     assert not any(any(line.holds_write) for line in diagram.lifelines)
