@@ -215,3 +215,12 @@ def test_a_replica_does_not_hold_a_removal_because_it_never_had_the_element():
 def test_a_replica_lacks_an_update_for_as_long_as_it_has_been_down_since_before_it():
     trail = trail_of((MISSING, DOWN), (SHOWN, DOWN), (SHOWN, MISSING), (SHOWN, DOWN))
     assert [trail.holdings_at(at)["n2"] for at in (1, 3)] == [MISSING, DOWN]
+
+
+@pytest.mark.slow
+def test_no_replica_is_drawn_with_an_update_before_it_is_sent():
+    run = failover(COUNTER)
+    diagram = build_cause_diagrams(run.service.level, run.result).wrong["lost-add"]
+    add = next(index for index, step in enumerate(diagram.steps) if step.label == "add 1")
+    held = next(line.holds_write for line in diagram.lifelines if line.name == "n1")
+    assert held.index(True) == add > 0

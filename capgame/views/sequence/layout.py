@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise
 
 from capgame.checkers.messages.phrases import session_name
 from capgame.game.headless import HeadlessRun
@@ -63,10 +62,7 @@ class SequenceBuilder:
             key=lambda step: step.at_us,
         )
         nodes += [name for step in all_steps for name in step.participants]
-        step_indices = {
-            op.id: next(index for index, step in enumerate(all_steps) if session_name(op) in step.participants)
-            for op in ops
-        }
+        step_indices = {op.id: _step_index(op, all_steps) for op in ops}
         return SequenceView(
             ops[0].key,
             tuple(all_steps),
@@ -91,7 +87,8 @@ class SequenceBuilder:
         trail = None if write is None else self._trails[write.id]
         asked = {step_indices[op.id]: op.at for op in ops if op is not write}
         begins = [asked.get(index, step.at_us) for index, step in enumerate(steps)]
-        ends = [max(begin, after - 1) for begin, after in pairwise(begins)]
+        sent = {step_indices[op.id]: op.at for op in ops}  # the write is applied before its step, which is its answer
+        ends = [max(begin, sent.get(index, begins[index]) - 1) for index, begin in enumerate(begins[:-1], 1)]
         ends.append(begins[-1] if len(steps) - 1 in asked else begins[-1] + SAMPLE_INTERVAL_US)
         lines = [
             Lifeline(name, True, tuple(trail is not None and name in trail.holders_at(end) for end in ends))
@@ -119,6 +116,13 @@ def first_hops(trail: OperationTrail, until: int | None = None) -> list[Sequence
         if hop.source and hop.target and hop.source in (op.node, op.asked) and is_prompt and not under_way:
             first.setdefault(hop.target, SequenceHop(0, hop.source, hop.target, hop.lost))
     return list(first.values())
+
+
+def _step_index(op: Operation, steps: Sequence[SequenceStep]) -> int:
+    """Return the operation's first step. Its session may have earlier ones."""
+    return next(
+        index for index, step in enumerate(steps) if step.at_us >= op.at and session_name(op) in step.participants
+    )
 
 
 def _fault_step_range(faults: Sequence[ActiveFault], steps: Sequence[SequenceStep]) -> tuple[int, int | None] | None:
