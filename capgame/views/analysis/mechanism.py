@@ -23,6 +23,7 @@ from capgame.views.analysis.claims import MechanismAtWork, Statement, join_state
 from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.wording.anomalies import name_operations, stores_only_totals
+from capgame.views.wording.refusals import name_time_limit
 
 MOSTLY_TENTHS = 8  # "mostly" means at least 8 in 10
 MECHANISM_ONE_IN = 3  # a mechanism is named if it explains at least 1/3 of the wrong answers
@@ -163,7 +164,7 @@ def _explain_unserved(service: Service, impact: Impact) -> str:
         subject = tr(
             "summary.theirs", group=region_name(impact.kind), what=name_operations(ops, service.workload.plural)
         )
-        return describe_refusal(status, why, capitalize(subject), ops)
+        return describe_refusal(status, name_time_limit(why, service.config.knobs), capitalize(subject), ops)
     *_, late_ops = measure_lateness(ops)  # the list of causes has the median and the deadline
     took = max((op.ended or op.at) - op.at for op in late_ops) // 1000
     what = name_operations(late_ops, service.workload.plural)

@@ -22,7 +22,7 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import suspect_kinds
 from capgame.game.config import product_level
 from capgame.game.ledger.entries import LedgerTotals
-from capgame.game.results.schema import MoveResult, RunResult, WrongAnswer, standing_anomalies
+from capgame.game.results.schema import MoveResult, RunResult, WrongAnswer, standing_anomalies, worst_product_index
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus
 from capgame.i18n import ReasonCode, capitalize, join_names, punctuate, region_name, tr, tr_reason
@@ -51,6 +51,7 @@ from capgame.views.debrief.failovers import describe_failovers, heal_after_takeo
 from capgame.views.debrief.incidents import heal_after, leaves_no_majority, phase_of
 from capgame.views.ledger import ledger_bar
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
+from capgame.views.wording.refusals import name_time_limit
 from capgame.workloads import WORKLOADS
 
 _NO_SECONDS = range(0)
@@ -304,9 +305,9 @@ def _describe_unserved(
     if _lacked_majority(night, result, cells, reason):
         text = tr("diagnosis.no-majority", fact=text)
     elif reason and 2 * count > claim.count:
-        text = tr(
-            "diagnosis.reason" if count == claim.count else "diagnosis.main-reason", fact=text, why=tr_reason(reason)
-        )
+        worst = result.products[worst_product_index(result.products)] if result.products else result
+        why = tr_reason(name_time_limit(reason, worst.knobs))
+        text = tr("diagnosis.reason" if count == claim.count else "diagnosis.main-reason", fact=text, why=why)
     routes = (_describe_old_route(night, result, group, first, last) for group in groups)
     # A distant leader makes answers late for as long as it leads.
     is_late = 2 * _total([cell for cell in cells if cell.cause.fate is ResponseStatus.LATE]) > claim.count
