@@ -10,6 +10,8 @@ from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from capgame.sim.declined_failover import DeclinedFailover
+
 
 @dataclass(frozen=True, slots=True)
 class Sighting:
@@ -28,6 +30,7 @@ class Evidence:
     """One cluster's sightings, and what its strategy remembers in order to notice them."""
 
     sightings: list[Sighting] = field(default_factory=list)
+    declined_failovers: list[DeclinedFailover] = field(default_factory=list)
     latest_epoch: int = 0  # the highest in which any node has led or served
     acknowledged: dict[Any, Any] = field(default_factory=dict)  # about the writes that any node acknowledged
     returned: dict[str, Any] = field(default_factory=dict)  # by key: the newest version that any read returned

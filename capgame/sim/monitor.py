@@ -121,13 +121,13 @@ class SiteMonitor(NodeComponent):
 
     def report(self) -> MonitorReport:
         """Return this site's own observations."""
-        missed = tuple(name for name in self.node.cluster.machines if self._misses(name))
-        leaderless = self.node.now - self._leader_seen_at >= self.detect_us
-        return MonitorReport(missed, leaderless, self.recovered)
+        overdue_at = self.node.now - self.detect_us
+        missed = tuple(name for name in self.node.cluster.machines if self._last_seen_at(name) <= overdue_at)
+        return MonitorReport(missed, self._leader_seen_at <= overdue_at, self.recovered)
 
-    def _misses(self, name: str) -> bool:
+    def _last_seen_at(self, name: str) -> int:
         last_ping = self.sightings.get(name)
-        return self.node.now - (last_ping.at if last_ping else self._started_at) >= self.detect_us
+        return last_ping.at if last_ping else self._started_at
 
     def in_sight(self, name: str) -> bool:
         """Return whether the machine has answered a ping recently."""

@@ -17,6 +17,7 @@ from typing import Any, TypeVar
 _Class = TypeVar("_Class", bound=type)
 
 FORMAT_CHUNK = 64  # elements of a set that are formatted, and cached, together
+UNSTORED = {"stored": False}  # the metadata of a dataclass field that stored data leaves out; it needs a default
 
 _NAMES: dict[type, str] = {}
 _FIELDS: dict[type, dict[str, str]] = {}
@@ -85,7 +86,7 @@ def _format_chunk(elements: tuple[Any, ...]) -> str:
 
 def _python_fields(cls: Any) -> list[str]:
     if dataclasses.is_dataclass(cls):
-        return [field.name for field in dataclasses.fields(cls)]
+        return [field.name for field in dataclasses.fields(cls) if field.metadata != UNSTORED]
     return list(cls._fields)
 
 

@@ -44,6 +44,7 @@ def _night_result(week: Week, dusk: int) -> RunResult:
         if wrong.at_us >= dusk
     ]
     takeovers = list_takeovers(session, session.orders, dusk + NIGHT_US)
+    declined = session.orders.cluster.evidence.declined_failovers
     return replace(
         whole,
         outcome=RunOutcome.WON if night.won else RunOutcome.LOST,
@@ -57,6 +58,7 @@ def _night_result(week: Week, dusk: int) -> RunResult:
         refusals=tuple(_refusals_since(whole, dusk)),
         ledger=LedgerTotals(lost=night.lost_orders),
         takeovers=tuple(replace(change, at_us=change.at_us - dusk) for change in takeovers if change.at_us >= dusk),
+        declined_failovers=tuple(replace(each, at_us=each.at_us - dusk) for each in declined if each.at_us >= dusk),
     )
 
 

@@ -45,7 +45,8 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
     session.shared_state.report()
     judged = settled or session
     products = tuple(_product_result(judged, service, ended=judged is session) for service in judged.services)
-    worst = products[worst_product_index(products)]
+    index = worst_product_index(products)
+    worst, service = products[index], judged.services[index]
     trace = session.timeline.trace
     has_digest = not (trace.wanted and any(service.skipped_final_reads for service in session.services))
     until, events = session.timeline.recorded
@@ -77,7 +78,8 @@ def build_result(session: Session, settled: Session | None = None) -> RunResult:
         uncharged=worst.uncharged,
         waived=worst.waived,
         ledger=worst.ledger,
-        takeovers=list_takeovers(judged, judged.services[worst_product_index(products)], min(until, session.duration)),
+        takeovers=list_takeovers(judged, service, min(until, session.duration)),
+        declined_failovers=tuple(service.cluster.evidence.declined_failovers),
     )
 
 

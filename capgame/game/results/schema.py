@@ -1,7 +1,8 @@
 """The result of a run, as printed by `run --json` (which adds `wall_s`), stored in replays and checked by plays.
 
 The names in `@wire` are the JSON keys, in order; changing them breaks stored files. Times are integer microseconds
-(`_us`), and shares are numbers from 0 to 1.
+(`_us`), and shares are numbers from 0 to 1. The `UNSTORED` fields are evidence for the debrief, and a result that was
+read from JSON lacks them.
 """
 
 from __future__ import annotations
@@ -19,8 +20,9 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import RefusalCause
 from capgame.moves import Move, MoveStatus
 from capgame.moves.parser import parse_immediate_move
+from capgame.sim.declined_failover import DeclinedFailover
 from capgame.values.units import SECOND_US, format_duration, format_tenths
-from capgame.values.wire import wire
+from capgame.values.wire import UNSTORED, wire
 
 RESULT_FORMAT = "capgame-result-1"
 RULES_VERSION = 17  # covers everything that decides a score; older replays cannot be verified after a change
@@ -228,6 +230,9 @@ class RunResult:
     waived: Mapping[str, int] = field(default_factory=dict, kw_only=True)
     ledger: LedgerTotals = field(default=LedgerTotals(), kw_only=True)
     takeovers: tuple[Takeover, ...] = field(default=(), kw_only=True)
+    declined_failovers: tuple[DeclinedFailover, ...] = field(
+        default=(), kw_only=True, compare=False, repr=False, metadata=UNSTORED
+    )
 
     @property
     def won(self) -> bool:
@@ -279,7 +284,7 @@ def standing_by_kind(result: RunResult) -> dict[str, list[WrongAnswer]]:
 
 def strip_details(result: RunResult) -> RunResult:
     """Return the result without its long lists, to save memory when keeping many."""
-    return replace(result, products=(), anomalies=(), refusals=(), timeline=(), digests=())
+    return replace(result, products=(), anomalies=(), refusals=(), timeline=(), digests=(), declined_failovers=())
 
 
 def budget_burn_series(result: RunResult) -> tuple[list[float], list[float]]:

@@ -47,4 +47,4 @@ def _decode_field(hint: Any, value: Any) -> Any:
 @cache
 def _field_types(kind: Any) -> dict[str, Any]:
     hints = get_type_hints(kind)
-    return {field.name: hints[field.name] for field in fields(kind)}
+    return {name: hints[name] for name in wire_fields(kind)}

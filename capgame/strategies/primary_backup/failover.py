@@ -24,9 +24,11 @@ from typing import ClassVar
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.call import NoQuorum
 from capgame.sim.cluster import Cluster
+from capgame.sim.declined_failover import Obstacle
 from capgame.sim.machine import Machine
 from capgame.sim.monitor import SiteMonitor
 from capgame.sim.node import Node
+from capgame.strategies.primary_backup.declines import record_decline, record_failed_attempt
 from capgame.strategies.primary_backup.directory import LeaseDirectory
 from capgame.strategies.primary_backup.knobs import (
     FAILOVER,
@@ -47,6 +49,7 @@ from capgame.strategies.primary_backup.messages import (
     WitnessVote,
 )
 from capgame.values.quorum import majority
+from capgame.values.units import format_duration
 
 REPLY_TIMEOUT_US = 500_000
 RETRY_US = 1_000_000  # delay after a failed attempt
@@ -62,11 +65,30 @@ class FailoverController(SiteMonitor):
         self._busy = False
         self._retry_at = node.now
         self._last_reason = ""
+        self._record_at = node.now
 
     def watch(self) -> None:
-        if not self._busy and self.wants_failover():
+        if self._busy:
+            return
+        if self.wants_failover():
             self._busy = True
             self.begin(self._fail_over)
+        elif self.leader_unseen_us >= self.detect_us and self.node.now >= self._record_at:
+            self._record_at = self.node.now + RETRY_US
+            self._record_inaction()
+
+    def _record_inaction(self) -> None:
+        """Record why this site makes no attempt. It may also be waiting to retry, or leave the attempt to another."""
+        cluster = self.node.cluster
+        if FAILOVER.of(cluster.knobs) != "auto":
+            return
+        if not self.headless:
+            record_decline(cluster, self.led_last, Obstacle.FEW_SITES, str(self._quorum()))
+        elif FAILOVER_SCOPE.of(cluster.knobs) == "off":
+            record_decline(cluster, self.led_last, Obstacle.SCOPE_OFF)
+        elif not self.may_fail_over:
+            block = format_duration(RECOVERY_BLOCK.of(cluster.knobs))
+            record_decline(cluster, self.led_last, Obstacle.RECOVERY_BLOCK, block)
 
     def wants_failover(self) -> bool:
         """Return whether the primary is missing and this site should act now."""
@@ -91,6 +113,7 @@ class FailoverController(SiteMonitor):
             reason = error.reason
         if reason:
             self._retry_at = self.node.now + RETRY_US
+            record_failed_attempt(self.node.cluster, self.led_last, reason)
         if reason != self._last_reason:
             if reason:
                 self.node.note(Reason(ReasonCode.NO_FAILOVER, why=reason))

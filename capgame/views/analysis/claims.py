@@ -8,6 +8,7 @@ from typing import Self
 from capgame.game.headless import RunChoices
 from capgame.game.results.schema import Takeover
 from capgame.i18n import join_sentences
+from capgame.sim.declined_failover import Obstacle
 from capgame.views.claims import Claim, Failure
 
 
@@ -59,6 +60,17 @@ class LeftOn(Claim):
 class FailedOver(Claim):
     product: str
     change: Takeover
+
+
+@dataclass(frozen=True, slots=True)
+class PromotedNobody(Claim):
+    """From `since_us` to `until_us`, the monitor missed `primary`, and `obstacle` kept it from failing over."""
+
+    product: str
+    primary: str
+    obstacle: Obstacle
+    since_us: int
+    until_us: int
 
 
 @dataclass(frozen=True, slots=True)

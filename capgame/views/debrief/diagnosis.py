@@ -47,7 +47,12 @@ from capgame.views.analysis.impacts import STATUS_MESSAGE_IDS
 from capgame.views.claims import Failure
 from capgame.views.debrief.causes import total_price
 from capgame.views.debrief.ending import weakest_product
-from capgame.views.debrief.failovers import describe_failovers, heal_after_takeovers, takeovers_behind
+from capgame.views.debrief.failovers import (
+    describe_declined_failover,
+    describe_failovers,
+    heal_after_takeovers,
+    takeovers_behind,
+)
 from capgame.views.debrief.incidents import heal_after, leaves_no_majority, phase_of
 from capgame.views.ledger import ledger_bar
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
@@ -85,7 +90,7 @@ class HarmKind(Enum):
 class Diagnosis:
     kind: HarmKind
     fact: Statement
-    failover: str = ""  # what the cluster did by itself on the way
+    failover: str = ""  # what the cluster did by itself on the way, or declined to do
     uptime_share: float = 0  # of the budget, as far as it was avoidable
     correctness_share: float = 0
     breaks_contract: bool = False
@@ -312,9 +317,13 @@ def _describe_unserved(
     # A distant leader makes answers late for as long as it leads.
     is_late = 2 * _total([cell for cell in cells if cell.cause.fate is ResponseStatus.LATE]) > claim.count
     middle_us = cells[len(cells) // 2].second * SECOND_US
-    earlier = [change for change in result.takeovers if is_late and change.at_us < middle_us]
+    earlier = [change for change in result.takeovers if change.at_us < middle_us]
     fact = join_statements(Statement(punctuate("{}.", text), claim), *routes)
-    return _about(Diagnosis(HarmKind.UNSERVED, fact, describe_failovers(night, result, earlier[-1:]), share), cells)
+    if is_late:
+        failover = describe_failovers(night, result, earlier[-1:])
+    else:
+        failover = describe_declined_failover(result, range(first, last + 1))
+    return _about(Diagnosis(HarmKind.UNSERVED, fact, failover, share), cells)
 
 
 def _about(harm: Diagnosis, cells: Sequence[_Unserved]) -> Diagnosis:

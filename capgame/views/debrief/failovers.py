@@ -1,21 +1,26 @@
-"""The changes of leader that had a part in a harm."""
+"""The changes of leader that had a part in a harm, and those that the monitor declined to make."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 
 from capgame.game.results.schema import RunResult, Takeover, WrongAnswer
-from capgame.i18n import region_name, tr
+from capgame.i18n import region_name, tr, tr_reason
 from capgame.levels.level import Level
 from capgame.moves import MoveKind
-from capgame.values.units import format_clock
+from capgame.sim.declined_failover import DeclinedFailover, Obstacle
+from capgame.values.units import SECOND_US, format_clock
 from capgame.views.analysis.claims import (
     FailedOver,
+    PromotedNobody,
     Statement,
     join_statements,
 )
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.incidents import heal_after
+
+MIN_DECLINED_SECONDS = 2  # the sites miss a primary at slightly different times, and a lease ends soon after
 
 
 def takeovers_behind(result: RunResult, answers: Sequence[WrongAnswer]) -> list[Takeover]:
@@ -64,6 +69,30 @@ def describe_failovers(night: Level, result: RunResult, changes: Sequence[Takeov
         tr("diagnosis.stayed", node=change.previous) if change.previous_stayed else "",
         tr("diagnosis.failovers", count=len(automatic)) if automatic[1:] else "",
     )
+
+
+def describe_declined_failover(result: RunResult, seconds: range) -> str:
+    """Name what kept the monitor longest from failing over in these seconds; empty if nothing did for long."""
+    groups = defaultdict[tuple[int, Obstacle, str], list[DeclinedFailover]](list)
+    for decline in result.declined_failovers:
+        if decline.at_us // SECOND_US in seconds:
+            reign = sum(change.at_us <= decline.at_us for change in result.takeovers)
+            groups[reign, decline.obstacle, decline.detail].append(decline)
+    lasting = [group for group in groups.values() if _count_seconds(group) >= MIN_DECLINED_SECONDS]
+    if not lasting:
+        return ""
+    # A site that hears too few others doesn't know what stopped those.
+    longest = max(lasting, key=lambda group: (group[0].obstacle is not Obstacle.FEW_SITES, _count_seconds(group)))
+    first, last = longest[0], longest[-1]
+    detail = tr_reason(first.detail) if first.obstacle is Obstacle.OTHER else first.detail
+    why = tr(f"diagnosis.declined-{first.obstacle}", primary=first.primary, detail=detail)
+    since, until = (format_clock(decline.at_us, tenths=False) for decline in (first, last))
+    claim = PromotedNobody(weakest_product(result), first.primary, first.obstacle, first.at_us, last.at_us)
+    return Statement(tr("diagnosis.declined", since=since, until=until, why=why), claim)
+
+
+def _count_seconds(declines: Sequence[DeclinedFailover]) -> int:
+    return len({decline.at_us // SECOND_US for decline in declines})
 
 
 def _describe_fork(result: RunResult, change: Takeover) -> str:
