@@ -18,6 +18,7 @@ from capgame.views.ledger import final_ledger_bar
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import CorrectnessUsage, format_cost
+from capgame.views.wording.dirty_reads import explain_wrong_answer
 
 MAX_TIMELINE_ROWS = 60
 _MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>|&~#])")
@@ -159,7 +160,7 @@ def _cause_lines(result: RunResult) -> Iterable[str]:
 def _wrong_answer_lines(result: RunResult) -> Iterable[str]:
     """Describe the first wrong answer of each kind."""
     lines = [
-        tr("pages.first-wrong", count=len(anomalies), sentence=anomalies[0].sentence, kind=kind)
+        tr("pages.first-wrong", count=len(anomalies), sentence=explain_wrong_answer(anomalies[0]), kind=kind)
         for kind, anomalies in sorted(standing_by_kind(result).items())
     ]
     return _bullets(lines) if lines else [tr("pages.none-wrong")]

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from capgame.game.results.schema import RunResult, SloResult
+from capgame.game.results.dirty_reads import find_dirty_reads
+from capgame.game.results.schema import DirtyRead, RunResult, SloResult
 from capgame.game.results.serialization import as_json
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.judge import Charge
@@ -35,6 +36,7 @@ from capgame.views.shift.timeline import fault_spans
 from capgame.views.shift.view import NodeView, ShiftView
 from capgame.views.wording.anomalies import describe_anomaly
 from capgame.views.wording.correctness import format_cost
+from capgame.views.wording.dirty_reads import describe_dirty_read
 
 FORMAT = "capgame-film-1"
 MAX_FLIGHTS = 30_000
@@ -79,7 +81,7 @@ def _product_data(service: Service, views: Sequence[ShiftView], result: RunResul
         "stands": budgets_over_time(service, [view.now for view in views]),
         "frames": [_frame_data(view) for view in views],
         "flights": as_json(tuple(flights[:: 1 + len(flights) // MAX_FLIGHTS])),
-        "wrongs": [_wrong_answer_data(service, charge) for charge in _charges_by_time(service)[:MAX_WRONG_ANSWERS]],
+        "wrongs": _first_wrong_answers(service),
     }
 
 
@@ -104,11 +106,13 @@ def _budget_data(budget: SloResult) -> dict[str, Any]:
     return {name: getattr(budget, name) for name in ("value", "slo", "points", "spent", "budget")}
 
 
-def _charges_by_time(service: Service) -> list[Charge]:
-    return sorted(service.judge.standing_charges, key=lambda charge: answered_at(service, charge))
+def _first_wrong_answers(service: Service) -> list[dict[str, Any]]:
+    charges = sorted(service.judge.standing_charges, key=lambda charge: answered_at(service, charge))
+    dirty = find_dirty_reads(service)
+    return [_wrong_answer_data(service, charge, dirty.get(charge.anomaly)) for charge in charges[:MAX_WRONG_ANSWERS]]
 
 
-def _wrong_answer_data(service: Service, charge: Charge) -> dict[str, Any]:
+def _wrong_answer_data(service: Service, charge: Charge, dirty: DirtyRead | None) -> dict[str, Any]:
     """Return a wrong answer's effect on the client and the operations that prove it."""
     anomaly = charge.anomaly
     operations = service.judge.history.operations
@@ -117,7 +121,7 @@ def _wrong_answer_data(service: Service, charge: Charge) -> dict[str, Any]:
         "kind": anomaly.kind.value,
         "price": float(charge.price),
         "sentence": describe_anomaly(service, anomaly),
-        "why": anomaly.sentence,
+        "why": describe_dirty_read(dirty) if dirty else anomaly.sentence,
         "nodes": list(anomaly.nodes),
         "proof": [_operation_data(operations[number - 1]) for number in anomaly.operations],
     }

@@ -34,6 +34,7 @@ from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.view import DebriefSummary
 from capgame.views.ledger import final_ledger_bar
 from capgame.views.wording.correctness import format_cost
+from capgame.views.wording.dirty_reads import explain_wrong_answer
 
 PROMISE_COLUMN_WIDTH = 11  # fits "correctness"
 PAGE_WIDTH = 80
@@ -179,7 +180,9 @@ def _anomaly_lines(result: RunResult, level: Level, fewest: str, max_count: int)
             price = "–".join(map(format_amount, dict.fromkeys((min(prices), max(prices)))))
             kind = tr("pages.priced", kind=kind, price=price)
         mark = _count_mark(len(anomalies), float(usage.used), len(kinds))
-        lines += _list_item(mark, punctuate("{}: {}", kind, anomalies[0].sentence), lines=3 if max_count > 1 else 2)
+        lines += _list_item(
+            mark, punctuate("{}: {}", kind, explain_wrong_answer(anomalies[0])), lines=3 if max_count > 1 else 2
+        )
     lines += _overflow_line(len(kinds) - max_count, "pages.more-kinds")
     return [*lines, *_list_item(f"{'':8}", fewest)] if fewest else lines
 

@@ -10,7 +10,7 @@ from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from capgame.sim.declined_failover import DeclinedFailover
+from capgame.values.declined_failover import DeclinedFailover
 
 
 @dataclass(frozen=True, slots=True)

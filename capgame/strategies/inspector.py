@@ -72,6 +72,10 @@ class ReplicaInspector:
         """Whether such a fork may exist by now. One leader's copies only lag."""
         return self.can_stay_forked and len({reign.node for reign in self.cluster.reigns}) != 1
 
+    def may_show_uncommitted(self, *, is_leader: bool) -> bool:
+        """Return whether such a node can answer a read with an update that is still waiting for other replicas."""
+        return True
+
     def stores(self, name: str, key: str) -> bool | None:
         """Return whether a running node is meant to have the key, where keys are partitioned; None if unknown."""
         return None

@@ -13,12 +13,14 @@ from capgame.values.seed import canonical_seed
 from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import (
     ChargedTotal,
+    DirtyReadsBehind,
     FailedOver,
     FaultsSuffice,
     LedgerCount,
     LeftOn,
     LostOnOtherNights,
     MechanismAtWork,
+    PromotedNobody,
     RivalScore,
     UnservedDuring,
     UnservedTotal,
@@ -31,6 +33,7 @@ from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import describe_ending
 from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
+from tests.oracle.causes import dirty_reads_behind, promoted_nobody
 from tests.oracle.facts import differs
 from tests.oracle.mechanisms import CASES, mechanism_at_work
 from tests.oracle.truth import SERVED, Truth
@@ -42,6 +45,8 @@ MESSAGES = {
     ChargedTotal: "causes.cost causes.none-wrong summary.diverged",
     FaultsSuffice: "summary.and-fault summary.faults-together summary.faults-not-needed",
     MechanismAtWork: " ".join(f"mechanisms.{name}" for name in CASES),
+    DirtyReadsBehind: "diagnosis.dirty-read mechanisms.dirty-read",
+    PromotedNobody: "diagnosis.declined",
     RivalScore: "whatif.better summary.without",
     LostOnOtherNights: "lesson.lucky",
 }
@@ -229,6 +234,8 @@ CHECKS = {
     FailedOver: failed_over,
     FaultsSuffice: faults_suffice,
     MechanismAtWork: mechanism_at_work,
+    DirtyReadsBehind: dirty_reads_behind,
+    PromotedNobody: promoted_nobody,
     RivalScore: rival_score,
     LostOnOtherNights: lost_on_other_nights,
 }

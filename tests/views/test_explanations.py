@@ -18,6 +18,7 @@ from capgame.report.text import text_report
 from capgame.trials.runner import Runner
 from capgame.views.analysis.claims import FaultsSuffice, MechanismAtWork
 from capgame.views.analysis.fault_set import find_fault_set
+from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.theorem import theorem_sentence
@@ -221,3 +222,24 @@ def test_a_route_that_makes_last_write_wins_lose_more_is_warned_of():
     assert worse.harmful
     assert quote("preview.overwrites-more") in QuotableText(worse.sentence)
     assert quote("preview.overwrites-more") not in QuotableText(better.sentence)
+
+
+@pytest.mark.slow
+def test_a_read_that_raft_cannot_confirm_on_slow_links_names_the_election_timeout():
+    level = load("slow-index")
+    run = run_level(level)
+    why = "no majority answered n1 within the election timeout"
+    assert summarize_run(level, run).happened == f"Nothing was broken. Reads from A were refused: {why}."
+    assert why in diagnose(level, run.result).text
+    assert "reach" not in text_report(run)
+    assert (run.result.digest, run.result.refusals[0].cause) == (
+        "ad25a5e29bd52973",
+        "refused: n1 cannot reach a majority",
+    )
+    assert all(op.in_time for op in run.service.judge.offered if op.f == "write")
+    assert run_level(load("slow-index", changes=[("timeout: 200ms", "timeout: 300ms")])).result.won
+
+
+def test_a_majority_register_on_slow_links_has_no_election_timeout():
+    changes = [("raft: {leader: n1, election-timeout: 200ms, check-quorum: off}", "majority: {timeout: 200ms}")]
+    assert summarize(load("slow-index", changes=changes)).happened.endswith("no majority answered n1 in time.")

@@ -123,14 +123,14 @@ def no_interleaving_message(op: Operation, context: NodeContext) -> AnomalyMessa
 
 
 def describe_acknowledged_write(write: Operation) -> str:
-    return punctuate("{}, {}", _describe_write(write), describe_outcome(write))
+    return punctuate("{}, {}", describe_write(write), describe_outcome(write))
 
 
 def lost_write_message(write: Operation, finals: Mapping[str, Any], context: NodeContext) -> AnomalyMessage:
     return with_node_context(
         tr(
             "judge.write-gone",
-            write=_describe_write(write),
+            write=describe_write(write),
             when=by_node(write),
             copies=_format_final_values(write, finals),
         ),
@@ -146,7 +146,7 @@ def diverged_write_message(
     at, node = promoted
     message = tr(
         "judge.write-diverged",
-        write=_describe_write(write),
+        write=describe_write(write),
         when=by_node(write),
         node=node,
         at=format_instant(write, at),
@@ -167,7 +167,7 @@ def _read_despite(read: Operation, evidence: str, context: NodeContext) -> Anoma
     return with_node_context(although(_describe_read(read), evidence), read, context)
 
 
-def _describe_write(op: Operation) -> str:
+def describe_write(op: Operation) -> str:
     return tr(
         "judge.update",
         who=session_name(op),

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.operator.console import MoveRecord
+from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import (
     RESULT_FORMAT,
     RULES_VERSION,
     BoundShares,
+    DirtyRead,
     LevelIdentity,
     MoveResult,
     ProductResult,
@@ -110,7 +112,8 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
 
 
 def _count_kinds(charges: Sequence[Charge]) -> dict[str, int]:
-    return dict(sorted(Counter(str(charge.anomaly.kind) for charge in charges).items()))
+    counts = Counter([charge.anomaly.kind for charge in charges])
+    return {str(kind): counts[kind] for kind in sorted(counts)}
 
 
 def _move_result(record: MoveRecord) -> MoveResult:
@@ -159,12 +162,15 @@ def _truth_result(budget: ErrorBudget, answered: int) -> TruthResult:
 
 
 def _wrong_answers(session: Session, service: Service) -> tuple[WrongAnswer, ...]:
-    disks = disk_losses(session.nemesis)
-    answers = (_wrong_answer(charge, _harm_time_us(service, charge.anomaly, disks)) for charge in service.judge.charges)
+    disks, dirty_reads = disk_losses(session.nemesis), find_dirty_reads(service)
+    answers = (
+        _wrong_answer(charge, _harm_time_us(service, charge.anomaly, disks), dirty_reads)
+        for charge in service.judge.charges
+    )
     return tuple(sorted(answers, key=lambda answer: (answer.at_us, answer.operations[0])))
 
 
-def _wrong_answer(charge: Charge, at_us: int) -> WrongAnswer:
+def _wrong_answer(charge: Charge, at_us: int, dirty_reads: Mapping[Anomaly, DirtyRead]) -> WrongAnswer:
     anomaly = charge.anomaly
     return WrongAnswer(
         anomaly.kind,
@@ -174,6 +180,7 @@ def _wrong_answer(charge: Charge, at_us: int) -> WrongAnswer:
         tuple(anomaly.nodes),
         anomaly.sentence,
         refunded=charge.refunded,
+        dirty_read=dirty_reads.get(anomaly) if dirty_reads else None,
     )
 
 

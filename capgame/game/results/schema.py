@@ -18,9 +18,10 @@ from capgame.compat.members import aliased
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import RefusalCause
+from capgame.history.operation import Operation
 from capgame.moves import Move, MoveStatus
 from capgame.moves.parser import parse_immediate_move
-from capgame.sim.declined_failover import DeclinedFailover
+from capgame.values.declined_failover import DeclinedFailover
 from capgame.values.units import SECOND_US, format_duration, format_tenths
 from capgame.values.wire import UNSTORED, wire
 
@@ -119,6 +120,14 @@ class TruthResult(SloResult):
     charged: Number  # equal to `spent`; replays also store it under this name
 
 
+@dataclass(frozen=True, slots=True)
+class DirtyRead:
+    """A read, and the update that it showed although that was never confirmed. See `dirty_reads.py`."""
+
+    read: Operation
+    update: Operation
+
+
 @wire("WrongAnswer", "kind at_us price operations nodes sentence refunded")
 @dataclass(frozen=True, slots=True)
 class WrongAnswer:
@@ -131,6 +140,8 @@ class WrongAnswer:
     nodes: tuple[str, ...]
     sentence: str
     refunded: bool = field(default=False, kw_only=True)  # waived: a read that an update's own price covers
+    # if the charged operation was correct: the earlier read that it was charged for contradicting
+    dirty_read: DirtyRead | None = field(default=None, kw_only=True, compare=False, repr=False, metadata=UNSTORED)
 
 
 @wire("OneSecond", "second offered in_time late refused unanswered wrong waived")

@@ -16,6 +16,9 @@ class GossipInspector(ReplicaInspector):
     shows_all_data = True
     message_kinds = MESSAGE_KINDS
 
+    def may_show_uncommitted(self, *, is_leader: bool) -> bool:
+        return False
+
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         gossiper = self.component(name, Gossiper)
         state = None if gossiper is None else gossiper.states.get(key)

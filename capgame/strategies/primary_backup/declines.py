@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from capgame.i18n import ReasonCode, as_reason
 from capgame.sim.cluster import Cluster
-from capgame.sim.declined_failover import DeclinedFailover, Obstacle
 from capgame.strategies.primary_backup.knobs import FAILOVER_SCOPE
 from capgame.strategies.primary_backup.messages import FailoverRequest, FenceEpoch, Promote
+from capgame.values.declined_failover import DeclinedFailover, Obstacle
 from capgame.values.wire import wire_name
 
 OBSTACLE_BY_REASON = {

@@ -24,7 +24,6 @@ from typing import ClassVar
 from capgame.i18n import Reason, ReasonCode
 from capgame.sim.call import NoQuorum
 from capgame.sim.cluster import Cluster
-from capgame.sim.declined_failover import Obstacle
 from capgame.sim.machine import Machine
 from capgame.sim.monitor import SiteMonitor
 from capgame.sim.node import Node
@@ -48,6 +47,7 @@ from capgame.strategies.primary_backup.messages import (
     WipedNotice,
     WitnessVote,
 )
+from capgame.values.declined_failover import Obstacle
 from capgame.values.quorum import majority
 from capgame.values.units import format_duration
 

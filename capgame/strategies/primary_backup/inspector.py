@@ -33,6 +33,9 @@ class PrimaryBackupInspector(LogInspector):
     def can_stay_forked(self) -> bool:
         return OLD_PRIMARY.of(self.cluster.knobs) == "stays"
 
+    def may_show_uncommitted(self, *, is_leader: bool) -> bool:
+        return not is_leader and required_acks(self.cluster.knobs, len(self.cluster.copies) - 1) > 0
+
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         replica = self.component(name, ReplicaState)
         return None if replica is None else (replica.log.state_machine, replica.log.unapplied())

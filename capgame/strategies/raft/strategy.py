@@ -59,6 +59,9 @@ class RaftInspector(LogInspector):
         """Only `force` founds a second cluster."""
         return any(node.server.log.origin > 0 for node in self.components(Raft).values())
 
+    def may_show_uncommitted(self, *, is_leader: bool) -> bool:
+        return False
+
     def timer(self, name: str) -> Timer | None:
         """All timers are drawn against the longest timeout, so the shortest bar runs out first."""
         node = self.component(name, Raft)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Self
 
 from capgame.game.headless import RunChoices
-from capgame.game.results.schema import Takeover
+from capgame.game.results.schema import DirtyRead, Takeover
 from capgame.i18n import join_sentences
-from capgame.sim.declined_failover import Obstacle
+from capgame.values.declined_failover import Obstacle
 from capgame.views.claims import Claim, Failure
 
 
@@ -124,6 +125,19 @@ class MechanismAtWork(Claim):
     name: str
     kinds: tuple[str, ...]
     node: str
+
+
+@dataclass(frozen=True, slots=True)
+class DirtyReadsBehind(Claim):
+    """Each charged operation was correct, and contradicts a read of an update that was never confirmed."""
+
+    product: str
+    cases: tuple[tuple[int, int, int], ...]  # the ids of the charged operation, the read and the update
+
+    @classmethod
+    def of(cls, product: str, causes: Mapping[int, DirtyRead]) -> Self:
+        """`causes` is by the id of the charged operation."""
+        return cls(product, tuple((charged, dirty.read.id, dirty.update.id) for charged, dirty in causes.items()))
 
 
 @dataclass(frozen=True, slots=True)

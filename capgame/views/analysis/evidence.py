@@ -11,6 +11,7 @@ from capgame.checkers.events import took_effect
 from capgame.checkers.final_state import is_disagreement, superseding_promotion
 from capgame.game.attribution import DiskLoss, disk_losses
 from capgame.game.headless import HeadlessRun
+from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.retries import find_resent_update
 from capgame.history.operation import Operation
 from capgame.moves import MoveKind
@@ -31,6 +32,7 @@ class RunEvidence:
         self.is_sum = self.service.workload.reader.is_sum
         self.promotions = [(leadership.at, leadership.node) for leadership in self.service.cluster.takeovers]
         self.disk_losses = disk_losses(run.judged.nemesis)
+        self.dirty_reads = find_dirty_reads(self.service)
         self.fallbacks = find_fallbacks(self.service.cluster)
         self._moves = [record for record in run.judged.operator.records if record.done]
         self._by_identity: dict[tuple[str, int], Sighting] = {}
@@ -46,6 +48,8 @@ class RunEvidence:
         for mechanism in mechanisms_of(self.service.config.strategy):
             if anomaly.kind not in mechanism.kinds:
                 continue
+            if anomaly in self.dirty_reads and mechanism.state is not RareState.UNFINISHED_WRITE_MISSED:
+                continue  # the others say what was wrong with the charged read
             sighting = FINDERS.get(mechanism.state, RunEvidence.reported)(self, mechanism, anomaly)
             if sighting and mechanism.knobs.items() <= self.knobs_at(sighting.at).items():
                 return mechanism, sighting

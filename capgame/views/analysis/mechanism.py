@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from capgame.checkers.anomaly import AnomalyKind
+from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.events import took_effect
 from capgame.game.headless import HeadlessRun
+from capgame.game.results.schema import DirtyRead
 from capgame.game.scoring.refusals import ResponseStatus, describe_refusal, measure_lateness, response_status
 from capgame.game.service import Service
 from capgame.history.operation import Operation
@@ -19,10 +20,11 @@ from capgame.sim.cluster import client_endpoint
 from capgame.sim.evidence import Sighting
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import format_clock, format_duration
-from capgame.views.analysis.claims import MechanismAtWork, Statement, join_statements
+from capgame.views.analysis.claims import DirtyReadsBehind, MechanismAtWork, Statement, join_statements
 from capgame.views.analysis.evidence import RunEvidence
 from capgame.views.analysis.impacts import Impact
 from capgame.views.wording.anomalies import name_operations, stores_only_totals
+from capgame.views.wording.dirty_reads import name_nodes, summarize_dirty_reads
 from capgame.views.wording.refusals import name_time_limit
 
 MOSTLY_TENTHS = 8  # "mostly" means at least 8 in 10
@@ -90,7 +92,18 @@ def name_mechanisms(run: HeadlessRun, impact: Impact) -> Statement:
         by_name.setdefault(mechanism.name, []).append(sighting)
     notable = [name for name, sightings in by_name.items() if MECHANISM_ONE_IN * len(sightings) >= len(sample)]
     notable.sort(key=lambda name: -len(by_name[name]))
-    return join_statements(*(_describe_mechanism(run.service, impact, name, by_name[name]) for name in notable[:2]))
+    sentences = [_describe_mechanism(run.service, impact, name, by_name[name]) for name in notable]
+    dirty = {anomaly: evidence.dirty_reads[anomaly] for anomaly in impact.anomalies if anomaly in evidence.dirty_reads}
+    if MECHANISM_ONE_IN * len(dirty) >= impact.count:
+        sentences.insert(0 if 2 * len(dirty) >= impact.count else 1, _describe_dirty_reads(run.service, dirty))
+    return join_statements(*sentences[:2])
+
+
+def _describe_dirty_reads(service: Service, dirty: Mapping[Anomaly, DirtyRead]) -> Statement:
+    causes = {anomaly.operations[0]: cause for anomaly, cause in dirty.items()}
+    later = name_nodes(service.judge.history.operations[number - 1].node for number in causes)
+    text = tr("mechanisms.dirty-read", fact=summarize_dirty_reads(causes.values()), count=len(causes), by=later)
+    return Statement(text, DirtyReadsBehind.of(service.name, causes))
 
 
 def _describe_mechanism(service: Service, impact: Impact, name: str, sightings: Sequence[Sighting]) -> Statement:

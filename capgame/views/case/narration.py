@@ -37,6 +37,7 @@ from capgame.views.sequence.recording import sample_service, trace_requests
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US
 from capgame.views.shift.workload_state import describe_key_share
+from capgame.views.wording.dirty_reads import summarize_dirty_reads
 from capgame.workloads.lock import WORK
 
 # Anomalies that the replicas show only when they have caught up, after the night.
@@ -222,7 +223,9 @@ class CaseNarrator:
 
     def _outcome(self, op: Operation) -> ExchangeOutcome:
         """An update that is undone later still looks right to its customer."""
-        charge = self._finder.charge_of(op)
+        charge, dirty = self._finder.charge_of(op), self._case.dirty
+        if dirty and op in (dirty.read, self._case.focus):
+            return ExchangeOutcome.WRONG if op is dirty.read else ExchangeOutcome.CORRECT
         if charge and charge.anomaly.kind not in UNDONE_UPDATE_KINDS:
             return ExchangeOutcome.WRONG
         return ExchangeOutcome.CORRECT if op.in_time else ExchangeOutcome.REFUSED
@@ -356,6 +359,8 @@ class CaseNarrator:
     def _conclusion(self) -> str:
         focus = self._case.focus
         who = self._wording.person(focus)
+        if dirty := self._case.dirty:
+            return tr("case.wrong-dirty-read", fact=summarize_dirty_reads([dirty]), node=focus.node)
         if charge := self._finder.charge_of(focus):
             return self._wording.conclusion(charge.anomaly)
         if not focus.in_time:

@@ -14,7 +14,8 @@ from typing import TypeVar
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import suspect_kinds
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import ProductResult, RunResult
+from capgame.game.results.dirty_reads import find_dirty_reads
+from capgame.game.results.schema import DirtyRead, ProductResult, RunResult
 from capgame.game.scoring.judge import Charge
 from capgame.game.scoring.refusals import response_status
 from capgame.game.update_holders import Holding, find_holdings
@@ -37,6 +38,7 @@ class Case:
     ops: tuple[Operation, ...]  # in the order of invocation
     focus: Operation  # the one that went wrong, or its counterpart in another run
     kind: AnomalyKind | None = None  # the anomaly that it illustrates, even if `focus` is an innocent counterpart
+    dirty: DirtyRead | None = None  # if `focus` was correct: the earlier read that it was charged for contradicting
 
 
 class CaseFinder:
@@ -51,6 +53,7 @@ class CaseFinder:
         self._operations = self.service.judge.history.operations
         charges = reversed(self.service.judge.charges)
         self._charges = {number: charge for charge in charges for number in charge.anomaly.operations[:1]}
+        self._dirty_reads = find_dirty_reads(self.service)
         self._by_arrival = {(op.at, op.group, op.f): op for op in self._operations}
 
     def charge_of(self, op: Operation) -> Charge | None:
@@ -79,7 +82,8 @@ class CaseFinder:
             return None
         if any(op.ended is None or _removes_nothing(op) for op in ops):
             return None
-        return Case(tuple(ops), focus, case.kind)
+        charge = self.charge_of(focus)
+        return Case(tuple(ops), focus, case.kind, self._dirty_reads.get(charge.anomaly) if charge else None)
 
     @property
     def _broken_kinds(self) -> list[AnomalyKind]:
@@ -99,6 +103,9 @@ class CaseFinder:
 
     def _anomaly_cases(self, anomalies: Sequence[Anomaly]) -> list[Case]:
         """Return the cases that are equally clear, and clearer than the rest."""
+        after_dirty_reads = [anomaly for anomaly in anomalies if anomaly in self._dirty_reads]
+        if 2 * len(after_dirty_reads) > len(anomalies):  # as in the debrief's first line
+            anomalies = after_dirty_reads
         is_limit = any(anomaly.kind in LIMIT_KINDS for anomaly in anomalies[:1])
         chosen = anomalies[:MAX_CANDIDATES] if is_limit else _from_the_middle(anomalies)
         rated = [(self._clarity(case), case) for case in map(self._anomaly_case, chosen)]
@@ -107,7 +114,9 @@ class CaseFinder:
 
     def _anomaly_case(self, anomaly: Anomaly) -> Case:
         blamed, *evidence = (self._operations[number - 1] for number in anomaly.operations)
-        if anomaly.kind is AnomalyKind.LEAK:
+        if dirty := self._dirty_reads.get(anomaly):
+            evidence = [dirty.update, dirty.read]
+        elif anomaly.kind is AnomalyKind.LEAK:
             evidence = self._overtaken_list(blamed) or evidence
         elif anomaly.kind in UNDONE_UPDATE_KINDS:
             evidence = self._competing_update(blamed, lambda op: op.at > blamed.at, earliest=True)
@@ -117,7 +126,7 @@ class CaseFinder:
         for op in reversed(evidence):
             if op.key == blamed.key and len(ops) < 3 and len(self.layout.places([*ops, op])) <= 2:
                 ops.append(op)
-        return Case(tuple(sorted(ops, key=lambda op: op.called)), blamed, anomaly.kind)
+        return Case(tuple(sorted(ops, key=lambda op: op.called)), blamed, anomaly.kind, dirty)
 
     def _clarity(self, case: Case) -> tuple[bool, ...]:
         first = case.ops[0]
@@ -126,6 +135,7 @@ class CaseFinder:
         return (
             all(op.ended is not None and op.ended <= self.end_us for op in case.ops),
             is_overtaken_list(case),
+            case.dirty is not None and case.dirty.update in case.ops,
             len(self.layout.places(case.ops)) == 2,
             peer is not None and self.layout.separated(nodes[0], peer, first.at),
         )

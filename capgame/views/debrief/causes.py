@@ -21,6 +21,7 @@ from capgame.game.scoring.refusals import RefusalCause, ResponseStatus
 from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_term
 from capgame.values.units import format_amount
 from capgame.views.wording.anomalies import anomaly_name
+from capgame.views.wording.dirty_reads import explain_wrong_answer
 
 # A short label and a sentence for who could have served the unserved requests.
 BOUND_LABEL_IDS = {
@@ -98,7 +99,7 @@ def apportion(amount: int, parts: Sequence[float]) -> list[int]:
 
 
 def _wrong_answer_cause(kind: str, anomalies: list[WrongAnswer], points: int, quotes_checker: bool) -> CauseView:
-    example = punctuate("{}.", anomalies[0].sentence)
+    example = punctuate("{}.", explain_wrong_answer(anomalies[0]))
     if len(anomalies) > 1:
         example = tr("causes.the-first", sentence=example)
     return CauseView(
@@ -109,10 +110,16 @@ def _wrong_answer_cause(kind: str, anomalies: list[WrongAnswer], points: int, qu
         first_us=min(anomaly.at_us for anomaly in anomalies),
         last_us=max(anomaly.at_us for anomaly in anomalies),
         points=points,
-        attribution=_name_answering_nodes(node for anomaly in anomalies for node in anomaly.nodes[:1]),
+        attribution=_name_answering_nodes(node for anomaly in anomalies for node in _blamed_nodes(anomaly)),
         sentence=join_sentences(example if quotes_checker else "", _describe_prices(anomalies)),
         kind=kind,
     )
+
+
+def _blamed_nodes(wrong: WrongAnswer) -> tuple[str, ...]:
+    if wrong.dirty_read and wrong.dirty_read.read.node:
+        return (wrong.dirty_read.read.node,)
+    return wrong.nodes[:1]
 
 
 def _describe_prices(anomalies: Sequence[WrongAnswer]) -> str:

@@ -37,6 +37,7 @@ from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.analysis.claims import (
     ChargedTotal,
+    DirtyReadsBehind,
     LedgerCount,
     LeftOn,
     Statement,
@@ -56,6 +57,7 @@ from capgame.views.debrief.failovers import (
 from capgame.views.debrief.incidents import heal_after, leaves_no_majority, phase_of
 from capgame.views.ledger import ledger_bar
 from capgame.views.wording.anomalies import ANOMALY_MESSAGES
+from capgame.views.wording.dirty_reads import summarize_dirty_reads
 from capgame.views.wording.refusals import name_time_limit
 from capgame.workloads import WORKLOADS
 
@@ -226,6 +228,10 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
 
 def _describe_wrong(night: Level, result: RunResult, answers: Sequence[WrongAnswer]) -> Statement:
     kind, count = answers[0].kind, len(answers)
+    causes = {wrong.operations[0]: wrong.dirty_read for wrong in answers if wrong.dirty_read}
+    if 2 * len(causes) > count:
+        text = tr("diagnosis.dirty-read", fact=summarize_dirty_reads(causes.values()), count=len(causes))
+        return Statement(text, DirtyReadsBehind.of(weakest_product(result), causes))
     what = _name_updates(night, count) if kind in (*LOSSES, *OVERSPENDING) else tr("diagnosis.requests", count=count)
     own_words = WORKLOADS[night.workload.kind].words.harms.get(kind)
     fact = tr(own_words, count=count) if own_words else tr(ANOMALY_MESSAGES[kind].outcome, count=count, what=what)

@@ -9,7 +9,7 @@ from capgame.game.results.schema import RunResult, Takeover, WrongAnswer
 from capgame.i18n import region_name, tr, tr_reason
 from capgame.levels.level import Level
 from capgame.moves import MoveKind
-from capgame.sim.declined_failover import DeclinedFailover, Obstacle
+from capgame.values.declined_failover import DeclinedFailover, Obstacle
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.analysis.claims import (
     FailedOver,

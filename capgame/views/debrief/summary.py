@@ -17,7 +17,7 @@ from capgame.levels.level import Level
 from capgame.levels.reference_plays import REFERENCE_PLAY, offer_of_play
 from capgame.moves import MoveStatus
 from capgame.trials.runner import Runner
-from capgame.values.units import format_clock
+from capgame.values.units import SECOND_US, format_clock
 from capgame.views.analysis.claims import LedgerCount, RivalScore, Statement, claims_of, join_statements
 from capgame.views.analysis.fault_set import find_fault_set
 from capgame.views.analysis.impacts import Impact
@@ -27,6 +27,7 @@ from capgame.views.analysis.rerun import rerun_night, summary_runner
 from capgame.views.debrief.cost import describe_cost, describe_cost_notes
 from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import format_score, weakest_product
+from capgame.views.debrief.failovers import describe_declined_failover
 from capgame.views.debrief.faults import describe_fault_set
 from capgame.views.debrief.plays import CLOSE_POINTS, known_plays, play_point
 from capgame.views.debrief.ranking import narrow_to_worst_interval, ranked_impacts
@@ -59,6 +60,9 @@ def summarize_run(
         worst = narrow_to_worst_interval(run, worst)
         fault_set = find_fault_set(level, run, worst, runner)
         failover = diagnosis.failover if diagnosis else ""
+        if not failover and not worst.is_wrong_answer:  # requests that no replica could have served have no diagnosis
+            seconds = range(worst.times_us[0] // SECOND_US, worst.times_us[-1] // SECOND_US + 1)
+            failover = describe_declined_failover(result, seconds)
         happened = join_statements(describe_fault_set(run, fault_set), failover, explain_impact(run, worst))
         if fault_set.faults and fault_set.claim.is_minimal:
             cause_start_us = fault_set.faults[-1].began

@@ -22,7 +22,8 @@ from capgame.checkers.messages.operations import describe_operation, operation_l
 from capgame.checkers.messages.phrases import session_name
 from capgame.checkers.messages.timed_text import without_timestamps
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import RunResult
+from capgame.game.results.dirty_reads import find_dirty_reads
+from capgame.game.results.schema import DirtyRead, RunResult
 from capgame.game.scoring.judge import Judge
 from capgame.game.scoring.refusals import RefusalCause, ResponseStatus, response_status
 from capgame.game.update_holders import Holding
@@ -34,6 +35,7 @@ from capgame.views.analysis.rerun import rerun_night
 from capgame.views.sequence.layout import SequenceBuilder, SurroundingEvents, first_hops, next_invocation_us
 from capgame.views.sequence.tracing import SAMPLE_INTERVAL_US, OperationTrail, trace_operations
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView, StepKind
+from capgame.views.wording.dirty_reads import describe_dirty_read
 from capgame.workloads.copies import CopyReader
 
 MAX_PROOF_OPERATIONS = 4  # an anomaly's further operations are not shown
@@ -45,15 +47,15 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
     """Return a diagram for each cause. `since` is when the blamed fault began. It takes up to three reruns."""
     run = rerun_night(level, result)
     judge = run.service.judge
-    wrong = {
-        kind: _example_operations(judge, anomalies) for kind, anomalies in _anomalies_by_kind(run, judge, since).items()
-    }
+    by_kind, dirty_reads = _anomalies_by_kind(run, judge, since), find_dirty_reads(run.service)
+    dirty = {kind: dirty_reads.get(anomalies[0]) for kind, anomalies in by_kind.items()}
+    wrong = {kind: _example_operations(judge, anomalies, dirty[kind]) for kind, anomalies in by_kind.items()}
     missed = [_first_operation_of(judge, cause) for cause in result.refusals]
     operations = [op for ops in wrong.values() for op in ops] + [op for op in missed if op is not None]
     follow_until = _follow_until(wrong, run.service.workload.reader)
     narrator = SequenceNarrator(run, trace_operations(run, operations, follow_until))
     return CauseDiagrams(
-        {str(kind): narrator.narrate_anomaly(kind, [op.id for op in ops]) for kind, ops in wrong.items()},
+        {str(kind): narrator.narrate_anomaly(kind, [op.id for op in ops], dirty[kind]) for kind, ops in wrong.items()},
         tuple(
             None if op is None else narrator.narrate_unserved(op.id, cause)
             for op, cause in zip(missed, result.refusals, strict=True)
@@ -96,13 +98,15 @@ def _anomalies_by_kind(run: HeadlessRun, judge: Judge, since: int) -> dict[Anoma
     return {kind: sorted(anomalies, key=explained, reverse=True) for kind, anomalies in kinds.items()}
 
 
-def _example_operations(judge: Judge, anomalies: Sequence[Anomaly]) -> list[Operation]:
+def _example_operations(judge: Judge, anomalies: Sequence[Anomaly], dirty: DirtyRead | None) -> list[Operation]:
     """Return the operations that illustrate a kind.
 
     The offending operation comes first, except for a lost update, which is followed by the read that missed it.
     """
     operations = judge.history.operations
     anomaly = anomalies[0]
+    if dirty:
+        return [dirty.read, dirty.update, operations[anomaly.operations[0] - 1]]
     if anomaly.kind in UNDONE_UPDATE_KINDS:
         for loss in anomalies:
             write = loss.operations[0]
@@ -129,27 +133,30 @@ class SequenceNarrator:
         self._reader = self._service.workload.reader
         self._builder = SequenceBuilder(run, trails)
 
-    def narrate_anomaly(self, kind: AnomalyKind, numbers: Sequence[int]) -> SequenceView:
+    def narrate_anomaly(
+        self, kind: AnomalyKind, numbers: Sequence[int], dirty: DirtyRead | None = None
+    ) -> SequenceView:
         """Return the diagram of an anomaly, given the ids of its operations."""
         guilty = numbers[-1] if kind in UNDONE_UPDATE_KINDS else numbers[0]
         ops = sorted((self._operations[number - 1] for number in numbers), key=lambda op: op.called)
-        steps = [self._operation_step(op, ops, wrong=op.id == guilty) for op in ops]
+        steps = [self._operation_step(op, ops, dirty, wrong=op.id == guilty) for op in ops]
         write = next((op for op in ops if self._trails[op.id].is_update), None)
         if write is not None and _may_be_loss(kind, self._reader):
             steps += self._loss_steps(write)
         return self._builder.build(ops, steps, is_wrong_answer=True, write=write)
 
-    def _operation_step(self, op: Operation, ops: Sequence[Operation], *, wrong: bool) -> SequenceStep:
+    def _operation_step(
+        self, op: Operation, ops: Sequence[Operation], dirty: DirtyRead | None, *, wrong: bool
+    ) -> SequenceStep:
         """Return the step for one operation and its result. A wrong answer uses the checker's sentence."""
         charges = self._service.judge.charges if wrong else ()
-        judged = [
-            charge.anomaly
+        judged = [describe_dirty_read(dirty)] if dirty and wrong else []
+        judged += [
+            charge.anomaly.sentence
             for charge in charges
             if charge.anomaly.operations[:1] == (op.id,) and charge.anomaly.kind not in UNDONE_UPDATE_KINDS
         ]
-        sentence = punctuate(
-            "{}.", without_timestamps(judged[0].sentence if judged else describe_operation(op, self._versions))
-        )
+        sentence = punctuate("{}.", without_timestamps(judged[0] if judged else describe_operation(op, self._versions)))
         spread = self._describe_spread(op, next_invocation_us(op, ops)) if self._trails[op.id].is_update else ""
         at = op.at if op.ended is None else op.ended
         touched = (session_name(op), op.node or op.asked or "")

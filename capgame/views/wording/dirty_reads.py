@@ -1,0 +1,44 @@
+"""Words the wrong answers that were charged for contradicting a read of an update that was never confirmed."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+from capgame.checkers.messages import phrases, timed_text
+from capgame.checkers.messages.register_anomalies import describe_write
+from capgame.game.results.schema import DirtyRead, WrongAnswer
+from capgame.i18n import join_names, tr
+from capgame.values.sequential import CAS, WRITE
+
+MAX_NODES_NAMED = 3
+
+
+def explain_wrong_answer(wrong: WrongAnswer) -> str:
+    """Return the checker's sentence, unless that blames a correct read."""
+    return describe_dirty_read(wrong.dirty_read) if wrong.dirty_read else wrong.sentence
+
+
+def describe_dirty_read(dirty: DirtyRead) -> str:
+    """Return a sentence in the checker's manner, without a full stop."""
+    read, update = dirty.read, dirty.update
+    if update.f in (WRITE, CAS):
+        answer, request = phrases.describe_action_and_time(read), describe_write(update)
+    else:
+        who, value, when = phrases.session_name(read), phrases.format_value(read.value), phrases.from_node(read)
+        answer = timed_text.tr("judge.session-read", who=who, value=value, key=read.key, when=when)
+        request = tr("mechanisms.dirty-request", who=phrases.session_name(update), act=phrases.update_as_noun(update))
+    return timed_text.tr("mechanisms.dirty-example", answer=answer, update=request)
+
+
+def summarize_dirty_reads(causes: Collection[DirtyRead]) -> str:
+    """Return a clause such as "A read at n2 showed a write that was never confirmed"."""
+    reads = {dirty.read.id: dirty.read.node for dirty in causes}
+    updates = {dirty.update.id: dirty.update.f for dirty in causes}
+    are_writes = all(f in (WRITE, CAS) for f in updates.values())
+    what = tr("mechanisms.dirty-writes" if are_writes else "mechanisms.dirty-updates", count=len(updates))
+    return tr("mechanisms.dirty-reads", count=len(reads), by=name_nodes(reads.values()), what=what)
+
+
+def name_nodes(nodes: Iterable[str | None]) -> str:
+    names = sorted({node for node in nodes if node})
+    return join_names(names) if 0 < len(names) <= MAX_NODES_NAMED else tr("common.nodes", count=len(names))

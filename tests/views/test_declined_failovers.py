@@ -1,0 +1,173 @@
+"""A debrief says that the monitor promoted nobody, and what kept it from doing so."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from capgame.game.headless import run_level
+from capgame.game.results.serialization import as_json
+from capgame.i18n import Reason, ReasonCode
+from capgame.levels.loader import load_text
+from capgame.strategies.primary_backup.failover import FailoverController
+from capgame.strategies.primary_backup.messages import Promote
+from capgame.values.declined_failover import Obstacle
+from capgame.values.wire import wire_name
+from capgame.views.analysis.claims import PromotedNobody, claims_of
+from capgame.views.debrief.diagnosis import diagnose
+from capgame.views.debrief.summary import summarize_run
+from tests.oracle.debriefs import check_ending
+from tests.oracle.report import Report
+
+LEVEL = """
+capgame: 1
+id: declined
+cluster:
+  regions:
+    east: {{nodes: n1, clients: 3/s}}
+    west: {{nodes: n2 n3, clients: 3/s}}
+    far: {{nodes: w1}}
+  witness: [w1]
+  monitor: {{{monitor}}}
+strategies:
+  primary-backup: {{primary: n1, failover: auto, detect: 1s, {knobs}}}
+workload: {{kind: register}}
+duration: 20s
+faults: [{faults}]
+moves: {{allow: [promote, fence]}}
+score: {{uptime: 99%}}
+"""
+LEASED = """
+capgame: 1
+id: leased
+cluster:
+  regions:
+    east: {{nodes: n1, clients: 3/s}}
+    west: {{nodes: n2 n3, clients: 3/s}}
+  monitor: {{sites: [n3]}}
+products:
+  directory:
+    share: 50%
+    workload: {{kind: config}}
+    strategies: {{raft: {{leader: n2}}}}
+    score: {{uptime: 1%}}
+  shop:
+    share: 50%
+    workload: {{kind: register}}
+    strategies:
+      primary-backup: {{primary: n1, failover: auto, detect: 1s, lease: directory, lease-length: 10s}}
+    score: {{uptime: 99%}}
+duration: 20s
+faults: [{{at: 5s, crash: {crashed}}}]
+"""
+DEAD = "{at: 5s, crash: n1}"
+
+
+def night(faults=DEAD, knobs="replication: async", monitor="sites: [cloud]"):
+    return LEVEL.format(faults=faults, knobs=knobs, monitor=monitor)
+
+
+def explain(text, moves=()):
+    """Return the run, its first line and the obstacles that this names, which the oracle has checked."""
+    level = load_text(text)
+    run, report = run_level(level, moves=moves), Report()
+    check_ending(level, run, report)
+    assert not report.findings, report.summary()
+    line = diagnose(level, run.result).text
+    return run, line, [claim.obstacle for claim in claims_of(line) if isinstance(claim, PromotedNobody)]
+
+
+@pytest.mark.slow
+def test_the_summary_says_that_the_monitor_promoted_nobody():
+    level = load_text((Path(__file__).with_name("explanations") / "monitor-declines.yaml").read_text(encoding="utf-8"))
+    run = run_level(level)
+    sentence = "From 0:19 to 0:49 the monitor promoted nobody: failover-scope was off."
+    assert f"At 0:10, n1 went down, losing all data. {sentence} Writes" in summarize_run(level, run).happened
+    assert diagnose(level, run.result).text.endswith(sentence)
+    assert run.result.digest == "9074f28c5dc57a3c"
+    assert "declined_failovers" not in as_json(run.result)
+
+
+@pytest.mark.parametrize(
+    ("obstacle", "text", "words"),
+    [
+        (Obstacle.SCOPE_OFF, night(knobs="failover-scope: off"), "failover-scope was off"),
+        (Obstacle.NO_CANDIDATE_IN_REGION, night(knobs="failover-scope: region"), "only n1's region"),
+        (Obstacle.NO_CANDIDATE, night(DEAD + ", {at: 5s, cut: cloud | n2 n3}"), "no replica to promote"),
+        (Obstacle.RECOVERY_BLOCK, night(DEAD + ", {at: 9s, crash: n2}"), "less than 20s ago"),
+        (Obstacle.NO_WITNESS_MAJORITY, night("{at: 5s, crash: n1 w1}", "witness-vote: on"), "witnesses"),
+        (Obstacle.TOO_FEW_FENCED, night(knobs="fencing: must"), "fence 3 of the replicas"),
+        (
+            Obstacle.TOO_FEW_FENCED,
+            night(DEAD + ", {at: 5s, for: 100ms, crash: n2, disk: wipe}", "fencing: must, replication: semi-sync"),
+            "fence 2 of the replicas",
+        ),
+        (Obstacle.FEW_SITES, night("{at: 5s, crash: n1 n2}", monitor="sites: [n1, n2, n3]"), "2 of its sites"),
+        (Obstacle.FEW_SITES, night("{at: 5s, cut: east | west}", monitor="sites: [east, west]"), "2 of its sites"),
+        (Obstacle.LEASE_HELD, LEASED.format(crashed="n1"), "n1 still held its lease"),
+        (Obstacle.DIRECTORY_SILENT, LEASED.format(crashed="n1 n2"), "the directory didn't say"),
+    ],
+    ids=lambda value: value if isinstance(value, Obstacle) else "",
+)
+def test_the_first_line_names_what_kept_the_monitor_from_failing_over(obstacle, text, words):
+    _, line, obstacles = explain(text)
+    assert obstacles == [obstacle]
+    assert words in line
+
+
+def test_the_summary_names_the_obstacle_even_if_no_replica_could_have_served():
+    level = load_text(night("{at: 5s, crash: n1 n2 n3}"))
+    assert "promoted nobody: it could reach no replica" in summarize_run(level, run_level(level)).happened
+
+
+def test_a_candidate_that_rejects_its_promotion_is_named():
+    _, line, obstacles = explain(night(), ["1s fence n2"])
+    assert obstacles == [Obstacle.EPOCH_REFUSED]
+    assert "n2, which it chose, rejected the new epoch" in line
+
+
+def test_a_candidate_that_answers_too_late_is_no_decline_because_it_was_promoted():
+    run, _, obstacles = explain(night(DEAD + ", {at: 1s, link: n2 -> cloud, delay: 600ms}"))
+    assert run.result.takeovers[0].node == "n2"
+    assert obstacles == []
+
+
+@pytest.mark.parametrize(
+    ("why", "words"),
+    [
+        (Reason(ReasonCode.CANDIDATES_BEHIND), "no replica that it could promote was known to be up to date."),
+        (
+            Reason(ReasonCode.NO_QUORUM, message=wire_name(Promote), got=0, need=1, within_ms=500, answered="nobody"),
+            "the replica that it chose didn't answer in time.",
+        ),
+        ("it is Friday", "promoted nobody: it is Friday."),
+    ],
+)
+def test_any_other_reason_of_an_attempt_is_told(monkeypatch, why, words):
+    async def give_up(_):
+        return why
+
+    monkeypatch.setattr(FailoverController, "fail_over", give_up)
+    assert explain(night())[1].endswith(words)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        night(),
+        night().replace("failover: auto", "failover: manual"),
+        night("{at: 5s, for: 500ms, crash: n1}", "failover-scope: off"),
+        night("{at: 5s, cut: n3 | n1 n2}", "replication: sync", "sites: [n1, n2, n3]"),
+        night("{at: 5s, cut: n1 | n2 n3}", monitor="sites: [n2, n3]"),
+    ],
+    ids=["it fails over", "failover is manual", "the primary returns in time", "a backup is cut off", "a cut"],
+)
+def test_nothing_is_said_of_a_monitor_that_declined_nothing(text):
+    assert explain(text)[2] == []
+
+
+def test_the_monitor_declines_only_until_the_player_promotes():
+    run, line, _ = explain(night(knobs="failover-scope: off"), ["11s promote n2"])
+    (claim,) = (claim for claim in claims_of(line) if isinstance(claim, PromotedNobody))
+    assert 11_000_000 < claim.until_us <= run.result.takeovers[0].at_us
