@@ -19,7 +19,7 @@ from copy import copy
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import unlimited_budget
-from capgame.checkers.events import NEVER, had_no_effect, iter_events, took_effect
+from capgame.checkers.events import NEVER, group_by_key, had_no_effect, iter_events, took_effect
 from capgame.checkers.online import replay_anomalies
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.results.schema import DirtyRead
@@ -41,23 +41,25 @@ def find_dirty_reads(service: Service) -> dict[Anomaly, DirtyRead]:
     kinds = OLD_ANSWERS if reader.picture is PictureKind.ITEMS else BACKWARD_READS
     proofs = [charge.anomaly.operations for charge in judge.charges if charge.anomaly.kind in kinds]
     evidence = (judge.history.operations[number - 1] for proof in proofs for number in proof[1:])
+    keys = {op.key for op in evidence if op.f in READ_OPERATIONS}  # membership tests only
     found: dict[Anomaly, DirtyRead] = {}
-    for key in dict.fromkeys(op.key for op in evidence if op.f in READ_OPERATIONS):
-        found |= _KeyHistory(service, key).explain()
+    if keys:
+        for key, operations in group_by_key(op for op in judge.history.operations if op.key in keys).items():
+            if any(map(_is_unconfirmed, operations)):
+                found |= _KeyHistory(service, key, operations).explain()
     return found
 
 
 class _KeyHistory:
     """One key's operations, and what became of its unconfirmed updates."""
 
-    def __init__(self, service: Service, key: str) -> None:
-        self._service, self._key = service, key
+    def __init__(self, service: Service, key: str, operations: Sequence[Operation]) -> None:
+        self._service, self._key, self._operations = service, key, operations
         self._reader, self._probe = service.workload.reader, ReplicaProbe(service)
         self._history = service.judge.history.operations
-        self._operations = [op for op in self._history if op.key == key]
         self._updates = [op for op in self._operations if op.f not in READ_OPERATIONS]
-        unconfirmed = [op for op in self._updates if op.completion not in (OK, FAIL)]
-        self._lost = self._find_lost(unconfirmed) if unconfirmed else set()  # membership tests only
+        unconfirmed = [op for op in self._updates if _is_unconfirmed(op)]
+        self._lost = self._find_lost(unconfirmed)  # membership tests only
         may_linger = self._probe.inspector.may_show_uncommitted(is_leader=False)
         self._suspects = [op for op in unconfirmed if may_linger or op.id in self._lost]
         self._committed_by = self._commit_bounds()
@@ -161,6 +163,10 @@ def _outvoted_updates(causes: Mapping[Anomaly, DirtyRead], shown: UpdateByRead) 
     last = {update_id: max(ids) for update_id, ids in answers.items()}
     reads = Counter(update.id for read_id, update in shown.items() if read_id < last.get(update.id, 0))
     return {update_id for update_id, ids in answers.items() if reads[update_id] < len(ids)}
+
+
+def _is_unconfirmed(op: Operation) -> bool:
+    return op.completion not in (OK, FAIL) and op.f not in READ_OPERATIONS
 
 
 def _element(update: Operation) -> State:
