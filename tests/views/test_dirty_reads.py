@@ -174,11 +174,19 @@ def test_a_stale_read_of_a_confirmed_write_keeps_its_explanation():
 @pytest.mark.parametrize("strategy", [MANUAL.replace("sync", "async"), MANUAL.replace("sync", "semi-sync"), "crdt: {}"])
 def test_a_write_that_only_lost_its_reply_makes_no_dirty_read(strategy):
     requests = ["2s n1 write x 1", "6s n1 write x 2", "12s n1 read x", "13s n3 read x", "14s n4 read x"]
-    slow_reply = CUT + "\n  - {at: 5.9s, for: 4s, link: n1 -> c:a, loss: 100%}"
-    level, run = play((SYNC, strategy), (CUT, slow_reply), requests=requests)
+    lost_reply = CUT + "\n  - {at: 5.9s, for: 4s, link: n1 -> c:a, loss: 100%}"
+    level, run = play((SYNC, strategy), (CUT, lost_reply), requests=requests)
     assert run.result.counts == {"new-old-inversion": 2}
     assert causes(run) == [None] * 2
     assert not any(isinstance(claim, DirtyReadsBehind) for claim in summarize_run(level, run).claims)
+
+
+def test_a_later_confirmed_write_proves_that_a_backup_showed_a_committed_one():
+    requests = ["2s n1 write x 1", "6s n1 write x 2", "11s n1 write y 3", "12s n2 read x", "13s n3 read x"]
+    lost_reply = CUT + "\n  - {at: 5.9s, for: 4s, link: n1 -> c:a, loss: 100%}"
+    _, run = play((SYNC, MANUAL.replace("sync", "semi-sync")), (CUT, lost_reply), requests=requests)
+    assert run.result.counts == {"new-old-inversion": 1}
+    assert causes(run) == [None]
 
 
 def test_a_write_that_is_confirmed_late_makes_no_dirty_read():
