@@ -6,6 +6,6 @@
 - `run_options`, `recordings`, `language`: arguments that several commands share.
 - `output`, `progress`, `terminal`: printing, files, progress bars and starting a screen.
 - `checking/`, `maelstrom/`: the parts of `capgame check` and `capgame test`.
-- `diff_text`, `week_codes`: output shared by `replay`, `rank`, `diff` and `try`.
+- `diff_text`, `week_codes`: output shared by `replay`, `rank`, `diff`, `report` and `try`.
 - `completion`, `man_page`: generated from the argument declarations.
 """

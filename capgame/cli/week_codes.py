@@ -1,4 +1,4 @@
-"""`capgame replay`, `rank` and `diff` for share codes of weeks instead of single runs."""
+"""Share codes of weeks on the command line: how one is opened, and `capgame replay`, `rank` and `diff` for them."""
 
 from __future__ import annotations
 
@@ -16,7 +16,6 @@ from capgame.cli.output import TABLE_WIDTH, column_headings, print_error, print_
 from capgame.cli.progress import BatchProgressBar
 from capgame.cli.run_options import allow_partial_results, make_pool
 from capgame.errors import BadInput, CapgameError, Problem, Undecided, sanitize
-from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
 from capgame.records.recording import Recording, assign_unique_names
 from capgame.records.replay_file import Replay
@@ -25,7 +24,7 @@ from capgame.render.text import hanging_indent
 from capgame.report.spreadsheet import csv_line
 from capgame.runtime.named_files import write_text
 from capgame.runtime.pools.base import submit_in_order
-from capgame.week import WeekRecord, day_name
+from capgame.week import ReplayedWeek, WeekRecord, day_name
 
 RANKING_COLUMNS = ("rank", "who", "score", "outcome", "week", "nights", "note", "source")
 LAYOUT = RankingLayout("capgame-week-ranking-1", "weeks", RANKING_COLUMNS, ("score", "ended", "week", "nights"))
@@ -36,57 +35,89 @@ def has_week_codes(recordings: Sequence[Recording]) -> bool:
 
 
 class CheckedWeek(NamedTuple):
-    """A replayed week code: its record, JSON and share lines, or the error that rejects it."""
+    """A week to rank: its record under the current rules, or the error that rejects it."""
 
     record: WeekRecord | None = None
-    result: dict[str, Any] | None = None
-    lines: tuple[str, ...] = ()
     error: str = ""
     exit_code: int = 0
     rules_note: str = ""  # set if it claims another result under older rules
 
 
-def _verify_week(code: str, name: str, before: str, *, rescores: bool = False) -> CheckedWeek:
-    try:
-        if not weeks.is_week_code(code):
-            raise BadInput(Problem(name, "", tr("week.code.a-week"), tr("week.code.apart")))
-        week, record = weeks.verify_week_code(code, name, before)
-    except CapgameError as error:
-        if rescores and isinstance(error, weeks.RescoredWeek) and error.rules < RULES_VERSION:
-            note = tr("records.rescored", rules=error.rules, score=f"{error.claimed.score} {error.claimed.marks}")
-            return CheckedWeek(error.today, exit_code=error.exit_code, rules_note=note)
-        return CheckedWeek(error=str(error), exit_code=error.exit_code)
-    return CheckedWeek(record, weeks.week_as_json(week, record), tuple(weeks.share_lines(week, record)))
+def open_week_code(recording: Recording) -> ReplayedWeek:
+    """Replay a week. If older rules gave it another result, print both on standard error."""
+    replayed = _replay(recording.code, recording.name, recording.before)
+    if not replayed.is_verified:
+        print_error(_describe_both_results(recording, replayed))
+    return replayed
+
+
+def _replay(code: str, name: str, before: str) -> ReplayedWeek:
+    if not weeks.is_week_code(code):
+        raise BadInput(Problem(name, "", tr("week.code.a-week"), tr("week.code.apart")))
+    return weeks.replay_week_code(code, name, before)
+
+
+def _describe_both_results(recording: Recording, replayed: ReplayedWeek) -> str:
+    return sanitize(tr("errors.of-thing", thing=recording.name, problem="\n  ".join(replayed.notice)))
 
 
 def replay_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> int:
     """Verify weeks. Only their share lines are printed, to avoid spoiling a week that the user has yet to play."""
     if options.look:
         raise BadInput(Problem("--look", "", tr("cli.for-weeks"), tr("cli.weeks-advice")))
-    checked = [_verify_week(recording.code, recording.name, recording.before) for recording in recordings]
-    for week in checked:
-        if week.record is None:
-            print_error(week.error)
-        elif not options.json:
-            name = weeks.week_title(week.record.name)
-            print(tr("cli.week-verified", name=name, record=weeks.describe_outcome(week.record)))
-            print(*(line.lstrip("#") for line in week.lines[1:]), sep="\n")
-            if len(recordings) == 1:
-                score = tr("week.served", score=f"{week.record.score:,}")
-                print_invitation(recordings[0], score, options.file_or_code, is_week=True)
+    documents: list[dict[str, Any]] = []
+    codes = []
+    for recording in recordings:
+        try:
+            replayed = open_week_code(recording)
+        except CapgameError as error:
+            print_error(str(error))
+            documents.append({"name": recording.name, "verified": False, "why": str(error)})
+            exit_code = error.exit_code
+        else:
+            documents.append(_replay_as_json(recording, replayed))
+            exit_code = replayed.exit_code
+            if not options.json:
+                _print_week(recording, replayed, options, invites=len(recordings) == 1)
+        if exit_code and not recording.is_optional:
+            codes.append(exit_code)
     if options.json:
-        documents = [
-            {
-                "name": recording.name,
-                "verified": not week.error,
-                **({"why": week.error} if week.error else {"result": week.result}),
-            }
-            for recording, week in zip(recordings, checked, strict=True)
-        ]
-        single = checked[0].result if len(checked) == 1 else None
+        single = documents[0].get("result") if len(documents) == 1 else None
         print_json(single or {"format": "capgame-replays-1", "replays": documents})
-    codes = (week.exit_code for recording, week in zip(recordings, checked, strict=True) if not recording.is_optional)
-    return min(filter(None, codes), default=0)
+    return min(codes, default=0)
+
+
+def _print_week(recording: Recording, replayed: ReplayedWeek, options: argparse.Namespace, *, invites: bool) -> None:
+    record = replayed.record
+    name, outcome = weeks.week_title(record.name), weeks.describe_outcome(record)
+    print(tr("cli.week-verified" if replayed.is_verified else "cli.week-rescored", name=name, record=outcome))
+    print(*(line.lstrip("#") for line in weeks.share_lines(replayed.week, record)[1:]), sep="\n", flush=True)
+    if invites:
+        print_invitation(recording, tr("week.served", score=f"{record.score:,}"), options.file_or_code, is_week=True)
+
+
+def _replay_as_json(recording: Recording, replayed: ReplayedWeek) -> dict[str, Any]:
+    """Only a verified week has a `result`."""
+    today = weeks.week_as_json(replayed.week, replayed.record)
+    if replayed.is_verified:
+        return {"name": recording.name, "verified": True, "result": today}
+    return {
+        "name": recording.name,
+        "verified": False,
+        "why": _describe_both_results(recording, replayed),
+        "recording": {**weeks.claim_as_json(replayed), "today": today},
+    }
+
+
+def _check_week(code: str, name: str, before: str) -> CheckedWeek:
+    try:
+        replayed = _replay(code, name, before)
+    except CapgameError as error:
+        return CheckedWeek(error=str(error), exit_code=error.exit_code)
+    if replayed.is_verified:
+        return CheckedWeek(replayed.record)
+    note = tr("records.rescored", rules=replayed.rules, score=f"{replayed.claimed.score} {replayed.claimed.marks}")
+    return CheckedWeek(replayed.record, exit_code=replayed.exit_code, rules_note=note)
 
 
 def rank_weeks(
@@ -99,7 +130,7 @@ def rank_weeks(
         make_pool(options, max_jobs=len(recordings)) as pool,
         BatchProgressBar("weeks", len(recordings)) as bar,
     ):
-        jobs = (partial(_verify_week, run.code, run.name, run.before, rescores=True) for run in recordings)
+        jobs = (partial(_check_week, run.code, run.name, run.before) for run in recordings)
         for answer in submit_in_order(pool, jobs):
             checked.append(answer.result())
             bar.complete_item()
@@ -187,21 +218,19 @@ def diff_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> 
     for recording in recordings:
         if not weeks.is_week_code(recording.code):
             raise BadInput(Problem("diff", recording.name, tr("week.code.a-week"), tr("week.code.apart")))
-    (week_a, record_a), (week_b, record_b) = (
-        weeks.verify_week_code(recording.code, recording.name, recording.before) for recording in recordings
-    )
-    if not weeks.is_same_week(record_a, record_b):
-        raise BadInput(Problem("diff", record_b.name, weeks.week_title(record_a.name), tr("week.diff.one-week")))
-    difference = weeks.first_difference(record_a, record_b)
+    a, b = map(open_week_code, recordings)
+    if not weeks.is_same_week(a.record, b.record):
+        raise BadInput(Problem("diff", b.record.name, weeks.week_title(a.record.name), tr("week.diff.one-week")))
+    difference = weeks.first_difference(a.record, b.record)
+    exit_code = a.exit_code or b.exit_code
     if options.json:
         parted = difference and {"day": difference[0], "in": difference[1]}
-        both = {"a": weeks.week_as_json(week_a, record_a), "b": weeks.week_as_json(week_b, record_b)}
-        print_json({"format": "capgame-week-diff-1", "parted": parted, **both})
-        return 0
-    print(weeks.week_title(record_a.name))
-    print(f"A  {weeks.describe_outcome(record_a)}\nB  {weeks.describe_outcome(record_b)}\n")
+        print_json({"format": "capgame-week-diff-1", "parted": parted, "a": _side_as_json(a), "b": _side_as_json(b)})
+        return exit_code
+    print(weeks.week_title(a.record.name))
+    print(f"A  {_describe_side(a)}\nB  {_describe_side(b)}\n")
     print(tr(f"week.diff.{difference[1]}", day=day_name(difference[0])) if difference else tr("week.diff.never"))
-    for pair in list(zip(week_a.results, week_b.results, strict=False))[
+    for pair in list(zip(a.week.results, b.week.results, strict=False))[
         difference[0] if difference else weeks.NIGHTS :
     ]:
         print(f"\n{day_name(pair[0].day)}")
@@ -210,4 +239,14 @@ def diff_weeks(recordings: Sequence[Recording], options: argparse.Namespace) -> 
             moves = weeks.describe_night_moves(night.moves)
             text = f"{weeks.night_mark(night)} {weeks.describe_cost(night.cost)}; {morning}{moves}"
             print(*hanging_indent(f"  {letter} ", text, TABLE_WIDTH), sep="\n")
-    return 0
+    return exit_code
+
+
+def _describe_side(replayed: ReplayedWeek) -> str:
+    outcome = weeks.describe_outcome(replayed.record)
+    return outcome if replayed.is_verified else tr("week.diff.rescored", came=outcome)
+
+
+def _side_as_json(replayed: ReplayedWeek) -> dict[str, Any]:
+    today = weeks.week_as_json(replayed.week, replayed.record)
+    return today if replayed.is_verified else {**today, "recording": weeks.claim_as_json(replayed)}

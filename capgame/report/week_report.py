@@ -9,14 +9,16 @@ from capgame.i18n import join_sentences, tr
 from capgame.records.links import ShareLink
 from capgame.report.html import escape_html, html_document, html_table
 from capgame.report.markdown import escape_markdown
-from capgame.week import Week, WeekRecord, day_name
+from capgame.week import ReplayedWeek, Week, WeekRecord, day_name
 
 
-def week_page(week: Week, record: WeekRecord, site: str) -> str:
+def week_page(replayed: ReplayedWeek, site: str) -> str:
+    week, record = replayed.week, replayed.record
     link = escape_html(_link(record, site))
     body = [
         f'<header class="top"><div><h1>{escape_html(_title(record))}</h1>',
         f"<p>{escape_html(weeks.describe_outcome(record))}</p></div></header>",
+        *(f"<p>{escape_html(line)}</p>" for line in replayed.notice),
         f"<p>{escape_html(tr('week.report.about'))}</p>",
         html_table(*_score_rows(week)),
         f"<details><summary>{escape_html(tr('week.report.spoilers'))}</summary>",
@@ -28,10 +30,12 @@ def week_page(week: Week, record: WeekRecord, site: str) -> str:
     return html_document(f"{_title(record)} · capgame", "\n".join(body))
 
 
-def week_markdown(week: Week, record: WeekRecord, site: str) -> str:
+def week_markdown(replayed: ReplayedWeek, site: str) -> str:
+    week, record = replayed.week, replayed.record
     parts = [
         f"# {_title(record)}",
         f"**{weeks.describe_outcome(record)}**",
+        *replayed.notice,
         tr("week.report.about"),
         _markdown_table(*_score_rows(week)),
         f"<details><summary>{tr('week.report.spoilers')}</summary>",
@@ -44,7 +48,7 @@ def week_markdown(week: Week, record: WeekRecord, site: str) -> str:
     return "\n\n".join(filter(None, parts))
 
 
-WEEK_REPORT_FORMATS: Mapping[str, Callable[[Week, WeekRecord, str], str]] = {"html": week_page, "md": week_markdown}
+WEEK_REPORT_FORMATS: Mapping[str, Callable[[ReplayedWeek, str], str]] = {"html": week_page, "md": week_markdown}
 
 
 def _title(record: WeekRecord) -> str:

@@ -23,20 +23,22 @@ from capgame.compat import lazy
 
 if TYPE_CHECKING:
     from capgame.week.codes import (
-        RescoredWeek,
+        ReplayedWeek,
+        describe_dropped_choices,
         describe_outcome,
+        describe_result,
         encode_week,
         is_week_code,
+        replay_week_code,
         share_lines,
         share_text,
         verify_pasted_week,
-        verify_week_code,
     )
     from capgame.week.counterfactuals import ImprovementEffect, measure_improvement, runbook_costs
     from capgame.week.debts import Debt
     from capgame.week.desk import Desk
     from capgame.week.editions import KIT_FIELDS, LATEST_EDITION, PAY_DEBTS, nights_it_may_help, strip_edition
-    from capgame.week.json_report import week_as_json
+    from capgame.week.json_report import claim_as_json, week_as_json
     from capgame.week.lifecycle import USE_KIT_PREFIX, NightCost, NightResult, Week
     from capgame.week.measurement import measurement_tasks, run_measurement, summarize_measurements
     from capgame.week.names import (
@@ -85,14 +87,14 @@ else:  # the home screen needs only the saved weeks
         __name__,
         {
             "capgame.week.codes": (
-                "describe_outcome encode_week is_week_code share_lines share_text verify_pasted_week verify_week_code "
-                "RescoredWeek"
+                "ReplayedWeek describe_dropped_choices describe_outcome describe_result encode_week is_week_code "
+                "replay_week_code share_lines share_text verify_pasted_week"
             ),
             "capgame.week.counterfactuals": "ImprovementEffect measure_improvement runbook_costs",
             "capgame.week.debts": "Debt",
             "capgame.week.desk": "Desk",
             "capgame.week.editions": "KIT_FIELDS LATEST_EDITION PAY_DEBTS nights_it_may_help strip_edition",
-            "capgame.week.json_report": "week_as_json",
+            "capgame.week.json_report": "claim_as_json week_as_json",
             "capgame.week.lifecycle": "USE_KIT_PREFIX NightCost NightResult Week",
             "capgame.week.measurement": "measurement_tasks run_measurement summarize_measurements",
             "capgame.week.names": (
@@ -136,21 +138,24 @@ __all__ = [
     "NightCost",
     "NightResult",
     "NodeRoles",
-    "RescoredWeek",
+    "ReplayedWeek",
     "Week",
     "WeekRecord",
     "WeekSession",
     "as_night_view",
     "canonical_name",
+    "claim_as_json",
     "count_open_nights",
     "dated_weeks",
     "day_name",
     "describe_called_debt",
     "describe_causes",
     "describe_cost",
+    "describe_dropped_choices",
     "describe_improvement",
     "describe_night_moves",
     "describe_outcome",
+    "describe_result",
     "describe_unreadable_records",
     "edition_number",
     "encode_week",
@@ -172,6 +177,7 @@ __all__ = [
     "nights_it_may_help",
     "parse_week_name",
     "play_week",
+    "replay_week_code",
     "resume_week",
     "run_measurement",
     "runbook_costs",
@@ -182,7 +188,6 @@ __all__ = [
     "summarize_measurements",
     "this_week",
     "verify_pasted_week",
-    "verify_week_code",
     "week_as_json",
     "week_seed",
     "week_title",

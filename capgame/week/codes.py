@@ -2,6 +2,8 @@
 
 A code's claims are never trusted: the reader replays it. The lines show how each night went, but not what happened in
 it, so that they spoil nothing.
+
+A code from older rules may have another result today. It is then not verified, but it still opens with today's result.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ from capgame.records.share_code import (
     find_codes,
 )
 from capgame.views.rival import describe_target
-from capgame.views.share_code import PASTED_CODE_NAME, CodeState, CodeView, code_verdict_view
+from capgame.views.share_code import PASTED_CODE_NAME, STATE_BY_EXIT_CODE, CodeView, code_verdict_view
 from capgame.week.editions import EDITIONS, strip_edition
 from capgame.week.lifecycle import NightResult, Week
 from capgame.week.names import day_name, is_dated, this_week, week_title
@@ -49,18 +51,38 @@ _ZLIB_DICTIONARY = (
 )
 
 
-class RescoredWeek(Undecided):
-    """A week from other rules, whose moves have another result `today`."""
+@dataclass(frozen=True, slots=True)
+class ReplayedWeek:
+    """A code's week as the current rules play it. `claimed` differs from `record` only if `rules` are older."""
 
-    def __init__(self, name: str, rules: int, claimed: WeekRecord, today: WeekRecord) -> None:
-        super().__init__(
-            tr("week.code.rules", theirs=rules, ours=RULES_VERSION, came=describe_outcome(claimed)), of=name
+    week: Week
+    record: WeekRecord
+    claimed: WeekRecord
+    rules: int
+
+    @property
+    def is_verified(self) -> bool:
+        return self.record == self.claimed
+
+    @property
+    def exit_code(self) -> int:
+        return 0 if self.is_verified else Undecided.exit_code
+
+    @property
+    def notice(self) -> tuple[str, ...]:
+        """Lines that give the claimed result and today's. A verified week has none."""
+        if self.is_verified:
+            return ()
+        return (
+            tr("week.code.older"),
+            tr("week.code.claimed", rules=self.rules, came=describe_result(self.claimed)),
+            tr("week.code.today", rules=RULES_VERSION, came=describe_result(self.record)),
+            *describe_dropped_choices(self.claimed, self.record),
         )
-        self.rules, self.claimed, self.today = rules, claimed, today
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class VerifiedWeekView(CodeView):
+class ReplayedWeekView(CodeView):
     week_name: str
     rival: WeekStanding
 
@@ -77,11 +99,11 @@ def is_week_code(code: str) -> bool:
     return code_format(code) == WEEK_CODE_FORMAT
 
 
-def verify_week_code(code: str, name: str = "code", before: str = "") -> tuple[Week, WeekRecord]:
-    """Replay a code and return its week and record. `before` is the text that preceded the code.
+def replay_week_code(code: str, name: str = "code", before: str = "") -> ReplayedWeek:
+    """Replay a code and check its claims. `before` is the text that preceded the code.
 
     Raises BadInput if it is not a week's code, NotVerified if a claim is false, and Undecided if it was recorded under
-    other rules or an unknown edition.
+    newer rules or an unknown edition.
     """
     rules, content = decode_frame(code, name, WEEK_CODE_FORMAT)
     text = ""
@@ -97,15 +119,14 @@ def verify_week_code(code: str, name: str = "code", before: str = "") -> tuple[W
     ):
         raise NotVerified(tr("week.code.early"), of=name)
     week, actual = resume_week(claimed)
-    if actual != claimed and rules != RULES_VERSION:
-        raise RescoredWeek(name, rules, claimed, actual)
-    if actual != claimed:
+    if actual != claimed and rules == RULES_VERSION:
         raise NotVerified(
             tr("week.code.differs", claims=describe_outcome(claimed), came=describe_outcome(actual)), of=name
         )
-    if not _share_lines_match(before, week, actual):
+    # The lines of a week that has another result today can't be checked, and are never shown.
+    if actual == claimed and not _share_lines_match(before, week, actual):
         raise NotVerified(tr("week.code.text", came=describe_outcome(actual)), of=name)
-    return week, actual
+    return ReplayedWeek(week, actual, claimed, rules)
 
 
 def _share_lines_match(before: str, week: Week, record: WeekRecord) -> bool:
@@ -138,6 +159,17 @@ def describe_outcome(record: WeekRecord) -> str:
     return tr("words.pause").join((how, tr("week.served", score=f"{record.score:,}"), *record.notes))
 
 
+def describe_result(record: WeekRecord) -> str:
+    """Return the outcome and each night's mark, since new rules may change nothing but a mark."""
+    return f"{describe_outcome(record)} {record.marks}".rstrip()
+
+
+def describe_dropped_choices(recorded: WeekRecord, replayed: WeekRecord) -> tuple[str, ...]:
+    """Return a sentence on the recorded moves and morning choices that the replay could not make, if there are any."""
+    count = recorded.choice_count - replayed.choice_count
+    return (tr("week.dropped", count=count),) if count > 0 else ()
+
+
 def share_lines(week: Week, record: WeekRecord) -> list[str]:
     """Return a line for the week and one per night. They start with `#`, so a shell ignores them when pasted."""
     nights = [f"#{day} {how}" for day, how in night_rows(week, record)]
@@ -167,17 +199,18 @@ def share_text(week: Week, record: WeekRecord) -> str:
 
 
 def verify_pasted_week(text: str) -> CodeView:
-    """Verify the first week code in the text. The view is a `VerifiedWeekView` if that succeeds."""
+    """Verify the first week code in the text. The view is a `ReplayedWeekView` if the week can be taken on."""
     begin, code = find_codes(text)[0]
     try:
-        week, record = verify_week_code(code, PASTED_CODE_NAME, text[:begin])
+        replayed = replay_week_code(code, PASTED_CODE_NAME, text[:begin])
     except CapgameError as error:
         return code_verdict_view(error.exit_code, None, error.beside(PASTED_CODE_NAME))
     player = extract_recordings(text[: begin + len(code)], PASTED_CODE_NAME)[0].player
-    return VerifiedWeekView(
+    week, record = replayed.week, replayed.record
+    return ReplayedWeekView(
         tr("week.pasted"),
-        CodeState.VERIFIED,
-        (tr("shared.verified"),),
+        STATE_BY_EXIT_CODE[replayed.exit_code],
+        replayed.notice or (tr("shared.verified"),),
         ((tr("week.key.week"), record.name), *night_rows(week, record)),
         target=describe_target(describe_outcome(record), player),
         week_name=record.name,

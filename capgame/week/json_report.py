@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.values.units import SECOND_US
-from capgame.week.codes import encode_week
+from capgame.week.codes import ReplayedWeek, encode_week
 from capgame.week.editions import strip_edition
 from capgame.week.lifecycle import NightResult, Week
 from capgame.week.names import is_dated
@@ -31,6 +31,18 @@ def week_as_json(week: Week, record: WeekRecord) -> dict[str, Any]:
         "nights": [_night_as_json(night) for night in week.results],
         "digest": week.digest,
         "code": encode_week(record),
+    }
+
+
+def claim_as_json(replayed: ReplayedWeek) -> dict[str, Any]:
+    """Return what a week from older rules claims, which is not verified."""
+    claimed = replayed.claimed
+    return {
+        "verified": False,
+        "rules": replayed.rules,
+        "outcome": claimed.outcome,
+        "score": claimed.score,
+        "marks": claimed.marks,
     }
 
 

@@ -86,6 +86,11 @@ class WeekRecord:
         return replace(self, nights=tuple(before), tonight=RecordedNight(last.pick, ()), until=0, coffee=len(before))
 
     @property
+    def choice_count(self) -> int:
+        """The number of moves and morning choices, including tonight's."""
+        return sum(bool(night.pick) + len(night.moves) for night in (*self.nights, self.tonight) if night)
+
+    @property
     def notes(self) -> tuple[str, ...]:
         """Labels for what makes this record not comparable with a first attempt played on time."""
         return (*(tr("week.note.practice"),) * self.practice, *(tr("week.note.late"),) * self.late)

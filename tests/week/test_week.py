@@ -368,8 +368,9 @@ def test_week_share_text_verifies_and_has_no_spoilers():
     record = WeekRecord("KIWI").updated_from(week)
     text = weeks.share_text(week, record)
     before, _, code = text.rpartition(" ")
-    again, found = weeks.verify_week_code(code, before=f"Ann: {before} ")
-    assert (found, again.digest, again.results) == (record, week.digest, week.results)
+    again = weeks.replay_week_code(code, before=f"Ann: {before} ")
+    assert (again.is_verified, again.record) == (True, record)
+    assert (again.week.digest, again.week.results) == (week.digest, week.results)
     assert len(text.splitlines()) == 4
     assert not [
         word for word in (*TROUBLES, *IMPROVEMENTS, "promote", "route") if word in before.removesuffix("replay")
@@ -377,12 +378,12 @@ def test_week_share_text_verifies_and_has_no_spoilers():
     with using_language(
         "zh_CN"
     ):  # a chat quotes it, somebody has left a line out, and the reader speaks another language
-        weeks.verify_week_code(code, before="\n> ".join(before.splitlines()[::3]))
-    weeks.verify_week_code(code, before="".join(f"<ann> {line}\n<ben> ouch! #1\n" for line in before.splitlines()))
+        weeks.replay_week_code(code, before="\n> ".join(before.splitlines()[::3]))
+    weeks.replay_week_code(code, before="".join(f"<ann> {line}\n<ben> ouch! #1\n" for line in before.splitlines()))
     higher = before.replace(f"{week.score:,}", "4,999")
     for forged in (higher, higher.replace("capgame", "Capgame"), before.replace("✗", "✓"), before.replace("░", "█")):
         with pytest.raises(NotVerified, match=quote("week.code.text").pattern):
-            weeks.verify_week_code(code, before=forged)
+            weeks.replay_week_code(code, before=forged)
 
 
 @pytest.mark.slow
@@ -391,7 +392,7 @@ def test_week_code_with_an_inflated_score_is_rejected():
     night(week)
     record = WeekRecord("A").updated_from(week)
     with pytest.raises(NotVerified, match=quote("week.code.differs").pattern):
-        weeks.verify_week_code(weeks.encode_week(replace(record, score=record.score + 1)))
+        weeks.replay_week_code(weeks.encode_week(replace(record, score=record.score + 1)))
 
 
 @pytest.mark.slow
@@ -421,7 +422,7 @@ def test_code_with_nights_that_are_not_open_yet_is_rejected(monkeypatch):
     monkeypatch.setattr(daily, "today", lambda: date(2026, 12, 21))
     for record in (WeekRecord("2026-12-21", (("", ()),) * 2), WeekRecord("2027-03-01")):
         with pytest.raises(NotVerified, match=quote("week.code.early").pattern):
-            weeks.verify_week_code(weeks.encode_week(record))
+            weeks.replay_week_code(weeks.encode_week(record))
 
 
 # ── dates and the save

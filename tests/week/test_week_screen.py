@@ -76,7 +76,8 @@ def test_week_played_on_screen_matches_its_verified_code(nights, tmp_path):
             return go.week
 
     played = asyncio.run(play())
-    again, record = weeks.verify_week_code(weeks.encode_week(weeks.load_record(Progress(tmp_path), "KIWI")))
+    replayed = weeks.replay_week_code(weeks.encode_week(weeks.load_record(Progress(tmp_path), "KIWI")))
+    again, record = replayed.week, replayed.record
     assert (again.digest, again.results, record.marks[0]) == (played.digest, played.results, weeks.WON_MARK)
 
 

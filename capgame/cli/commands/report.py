@@ -14,6 +14,7 @@ from capgame.cli.commands import check
 from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import STDIN, load_one_recording, names_a_file, verify_with_progress
+from capgame.cli.week_codes import open_week_code
 from capgame.errors import BadInput, Problem, Undecided, sanitize, suggest_name
 from capgame.history.formats.etcd_folder import group_reports
 from capgame.i18n import join_names, tr, tr_lazy
@@ -95,11 +96,11 @@ def run_report(options: argparse.Namespace) -> int:
 def _report_week(recording: Recording, options: argparse.Namespace) -> int:
     from capgame.report.week_report import WEEK_REPORT_FORMATS
 
-    week, record = weeks.verify_week_code(recording.code, recording.name, recording.before)
-    outputs = _output_formats(options, f"week-{weeks.strip_edition(record.name)}", WEEK_REPORT_FORMATS)
+    replayed = open_week_code(recording)
+    outputs = _output_formats(options, f"week-{weeks.strip_edition(replayed.record.name)}", WEEK_REPORT_FORMATS)
     site = configured_site_url()
-    _write_files({path: WEEK_REPORT_FORMATS[format_](week, record, site) for path, format_ in outputs.items()})
-    return 0
+    _write_files({path: WEEK_REPORT_FORMATS[format_](replayed, site) for path, format_ in outputs.items()})
+    return replayed.exit_code
 
 
 def _write_files(texts: Mapping[Path, str]) -> None:

@@ -14,6 +14,7 @@ from capgame.cli.output import print_error
 from capgame.cli.progress import DelayedProgressBar
 from capgame.cli.recordings import load_one_recording, verify_with_progress
 from capgame.cli.terminal import has_terminal, open_game
+from capgame.cli.week_codes import open_week_code
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy
 from capgame.records.recording import Recording
@@ -76,8 +77,9 @@ def _try_week(recording: Recording, options: argparse.Namespace) -> int:
         print_error(tr("cli.no-terminal-to-try", again="replay FILE|CODE"))
         return 2
     with DelayedProgressBar(tr("week.name"), lambda: None):
-        week, record = weeks.verify_week_code(recording.code, recording.name, recording.before)
-    return open_week(options, weeks.name_with_edition(record.name), WeekStanding.of(recording.player, week))
+        replayed = open_week_code(recording)
+    rival = WeekStanding.of(recording.player, replayed.week)
+    return open_week(options, weeks.name_with_edition(replayed.record.name), rival, "\n".join(replayed.notice))
 
 
 TRY_COMMAND = CliCommand(TRY_ARGUMENTS, TRY_EXAMPLES, run_try)

@@ -66,7 +66,7 @@ def run_week(options: argparse.Namespace) -> int:
     return open_week(options, name)
 
 
-def open_week(options: argparse.Namespace, name: str, rival: WeekStanding | None = None) -> int:
+def open_week(options: argparse.Namespace, name: str, rival: WeekStanding | None = None, notice: str = "") -> int:
     """Open the named week on screen, or the list of weeks if `name` is empty."""
     ink = parse_ink(options.ink)
 
@@ -74,9 +74,8 @@ def open_week(options: argparse.Namespace, name: str, rival: WeekStanding | None
         from capgame.tui.app.launch import launch_game
         from capgame.tui.week.screens import opening_screen
 
-        return partial(
-            launch_game, saves=options.saves, ink=ink, first_screen=partial(opening_screen, name, rival=rival)
-        )
+        first_screen = partial(opening_screen, name, rival=rival, notice=notice)
+        return partial(launch_game, saves=options.saves, ink=ink, first_screen=first_screen)
 
     return run_on_terminal(load, tr("week.no-terminal"))
 

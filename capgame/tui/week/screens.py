@@ -34,7 +34,7 @@ from capgame.tui.engine.projector import Projector
 from capgame.tui.messages import FollowLink
 from capgame.tui.preferences.keys import bind
 from capgame.tui.sharing.code_screen import CodeScreen
-from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, verify_code
+from capgame.tui.sharing.screens import PASTED_SCREEN_NAME, SENDING_TEXT, VERDICT_NOTIFICATION_S, verify_code
 from capgame.tui.sharing.share_screen import SHARE_SCREEN_NAME
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.week.between_nights import (
@@ -63,7 +63,7 @@ from capgame.values.seed import pronounceable_seed
 from capgame.views.share_code import CodeState, CodeView
 from capgame.views.shift.view import Headline, KeySuggestion
 from capgame.week import ImprovementEffect, NightCost, Week, WeekRecord, day_name
-from capgame.week.codes import VerifiedWeekView
+from capgame.week.codes import ReplayedWeekView
 from capgame.week.night_diagnosis import diagnose_night
 from capgame.week.policy import SHIPPED_POLICIES, policy_standing
 from capgame.week.rival import WeekStanding, load_rival, save_rival
@@ -86,20 +86,13 @@ class WeekAttempt:
     week: Week
     record: WeekRecord
     seen_records: set[WeekRecord | None]  # every version that this attempt has read or written
-    warning: str = ""  # for the next screen to show
+    warnings: tuple[str, ...] = ()  # for the next screen to show
     conflicting_record: WeekRecord | None = None  # saved by another window; once set, this attempt stops saving
 
     @classmethod
     def resume(cls, progress: Progress, record: WeekRecord) -> WeekAttempt:
         week, replayed = weeks.resume_week(record, watched=True)
-        changed = record.marks and (replayed.score, replayed.marks) != (record.score, record.marks)
-        return cls(
-            progress,
-            week,
-            replayed,
-            {None, record},
-            tr("week.changed", was=weeks.describe_outcome(record)) if changed else "",
-        )
+        return cls(progress, week, replayed, {None, record}, (_describe_changes(record, replayed),))
 
     def save(self) -> None:
         self.record = self.record.updated_from(self.week)
@@ -111,13 +104,13 @@ class WeekAttempt:
 
     def with_coffee(self) -> WeekAttempt:
         return replace(
-            WeekAttempt.resume(self.progress, self.record.after_coffee()), seen_records=self.seen_records, warning=""
+            WeekAttempt.resume(self.progress, self.record.after_coffee()), seen_records=self.seen_records, warnings=()
         )
 
     def show_warnings(self, screen: Screen[None]) -> None:
-        for warning in filter(None, (self.warning, self.progress.warning)):
-            screen.notify(warning, severity="warning", markup=False)
-        self.warning = ""
+        for warning in filter(None, (*self.warnings, self.progress.warning)):
+            screen.notify(warning, severity="warning", timeout=VERDICT_NOTIFICATION_S, markup=False)
+        self.warnings = ()
 
     @property
     def dawn_screen(self) -> Screen[None]:
@@ -128,24 +121,34 @@ class WeekAttempt:
         """The screen on which the week continues."""
         if self.conflicting_record is not None:
             return replace(
-                WeekAttempt.resume(self.progress, self.conflicting_record), warning=tr("week.overtaken")
+                WeekAttempt.resume(self.progress, self.conflicting_record), warnings=(tr("week.overtaken"),)
             ).next_screen
         return NightScreen(self) if self.week.is_night else DayScreen(self)
 
 
-def opening_screen(name: str, game: GameContext, rival: WeekStanding | None = None) -> Screen[None]:
+def _describe_changes(saved: WeekRecord, replayed: WeekRecord) -> str:
+    """Return how the current rules changed a saved week, or "" if they didn't."""
+    lines = weeks.describe_dropped_choices(saved, replayed)
+    if saved.marks and (replayed.score, replayed.marks) != (saved.score, saved.marks):
+        was, now = weeks.describe_result(saved), weeks.describe_result(replayed)
+        lines = (tr("week.changed-from", came=was), tr("week.changed-to", came=now), *lines)
+    return "\n".join((tr("week.changed"), *lines)) if lines else ""
+
+
+def opening_screen(name: str, game: GameContext, rival: WeekStanding | None = None, notice: str = "") -> Screen[None]:
     """Return the screen for resuming the named week, or the list of weeks if `name` is empty."""
     if rival:
         save_rival(game.progress, name, rival)
-    return screen_for_week(name, game.progress) if name else WeekListScreen(game.progress)
+    return screen_for_week(name, game.progress, notice) if name else WeekListScreen(game.progress)
 
 
-def screen_for_week(text: str, progress: Progress) -> Screen[None]:
-    """Return the screen for resuming the week with this seed or date. Raises BadInput."""
+def screen_for_week(text: str, progress: Progress, notice: str = "") -> Screen[None]:
+    """Return the screen for resuming the week with this seed or date, which shows `notice`. Raises BadInput."""
     name = weeks.parse_week_name(text, "week")
     record = weeks.load_record(progress, name) if "/" in text else weeks.find_record_to_resume(progress, name)
     attempt = WeekAttempt.resume(progress, record or WeekRecord(name))
-    return (attempt if record else replace(attempt, warning=weeks.describe_unreadable_records(progress))).next_screen
+    unreadable = "" if record else weeks.describe_unreadable_records(progress)
+    return replace(attempt, warnings=(*attempt.warnings, unreadable, notice)).next_screen
 
 
 def week_verdict_screen(text: str) -> CodeScreen | None:
@@ -153,13 +156,13 @@ def week_verdict_screen(text: str) -> CodeScreen | None:
     if not weeks.is_week_code(find_codes(text)[0][1] if find_codes(text) else ""):
         return None
 
-    def take_on(screen: CodeScreen, view: VerifiedWeekView) -> None:
+    def take_on(screen: CodeScreen, view: ReplayedWeekView) -> None:
         save_rival(screen.game.progress, view.week_name, view.rival)
         screen.app.post_message(FollowLink(f"week={weeks.name_with_edition(view.week_name)}"))
 
     async def verify(screen: CodeScreen) -> None:
         view = await verify_code(text, screen.game.platform, verifier=weeks.verify_pasted_week)
-        if isinstance(view, VerifiedWeekView):
+        if isinstance(view, ReplayedWeekView):
             screen.offer(GO_ON, partial(take_on, screen, view), tr("rival.take-on"))
         screen.show_view(replace(view, title=title))
 
@@ -281,7 +284,9 @@ class WeekListScreen(WidgetScreen):
 
     def action_share(self) -> None:
         row = self._rows[self.rows.index]
-        _share_week(self, WeekAttempt.resume(self._progress, replace(row.record or WeekRecord("A"), tonight=None)))
+        attempt = WeekAttempt.resume(self._progress, replace(row.record or WeekRecord("A"), tonight=None))
+        _share_week(self, attempt)
+        attempt.show_warnings(self)
 
     def action_rules(self) -> None:
         self.app.push_screen(_rules_screen(self))
