@@ -90,7 +90,9 @@ class ReplayedWeekView(CodeView):
 def encode_week(record: WeekRecord) -> str:
     """Return the share code of the record's finished nights."""
     packer = zlib.compressobj(9, zlib.DEFLATED, -15, zdict=_ZLIB_DICTIONARY)
-    text = serialize_record(replace(record, tonight=None, until=0))
+    # The coffee's night may be unfinished, or the week may end before it under the current rules.
+    coffee = record.coffee if record.coffee in range(len(record.nights)) else None
+    text = serialize_record(replace(record, tonight=None, until=0, coffee=coffee))
     return encode_frame(packer.compress(text.encode()) + packer.flush(), RULES_VERSION, WEEK_CODE_FORMAT)
 
 
