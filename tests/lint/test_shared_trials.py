@@ -70,7 +70,7 @@ def test_trial_is_traced_only_if_a_claim_needs_its_digest() -> None:
     assert unclaimed.result.digest != digest
 
 
-def test_a_trial_that_wins_through_the_final_refund_is_not_stopped_early():
+def test_a_trial_is_stopped_once_reads_have_spent_its_budget_since_no_waiver_can_save_it():
     level = load_text("""
 capgame: 1
 id: reread
@@ -83,6 +83,5 @@ score: {uptime: 50%, correctness: 80%, model: linearizable}
 """)
     trial = make_trial(level)
     result = trial.run(level).result
-    assert result.won
-    assert result.counts["stale-read"] > result.truth.budget
-    assert branching.run_trials(level, {trial: False}, {})[trial].won
+    assert (result.won, result.waived) == (False, {"stale-read": result.ledger.lost})
+    assert branching.run_trials(level, {trial: False}, {})[trial].ended_early

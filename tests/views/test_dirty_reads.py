@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from capgame.checkers.explanation.culprit import with_one_culprit
 from capgame.checkers.explanation.witness import find_witness
 from capgame.checkers.models import MODELS
 from capgame.game.headless import run_level
+from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import RunResult
 from capgame.game.results.serialization import as_json, from_json
 from capgame.history.recorded import RecordedHistory
@@ -220,3 +222,12 @@ def test_the_oracle_agrees_with_the_dirty_reads_of_a_busy_night(strategy, worklo
     clients = ("n2, clients: 0/s", "n2, clients: 12/s"), ("n5, clients: 0/s", "n5, clients: 2/s")
     score = "uptime: 50%, correctness: 99%", f"uptime: 10%, correctness: 99.9%, model: {model}"
     assert_oracle_agrees(*play((SYNC, strategy), (REGISTER, workload), *clients, score, requests=[]))
+
+
+def test_a_write_that_a_real_server_was_sent_twice_leaves_the_old_explanation():
+    _, run = play()
+    history = run.service.judge.history
+    assert find_dirty_reads(run.service)
+    first = history.operations[0]
+    history.invoke(replace(first, id=len(history.operations) + 1, completion=None, returned=None, part_of=first.id))
+    assert find_dirty_reads(run.service) == {}

@@ -21,6 +21,7 @@ from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.budget import unlimited_budget
 from capgame.checkers.events import NEVER, group_by_key, had_no_effect, iter_events, took_effect
 from capgame.checkers.online import replay_anomalies
+from capgame.errors import Undecided
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.game.results.schema import DirtyRead
 from capgame.game.service import Service
@@ -92,7 +93,10 @@ class _KeyHistory:
     def _wrong_without(self, dirty: Container[int]) -> set[int]:
         checker = copy(self._service.workload).referee("linearizable")  # a workload remembers its last checker
         rest = (op for op in self._operations if op.id not in dirty)
-        return {anomaly.operations[0] for anomaly in replay_anomalies(checker, rest, unlimited_budget())}
+        try:
+            return {anomaly.operations[0] for anomaly in replay_anomalies(checker, rest, unlimited_budget())}
+        except Undecided:  # a real server was sent the same write twice
+            return {op.id for op in self._operations}
 
     def _dirty_values(self) -> Iterator[tuple[int, Operation]]:
         """Yield the id of each dirty read of a register or a set, with the latest update that it shows."""
