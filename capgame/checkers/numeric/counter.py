@@ -99,8 +99,9 @@ class CounterChecker:
             return self._anomaly(AnomalyKind.PHANTOM_READ, tr("judge.not-a-number"), read)
         low, high = ledger.low(totals), ledger.high(totals)
         if low <= read.value <= high:
-            ledger.on_plus.add(read, high - read.value)
-            ledger.on_minus.add(read, read.value - low)
+            if low < high:  # otherwise it depends on no pending add
+                ledger.on_plus.add(read, high - read.value)
+                ledger.on_minus.add(read, read.value - low)
             return None
         if read.value < low:
             return self._too_low(read, ledger, totals, low)

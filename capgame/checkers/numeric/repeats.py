@@ -52,19 +52,24 @@ class RepeatTolerantChecker:
 
     def invoke(self, op: Operation) -> None:
         self._checker.invoke(op)
-        for key, amount in () if op.f in READ_OPERATIONS else self._postings(op):
+        if op.f in READ_OPERATIONS:
+            return
+        for key, amount in self._postings(op):
             self._open[key][op.id] = op
-            self._largest[key] = max(self._largest[key], abs(amount))
+            if abs(amount) > self._largest[key]:
+                self._largest[key] = abs(amount)
 
     def complete(self, op: Operation) -> Anomaly | None:
         for update in self._open[op.key].values():
             if update.attempts > 1:
                 self._show_attempts(update, op)
-        for key in self._keys(op):
-            del self._open[key][op.id]
-        self._shown.pop(op.id, None)
+        if op.f not in READ_OPERATIONS:
+            for key, _ in self._postings(op):
+                del self._open[key][op.id]
+            self._shown.pop(op.id, None)
+            return self._checker.complete(op)
         anomaly = self._checker.complete(op)
-        if anomaly is None or op.f not in READ_OPERATIONS or anomaly.kind not in WRONG_SUM_KINDS:
+        if anomaly is None or anomaly.kind not in WRONG_SUM_KINDS:
             return anomaly
         if anomaly.kind in self._repeat_kinds and op.key in self._retried_keys:
             return None
@@ -73,11 +78,8 @@ class RepeatTolerantChecker:
         self._reported[op.key, anomaly.kind] += self._largest[op.key]
         return anomaly
 
-    def _keys(self, op: Operation) -> list[str]:
-        return [] if op.f in READ_OPERATIONS else [key for key, _ in self._postings(op)]
-
     def _show_attempts(self, update: Operation, completing: Operation) -> None:
-        self._retried_keys.update(self._keys(update))
+        self._retried_keys.update(key for key, _ in self._postings(update))
         now = completing.returned or update.called
         for _ in range(self._shown.get(update.id, 0), update.anew):
             attempt = replace(update, id=next(self._ids), called=now, returned=now, completion=Completion.INFO)

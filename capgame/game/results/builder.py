@@ -89,7 +89,8 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
     config = service.config
     judge = service.judge
     tally = judge.meters.tally
-    bounds = _availability_bounds(session, service)
+    offered = judge.offered
+    bounds = _availability_bounds(session, service, offered)
     return ProductResult(
         name=service.name,
         offer=config.offer.name,
@@ -103,7 +104,7 @@ def _product_result(session: Session, service: Service, *, ended: bool) -> Produ
         contracts={name: "kept" if kept else "broken" for name, kept in tally.contracts.items()},
         counts=_count_kinds(judge.charges),
         anomalies=_wrong_answers(session, service),
-        refusals=group_refusals(judge.offered, bounds.lowest, service.workload.plural),
+        refusals=group_refusals(offered, bounds.lowest, service.workload.plural),
         timeline=tuple(_timeline_row(second) for second in judge.meters.seconds()),
         uncharged={str(AnomalyKind.FALSE_DECLINE): len(judge.free_declines)} if judge.free_declines else {},
         waived=_count_kinds([charge for charge in judge.charges if charge.refunded]),
@@ -207,8 +208,9 @@ def _timeline_row(row: OperationCounts) -> TimelineRow:
     )
 
 
-def _availability_bounds(session: Session, service: Service) -> AvailabilityBounds:
-    offered: Sequence[OfferedOperation | Operation] = service.judge.offered
+def _availability_bounds(
+    session: Session, service: Service, offered: Sequence[OfferedOperation | Operation]
+) -> AvailabilityBounds:
     if job_us := service.workload.hold_us:  # the time spent on the job itself is not available for the network
         offered = [OfferedOperation(op.at, op.group, op.f, op.deadline_us - job_us) for op in offered]
     geography = service.cluster.geography

@@ -85,12 +85,14 @@ class Judge:
     ticket_refunds: dict[int, int] = field(default_factory=dict)  # the operator's cancellations -> their sales, by id
     ledger: Ledger = field(default_factory=Ledger)  # empty until the final check
     _checker: OnlineChecker = field(init=False)
+    _prices_declines: bool = field(init=False)
     _charges_by_operation: dict[int, list[int]] = field(default_factory=dict, init=False)  # indexes in `charges`
     # by open operation id: a charge for one of its steps
     _deferred_charges: dict[int, tuple[Anomaly, Decimal]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         contracts = self.meters.tally.contracts
+        self._prices_declines = AnomalyKind.FALSE_DECLINE in self.prices
         self._checker = create_checker(self.workload, self.model, self.prices, contracts, self.explain)
 
     @property
@@ -141,7 +143,7 @@ class Judge:
             self._charge(split, self._price(split))
         if is_read and value is None:
             anomaly = self._malformed_read_anomaly(op, answer.value)
-        if AnomalyKind.FALSE_DECLINE in self.prices:
+        if self._prices_declines:
             anomaly = self._as_false_decline(anomaly)
         if op.id in self.ticket_refunds and not had_no_effect(op):
             self._charge_on_top(refund_anomaly(op))

@@ -92,7 +92,7 @@ class Meters:
         assert op.ended is not None, f"operation {op.id} is reported as completed and has no end"
         self._advance_to(op.ended)
         del self._open[op.id]
-        status = response_status(op)
+        status = IN_TIME if op.in_time else response_status(op)
         self._row(op).count(status)
         if op.id in self._missed:
             self._groups[op.group].ended(op.id, status, _failure_reason(op, status))
@@ -186,7 +186,10 @@ class Meters:
         self._uptime_burn.put(at, weight)
 
     def _row(self, op: Operation) -> OperationCounts:
-        return self._rows[min(op.at // SECOND_US, len(self._rows) - 1)]  # a move may send one at the very end
+        try:
+            return self._rows[op.at // SECOND_US]
+        except IndexError:  # a move may send one at the very end
+            return self._rows[-1]
 
 
 def _failure_reason(op: Operation, status: ResponseStatus) -> str:

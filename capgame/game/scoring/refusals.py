@@ -86,8 +86,8 @@ def group_refusals(
     """
     groups: dict[CauseKey, list[Operation]] = {}
     for op, bound in zip(operations, ceilings, strict=True):
-        status = response_status(op)
-        if status is not IN_TIME:
+        if not op.in_time:
+            status = response_status(op)
             why = "" if status is ResponseStatus.LATE else op.why
             groups.setdefault((op.group, status, why, bound), []).append(op)
     causes = (_build_cause(key, ops, plural) for key, ops in groups.items())
