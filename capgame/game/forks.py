@@ -1,7 +1,8 @@
-"""Remembers what the replicas held in a fork that could last, so that the ledger can see what they have dropped since.
+"""Remembers what the replicas held in a lasting fork, so that the ledger can see what they have dropped since.
 
 Once a fork ends, the surviving side's writes hide those of the other. Only a move or a crash can end a lasting fork, so
-the replicas are read before each of those, whatever it is.
+the replicas are read before each of those, whatever it is. A user's strategy doesn't say whether it is forked, so there
+only a node that a move resets is read.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from capgame.game.replica_reports import ReplicaProbe
 from capgame.nemesis.kinds import WIPE
+from capgame.values.sequential import State
 
 if TYPE_CHECKING:
     from capgame.game.service_state import ServiceState
@@ -24,27 +26,24 @@ class ForkLog:
         self._service = service
         self._held: dict[str, Set[int] | None] = {}
         self._at_crash: dict[str, Set[int] | None] = {}  # a node that is down can't be asked
-        self._wiped: set[str] = set()
-        self._rival_leaders: set[str] = set()
+        self._reset: set[str] = set()
         for name in service.cluster.copies:
             service.cluster.machines[name].before_crash = partial(self._before_crash, name)
 
-    def before_move(self, wiped: Collection[str]) -> None:
-        """`wiped` has the nodes whose disks the move erases. What they hold counts even before a takeover."""
+    def before_move(self, reset: Collection[str]) -> None:
+        """`reset` has the nodes that the move wipes or forces into a new cluster. They are read even without a fork."""
         if not self._can_hide_updates():
             return
+        self._reset.update(reset)
         names = self._service.cluster.copies
         if not self._service.inspector.may_be_forked:
-            names = tuple(name for name in names if name in wiped)
+            names = tuple(name for name in names if name in reset)
         if names:
             self._remember({name: self._at_crash.get(name, set()) for name in names} | self._read(names))
 
     def held_updates(self) -> HeldUpdates:
-        """A node without a report is listed only if it has since been wiped, or has given way to another leader."""
-        if not self._held:
-            return {}
-        reset = self._wiped | (self._rival_leaders - self._leaders())
-        return {name: ids for name, ids in self._held.items() if ids or (ids is None and name in reset)}
+        """A node without a report is listed only if it was reset, since it then makes the ledger inexact."""
+        return {name: ids for name, ids in self._held.items() if ids or (ids is None and name in self._reset)}
 
     def _before_crash(self, name: str, fate: str) -> None:
         if not self._can_hide_updates():
@@ -54,7 +53,7 @@ class ForkLog:
             self._remember({name: self._at_crash.get(name, set())})
         if fate == WIPE:
             self._at_crash[name] = set()
-            self._wiped.add(name)
+            self._reset.add(name)
 
     def _can_hide_updates(self) -> bool:
         return self._service.workload.reader.shows_updates and self._service.inspector.can_stay_forked
@@ -65,9 +64,14 @@ class ForkLog:
         reader = service.workload.reader
         updates = reader.updates_by_key(service.judge.history.operations)
         keys = list(updates)
+
+        def may_differ(values: Mapping[str, State]) -> bool:
+            return len(values) < len(probe.nodes) or reader.differ(values.values())
+
         if len(probe.nodes) == len(service.cluster.copies):
             rows = zip(keys, *(probe.states(name, keys) for name in probe.nodes), strict=True)
-            keys = [key for key, *states in rows if len(set(states)) > 1 and reader.differ(probe.values(key).values())]
+            unequal = (key for key, *states in rows if states[0] is None or states.count(states[0]) < len(states))
+            keys = [key for key in unequal if may_differ(probe.values(key))]
 
         def held_by(name: str) -> set[int] | None:
             held: set[int] = set()
@@ -80,12 +84,7 @@ class ForkLog:
         return {name: held_by(name) for name in names if name in probe.nodes}
 
     def _remember(self, holdings: HeldUpdates) -> None:
-        if len(leaders := self._leaders()) > 1:
-            self._rival_leaders |= leaders
         for name, held in holdings.items():
             earlier = self._held.get(name, set())
             ids = {*(earlier or ()), *(held or ())}
             self._held[name] = ids if ids or (earlier is not None and held is not None) else None
-
-    def _leaders(self) -> set[str]:
-        return {name for name, status in self._service.statuses().items() if status.leads}

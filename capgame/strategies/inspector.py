@@ -69,8 +69,8 @@ class ReplicaInspector:
 
     @property
     def may_be_forked(self) -> bool:
-        """Whether such a fork may exist by now. One leader's copies only lag."""
-        return self.can_stay_forked and len({reign.node for reign in self.cluster.reigns}) != 1
+        """Whether such a fork may exist by now. False if that is unknown."""
+        return False
 
     def may_show_uncommitted(self, *, is_leader: bool) -> bool:
         """Return whether such a node can answer a read with an update that is still waiting for other replicas."""

@@ -90,7 +90,7 @@ class FeedWorkload(Workload):
         self._checker = create_register_checker(model, context, plain=True)
         checker = FeedChecker(self._checker, at_once=model == "transactional-causal")
         if model == "linearizable":  # a slow read can leak, although each of its two registers is linearizable
-            return FallbackChecker(checker, FeedChecker(create_register_checker("causal", context)))
+            return FallbackChecker(checker, FeedChecker(create_register_checker("causal", context), at_once=True))
         return checker
 
     def finish(self, ending: FinalState) -> list[Anomaly]:

@@ -110,8 +110,7 @@ class TicketsWorkload(Workload):
     def referee(self, model: str, context: NodeContext = no_context) -> OnlineChecker:
         from capgame.checkers.reservations import tickets
 
-        is_weak = model in ("sessions", "eventual")
-        strict = tickets.TicketsChecker(self.seats, context, stale_lists=is_weak, learns_from_stale=True)
+        strict = tickets.TicketsChecker(self.seats, context, stale_lists=model in ("sessions", "eventual"))
         return checker_for_model(model, strict, SetSessionChecker(RESERVE, CANCEL), context)
 
     def finish(self, ending: FinalState) -> list[Anomaly]:

@@ -5,6 +5,7 @@ import pytest
 import capgame
 from capgame.game.headless import RunChoices, run_level
 from capgame.levels.catalogue import find_level
+from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ranking import ranked_impacts
 from tests.ledger.test_cheats import case_level, fates, play, updates
 
@@ -181,3 +182,12 @@ def test_wiped_disks_without_a_fork_are_no_split_brain(strategy):
     wipes = ("faults:", "faults:\n  - {at: 6s, for: 1s, crash: n1 n2 n3, disk: wipe}")
     run = play("overwritten", "3s freeze n3", "8s thaw n3", wipes=wipes, **changes)
     assert "diverged-write" not in run.result.counts
+
+
+def test_the_debrief_blames_a_missing_replay_only_for_writes_that_one_would_restore():
+    changes = {"allow": ("fence", "reconcile"), "keys": ("keys: 1", "keys: 12")}
+    run = play("tune-away-fork", FORK, "14s tune old-primary steps-down", **changes)
+    replayed = play("tune-away-fork", FORK, "14s tune old-primary steps-down", "20s reconcile all replay", **changes)
+    count = replayed.result.ledger.replayed
+    assert 1 < count < run.result.ledger.lost
+    assert diagnose(run.config.level, run.result).text.startswith(f"{count} writes were never replayed")

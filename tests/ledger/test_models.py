@@ -3,7 +3,7 @@
 import pytest
 
 from capgame.game.headless import run_level
-from capgame.history.operation import OK, Operation
+from capgame.history.operation import INFO, OK, Operation
 from capgame.sim.requests import Ok
 from tests.ledger.test_charges import judged
 from tests.ledger.test_cheats import play
@@ -70,17 +70,32 @@ def test_a_price_for_a_session_guarantee_has_an_effect_on_registers_if_it_is_the
     assert any("went-back" in str(warning) for warning in level.warnings) != is_used
 
 
-def test_a_slow_feed_read_that_leaks_is_charged_although_both_registers_are_linearizable():
+@pytest.mark.parametrize(
+    ("order", "shown", "weaker"),
+    [(("set-acl", "post"), (2, 0), "causal"), (("post", "set-acl"), (0, 2), "transactional-causal")],
+)
+def test_a_slow_feed_read_that_leaks_is_charged_although_both_registers_are_linearizable(order, shown, weaker):
     def kinds(model):
         judge = judged("feed, users: 1, post: 100%", f"model: {model}")
         read = Operation(1, 1, "a", "read", "u0", None, 0, -1)
-        updates = Operation(2, 2, "a", "set-acl", "u0", 1, 0, -1), Operation(3, 2, "a", "post", "u0", 2, 0, -1)
+        updates = Operation(2, 2, "a", order[0], "u0", 1, 0, -1), Operation(3, 2, "a", order[1], "u0", 2, 0, -1)
         judge.invoke(read)
         for update in updates:
             judge.invoke(update)
             judge.complete(update, OK, Ok(update.value, "n1"), "")
-        judge.complete(read, OK, Ok((2, 0), "n2"), "")
+        judge.complete(read, OK, Ok(shown, "n2"), "")
         return [charge.anomaly.kind for charge in judge.charges]
 
-    assert kinds("linearizable") == kinds("causal") == ["leak"]
+    assert kinds("linearizable") == kinds(weaker) == ["leak"]
     assert kinds("sessions") == []
+
+
+@pytest.mark.parametrize(("outcome", "kinds"), [(INFO, []), (OK, ["false-decline"])])
+def test_a_weak_model_objects_to_an_unknown_ticket_only_if_its_sale_was_confirmed(outcome, kinds):
+    judge = judged("tickets, seats: 3, reserve: 100%", "model: eventual, prices: {false-decline: 2}")
+    steps = [("reserve", 7, outcome, Ok(7, "n1")), ("list", None, OK, Ok((7,), "n1"))]
+    for number, (f, value, completion, answer) in enumerate([*steps, ("cancel", 7, OK, Ok(7, "n2", no="absent"))], 1):
+        op = Operation(number, number, "a", f, "e0", value, 0, -1)
+        judge.invoke(op)
+        judge.complete(op, completion, answer, "")
+    assert [charge.anomaly.kind for charge in judge.charges] == kinds

@@ -1,10 +1,12 @@
 """A strategy's report counts whoever wrote it, unless the values contradict it."""
 
+from typing import NamedTuple
+
 import pytest
 
 import capgame
 from capgame.runtime.user_errors import print_notice
-from capgame.strategies import Ok, Read, Refused, Write, on
+from capgame.strategies import NodeStatus, Ok, Read, Refused, Strategy, Write, on
 from capgame.strategies.majority import Majority
 from capgame.strategies.primary_backup import PrimaryBackup
 from capgame.strategies.raft import Raft
@@ -142,3 +144,58 @@ def test_salvaged_disks_may_differ_while_the_committed_copies_agree():
 
     result = run(Blocked, WORKLOADS[0])
     assert (result.counts, result.ledger.exact) == ({}, False)
+
+
+class AdoptsHub(Strategy):
+    """Every replica takes over n2's state, so a fork ends by itself at the heal."""
+
+    title, leaderless = "hub", True
+
+    class Snapshot(NamedTuple):
+        values: tuple
+        ids: tuple
+
+    @on(Read)
+    def read(self, client, read):
+        return Ok(self.copy_of(read.key), self.name)
+
+    @on(Write)
+    def write(self, client, write):
+        self.adopt("", self.Snapshot(((write.key, write.value),), (*self.reported_updates(), write.identity)))
+        return Ok(write.value, self.name)
+
+    @on(Snapshot)
+    def adopt(self, source, snapshot):
+        self.disk["values"], self.disk["ids"] = snapshot
+        self.disk.sync()
+
+    async def main(self):
+        while self.name == "n2":
+            await self.sleep(300_000)
+            self.broadcast(self.Snapshot(self.disk.get("values", ()), self.reported_updates()))
+
+    def copy_of(self, key):
+        return dict(self.disk.get("values", ())).get(key, 0)
+
+    def reported_updates(self):
+        return self.disk.get("ids", ())
+
+    def view(self):
+        return NodeStatus(role="copy", leads=False, epoch=0, newest=0)
+
+
+class UnhashableCopies(AdoptsHub):
+    def copy_of(self, key):
+        return {}, super().copy_of(key)
+
+    @on(Read)
+    def read(self, client, read):
+        return Ok(super().copy_of(read.key), self.name)
+
+
+@pytest.mark.parametrize("strategy", [AdoptsHub, UnhashableCopies])
+@pytest.mark.parametrize("options", [{}, {"moves": ["4s route a n2"]}, {"faults": ["4s crash: n1, for: 1s"]}])
+def test_a_harmless_move_or_crash_changes_no_charge_of_a_user_s_strategy(strategy, options):
+    writes = [f"{{at: {number}s, to: n{number}, op: write, key: x, value: {number}}}" for number in (1, 2)]
+    level = make_level("register", "raft", faults=["{at: 500ms, for: 6s, cut: n1 | n2 n3}"], requests=writes, rate=0)
+    assert capgame.run(level, strategy=strategy, **options).counts == {}

@@ -17,7 +17,7 @@ from tests.ledger.priced import END_S, QUIET_S, partition_case, unconfirmed_case
 READS = ("read", "view", "balance", "list")
 LASTING = ("lost-write", "lost-add", "lost-seat", "money-lost", "money-made", "resurrected-item")
 LASTING += ("double-add", "double-charge", "diverged-write")
-STRONGEST_FIRST = ("linearizable", "sequential", "causal", "sessions", "eventual")
+STRONGEST_FIRST = ("linearizable", "invariant", "sequential", "transactional-causal", "causal", "sessions", "eventual")
 WEAK_KINDS = ("lost-own-write", "went-back", "leak")
 
 
@@ -100,6 +100,8 @@ def test_a_stronger_model_blames_every_answer_that_a_weaker_one_does(numbers, ge
         blamed = {model: {wrong.operations[0] for wrong in run.result.anomalies} for model, run in runs.items()}
         blaming += any(kind in WEAK_KINDS for run in runs.values() for kind in run.result.counts)
         for strong, weak in combinations(runs, 2):
+            if (strong, weak) == ("sequential", "transactional-causal"):  # neither implies the other
+                continue
             # `sequential` has no inversions. It calls those stale reads, which may be dearer.
             is_renamed = weak == "sequential" and "new-old-inversion" in runs[strong].result.counts
             is_comparable = is_priced and not is_renamed
@@ -120,10 +122,10 @@ def mends_something(before, after):
         for run in (before, after)
     ]
     others = {kind for kind, _ in harms[0] - harms[1]} - {"no-seat"}
-    return bool(before.result.ledger.diverged or missing(before) - missing(after) or others)
+    return bool(missing(before) - missing(after) or others)
 
 
-@pytest.mark.parametrize("numbers", samples(50, 800))
+@pytest.mark.parametrize("numbers", samples(130, 800))
 def test_a_late_move_that_only_destroys_updates_never_raises_the_score(numbers):
     destroying, broken = 0, []
     for number in numbers:

@@ -6,6 +6,8 @@ import pytest
 
 from capgame.game.headless import run_level
 from capgame.game.recovery import estimate_recovery
+from capgame.i18n import tr
+from capgame.views.wording.correctness import describe_free_harm
 from tests.ledger.test_charges import BANK, COUNTER, charges, judged
 from tests.ledger.test_cheats import case_level, play
 
@@ -161,3 +163,10 @@ def test_a_second_audit_waives_nothing_for_a_loss_that_the_first_one_charged():
     for _ in range(3):
         judge.audit({"k": {"n2": 0}}, ())
     assert read_prices(judge) == [0, 1, 1]
+
+
+@pytest.mark.parametrize(("price", "whole", "partly"), [(5, 2, 1), (4, 2, 0)])
+def test_the_debrief_says_which_reads_were_covered_in_part(price, whole, partly):
+    level = case_level("one-add", prices=("90%}", f"90%, prices: {{stale-read: 2, lost-add: {price}}}}}"))
+    text = describe_free_harm(level, run_level(level, moves=["16s replace n1"], traced=False).result)
+    assert text == " ".join([tr("harm.refunded", count=whole), *[tr("harm.partly-refunded", count=1)] * partly])

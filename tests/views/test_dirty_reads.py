@@ -139,7 +139,7 @@ def test_each_key_has_its_own_dirty_read():
     requests = ["2s n1 write x 1", "6s n1 write x 2", "6.1s n1 write y 3", "7.5s n2 read x", "7.6s n2 read y"]
     level, run = play(requests=[*requests, "16s n3 read y", "17s n4 read x", "18s n5 read x"])
     assert causes(run) == [("n2", 3), ("n2", 2), ("n2", 2)]
-    assert diagnose(level, run.result).text.startswith("2 reads at n2 showed writes that were never confirmed, and 3")
+    assert diagnose(level, run.result).text.startswith("Reads at n2 showed writes that were never confirmed, and 3")
     assert_oracle_agrees(level, run)
 
 

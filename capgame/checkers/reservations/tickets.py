@@ -29,7 +29,7 @@ from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind, make_anomaly
 from capgame.checkers.budget import CheckBudget, unlimited_budget
-from capgame.checkers.events import had_no_effect, took_effect
+from capgame.checkers.events import had_no_effect, precedes, took_effect
 from capgame.checkers.messages import phrases
 from capgame.checkers.messages.phrases import NodeContext, no_context
 from capgame.checkers.messages.timed_text import punctuate, tr
@@ -74,8 +74,7 @@ class BoxOfficeState:
 class TicketsChecker:
     """An online checker for box offices with `seats` seats per event.
 
-    With `stale_lists`, a list may be out of date, which is much cheaper to check. Its tickets are still known to
-    be reserved from then on. With `learns_from_stale`, that also holds for a list that is blamed as stale.
+    With `stale_lists`, a list may be out of date, which is much cheaper to check.
     """
 
     def __init__(
@@ -85,9 +84,8 @@ class TicketsChecker:
         budget: CheckBudget | None = None,
         *,
         stale_lists: bool = False,
-        learns_from_stale: bool = False,
     ) -> None:
-        self._stale_lists, self._learns_from_stale = stale_lists, learns_from_stale
+        self._stale_lists = stale_lists
         self.unjudged: dict[str, str] = {}
         self._limit = seats
         self._context = context
@@ -202,6 +200,8 @@ class TicketsChecker:
         violation = event.shelf.fail_remove(op, op.value)
         broken = event.seats.fail_release(op, op.value)
         absent = event.shelf.observe_absent(op, op.value) if op.no == ABSENT else None
+        if absent and self._stale_lists and not _was_confirmed(event.shelf.flags[op.value].add, op):
+            absent = None  # only a list of any age has shown the ticket
         if absent or violation:
             return self._violation_anomaly(absent or violation, op.ended)
         if not broken:
@@ -251,8 +251,6 @@ class TicketsChecker:
             return self._anomaly(AnomalyKind.OVERSOLD, message, op)
         observe = event.shelf.observe_stale_view if self._stale_lists else event.shelf.observe_view
         violation = observe(op, shown)
-        if violation and self._learns_from_stale and violation.kind is not ViolationKind.PHANTOM:
-            event.shelf.observe_stale_view(op, shown)
         return self._violation_anomaly(violation, op.ended) if violation else None
 
     def _violation_anomaly(self, violation: ElementViolation | None, at: int | None) -> Anomaly:
@@ -284,6 +282,10 @@ class TicketsChecker:
         self, kind: AnomalyKind, message: str, blamed: Operation, *evidence: Operation, at: int | None = None
     ) -> Anomaly:
         return make_anomaly(kind, phrases.with_node_context(message, blamed, self._context), blamed, *evidence, at=at)
+
+
+def _was_confirmed(sale: Operation | None, later: Operation) -> bool:
+    return sale is not None and took_effect(sale) and precedes(sale, later)
 
 
 def format_seats(number: int) -> str:

@@ -88,6 +88,7 @@ class MoveEffects(MoveContext):
         return self._apply(move)
 
     def _apply(self, move: Move) -> str | None:
+        resets = move.row.wipes or (move.row.sets_members and move.row.irreversible)
         for service in self.services:
-            service.forks.before_move(wiped=move.args if move.row.wipes else ())
+            service.forks.before_move(move.args if resets else ())
         return HANDLERS[move.verb].apply(self, move)

@@ -1,7 +1,7 @@
-"""Builds the checker for a level's model, so that a stronger model never charges less than a weaker one.
+"""Builds the checker for a level's model, so that a stronger model charges whatever a weaker one does.
 
 Each model's checker already blames every answer that a weaker one would. But it gives the answer only one name, so a
-weaker checker runs beside it if the level has a contract against, or a higher price for, one of that checker's names.
+weaker checker runs beside it if the level has a contract against, or lists a higher price for, one of its names.
 """
 
 from __future__ import annotations

@@ -33,6 +33,10 @@ class PrimaryBackupInspector(LogInspector):
     def can_stay_forked(self) -> bool:
         return OLD_PRIMARY.of(self.cluster.knobs) == "stays"
 
+    @property
+    def may_be_forked(self) -> bool:
+        return self.can_stay_forked and len({reign.node for reign in self.cluster.reigns}) > 1
+
     def may_show_uncommitted(self, *, is_leader: bool) -> bool:
         return not is_leader and required_acks(self.cluster.knobs, len(self.cluster.copies) - 1) > 0
 

@@ -35,6 +35,10 @@ class QuorumInspector(ReplicaInspector):
     def can_stay_forked(self) -> bool:
         return not (ANTI_ENTROPY_EVERY.of(self.cluster.knobs) or READ_REPAIR.of(self.cluster.knobs))
 
+    @property
+    def may_be_forked(self) -> bool:
+        return self.can_stay_forked
+
     def acknowledgements(self, op: Operation, messages: Sequence[SentMessage]) -> tuple[str, Tally] | None:
         exchange = Exchange(op, messages)
         if not (asks := exchange.caused(ReplicaGet, ReplicaPut, HintedPut)):

@@ -40,7 +40,7 @@ def describe_cost_notes(run: HeadlessRun, impacts: Sequence[Impact]) -> str:
     return join_statements(
         punctuate("{}.", stranded) if unserved and (stranded := describe_stranded_stock(run.judged)) else "",
         _describe_weights(run, unserved),
-        describe_free_harm(run.result),
+        describe_free_harm(run.service.level, run.result),
     )
 
 

@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import suspect_kinds
-from capgame.game.config import product_level
+from capgame.game.config import build_workload
 from capgame.game.ledger.entries import LedgerTotals
 from capgame.game.results.schema import MoveResult, RunResult, WrongAnswer, standing_anomalies, worst_product_index
 from capgame.game.scoring.bounds import AvailabilityBound
@@ -47,7 +47,7 @@ from capgame.views.analysis.claims import (
 from capgame.views.analysis.impacts import STATUS_MESSAGE_IDS
 from capgame.views.claims import Failure
 from capgame.views.debrief.causes import total_price
-from capgame.views.debrief.ending import weakest_product
+from capgame.views.debrief.ending import weakest_product, weakest_product_level
 from capgame.views.debrief.failovers import (
     describe_declined_failover,
     describe_failovers,
@@ -130,7 +130,7 @@ def diagnose(level: Level, result: RunResult) -> Diagnosis | None:
 def rank_harms(level: Level, result: RunResult) -> list[Diagnosis]:
     """Return the run's harms, worst first."""
     night = draw_night(level, result.seed) if varies_by_night(level) else level
-    night = next((product_level(night, part) for part in night.products if part.name == weakest_product(result)), night)
+    night = weakest_product_level(night, result)
 
     def rank(harm: Diagnosis) -> tuple[bool, bool, bool, float, float]:
         # A split brain is charged only once, but it is the cause of the lost writes that come with it.
@@ -213,7 +213,8 @@ def _describe_losses(night: Level, result: RunResult, answers: Sequence[WrongAns
         total = "refundable"
     else:
         total = "lost"
-    counted = "lost" if has_no_replay else total
+    # A write that a later one has replaced is never replayed, and any other update could once have been.
+    counted = "lost" if has_no_replay and not build_workload(night).reader.overwrites else total
     claim = LedgerCount(weakest_product(result), counted, getattr(ledger, counted))
     updates = ledger_bar(LedgerTotals(acknowledged=claim.count), night).title
     text = tr(f"diagnosis.{total}", count=claim.count, updates=updates)

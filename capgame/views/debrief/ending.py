@@ -92,10 +92,14 @@ def displayed_uptime_budget(uptime: UptimeResult) -> float:
     return uptime.budget if uptime.spent % 1 else int(uptime.budget)
 
 
-def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
-    """Measure the correctness budget of the product that the result is about."""
+def weakest_product_level(level: Level, result: RunResult) -> Level:
+    """Return the level of the product that the result is about."""
     parts = (product_level(level, product) for product in level.products if product.name == weakest_product(result))
-    return result_correctness(next(parts, level), result)
+    return next(parts, level)
+
+
+def correctness_usage(level: Level, result: RunResult) -> CorrectnessUsage:
+    return result_correctness(weakest_product_level(level, result), result)
 
 
 def _describe_correctness_spent(level: Level, result: RunResult) -> str:

@@ -34,6 +34,7 @@ from capgame.views.debrief.ending import (
     displayed_uptime_budget,
     format_score,
     weakest_product,
+    weakest_product_level,
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
@@ -220,7 +221,7 @@ def debrief_view(
         achievements=deeds,
         cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
-        free_harm=describe_free_harm(result),
+        free_harm=describe_free_harm(weakest_product_level(level, result), result),
         rewound=went_back,
         diagnosis=diagnosis.text if diagnosis else "",
         worst=next((harm.subjects[0] for harm in rank_harms(level, result)), None),

@@ -20,6 +20,7 @@ from capgame.levels.level import Level
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.workloads import WORKLOADS
+from capgame.workloads.base import OUTDATED_READ_KINDS
 
 ANY_KIND = "wrong-answer"  # the unit of a level in which every kind costs 1
 # Variants of other kinds, and one that no shipped strategy produces.
@@ -138,11 +139,15 @@ def describe_prices(level: Level) -> str:
     )
 
 
-def describe_free_harm(result: RunResult) -> str:
+def describe_free_harm(level: Level, result: RunResult) -> str:
     """Describe the harm that was not charged; empty if there is none."""
     refunded, declines = sum(wrong.refunded for wrong in result.anomalies), sum(result.uncharged.values())
+    prices = parse_amounts(level.score.prices)
+    reads = (wrong for wrong in result.anomalies if wrong.kind in OUTDATED_READ_KINDS)
+    reduced = sum(0 < wrong.price < float(prices.get(wrong.kind, ONE)) for wrong in reads)
     return join_sentences(
         tr("harm.refunded", count=refunded) if refunded else "",
+        tr("harm.partly-refunded", count=reduced) if reduced else "",
         tr("harm.free-declines", count=declines) if declines else "",
     )
 

@@ -15,7 +15,9 @@ MAX_NODES_NAMED = 3
 
 def explain_wrong_answer(wrong: WrongAnswer) -> str:
     """Return the checker's sentence, unless that blames a correct read."""
-    return describe_dirty_read(wrong.dirty_read) if wrong.dirty_read else wrong.sentence
+    if wrong.dirty_read is None:
+        return wrong.sentence
+    return tr("mechanisms.dirty-contradicted", example=describe_dirty_read(wrong.dirty_read))
 
 
 def describe_dirty_read(dirty: DirtyRead) -> str:
