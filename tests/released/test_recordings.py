@@ -52,7 +52,6 @@ HINTED = "somebody-elses-disk-hints"
 REBOOTED = "your-monitor-is-lying-rebooted"
 HIDDEN_SPLIT = "split-brain-won"
 REPEATED = "repeated-withdrawals"
-REREAD = "43-seconds-other-night"
 LATE_FENCE = "late-fence-rules-16"
 WAIVED = "waived-reads-rules-17"
 REFUNDED = {"volunteers-wanted-reference": (684, 670), "closing-night-rules-15": (783, 759)}  # recorded, and today
@@ -65,7 +64,7 @@ MENDED = {"chain-gang-never-caught-up": 7, "the-leap-stale-outsider": 7, "somebo
     "name",
     sorted(
         {*REPLAYS, *CODES}
-        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, REREAD, LATE_FENCE, WAIVED, *MENDED, *REFUNDED}
+        - {STOPPED, SLOW, HINTED, REBOOTED, HIDDEN_SPLIT, REPEATED, LATE_FENCE, WAIVED, *MENDED, *REFUNDED}
     ),
 )
 def test_released_recording_verifies(name: str) -> None:
@@ -281,15 +280,6 @@ def test_released_hollow_stars_and_puzzle_progress_still_load() -> None:
 
 
 @pytest.mark.slow
-def test_replay_in_which_lost_writes_were_read_repeatedly_shows_both_results(tmp_path, capsys):
-    """Until rules 14 every such read was charged."""
-    path = tmp_path / "old"
-    path.write_text(REPLAYS[REREAD], encoding="ascii")
-    assert run(["replay", str(path), "--json"]) == 3
-    document = json.loads(capsys.readouterr().out)
-    assert (document["rules"], document["score"], document["today"]["score"]) == (5, 11, 11)
-
-
 def missing(recorded: Any, found: Any, path: str = "result") -> list[str]:
     """Return the keys of `recorded` that `found` lacks."""
     if not isinstance(recorded, dict):

@@ -30,11 +30,16 @@ def early_promotion():
 
 
 @pytest.mark.slow
-def test_lost_writes_cost_their_price_and_their_reads_are_listed_as_not_charged():
+def test_lost_writes_cost_their_price_and_each_covers_one_read_of_its_key():
     run = early_promotion()
-    assert correctness_usage(run.config.level, run.result).text == "113 lost writes × 3 = 339 of 341"
-    assert tr("harm.refunded", count=48) in describe_cost(run, ranked_impacts(run))
-    assert [(cause.kind, cause.count) for cause in wrong_answer_causes(run.result)] == [("lost-write", 113)]
+    keys = {op.id: op.key for op in run.service.judge.offered}
+    read_keys = [keys[wrong.operations[0]] for wrong in run.result.by_kind["stale-read"]]
+    assert (len(read_keys), len(set(read_keys))) == (48, 41)
+    assert (
+        correctness_usage(run.config.level, run.result).text == "113 lost writes × 3 + 7 stale reads × 3 = 360 of 341"
+    )
+    assert tr("harm.refunded", count=41) in describe_cost(run, ranked_impacts(run))
+    assert sum(cause.count for cause in wrong_answer_causes(run.result)) == 113 + 7
 
 
 def test_writes_that_a_promotion_lost_are_dated_at_the_promotion():
@@ -61,9 +66,9 @@ def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():
 @pytest.mark.slow
 def test_one_count_of_wrong_answers_is_shown():
     run = run_level(find_level(str(CASES / "last-replica.yaml")))
-    assert correctness_usage(run.config.level, run.result).text == "167 of 9 wrong answers"
-    assert tr("tradeoff.wrong", count=167) in theorem_sentence(run)
-    assert tr("pages.wrong", count=167) in text_report(run)
+    assert correctness_usage(run.config.level, run.result).text == "168 of 9 wrong answers"
+    assert tr("tradeoff.wrong", count=168) in theorem_sentence(run)
+    assert tr("pages.wrong", count=168) in text_report(run)
 
 
 @pytest.mark.parametrize("number", range(30))

@@ -4,7 +4,6 @@ import json
 import pickle
 from dataclasses import replace
 from functools import cache, partial
-from pathlib import Path
 from unittest import mock
 
 import pytest
@@ -16,7 +15,6 @@ from capgame import week as weeks
 from capgame.game.results.schema import RULES_VERSION
 from capgame.i18n import tr
 from capgame.records.progress import Progress
-from capgame.records.share_code import find_codes
 from capgame.tui.messages import CodePasted
 from capgame.tui.week.screens import DayScreen, NightScreen, WeekAttempt, opening_screen
 from capgame.views.share_code import CodeState
@@ -136,15 +134,18 @@ async def test_pasted_week_has_both_results_and_is_taken_on_at_todays_score(tmp_
     assert load_rival(Progress(tmp_path), "AM").score == today().score
 
 
-def test_released_week_in_which_only_a_mark_changed_shows_the_difference():
-    chat = (Path(__file__).parents[1] / "released/week-1-chat.txt").read_text("utf-8")
-    view = pickle.loads(pickle.dumps(weeks.verify_pasted_week(find_codes(chat)[3][1])))
+def test_week_in_which_only_a_mark_changed_shows_the_difference():
+    view = pickle.loads(pickle.dumps(weeks.verify_pasted_week(code_of(replace(today(), marks="✓")))))
     _, claimed, replayed = view.sentences
-    assert (view.state, claimed) == (
-        CodeState.UNDECIDED,
-        tr("week.code.claimed", rules=6, came="lost, 2,226 served, played late ✓✓✓✗✗✓✓"),
-    )
-    assert replayed.endswith("".join(night.mark for night in view.rival.nights))
+    assert (view.state, claimed[-1], replayed[-1]) == (CodeState.UNDECIDED, "✓", "✗")
+
+
+def test_rank_uses_todays_score_and_notes_the_claim(tmp_path):
+    (tmp_path / "chat.txt").write_text(code_of(ENDS_LATER), encoding="ascii")
+    done = capgame("rank", str(tmp_path / "chat.txt"), "--json", "--jobs", "1")
+    (row,) = json.loads(done.stdout)["weeks"]
+    assert (done.returncode, row["score"]) == (3, today().score)
+    assert f"claims 9999 † under rules {OLDER}" in row["note"]
 
 
 def test_week_that_now_ends_before_its_coffee_counts_its_lost_choices_and_can_be_shared_again():

@@ -411,11 +411,10 @@ def test_released_chinese_share_text_verifies():
 
 
 @pytest.mark.slow
-def test_released_weeks_are_all_ranked_and_two_that_rules_15_corrected_get_a_note(capsys):
-    assert run(["rank", str(RELEASED / "week-1-chat.txt"), "--json", "--jobs", "1"]) == 3
+def test_released_weeks_are_all_verified_and_ranked(capsys):
+    assert run(["rank", str(RELEASED / "week-1-chat.txt"), "--json", "--jobs", "1"]) == 0
     rows = json.loads(capsys.readouterr().out)["weeks"]
     assert [row["rank"] for row in rows] == [1] * 7
-    assert sorted(re.findall(r"claims (\d+) \S{7} under rules 6", str(rows))) == ["2226", "2300"]
 
 
 def test_code_with_nights_that_are_not_open_yet_is_rejected(monkeypatch):

@@ -86,7 +86,7 @@ def test_dawn_accounts_for_every_request_when_errors_cost_less_than_their_number
     week.play(week.tonight.runbook_scripts[1])
     week.end_night()
     text = Flow(describe_dawn(week, WeekRecord("2026-12-21/1"), [])).plain
-    assert tr("week.priced", offered=503, served=440, uptime=45, answers=18, cost=15) in text
+    assert tr("week.priced", offered=503, served=440, uptime=45, answers=18, cost=17) in text
 
 
 def test_rival_is_compared_on_the_nights_that_both_played():
