@@ -7,9 +7,8 @@ number: 26
 teaches: >
   Under uncertainty, commit enough to last until you can correct, and keep the rest where it can still go either way.
 story: >
-  A storm will cut two ports off from your bank, which holds $16,000. Each customer takes $10. At 0:50 a ferry will
-  land its crowd at one port, and nobody knows which. You can mend one cable, in 12 seconds; that port can then draw on
-  the bank. The ports are too far apart to share much cash.
+  A storm will cut two ports off from your bank. Each customer takes $10. At 0:50 a ferry will land its crowd at one
+  port, and nobody knows which. You can mend one cable, in 12 seconds. The ports are too far apart to share much.
 
 cluster:
   regions:

@@ -7,9 +7,8 @@ number: 21
 teaches: >
   A replay corrects the books, but it can't bring back cash. What can't be undone must be limited during the partition.
 story: >
-  A flood relief fund holds $25,000, and pays $50 to whoever asks, in the valley and in the city. The valley has the
-  primary, and the water is rising around its cable. A replay can enter the valley's payments in the books afterwards.
-  It can't take back cash that the fund never had.
+  A relief fund holds $25,000, and pays $50 to whoever asks. The water is rising around the valley's cable. A replay can
+  enter the valley's payments in the books afterwards. It can't take back cash that the fund never had.
 
 cluster:
   regions:

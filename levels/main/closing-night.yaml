@@ -7,9 +7,8 @@ number: 23
 teaches: >
   No one response fits every partition. Look at who is cut off from what, spend your attention where the crowd is, and keep enough to recover.
 story: >
-  Your festival's last night: 740 seats, two gates, and a crew that packs up early. First they will unplug the north
-  gate, then only the links between the replicas, and last the south gate. The crowd wanders. Your attention must last
-  all night, and a sale that finds no seat must be refunded.
+  Your festival's last night: two gates, a wandering crowd, and a crew that packs up early, one plug after another. Your
+  attention must last all night, and a sale that finds no seat must be refunded.
 
 cluster:
   regions:

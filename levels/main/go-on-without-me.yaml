@@ -7,9 +7,8 @@ number: 12
 teaches: >
   Leaving a cut-off replica behind keeps the rest both correct and running. Its own customers pay for that.
 story: >
-  You track stock for a busy warehouse and its tiny island shop, whose cable is popular with sharks. Wrong stock levels
-  must stay rare. The island can close for the night, the warehouse only for a moment. Nothing here drops a replica
-  automatically, so that will be your job.
+  Your warehouse has a tiny island shop, whose cable is popular with sharks. Wrong stock levels must stay rare. The
+  island can close for the night, the warehouse only for a moment. Dropping a replica will be your job.
 
 cluster:
   regions:

@@ -7,9 +7,8 @@ number: 16
 teaches: >
   Split a limited stock in advance, and each side can sell its share alone. That keeps an invariant without consensus.
 story: >
-  Another concert, and still no seat may be sold twice. This time nearly all the fans are in Europe, and they won't try
-  again later. The sale opens just as the cable goes down for repairs. Head office, in America, has kept most of the
-  seats for itself.
+  Another concert, and still no seat may be sold twice. This time the fans won't try again later. The sale opens just as
+  the cable goes down for repairs. Head office, in America, has kept most of the seats for itself.
 
 cluster:
   regions:

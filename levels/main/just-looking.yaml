@@ -7,9 +7,8 @@ number: 3
 teaches: >
   You can choose per operation. A replica that is cut off can keep serving reads while it refuses writes.
 story: >
-  You run bookings for an airline, and the cable is about to go again. Most visitors are just looking, and an old seat
-  map does them no harm. A few overbooked passengers get vouchers; dozens get on the news. Tonight you're on call, and
-  may make one move.
+  You run an airline's bookings, and the cable is about to go again. Most visitors are just looking, and an old seat map
+  does them no harm. A few overbooked passengers get vouchers; dozens get on the news.
 
 cluster:
   regions:

@@ -8,9 +8,8 @@ teaches: >
   A failover keeps only the writes that reached the new primary. Replicate before you acknowledge, and promote a
   backup that has the copy.
 story: >
-  You record payments. One primary takes them, and two backups copy it. Once a customer has a receipt, that payment must
-  never vanish; a short outage is only embarrassing. The primary has started to smell of toast. When should it print the
-  receipt?
+  You record payments. Once a customer has a receipt, that payment must never vanish; a short outage is only
+  embarrassing. The primary has started to smell of toast. When should it print the receipt?
 
 cluster:
   regions:

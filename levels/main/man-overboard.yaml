@@ -7,9 +7,8 @@ number: 9
 teaches: >
   W is how many copies a write has before you vouch for it, and also how many replicas a side needs to keep working.
 story: >
-  You track parcels on five replicas: two at the depot, two at the port, and one on the deck of a ferry, which is
-  sailing out of radio range into a storm. Later, roadworks will cut the depot from the port. Three requests in ten are
-  lookups.
+  You track parcels. One replica is on the deck of a ferry, which is sailing out of radio range into a storm. Later,
+  roadworks will cut the depot from the port. Three requests in ten are lookups.
 
 cluster:
   regions:

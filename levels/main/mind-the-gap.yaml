@@ -7,9 +7,8 @@ number: 11
 teaches: >
   A failover loses what the new primary has not received yet. While the old one is still sending, waiting buys correctness with downtime.
 story: >
-  You take orders for two shops over thin lines. Head office's replica, n1, is in charge, and its disk is nearly full. A
-  backup can take over, but runs many seconds behind. A Raft leader in one shop is too slow for the other's orders. A
-  CRDT hides new orders from the other shop for up to 15 seconds.
+  Head office's replica, n1, is in charge, and its disk is nearly full. Backups run many seconds behind. A Raft leader
+  in one shop is too slow for the other. A CRDT hides new orders from the other shop for up to 15 seconds.
 
 cluster:
   regions:

@@ -8,9 +8,8 @@ teaches: >
   Causal consistency never shows an effect before its cause. It is weaker than CAP's C, and stays available between
   cut-off regions, if customers keep to one.
 story: >
-  Alice removes her boss from her friends list, then posts what she really thinks. Lists and posts live on different
-  machines, and tonight only the posts will cross the ocean on time. Feeds should keep loading, and may be old. But
-  nobody may see the new post with the old list.
+  Alice unfriends her boss, then posts what she really thinks. Lists and posts live on different machines, and tonight
+  only the posts cross the ocean on time. Feeds may be old, but nobody may see the new post with the old list.
 
 cluster:
   regions:

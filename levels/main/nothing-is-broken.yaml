@@ -7,9 +7,8 @@ number: 5
 teaches: >
   Consistency costs time even without a partition, because a replica has to hear from others before it answers.
 story: >
-  A quiet night: no ships, no faults. You serve player profiles for a game that gives up on any answer after 50 ms.
-  A message across the Atlantic and back takes 80. Showing somebody's previous hat for a moment is fine. Physics has
-  declined your request for an exception.
+  A quiet night: no ships, no faults. You serve profiles for a game that gives up on any answer after 50 ms. Showing
+  somebody's previous hat for a moment is fine. Physics has declined your request for an exception.
 
 cluster:
   regions:

@@ -7,9 +7,8 @@ number: 13
 teaches: >
   If both sides take writes, you need a rule to merge them. The rule decides what is lost.
 story: >
-  Families share shopping carts across the Atlantic, and the ship is back. The cart must always take changes, and may
-  look out of date for a while. But afterwards, Grandma's tea must still be in it, and the drum kit that Dad removed
-  must stay removed.
+  Families share carts across the Atlantic, and the ship is back. A cart must always take changes, and may look old for
+  a while. But afterwards, Grandma's tea must still be in it, and the drum kit that Dad removed must stay out.
 
 cluster:
   regions:

@@ -7,9 +7,8 @@ number: 14
 teaches: >
   How long an old copy is good enough depends on how fast the data changes. A response that was right can become wrong.
 story: >
-  You publish 24 share prices, and Europe is about to be cut off. Only its traders are awake until America's exchange
-  opens at 0:22. Three in four requests only look at a price; the rest change one. Any price that Europe changes on its
-  own will be out of date for the American crowd.
+  You publish share prices, and Europe is about to be cut off. Only its traders are awake until America opens at 0:22.
+  One request in four changes a price, and what Europe changes on its own will be out of date for America.
 
 cluster:
   regions:

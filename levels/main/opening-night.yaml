@@ -7,9 +7,8 @@ number: 18
 teaches: >
   A system needn't make one choice for everything. Choose for each kind of data, by what a refusal and a wrong answer cost.
 story: >
-  Your own festival, on one cluster. Souvenir carts must always take changes. Seats must keep selling on both
-  continents, and never twice. Wristband wallets must not be overdrawn: paying can wait, but people check their balance
-  all night, and an old one will do. On the horizon, a familiar ship lowers its anchor.
+  Your own festival, and a familiar ship. Souvenir carts must always take changes. Seats must keep selling everywhere,
+  and never twice. Wallets must not be overdrawn: paying can wait, and an old balance will do.
 
 cluster:
   regions:

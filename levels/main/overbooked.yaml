@@ -7,9 +7,8 @@ number: 4
 teaches: >
   Availability is not all or nothing. A side that is cut off can keep selling for as long as the stock covers both sides.
 story: >
-  The airline again, with 340 seats on the last flight before the holidays. Europe has three quarters of the demand, and
-  its cable is about to go. A refused passenger flies with a rival; an overbooked one makes a scene. Under escrow,
-  Europe gets a fifth of the seats.
+  The airline again, with 340 seats on the last flight before the holidays, and Europe's cable is about to go. A refused
+  passenger flies with a rival; an overbooked one makes a scene.
 
 cluster:
   regions:

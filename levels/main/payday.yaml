@@ -7,9 +7,8 @@ number: 17
 teaches: >
   A limit puts a price on being wrong. Let a side that is cut off risk what the other side is unlikely to use, and no more.
 story: >
-  Europe's cash machines are about to lose the bank. Each account holds $600, and America will pay out about $200 of
-  that before salaries arrive at 0:24. Under escrow, Europe's share is $100, plus a stand-in limit that you set. Paying
-  out from an empty account is an overdraft.
+  Europe's cash machines are about to lose the bank. Each account holds $600, and America will pay out about $200 of it
+  before salaries arrive at 0:24. Under escrow, Europe has $100, plus a stand-in limit that you set.
 
 cluster:
   regions:

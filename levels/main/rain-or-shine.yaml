@@ -7,9 +7,8 @@ number: 24
 teaches: >
   The best strategy depends on the partition: on who keeps a majority, and on whether there is time to divide the stock.
 story: >
-  The festival goes on tour: 600 seats, and a new forecast every night. Raft needs some 4 seconds to replace a leader
-  that is cut off. Escrow starts with 540 seats at the stage, and refuses when it runs out during a cut. The CRDT's
-  replicas compare sales only every 20 seconds, unless you repair one.
+  The festival goes on tour, with a new forecast every night. Raft needs some 4 seconds to replace a leader. Escrow
+  starts with 540 seats at the stage. The CRDT's replicas compare sales only every 20 seconds, unless you repair one.
 
 cluster:
   regions:

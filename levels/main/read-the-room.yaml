@@ -7,9 +7,8 @@ number: 19
 teaches: >
   You can't know the right balance in advance. Choose a design that lets you decide later, then look at the traffic.
 story: >
-  A secret gig: 300 seats, two gates, and a roadie about to unplug the south one. Nobody knows how many fans will come,
-  or to which gate. Half of the requests buy a seat. "Sold out" counts as an answer; a frozen gate refuses. Under escrow,
-  each gate gets half of the seats. On an easier night, the third star needs a higher score.
+  A secret gig: 300 seats, and a roadie about to unplug the south gate. Nobody knows how many fans will come, or to
+  which gate. Half of the requests buy a seat. "Sold out" counts as an answer; a frozen gate refuses.
 
 cluster:
   regions:

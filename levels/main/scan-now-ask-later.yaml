@@ -7,9 +7,8 @@ number: 8
 teaches: >
   R and W are separate dials. In a partition, they decide whether reads or writes are refused.
 story: >
-  Three depots scan parcels, and a storm is about to cut each off from the others. If scans are refused, the belts stop
-  and parcels pile up to the roof. "Where's my parcel?" is rarer and can wait, but a wrong answer sends a van to the
-  wrong town.
+  A storm is about to cut your three depots apart. If scans are refused, the belts stop and parcels pile up to the roof.
+  "Where's my parcel?" is rarer and can wait, but a wrong answer sends a van to the wrong town.
 
 cluster:
   regions:

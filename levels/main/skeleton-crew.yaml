@@ -7,9 +7,8 @@ number: 25
 teaches: >
   You can't answer every partition. Each failover also decides who suffers in the next one, so plan them together.
 story: >
-  A talent show counts likes on an island and on the coast. The cable will fail four times, and you can't answer them
-  all. A promotion that completes during a cut keeps both sides open, and the new primary stays. One replay at the
-  end recovers all that the old primaries counted.
+  A talent show counts likes, and you can't answer every cut. A promotion that completes during a cut keeps both sides
+  open, and the new primary stays. One replay at the end recovers all that the old primaries counted.
 
 cluster:
   regions:

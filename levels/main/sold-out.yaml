@@ -7,9 +7,8 @@ number: 1
 teaches: >
   In a partition, a replica that is cut off can refuse or risk a wrong answer. When a wrong answer costs more, refuse.
 story: >
-  You sell seats for a farewell concert, from replicas in America and Europe. Tonight a ship will drag its anchor across
-  the cable between them. A fan who sees "try again later" grumbles. A fan who finds a stranger in her seat calls a
-  lawyer.
+  You sell seats for a farewell concert. Tonight a ship will drag its anchor across the cable. A fan who sees "try again
+  later" grumbles. A fan who finds a stranger in her seat calls a lawyer.
 
 cluster:
   regions:

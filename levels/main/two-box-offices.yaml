@@ -7,9 +7,8 @@ number: 20
 teaches: >
   Both sides of a partition can keep working, if one side's writes are replayed afterwards and there is still room for them.
 story: >
-  A theatre sells 400 seats, at the door and on the web. The door has the primary, and is about to lose its line. Promote
-  a backup and both can sell, but when the line returns, the old primary's sales are thrown away. You can replay them,
-  as long as seats are free.
+  A theatre sells 400 seats. The door has the primary, and is about to lose its line. Promote a backup and the web can
+  sell too, but afterwards the old primary's sales are thrown away. You can replay them while seats are free.
 
 cluster:
   regions:

@@ -8,9 +8,8 @@ teaches: >
   Of N replicas, a read waits for R and a write for W. If R + W > N they share one, so a read sees the last finished
   write, as long as no other node stands in and the clocks agree.
 story: >
-  You run a live auction for one very ugly vase. Bidders on three continents must see the latest bid, and be able to top
-  it. Each continent has a replica, and Asia's has a flaky link to the other two. How many replicas should a read or a
-  write wait for?
+  You run a live auction for one very ugly vase. Every bidder must see the latest bid, and be able to top it. Asia's
+  replica has a flaky link to the other two. How many replicas should a read or a write wait for?
 
 cluster:
   regions:

@@ -7,9 +7,8 @@ number: 22
 teaches: >
   Some mistakes are cheaper to compensate than to prevent. Measure the damage after the heal, and pay for no more than you must.
 story: >
-  The airline, one last time, with 320 seats. Tonight you sit in America, and when the cable goes you can neither see
-  Europe nor command it. Afterwards you can refund tickets, until boarding starts at 0:48. A passenger left at the gate
-  costs three times as much as a refund. A few passengers cancel by themselves.
+  The airline, one last time. You sit in America, and when the cable goes you can neither see Europe nor command it.
+  Afterwards you can refund tickets, until boarding starts at 0:48. A few passengers cancel by themselves.
 
 cluster:
   regions:
