@@ -1,9 +1,8 @@
-"""The gauge of an error budget, as every mode shows it.
+"""The meter of an error budget, as every screen and mode shows it.
 
-    UPTIME 98.7% ██████████████╱╱╱──────────        UPTIME ██████╱╱───   26 of 60 used
-    26 of 60 failed requests used
+    UPTIME ████╱╱·····┃   26/60 failed        CORRECTNESS ███████████┃██ 70/58 oversold seats
 
-The bar has what is left, then what may still be recovered, then what is used. The words always count what is used.
+Harm fills the bar towards its limit, and spills beyond it. What is only at risk is hatched.
 """
 
 from __future__ import annotations
@@ -15,7 +14,11 @@ from capgame.render.text import clip, first_that_fits, text_width
 from capgame.values.units import WHOLE_PPM
 
 BUDGET_COLOURS = "unanswered", "wrong"  # of uptime and of correctness
-_BORROWED_CELLS = 3  # from the bar, before "promise kept; 34/299" becomes "34/299"
+COUNTS_WIDTH = 50  # fits the longest wording of the counts, and a countdown
+_BAR_WIDTH_MIN = 10
+_BORROWED_CELLS = 5  # from the bar, before "140/398  gone in 12s" loses its count
+_NOUN_WIDTH = 5  # correctness needs more room for its words: "oversold seats" against "failed"
+_CELLS_PER_SPILL_CELL = 7  # of the bar's cells, one in so many is beyond the limit
 
 
 class Gauge(NamedTuple):
@@ -31,33 +34,35 @@ class Gauge(NamedTuple):
 
 
 def draw_budgets(canvas: Canvas, area: Rect, uptime: Gauge, correctness: Gauge) -> int:
-    """Draw both gauges side by side, in one row or two. Return the number of rows."""
-    halves = gauge_areas(area, uptime, correctness)
-    for half, gauge, colour in zip(halves, (uptime, correctness), BUDGET_COLOURS, strict=True):
-        draw_budget(canvas, half, gauge, colour)
+    """Draw both gauges side by side, in one row or two, with bars of the same length. Return the number of rows."""
+    left, right = gauge_areas(area, uptime, correctness)
+    bar_width = _bar_width(left, uptime)
+    for half, gauge, colour in zip((left, right), (uptime, correctness), BUDGET_COLOURS, strict=True):
+        draw_budget(canvas, half, gauge, colour, bar_width)
     return min(2, area.height)
 
 
 def gauge_areas(area: Rect, uptime: Gauge, correctness: Gauge) -> tuple[Rect, Rect]:
     half = area.width // 2 + 1
-    if area.height == 1:  # both bars get the same length
-        half -= (text_width(correctness.name) - text_width(uptime.name)) // 2
+    if area.height == 1:
+        half -= (text_width(correctness.name) - text_width(uptime.name) + _extra_text_width(correctness)) // 2
     return area._replace(width=half - 2), area._replace(x=area.x + half, width=area.width - half)
 
 
-def draw_budget(canvas: Canvas, area: Rect, gauge: Gauge, colour_name: str) -> None:
+def draw_budget(canvas: Canvas, area: Rect, gauge: Gauge, colour_name: str, bar_width: int = 0) -> None:
+    """In a single row, the words follow a bar of `bar_width`; by default, of what they leave."""
     palette, colour = canvas.palette, getattr(canvas.palette, colour_name)
     head = Span(f"{gauge.name} ", palette.text, bold=True), gauge.figure, Span(" " if gauge.figure.text else "")
     bar_x, bar_end = canvas.put_spans(area.x, area.y, *head), area.right
     is_alarming = gauge.is_urgent or gauge.left_ppm + gauge.at_risk_ppm < 0
     if area.height == 1:
-        reserved = min(gauge.text_width, (area.right - bar_x) * 2 // 3)
+        room = area.right - bar_x - (bar_width or _bar_width(area, gauge)) - 1
         text = (
-            first_that_fits(reserved, *gauge.texts[:-1])
-            or first_that_fits(reserved + _BORROWED_CELLS, *gauge.texts[-2:])
+            first_that_fits(room, *gauge.texts[:-1])
+            or first_that_fits(room + _BORROWED_CELLS, *gauge.texts[-2:])
             or clip(gauge.texts[-1], area.right - bar_x)
         )
-        bar_end -= max(reserved, text_width(text)) + 1
+        bar_end -= max(room, text_width(text)) + 1
         x, y = bar_end + 1, area.y
     else:
         x, y = area.x, area.y + 1
@@ -67,18 +72,33 @@ def draw_budget(canvas: Canvas, area: Rect, gauge: Gauge, colour_name: str) -> N
         _draw_bar(canvas, bar_x, area.y, bar_end - bar_x, gauge, colour)
 
 
+def _extra_text_width(correctness: Gauge) -> int:
+    return _NOUN_WIDTH if correctness.text_width >= COUNTS_WIDTH else 0
+
+
+def _bar_width(area: Rect, gauge: Gauge) -> int:
+    room = area.width - text_width(f"{gauge.name} {gauge.figure.text}") - bool(gauge.figure.text) - 1
+    return max(_BAR_WIDTH_MIN, room * 2 // 5, room - gauge.text_width)
+
+
 def _draw_bar(canvas: Canvas, x: int, y: int, width: int, gauge: Gauge, colour: str) -> None:
-    palette, left_ppm, rival_ppm = canvas.palette, gauge.left_ppm, gauge.rival_ppm
-    remaining = max(0, min(width, (left_ppm * width + WHOLE_PPM // 2) // WHOLE_PPM))
-    if 0 < left_ppm < WHOLE_PPM:
-        remaining = max(1, min(width - 1, remaining))  # never show a partly used budget as empty or as full
-    at_risk = min(width - remaining, -(-gauge.at_risk_ppm * width // WHOLE_PPM))
-    canvas.put(x, y, "█" * remaining, palette.ok_fill)
-    canvas.put(x + remaining, y, ("╱" * at_risk).ljust(width - remaining, "─"), colour)
-    if 0 < remaining < width:
-        canvas.put(x + remaining - 1, y, "█", palette.text if gauge.flashes else palette.ok)
-    if rival_ppm is not None and abs(rival_ppm - left_ppm) >= WHOLE_PPM // width:
-        offset = max(0, min(width - 1, rival_ppm * width // WHOLE_PPM))
-        canvas.put(
-            x + offset, y, "│", palette.text, palette.ok_fill if rival_ppm < left_ppm else palette.panel, bold=True
-        )
+    palette = canvas.palette
+    spill = width // _CELLS_PER_SPILL_CELL
+    size = width - 1 - spill  # the cells before the limit
+
+    def cells(left_ppm: int) -> int:
+        """A budget that is partly used looks neither empty nor full, and one that is overspent always spills."""
+        count = ((WHOLE_PPM - left_ppm) * size + WHOLE_PPM // 2) // WHOLE_PPM
+        if left_ppm < 0:
+            return min(size + spill, max(size + 1, count))
+        return max(1, min(size - 1, count)) if 0 < left_ppm < WHOLE_PPM else count
+
+    used = cells(gauge.left_ppm + gauge.at_risk_ppm)
+    at_risk = cells(gauge.left_ppm) - used
+    bar = "█" * used + "╱" * at_risk
+    canvas.put(x, y, "·" * size, palette.dim)
+    canvas.put(x, y, bar[:size], palette.text if gauge.flashes else colour)
+    canvas.put(x + size, y, "┃", palette.text, bold=True)
+    canvas.put(x + size + 1, y, bar[size:], colour)
+    if gauge.rival_ppm is not None and (offset := cells(gauge.rival_ppm)) != used and offset < size:
+        canvas.put(x + offset, y, "│", palette.text, colour if offset < used else None, bold=True)

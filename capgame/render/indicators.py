@@ -6,8 +6,6 @@ from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Span
 from capgame.strategies.cap import CapLabel
 
-CAP_LABEL_COLOURS = {CapLabel.CP: "unanswered", CapLabel.AP: "wrong", CapLabel.NEITHER: "data"}  # what each risks
-
 
 def format_percent(ppm: int) -> str:
     """Format parts per million as a percentage with one decimal, rounded down: 98.1%, 100%."""
@@ -41,7 +39,7 @@ def cap_label_spans(canvas: Canvas, label: CapLabel) -> tuple[Span, ...]:
     """Return CP, AP or neither; nothing if the label is unknown."""
     if label is CapLabel.UNKNOWN:
         return ()
-    return (Span(cap_label_text(label), getattr(canvas.palette, CAP_LABEL_COLOURS[label]), bold=True),)
+    return (Span(cap_label_text(label), canvas.palette.text, bold=True),)
 
 
 def star_spans(canvas: Canvas, stars: int) -> list[Span]:

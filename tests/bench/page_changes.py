@@ -23,9 +23,11 @@ from start_up import CASES, Cost, read_until, start
 QUIET_S = 0.3  # without output, before the next key
 # What each step opens, its key and the text that it waits for.
 TOUR = (
-    ("choice", b"\r", b"CHOOSE A STRATEGY"),
+    ("choice", b"\r", b"CHOOSE"),
+    ("a strategy", b"1", b"[crdt]"),
+    ("another", b"2", b"[raft]"),
     ("details", b"d", b"WHAT YOU PROMISED"),
-    ("choice again", b"d", b"CHOOSE A STRATEGY"),
+    ("choice again", b"d", b"CHOOSE"),
     ("home", b"q", b"achievements"),
     ("achievements", b"d", b"back"),
     ("home below", b"q", b"achievements"),

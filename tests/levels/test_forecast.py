@@ -207,7 +207,7 @@ def test_the_finale_has_its_cuts_rates_and_seats_on_a_small_screen():
 
 @pytest.mark.parametrize(("name", "price"), [("closing-night", "without a seat"), ("43-seconds", "2 per diverged")])
 def test_the_choice_page_lists_every_price(name, price):
-    assert price in chooser_view(find_level(name), {}, LevelExperience()).products[0].correctness
+    assert price in chooser_view(find_level(name), {}, LevelExperience()).products[0].limits.prices
 
 
 @pytest.mark.slow

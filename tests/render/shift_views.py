@@ -40,12 +40,12 @@ QUIET, BUSY = (2, 1, 1, 2, 3, 2, 1, 2), (30, 34, 38, 43, 40, 38, 41, 43)
 
 def missed(used: int, allowed: int) -> BudgetUsage:
     count = f"{used} of {allowed}"
-    return BudgetUsage((f"{count} allowed failed requests used", f"{count} used", f"{used}/{allowed}"), "")
+    return BudgetUsage((f"{count} allowed failed requests", f"{used}/{allowed} failed", f"{used}/{allowed}"), "")
 
 
 def wrong(used: int, allowed: int) -> BudgetUsage:
     count = f"{used} of {allowed}"
-    return BudgetUsage((f"{count} allowed wrong answers used", f"{count} used", f"{used}/{allowed}"), "")
+    return BudgetUsage((f"{count} allowed wrong answers", f"{used}/{allowed} wrong answers", f"{used}/{allowed}"), "")
 
 
 def seconds(*spans: tuple[int, int, int, int, int]) -> tuple[SecondView, ...]:

@@ -65,7 +65,7 @@ def test_node_flags_are_shown_on_narrow_chips(nodes: int) -> None:
 
 
 @pytest.mark.parametrize(
-    ("size", "words"), [((200, 40), "34 of 80 allowed failed requests used"), ((80, 24), "34 of 80 used")]
+    ("size", "words"), [((200, 40), "34 of 80 allowed failed requests"), ((80, 24), "34/80 failed")]
 )
 def test_budget_is_counted_in_the_longest_wording_that_fits(size: tuple[int, int], words: str) -> None:
     view = first_cut()
@@ -157,9 +157,9 @@ def test_cuts_and_forks_are_visible_without_colour() -> None:
 def test_budgets_ages_and_prices_have_their_labels() -> None:
     page = QuotableText(draw_shift((120, 40), fork(), look()).text())
     for words in (
-        "30 of 80 used",
+        "30/80 failed",
         quote("screens.gone-in", seconds=9),
-        "10 of 16 ",
+        "10/16 ",
         quote("screens.wall-cut") + " 4.6s",
         tr("screens.so-far") + " 705",
         "▸ 0:24.6 / 1:30  1×",

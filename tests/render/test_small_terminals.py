@@ -6,7 +6,8 @@ from dataclasses import replace
 import pytest
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas
+from capgame.render.budget import Gauge, draw_budget
+from capgame.render.canvas import Canvas, Rect
 from capgame.render.footer import draw_key_hints
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.shift.top_bar import draw_top_bar, risk_text
@@ -34,7 +35,26 @@ def test_both_budgets_share_a_row_with_the_countdown_and_the_delay(width):
     canvas = Canvas(width, 2, DARK_PALETTE)
     draw_top_bar(canvas, replace(view, truth=replace(view.truth, as_of=19_000_000)), RenderState())
     gone, as_of = tr("screens.gone-in", seconds=4), tr("screens.as-of", as_of="0:19")
-    assert re.search(rf"UPTIME [█─]+ 34.+80.* {gone} +CORRECTNESS █+ 0.+13.* {as_of}", canvas.text())
+    assert re.search(rf"UPTIME █+·+┃ +34.+80.* {gone} +CORRECTNESS ·+┃ +0.+13.* {as_of}", canvas.text())
+
+
+@pytest.mark.parametrize(
+    ("used", "at_risk", "bar"),
+    [
+        (0, 0, "············┃  "),
+        (1, 0, "█···········┃  "),  # a budget that is partly used looks neither empty nor full
+        (50, 25, "██████╱╱╱···┃  "),
+        (99, 0, "███████████·┃  "),
+        (100, 0, "████████████┃  "),
+        (101, 0, "████████████┃█ "),
+        (0, 900, "╱╱╱╱╱╱╱╱╱╱╱╱┃╱╱"),
+    ],
+)
+def test_harm_fills_the_meter_towards_its_limit(used, at_risk, bar):
+    canvas = Canvas(20, 1, DARK_PALETTE)
+    gauge = Gauge("U", (100 - used - at_risk) * 10_000, ("n",), at_risk * 10_000)
+    draw_budget(canvas, Rect(0, 0, 20, 1), gauge, "wrong", bar_width=15)
+    assert canvas.text().startswith(f"U {bar} n")
 
 
 def test_correctness_label_and_figures_fit_the_compact_top_bar():

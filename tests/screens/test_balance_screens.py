@@ -43,12 +43,12 @@ async def test_knobs_set_on_the_choice_page_change_the_card_and_the_shift(tmp_pa
         await select_offer(player, "quorum")
         card = player.app.screen.plan.chooser.products[0].selected.card
         await player.press("left", "left", "down", "left")
-        await player.click("◂")  # W is at its lowest already
+        await player.click("◂ ●")  # W is at its lowest already
         await player.press("down", "left")
         assert "Confirm a scan once 1 of 5" in player.text
         changed = player.app.screen.plan.chooser.products[0].selected.card
         assert (card.label, changed.label) == (CapLabel.NEITHER, CapLabel.AP)
-        assert changed.latency != card.latency
+        assert changed.description.summary != card.description.summary
         await player.press("enter")
         assert [player.shift.config.knobs[name] for name in "rw"] == [1, 1]
 

@@ -14,7 +14,6 @@ from rich.cells import cell_len
 from capgame.i18n import current_language, tr, tr_prose, tr_term
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
-from capgame.levels.loader import load_text
 from capgame.levels.sections.offers import Offer
 from capgame.render.glyphs import RenderMode
 from capgame.tui.messages import OpenLevel
@@ -67,7 +66,7 @@ async def test_details_show_offer_knobs_latencies_and_promises_at_any_size(tmp_p
 
 @pytest.mark.parametrize("language", ["en", "zh_CN"])
 @pytest.mark.parametrize("campaign", [MAIN_CAMPAIGN, pytest.param("others", marks=pytest.mark.soak)])
-async def test_the_smallest_screen_opens_on_the_whole_story_and_shows_each_selected_card(tmp_path, language, campaign):
+async def test_the_smallest_screen_shows_every_strategy_and_replica_without_scrolling(tmp_path, language, campaign):
     options = PlayerOptions(ink=RenderMode.FULL, language=language)
     async with playing(tmp_path, size=SMALLEST, home=True, chosen=False, options=options) as player:
         for level in load_all_levels():
@@ -75,45 +74,42 @@ async def test_the_smallest_screen_opens_on_the_whole_story_and_shows_each_selec
                 continue
             player.app.post_message(OpenLevel(level))
             await player.until(lambda level=level: tr_prose(level.title) in player.text.splitlines()[0])
-            assert unspaced(tr_prose(level.story)) in unspaced(player.text), level.id
             cards = player.app.screen.plan.chooser.products[0].cards
-            has_forecast = bool(player.app.screen.query(".-forecast"))  # it takes the room of the cards' details
-            summary = tr("chooser.in-a-partition" if cards[0].expects_partition else "chooser.when-healthy")
-            assert has_forecast or player.page_text.count(summary) == len(cards), level.id
             for card in cards:
                 await player.press(card.key)
-                assert f"[{card.name}]" in player.text, level.id
-                last_fact = summary if has_forecast else card.card.description.systems
-                assert unspaced(last_fact) in unspaced(player.text).replace("▌", ""), level.id
+                text = player.text
+                assert f"[{card.name}]" in text, level.id
+                assert all(f" {other.name} " in text for other in cards if other is not card), level.id
+                assert all(node in text for region in level.cluster.regions for node in region.nodes), level.id
+                assert not player.app.screen.body.max_scroll_y, level.id
+                assert campaign != MAIN_CAMPAIGN or unspaced(tr_prose(level.story)) in unspaced(text), level.id
 
 
-def test_without_a_partition_the_cards_open_on_latency_and_staleness():
-    text = briefing_text(find_level("nothing-is-broken"), size=SMALLEST)
-    assert tr("chooser.in-a-partition") not in text
-    assert text.count(" ms, writes ") == 2
-    assert "reads can lag" in text
+def test_a_long_story_is_cut_after_a_sentence_and_is_whole_in_the_details():
+    story = " ".join(f"This is sentence number {n} of a long story." for n in range(12))
+    level = replace(SMALL, story=story)
+    assert "number 4 of a long story. …" in " ".join(briefing_text(level, size=SMALLEST).split())
+    assert unspaced(story) in unspaced(briefing_text(level, "d", size=SMALLEST, whole=True))
 
 
-@pytest.mark.parametrize(
-    ("script", "count"),
-    [
-        ("faults: [{at: 5s, crash: n3}]", 0),
-        ("faults: [{at: 5s, cut: us | eu}]", 2),
-        ("faults: [{at: 5s, crash: n3, unseen: 5s}]", 2),
-        ("causes: {a: {was: A}, b: {was: B}}\nfaults: [{at: 5s, crash: n3, if: a}, {at: 5s, crash: n2, if: b}]", 2),
-    ],
-)
-def test_the_cards_rule_out_a_partition_only_if_no_fault_is_hidden(script, count):
-    level = load_text(f"{find_level('nothing-is-broken').source}\n{script}\n")
-    assert briefing_text(level, size=SMALLEST).count(tr("chooser.in-a-partition")) == count
+def test_where_latency_decides_the_map_marks_what_is_late():
+    level, late = find_level("nothing-is-broken"), "84 ms: late"
+    assert late in briefing_text(level, size=SMALLEST, offer="raft")
+    assert late not in briefing_text(level, size=SMALLEST, offer="crdt")
 
 
-def test_on_the_smallest_screen_detail_belongs_to_the_selected_card():
-    payday = find_level("payday")
-    assert briefing_text(payday, size=SMALLEST).count(tr("chooser.in-a-partition")) == 3
-    text = briefing_text(payday, size=SMALLEST, offer="escrow")
-    assert text.count(tr("chooser.in-a-partition")) == text.count(tr("chooser.real-systems")) == 1
-    assert all(name in text for name in ("raft", "crdt", "◂ ●"))
+def test_a_setting_is_shown_before_its_strategy_is_selected():
+    lines = briefing_text(find_level("anybody-home"), size=SMALLEST, offer="crdt").splitlines()
+    row = next(index for index, line in enumerate(lines) if " raft " in line)
+    assert "●" in lines[row + 1]
+    assert "Wait 5s for a leader" in lines[row + 1]
+
+
+def test_the_details_explain_the_selected_strategy():
+    text = briefing_text(find_level("sold-out"), "shift+tab", size=SMALLEST, offer="crdt", whole=True)
+    assert all(
+        quote(name) in text for name in ("cards.crdt-stands-for", "cards.every-node-answers", "cards.crdt-systems")
+    )
 
 
 def test_sliders_name_w_and_r():
@@ -142,7 +138,7 @@ async def test_the_selected_knob_has_its_note(tmp_path):
 
 async def test_a_double_click_starts_the_card_that_its_first_click_selected(tmp_path):
     async with playing(tmp_path, size=SMALLEST, level=find_level("payday"), skip_home=True, offer="crdt") as player:
-        await player.click("2  raft", times=2)  # it moves up when the card above it folds
+        await player.click("2  raft", times=2)
         assert player.shift.config.offer.name == "raft"
 
 
@@ -196,8 +192,7 @@ async def test_a_change_of_ink_keys_or_language_reaches_every_part_of_the_page(t
         assert player.text.isascii()
         assert f"x {tr('keys.details')}" in player.text
         await change(ink=RenderMode.FULL, language="zh_CN")
-        assert all(text in player.text for text in ("选一个策略", "操作", "提示 1/", "─"))
+        assert all(text in player.text for text in ("选择", "操作", "提示 1/", "─"))
         await change(language="en")
-        await player.press("x")
         await change(ink=RenderMode.LINE)
-        assert "╭─" in player.text  # the cluster's drawing has outlines instead of colours
+        assert "╭─" in player.text  # the map has outlines instead of colours

@@ -161,7 +161,7 @@ async def test_mouse_selects_level_offer_and_page(tmp_path: Path) -> None:
         assert "TWO ROOMS" in player.text
         await player.click("◉")
         assert screen_of(player) is BriefingScreen
-        await player.click(f" {tr('keys.details')} ")
+        await player.click(tr("keys.details"))
         assert quote("screens.you-promised") in player.text
         await player.click(f" {tr('chooser.tab')} ")
         await player.click("pb-sync")

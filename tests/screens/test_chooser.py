@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from types import SimpleNamespace
 
@@ -41,6 +42,14 @@ async def test_nothing_starts_until_a_strategy_is_chosen(tmp_path, size):
         assert "[raft]" in player.text
 
 
+async def test_the_shift_has_the_limits_that_the_choice_showed(tmp_path):
+    async with briefed(tmp_path, find_level("overbooked"), won=True) as player:  # so the night is a random one
+        limits = re.findall(r"max (\d+)", player.text)
+        await player.press("1", "enter")
+        assert len(limits) == 2
+        assert re.findall(r"0(?:/| of )(\d+) \w", player.text.splitlines()[1]) == limits
+
+
 async def test_the_only_visible_offer_needs_no_choosing(tmp_path):
     async with briefed(tmp_path, find_level("first-cut")) as player:
         assert quote("chooser.only-one") in player.text
@@ -53,8 +62,10 @@ async def test_each_product_is_chosen_in_turn(tmp_path):
     async with briefed(tmp_path, find_level("opening-night"), size=(80, 24)) as player:
         for product, key in (("cart", "1"), ("seats", "2"), ("wallet", "2")):
             await player.press("enter")
-            assert quote("chooser.promises-of", product=product) in player.text
-            await player.press(key, "enter")
+            assert f"{product} ✓" not in player.text
+            await player.press(key)
+            assert f"{product} ✓" in player.text
+            await player.press("enter")
         assert player.shift.config.offer.name == "cart=crdt,seats=escrow,wallet=raft"
 
 

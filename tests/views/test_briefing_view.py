@@ -151,13 +151,11 @@ def test_changing_a_knob_updates_the_presets_and_baseline_latency() -> None:
     assert took == [3 * MS, 44 * MS]
 
 
-def test_leader_knob_moves_the_leader_and_has_no_cost() -> None:
+def test_leader_knob_has_no_cost() -> None:
     """A leader that is far from some groups is near to others."""
     level = opened(FIRST, "leader")
     brief = briefing_view(level, knobs={"leader": "n3"})
-    assert brief.leader == "n3"
     assert brief.knobs[0].costs == ""
-    assert briefing_view(ODD, offer="majority").leader == ""
 
 
 def test_knob_outside_the_plan_is_rejected() -> None:
@@ -167,13 +165,7 @@ def test_knob_outside_the_plan_is_rejected() -> None:
 
 def test_nothing_that_depends_on_the_offer_is_shown_before_one_is_picked() -> None:
     brief = briefing_view(opened(ODD, "reads"), picked=False)
-    assert (brief.leader, brief.presets, brief.knobs, brief.baseline_latencies, brief.fault_forecasts) == (
-        "",
-        (),
-        (),
-        (),
-        (),
-    )
+    assert not any((brief.presets, brief.knobs, brief.baseline_latencies, brief.fault_forecasts))
     assert tuple(verb for verb, _ in brief.attention.verbs) == ODD.moves.allow
 
 

@@ -1,7 +1,8 @@
-"""The chooser's cards, order and promises."""
+"""The chooser's lines, order, limits and map."""
 
 from __future__ import annotations
 
+from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,16 +13,18 @@ from quotes import QuotableText, quote, verbatim
 import capgame
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.nights import cause_for_seed
 from capgame.levels.reference_plays import winning_offers
 from capgame.levels.sections.offers import Offer
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.registry import BUILTIN_STRATEGIES
 from capgame.strategies.strategy import Strategy
-from capgame.views.briefing.cards import DESCRIBERS, strategy_card
+from capgame.views.briefing.cards import DESCRIBERS, offer_names_by_product, strategy_card
 from capgame.views.briefing.chooser import LevelExperience, chooser_view
 from capgame.views.briefing.details import briefing_view
 
@@ -30,6 +33,11 @@ LEVELS = load_all_levels()
 
 def cards(level, product=0, picks=None, **experience):
     return chooser_view(level, picks or {}, LevelExperience(**experience)).products[product].cards
+
+
+def choice(name, offer="", night="", **experience):
+    level = find_level(name) if isinstance(name, str) else name
+    return chooser_view(level, {"": offer} if offer else {}, LevelExperience(**experience), night).products[0]
 
 
 def page(level, size, picks=None):
@@ -44,7 +52,7 @@ def test_every_shipped_strategy_has_its_own_texts():
 def test_no_two_cards_of_a_level_read_the_same():
     for level in LEVELS:
         for product in chooser_view(level, {}, LevelExperience()).products:
-            texts = [(card.card.title, card.card.description.partition, card.differences) for card in product.cards]
+            texts = [(card.card.description.summary, card.differences) for card in product.cards]
             assert len(set(texts)) == len(texts), level.id
 
 
@@ -94,40 +102,72 @@ def test_a_locked_offer_is_hidden_unless_it_was_asked_for():
     assert {card.name for card in cards(level, picks={"": "pb-async"}, unlocked=["raft"])} == {"raft", "pb-async"}
 
 
+@pytest.mark.parametrize("night", ["WOSO7", "MANGO"])
+def test_the_limits_are_those_of_the_night_that_is_played(night):
+    requests = len(run_level(find_level("overbooked"), seed=night, traced=False).service.judge.offered)
+    limits = choice("overbooked", night=night).limits
+    assert limits.uptime[0] == f"max {requests * 40 // 100} failed requests"  # 60% must be served
+    assert limits.correctness[0] == f"max {requests * 6 // 100} oversold seats"  # 18%, at a price of 3
+
+
 @pytest.mark.slow
-def test_promises_are_exact_shares_with_estimated_counts():
-    (rooms,) = chooser_view(find_level("two-rooms"), {}, LevelExperience()).products
-    assert quote("chooser.uptime-of-every", unanswered=190, requests=1800) in QuotableText(rooms.uptime)
-    assert "54 penalty points: 8 per diverged write or lost write, 0.1 per stale read" in rooms.correctness
+def test_every_strategy_of_every_level_can_be_drawn_with_the_budgets_of_its_run():
     for level in LEVELS:
-        for product in chooser_view(level, {}, LevelExperience()).products:
-            assert "%" in product.uptime
-            assert "at most" not in (product.uptime + product.correctness).lower()
-    (profiles,) = chooser_view(find_level("nothing-is-broken"), {}, LevelExperience()).products
-    assert "96 wrong answers" in profiles.correctness
+        chooser_view(level, {}, LevelExperience(), "MANGO")
+        for offer in level.offers:
+            view = chooser_view(level, offer_names_by_product(offer), LevelExperience(), "MANGO")
+        with closing(Session(configure_run(level, offer=offer.name, seed="MANGO"))) as session:
+            for product, service in zip(view.products, session.services, strict=True):
+                limit = product.limits.uptime[-1]
+                assert "~" in limit or limit == f"max {int(service.judge.meters.tally.uptime.size):,}", level.id
 
 
-@pytest.mark.parametrize("size", [(80, 24), (120, 40)])
-def test_a_card_explains_its_name_and_label(size):
-    for picks in ({}, {"": "crdt"}):
-        assert quote("cards.crdt-stands-for") in QuotableText(page(find_level("sold-out"), size, picks))
-    text = page(find_level("two-out-of-three"), size)
-    assert tr("chooser.neither") in text
-    assert quote("chooser.nodes-in", region="US") in QuotableText(text)
+def test_a_contract_is_named_before_any_allowance():
+    assert choice("sold-out", night="KIWI").limits.correctness[-1] == "no oversell"
+
+
+def test_the_limits_and_the_map_do_not_reveal_a_hidden_cause():
+    level = find_level("read-the-room")
+    nights = {cause_for_seed(level, night).name: night for night in map(str, range(40))}
+    assert len(nights) > 2
+    shown = [choice(level, "crdt", night) for night in nights.values()]
+    assert all((other.limits, other.start) == (shown[0].limits, shown[0].start) for other in shown)
+    assert "~" in shown[0].limits.uptime[0]
+
+
+def test_prices_are_shown_only_where_two_harms_must_be_weighed():
+    assert choice("two-rooms").limits.prices == "8 per diverged write or lost write, 0.1 per stale read"
+    assert choice("overbooked").limits.prices == ""
+
+
+def test_the_map_shows_the_leader_of_the_selected_plan_and_none_before():
+    def leaders(*args, **experience):
+        return [node.name for node in choice(*args, **experience).start.cluster.nodes if node.leads]
+
+    level = replace(find_level("first-cut"), plan_knobs=("leader",))
+    assert leaders(level) == []
+    assert leaders(level, "raft") == ["n1"]
+    assert leaders(level, "raft", knobs={"raft": {"leader": "n3"}}) == ["n3"]
+    assert leaders("sold-out", "crdt") == []
+
+
+def test_the_map_shows_the_shares_of_escrow():
+    text = page(find_level("overbooked"), (80, 24), {"": "escrow"})
+    assert (text.count("136 left"), text.count("68 left")) == (2, 1)  # 340 seats, split 2:2:1
 
 
 @pytest.mark.parametrize("offer", ["raft", "crdt"])
-def test_the_latency_on_a_card_is_that_of_a_run(offer):
-    level = find_level("nothing-is-broken")
-    run = run_level(level, strategy=offer, traced=False)
-    numbers = strategy_card(run.config).latency.replace("–", " ").split()
-    stated = [int(word) for word in numbers if word.isdigit()]
-    medians = []
-    for f in ("read", "write"):
-        for group in ("us", "eu"):
-            ops = [op for op in run.service.judge.offered if (op.f, op.group, op.completion) == (f, group, OK)]
-            medians.append(sum(op.ended - op.at for op in ops) / len(ops) / 1000)
-    assert stated == pytest.approx(medians if offer == "raft" else medians[::2], abs=2)
+def test_the_latency_on_the_map_is_that_of_a_run(offer):
+    offered = run_level(find_level("nothing-is-broken"), strategy=offer, traced=False).service.judge.offered
+    latencies = choice("nothing-is-broken", offer).start.latencies
+    assert len(latencies) == 4
+    for view in latencies:
+        times = [op.ended - op.at for op in offered if (op.f, op.group, op.completion) == (view.f, view.group, OK)]
+        assert view.latency.total_us == pytest.approx(sum(times) / len(times), abs=2_000)
+
+
+def test_latency_is_left_out_where_every_strategy_meets_the_deadline():
+    assert choice("sold-out", "raft").start.latencies == ()
 
 
 def test_a_third_party_strategy_is_described_by_its_own_declarations(monkeypatch):
@@ -137,7 +177,7 @@ def test_a_third_party_strategy_is_described_by_its_own_declarations(monkeypatch
     monkeypatch.setitem(STRATEGIES, "mine", Mine)
     level = replace(find_level("first-cut"), offers=(Offer("mine", "mine"), Offer("raft", "raft")), plays=())
     card = strategy_card(configure_run(level))
-    assert (card.label, card.latency, card.description.partition) == (CapLabel.UNKNOWN, "", "Writes stop.")
+    assert (card.label, card.description.partition) == (CapLabel.UNKNOWN, "Writes stop.")
     assert briefing_view(level).baseline_latencies == ()
     for size in ((80, 24), (120, 40)):
         assert verbatim("Any copy may be read.") in page(level, size, {"": "mine"})
@@ -164,9 +204,9 @@ def test_moves_are_listed_with_their_delay_and_their_knobs(name, offer, expected
     assert verbatim(expected) in page(find_level(name), (80, 24), {"": offer})
 
 
-def test_the_promise_names_stale_reads_when_they_cost_the_default_price():
+def test_the_prices_name_stale_reads_when_they_cost_the_default_price():
     (product,) = chooser_view(find_level("man-overboard"), {}, LevelExperience()).products
-    assert "3 per lost write, 1 per stale read" in product.correctness
+    assert "3 per lost write, 1 per stale read" in product.limits.prices
 
 
 @pytest.mark.parametrize(
@@ -182,13 +222,13 @@ def test_the_promise_names_stale_reads_when_they_cost_the_default_price():
 )
 def test_the_exchange_rate_comes_from_the_budgets_and_not_from_the_story(name, rate):
     view = chooser_view(find_level(name), {}, LevelExperience())
-    assert f" {rate}" in view.products[0].correctness
+    assert f" {rate}" in view.products[0].rules
     assert "refusals" not in view.story
 
 
 def test_a_price_below_one_refusal_is_given_as_a_count():
     cart = chooser_view(find_level("the-long-night"), {}, LevelExperience()).products[0]
-    assert quote("chooser.cheap-rate", number=200, kind="stale reads") in QuotableText(cart.correctness)
+    assert quote("chooser.cheap-rate", number=200, kind="stale reads") in QuotableText(cart.rules)
 
 
 def test_quorum_and_crdt_read_differently_although_both_always_answer():
@@ -197,12 +237,12 @@ def test_quorum_and_crdt_read_differently_although_both_always_answer():
     assert shown["quorum"].description.partition != shown["crdt"].description.partition
 
 
-def test_the_promise_says_so_when_it_leaves_out_a_charged_kind():
+def test_the_details_say_so_when_the_prices_leave_out_a_charged_kind():
     level = find_level("man-overboard")
     level = replace(level, score=replace(level.score, prices=(("stale-read", "2"),)))
-    assert tr("chooser.others-count") in chooser_view(level, {}, LevelExperience()).products[0].correctness
+    assert tr("chooser.others-count") in chooser_view(level, {}, LevelExperience()).products[0].rules
 
 
-def test_a_large_page_puts_a_moves_note_after_its_description():
-    text = page(find_level("opening-bell"), (120, 40), {"": "quorum"})
-    assert all(ending in text for ending in ("(strong)", "(takes 1s)", "a read waits for (sets R)"))
+def test_the_details_put_a_moves_note_after_its_description():
+    text = briefing_text(find_level("opening-bell"), "d", size=(80, 24), offer="quorum", whole=True)
+    assert all(verbatim(ending) in text for ending in ("(strong)", "(takes 1s)", "a read waits for (sets R)"))

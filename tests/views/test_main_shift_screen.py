@@ -82,7 +82,7 @@ def test_at_risk_count_is_shown_beside_the_used_budget():
     seen = build_shift_view(run(*night), lambda _: projection)
     at_risk = sum(loss.price for loss in projection.products[0].losses)
     assert seen.savable
-    assert f"0/6; {at_risk} at risk" in screen(seen)
+    assert f"0/6, {at_risk} at risk" in screen(seen)
 
 
 def test_an_oversell_is_counted_while_every_replica_shows_seats_left():

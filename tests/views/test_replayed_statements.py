@@ -39,8 +39,8 @@ def test_a_briefing_that_announces_faults_does_not_call_them_unknown():
 def test_a_share_that_is_weighted_by_price_is_not_shown_as_a_share_of_answers():
     level = find_level("two-rooms")
     (product,) = chooser_view(level, {}, LevelExperience()).products
-    assert "54 penalty points" in product.correctness
-    assert "%" not in product.correctness
+    assert product.limits.correctness[0].endswith(" penalty points")
+    assert "%" not in product.limits.correctness[0]
     assert quote("chooser.penalty-limit") in details_text(level)
 
 

@@ -170,13 +170,13 @@ def test_the_uptime_budget_can_be_recomputed():
     assert missed > 0
     view = build_shift_view(session)
     text = draw_shift((200, 40), replace(view, shows_everything=True), RenderState()).text()
-    assert f"{missed} of {allowed} allowed failed requests used" in text
+    assert f"{missed} of {allowed} allowed failed requests" in text
     assert f"{allowed} is 40% of {offered} requests" in text
 
 
 def test_wrong_answers_are_counted_where_each_costs_one():
     session = run(prices(), "eventual", 6)
-    assert re.search(rf"\b{len(session.judge.charges)} of \d+ allowed wrong answers used", screen(session, (200, 24)))
+    assert re.search(rf"\b{len(session.judge.charges)} of \d+ allowed wrong answers", screen(session, (200, 24)))
 
 
 def test_priced_answers_are_added_up():

@@ -10,7 +10,7 @@ from capgame.render.canvas import Canvas, Span
 from capgame.render.charts.promise_chart import PLAYER_MARKER, ChartPoint
 from capgame.render.debrief.figures import cost_colours, draw_runs, result_text, stars_text
 from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled
-from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text, format_percent
+from capgame.render.indicators import cap_label_text, format_percent
 from capgame.render.text import pad
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import format_amount
@@ -96,7 +96,7 @@ def table_row(report: DebriefView, view: TradeOffView, point: PlayPoint, selecte
         _marker_span(marker),
         COLUMN,
         Span(f"{point.name} ", "text", True),
-        Span("" if changed or not name else f"({name})", CAP_LABEL_COLOURS.get(label), True),
+        Span("" if changed or not name else f"({name})", None, True),
         SPACER,
         Span(format_amount(harm_scale([other.harm for other in view.points]).amount(point)), harm_colour),
         Span(pad(format_percent(point.uptime_ppm), UPTIME_WIDTH, str.rjust), uptime_colour),

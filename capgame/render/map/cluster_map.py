@@ -6,6 +6,8 @@ Messages appear above links and walls, and are hidden by chips and text.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from capgame.i18n import tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.map.chips import draw_chips
@@ -24,20 +26,25 @@ from capgame.views.shift.view import MonitorSiteView, RegionView, ShiftView
 _REGION_TITLE_WIDTH = 10  # reserved for the first region's name
 
 
-def draw_map(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
+MapLayer = Callable[[Canvas, ShiftView, RenderState, MapLayout], None]
+
+
+def draw_map(canvas: Canvas, view: ShiftView, state: RenderState, customers: MapLayer = draw_customers) -> None:
     """Draw the whole map, including messages in flight."""
-    canvas.paste(0, 0, CachedMap(canvas.copy(), view, state).with_messages(view, state))
+    canvas.paste(0, 0, CachedMap(canvas.copy(), view, state, customers).with_messages(view, state))
 
 
 class CachedMap:
     """A map drawn once without its messages. It keeps the canvas that it is given."""
 
-    def __init__(self, canvas: Canvas, view: ShiftView, state: RenderState) -> None:
+    def __init__(
+        self, canvas: Canvas, view: ShiftView, state: RenderState, customers: MapLayer = draw_customers
+    ) -> None:
         self.wall_progress = state.wall_progress
         self._layout = map_layout(canvas.width, canvas.height, view)
         titles = _draw_background(canvas, view, state, self._layout)
         self._background = canvas.copy()
-        _draw_foreground(canvas, view, state, self._layout)
+        _draw_foreground(canvas, view, state, self._layout, customers)
         self._canvas = canvas
         self._opaque_rects = (*self._layout.chips.values(), *self._layout.customers.values(), *titles)
 
@@ -89,14 +96,16 @@ def _draw_background(canvas: Canvas, view: ShiftView, state: RenderState, layout
     return titles
 
 
-def _draw_foreground(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
+def _draw_foreground(
+    canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout, customers: MapLayer
+) -> None:
     """Draw everything that hides messages."""
     for region, rect in layout.customers.items():  # erase links under the clients' text, but not the region's edge
         height = min(rect.height, layout.regions[region].bottom - 1 - rect.y)
         canvas.fill(rect.x, rect.y, rect.width, height, canvas.palette.area)
     draw_chain_arrows(canvas, view, layout)
     draw_routes(canvas, view, layout)
-    draw_customers(canvas, view, state, layout)
+    customers(canvas, view, state, layout)
     draw_chips(canvas, view, state, layout)
     if state.route_preview is not None:
         region_of_group = {group.name: group.region for group in view.groups}

@@ -14,7 +14,7 @@ from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.latency_chart import LatencyPoint, draw_latency_chart
 from capgame.render.charts.promise_chart import NUMBERS, PLAYER_MARKER, ChartPoint, draw_promise_chart
 from capgame.render.flow import COLUMN, StyledText, join_styled
-from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text, format_percent
+from capgame.render.indicators import cap_label_text, format_percent
 from capgame.strategies import STRATEGIES
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import MILLISECOND_US, format_amount, format_clock
@@ -125,7 +125,7 @@ def _result_cells(row: ComparisonRow, scale: HarmScale | None, brief: bool) -> l
     correctness = format_amount(result.penalty / scale.price) if scale else format_percent(result.correctness_ppm)
     wrong = f"{result.wrong:,}" if brief else _wrong_kinds(result)
     return [
-        "" if label is CapLabel.UNKNOWN else Span(cap_label_text(label), CAP_LABEL_COLOURS[label], bold=True),
+        "" if label is CapLabel.UNKNOWN else Span(cap_label_text(label), bold=True),
         Span(format_percent(result.uptime_ppm), _uptime_colour(result), bold=True),
         Span(correctness, _wrong_colour(result), bold=True),
         Span(wrong, "wrong") if result.wrong else Span(tr("compare.none"), "muted"),

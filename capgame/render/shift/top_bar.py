@@ -9,7 +9,7 @@ from itertools import count
 
 from capgame.i18n import punctuate, tr, tr_around
 from capgame.levels.sections.display import ScreenDetail
-from capgame.render.budget import Gauge, draw_budgets, gauge_areas
+from capgame.render.budget import COUNTS_WIDTH, Gauge, draw_budgets, gauge_areas
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.charts.ledger import draw_ledger
 from capgame.render.indicators import format_percent
@@ -22,7 +22,6 @@ from capgame.views.shift.view import BudgetView, ProductView, ShiftView
 _MIN_STRATEGY_WIDTH = 8  # a shorter fragment of the name would be meaningless
 _INITIAL_SCORE = 1_000
 _COUNTDOWN_FROM_US = 15_000_000  # show "gone in 9s" when the budget will run out this soon
-_COUNTS_WIDTH = 50  # fits the longest wording of the counts, and a countdown
 _NARROW_COUNTS_WIDTH = 26  # at 80 columns, more would leave no bar
 
 
@@ -66,9 +65,9 @@ def _shows_model(view: ShiftView) -> bool:
 def _gauge(view: ShiftView, state: RenderState, index: int) -> Gauge:
     """Return the gauge of uptime (0) or correctness (1)."""
     budget, palette = (view.uptime, view.truth)[index], state.palette
-    left_ppm, at_risk_ppm = (-1, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
+    left_ppm, at_risk_ppm = (-WHOLE_PPM, 0) if budget.usage.broken else (budget.left_ppm, budget.at_risk_ppm)
     flashes = bool(index and state.wrong_mark_progress)
-    gauge = Gauge(budget.name, left_ppm, budget.usage.texts, at_risk_ppm, flashes=flashes, text_width=_COUNTS_WIDTH)
+    gauge = Gauge(budget.name, left_ppm, budget.usage.texts, at_risk_ppm, flashes=flashes, text_width=COUNTS_WIDTH)
     # With several products, the other run may have shown a different one, so only scores are compared.
     if state.rival is not None and not view.products and view.shows(ScreenDetail.SCORE):
         sample = state.rival.sample

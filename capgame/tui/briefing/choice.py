@@ -1,4 +1,4 @@
-"""The first page of a briefing: the story, the promises, the forecast, a card for each strategy, and the moves."""
+"""The first page of a briefing: the meters, the story, the shift's map and forecast, and a line for each strategy."""
 
 from __future__ import annotations
 
@@ -7,92 +7,84 @@ from functools import partial
 
 from textual.app import ComposeResult
 
-from capgame.i18n import join_names, punctuate, tr
-from capgame.render.canvas import Span
+from capgame.i18n import join_names, tr
+from capgame.render.briefing.start_map import draw_start_map
+from capgame.render.budget import COUNTS_WIDTH, Gauge, draw_budgets
+from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.forecast import draw_forecast, forecast_height
-from capgame.render.flow import COLUMN, StyledText, join_styled
-from capgame.tui.briefing.cards import CardDetail, StrategyCard
+from capgame.render.flow import StyledText
+from capgame.render.state import RenderState
+from capgame.render.text import wrap, wrap_whole_sentences
+from capgame.tui.briefing.strategy_row import StrategyRow
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text, facts, heading
-from capgame.views.briefing.chooser import AllowedMove, ChooserView, ProductChoice
-from capgame.views.briefing.plan import PlanKnob
+from capgame.values.units import WHOLE_PPM
+from capgame.views.briefing.chooser import ChooserView, ProductChoice
+from capgame.views.briefing.details import BriefingView
+from capgame.views.briefing.limits import LimitsView
 
-DESCRIBED_MOVES_MAX = 4
-UNFOLDED_CARDS_MAX = 2  # on a short screen, more cards than this fold up once one is selected
+STORY_LINES_MAX = 3  # the details have the rest
+STORY_WIDTH_MAX = 120
 
 
 class ChoicePage(Group):
     """The page of one product. `show` fills in what depends on the selection."""
 
     def __init__(self, story: str, product: ProductChoice) -> None:
-        super().__init__(classes="page")
-        self._story, self._product = story, product
-        self._heading = Text(id="choose")
-        self._forecast = Drawing(lambda _: 0, id="forecast")
-        self._cards = [StrategyCard(offer.name) for offer in product.cards]
+        super().__init__()
+        self._story, self._limits = story, product.limits
+        self._map, self._forecast = Drawing(lambda _: 0, id="map"), Drawing(lambda _: 0, id="forecast")
+        self._heading, self._notes = Text(id="choose"), Text(id="notes")
+        self._rows = [StrategyRow(offer.name) for offer in product.cards]
 
     def compose(self) -> ComposeResult:
-        yield Text(" ".join(self._story.split()), id="story")
-        yield Text(_promises(self._product), id="promises")
-        yield self._forecast
-        yield self._heading
-        yield Group(*self._cards, id="cards", classes="-pair" if len(self._cards) == 2 else "")
+        yield Drawing(partial(_draw_meters, limits=self._limits), id="meters")
+        yield Drawing(partial(_draw_story, story=self._story), id="story")
+        yield from (self._map, self._forecast, self._heading, *self._rows, self._notes)
 
     def show(
-        self, product: ProductChoice, view: ChooserView, knobs: Sequence[PlanKnob], knob_index: int,
-        *, nudge: bool, is_wide: bool, is_tall: bool,
+        self, product: ProductChoice, view: ChooserView, brief: BriefingView, state: RenderState, knob_index: int,
+        *, nudge: bool,
     ) -> None:  # fmt: skip
         """With `nudge`, point out that nothing is selected yet."""
         count = len(product.cards)
         reminder = Span(f" {tr('chooser.choose-first', keys=f'1–{count}')} ", "background", True, "you")
         title = tr("chooser.choose" if count > 1 else "chooser.only-one")
-        self._heading.update(heading(title, reminder if nudge else view.replicas))
+        self._heading.update(heading(title, reminder if nudge else product.legend))
+        self._map.update(partial(draw_start_map, start=product.start, brief=brief, state=state))
         self._forecast.update(partial(draw_forecast, forecast=view.forecast))
-        self._forecast.display = has_forecast = forecast_height(view.forecast) > 0
-        self.set_class(has_forecast, "-forecast")
-        selected = CardDetail.SUMMARY if has_forecast and not is_tall else CardDetail.ALL
-        others = _unselected_detail(product, is_tall=is_tall, has_forecast=has_forecast)
-        for card, offer in zip(self._cards, product.cards, strict=True):
-            detail = selected if offer.selected else others
-            card.show(offer, detail, knobs, knob_index, is_column=is_wide and is_tall and count == 2)
+        self._forecast.display = forecast_height(view.forecast) > 0
+        for row, offer in zip(self._rows, product.cards, strict=True):
+            row.show(offer, product.cards, brief.knobs if offer.selected else offer.knobs, knob_index)
+        self._notes.update(facts(_note_rows(view, product.limits)))
 
 
-def describe_moves(view: ChooserView, *, is_tall: bool) -> StyledText:
-    """List the level's moves; on a tall screen each with what it does, and also those that the strategy lacks."""
-    if not view.moves:
-        return ""
-    available = [move.label for move in view.moves if move.available]
-    lines: list[StyledText] = [tr("chooser.no-moves")]
-    if is_tall and len(view.moves) <= DESCRIBED_MOVES_MAX:
-        lines = [*map(_describe_move, view.moves), view.attention if available else ""]
-    elif available:
-        lines = [tr("screens.semicolon").join((join_names(available, ""), view.attention))]
-    label = Span(tr("chooser.moves"), "you", bold=True)
-    return facts(("" if index else label, line) for index, line in enumerate(lines))
+def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:
+    names = (tr("common.uptime"), limits.uptime), (tr("common.truth"), limits.correctness)
+    gauges = (Gauge(name, WHOLE_PPM, texts, text_width=COUNTS_WIDTH) for name, texts in names)
+    return draw_budgets(canvas, Rect(1, 0, canvas.width - 2, 1), *gauges)
 
 
-def _describe_move(move: AllowedMove) -> StyledText:
-    if not move.available:
-        return [Span(move.verb, "muted"), COLUMN, Span(tr("chooser.move-unavailable"), "muted")]
-    about = punctuate("{} ({})", move.help, move.note) if move.note else move.help
-    return [Span(move.verb, bold=True), COLUMN, Span(about, "muted")]
+def _draw_story(canvas: Canvas, story: str) -> int:
+    """Draw as many whole sentences as fit, and an ellipsis if there are more."""
+    width, text = min(STORY_WIDTH_MAX, canvas.width - 2), " ".join(story.split())
+    lines = wrap(text, width)
+    if len(lines) > STORY_LINES_MAX:
+        sentences = wrap_whole_sentences(text, width - 2, STORY_LINES_MAX)
+        lines = [*sentences[:-1], f"{sentences[-1]} …"] if sentences else wrap(text, width, STORY_LINES_MAX)
+    for y, line in enumerate(lines):
+        canvas.put(1, y, line, canvas.palette.text, bold=True)
+    return len(lines)
 
 
-def _promises(product: ProductChoice) -> StyledText:
-    title = tr("chooser.promises-of", product=product.name) if product.name else tr("chooser.promises")
-    rows = (
-        (Span(tr("chooser.uptime-name"), "unanswered", bold=True), product.uptime),
-        (Span(tr("chooser.correctness-name"), "wrong", bold=True), product.correctness),
-    )
-    return join_styled("\n", (heading(title), facts(rows)))
-
-
-def _unselected_detail(product: ProductChoice, *, is_tall: bool, has_forecast: bool) -> CardDetail:
-    if has_forecast:  # it must stay in sight while the player chooses
-        return CardDetail.SUMMARY if is_tall else CardDetail.NAME
-    if is_tall:
-        return CardDetail.COMPARISON
-    if product.selected is None or len(product.cards) <= UNFOLDED_CARDS_MAX:
-        return CardDetail.SUMMARY
-    return CardDetail.NAME
+def _note_rows(view: ChooserView, limits: LimitsView) -> Sequence[tuple[StyledText, StyledText]]:
+    """Return the prices, where two harms must be weighed, and the moves."""
+    rows: list[tuple[StyledText, StyledText]] = []
+    if limits.prices:
+        rows.append((Span(tr("chooser.prices"), "wrong", bold=True), limits.prices))
+    if view.moves:
+        available = join_names([move.label for move in view.moves if move.available], "")
+        moves = tr("screens.semicolon").join((available, view.attention)) if available else tr("chooser.no-moves")
+        rows.append((Span(tr("chooser.moves"), "you", bold=True), moves))
+    return rows

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from capgame.i18n import join_names, tr, tr_term
+from capgame.i18n import join_names, punctuate, tr, tr_term
 from capgame.render.canvas import Span
-from capgame.render.flow import StyledText, join_styled, unbroken
+from capgame.render.flow import COLUMN, StyledText, join_styled, unbroken
 from capgame.tui.widgets.text import facts, heading
 from capgame.values.units import SECOND_US, format_ms, format_share
+from capgame.views.briefing.chooser import AllowedMove, ChooserView
 from capgame.views.briefing.contract import ContractView, round_down_to_two_digits
 from capgame.views.briefing.details import AttentionRulesView, BriefingView
 
@@ -18,15 +19,17 @@ _GAP = "   "
 _Rows = Iterator[tuple[str, StyledText]]
 
 
-def describe_contract(brief: BriefingView) -> StyledText:
+def describe_contract(brief: BriefingView, chooser: ChooserView) -> StyledText:
     products = brief.products or (("", brief.contract),)
     minimum = sum(contract.requests for _, contract in products)
     maximum = sum(contract.max_requests for _, contract in products)
     message_id = "screens.requests-between" if maximum > _APPROXIMATE_RATIO * minimum else "screens.about-requests"
     lines = [heading(tr("screens.you-promised"), tr(message_id, requests=minimum, most=maximum))]
-    for name, contract in products:
-        lines += [Span(name, bold=True) if name else "", facts(_promise_rows(contract))]
-    return join_styled("\n", (*lines, facts((_stars_row(brief.contract), *_move_rows(brief.attention)))))
+    for (name, contract), choice in zip(products, chooser.products, strict=True):
+        rules = [("", Span(choice.rules, "data"))] if choice.rules else []
+        lines += [Span(name, bold=True) if name else "", facts((*_promise_rows(contract), *rules))]
+    moves = _move_rows(brief.attention, chooser.moves)
+    return join_styled("\n", (*lines, facts((_stars_row(brief.contract), *moves))))
 
 
 def correctness_allowance(contract: ContractView) -> str:
@@ -67,12 +70,14 @@ def _stars_row(contract: ContractView) -> tuple[str, StyledText]:
     return tr("screens.stars"), join_styled(_GAP, map(unbroken, thresholds))
 
 
-def _move_rows(attention: AttentionRulesView) -> _Rows:
+def _move_rows(attention: AttentionRulesView, moves: Sequence[AllowedMove]) -> _Rows:
     if not attention.verbs:
         yield tr("screens.moves-row"), tr("screens.only-watch")
         return
-    costs = (unbroken([f"{verb} ", Span("◆" * cost, "you")]) for verb, cost in attention.verbs)
-    yield tr("screens.moves-row"), join_styled(_GAP, costs)
+    helps = {move.verb: punctuate("{} ({})", move.help, move.note) if move.note else move.help for move in moves}
+    for index, (verb, cost) in enumerate(attention.verbs):
+        name = unbroken([f"{verb} ", Span("◆" * cost, "you")])
+        yield "" if index else tr("screens.moves-row"), [name, COLUMN, Span(helps.get(verb, ""), "data")]
     refill = tr("screens.refill", seconds=attention.refill_us // SECOND_US) if attention.refill_us else ""
     budget = [Span("◆" * attention.budget, "you"), Span(" " + tr("screens.attention", every=refill), "muted")]
     yield tr("screens.pay-with"), budget

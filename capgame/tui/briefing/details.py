@@ -14,21 +14,23 @@ from functools import partial
 from textual.app import ComposeResult
 
 from capgame.i18n import punctuate, tr
-from capgame.render.briefing.cluster import draw_cluster
 from capgame.render.briefing.latency import draw_baseline_latency
 from capgame.render.briefing.load import draw_load
 from capgame.render.canvas import Span
 from capgame.render.charts.forecast import draw_forecast
 from capgame.render.flow import StyledText, join_styled
+from capgame.render.indicators import cap_label_text
+from capgame.strategies.cap import CapLabel
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import describe_contract
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text, facts, heading
+from capgame.values.units import format_ms, format_share
+from capgame.views.briefing.chooser import ChooserView, OfferCard
 from capgame.views.briefing.details import BriefingView
 from capgame.views.briefing.forecast import FaultForecast
 from capgame.views.briefing.plan import PlanKnob
-from capgame.views.forecast.view import ForecastView
 
 _FAILURE_MARKS = {
     FailureMode.NONE: Span("✓ ", "ok", bold=True),
@@ -38,25 +40,27 @@ _FAILURE_MARKS = {
 
 
 class ScenarioPage(Group):
-    """What the level introduces, its cluster, its load and its contract."""
+    """The whole story, what the level introduces, its distances, its load and its contract."""
 
     def __init__(self) -> None:
         super().__init__(classes="page")
-        self._features, self._contract = Text(), Text()
-        self._cluster, self._load = Drawing(lambda _: 0), Drawing(lambda _: 0)
+        self._story, self._features, self._cluster, self._contract = Text(), Text(), Text(), Text()
+        self._load = Drawing(lambda _: 0)
 
     def compose(self) -> ComposeResult:
-        yield from (self._features, self._cluster, self._load, self._contract)
+        yield from (self._story, self._features, self._cluster, self._load, self._contract)
 
-    def show(self, brief: BriefingView, forecast: ForecastView | None = None) -> None:
+    def show(self, brief: BriefingView, chooser: ChooserView) -> None:
+        self._story.update(" ".join(chooser.story.split()))
         self._features.update(_features(brief))
         self._features.display = bool(brief.novelties or brief.lesson)
-        self._cluster.update(partial(draw_cluster, brief=brief))
+        self._cluster.update(heading(tr("screens.cluster")), "\n", " · ".join(_cluster_facts(brief)))
+        forecast = chooser.forecast
         is_announced = forecast is not None and bool(forecast.faults)  # the load's chart calls the faults unknown
         self._load.update(
             partial(draw_forecast, forecast=forecast) if is_announced else partial(draw_load, brief=brief)
         )
-        self._contract.update(describe_contract(brief))
+        self._contract.update(describe_contract(brief, chooser))
 
 
 class PlanPage(Group):
@@ -69,13 +73,40 @@ class PlanPage(Group):
     def compose(self) -> ComposeResult:
         yield from (self._plan, self._latency, self._forecasts)
 
-    def show(self, brief: BriefingView, knob_index: int) -> None:
+    def show(self, brief: BriefingView, chooser: ChooserView, knob_index: int) -> None:
         par = "" if brief.par is None else tr("verdict.par", count=brief.par)
         plan = join_styled("\n", (heading(tr("chooser.plan"), par), *(brief.presets or (tr("chooser.no-plan-yet"),))))
-        self._plan.update(join_styled("\n\n", (plan, _knobs(brief.knobs, knob_index))))
+        offers = (facts(_strategy_rows(product.selected)) for product in chooser.products if product.selected)
+        self._plan.update(join_styled("\n\n", (plan, _knobs(brief.knobs, knob_index), *offers)))
         self._latency.update(partial(draw_baseline_latency, latencies=brief.baseline_latencies))
         self._latency.display = bool(brief.baseline_latencies)
         self._forecasts.update(_forecasts(brief.fault_forecasts))
+
+
+def _cluster_facts(brief: BriefingView) -> Iterator[str]:
+    """Yield the commonest operation, the round trips, and the monitor."""
+    operation, ppm = brief.commonest_operation
+    yield f"{format_share(ppm)} {operation}" if ppm else operation
+    for distance in brief.distances:
+        yield f"{distance.one}–{distance.other} {format_ms(distance.nodes_us)}"
+        if distance.customers_us != distance.nodes_us:
+            took = format_ms(distance.customers_us)
+            yield tr("screens.customers-way", one=distance.one, other=distance.other, took=took)
+    if brief.monitor:
+        yield brief.monitor
+
+
+def _strategy_rows(offer: OfferCard) -> Iterator[tuple[StyledText, StyledText]]:
+    card, description = offer.card, offer.card.description
+    label = "" if card.label is CapLabel.UNKNOWN else cap_label_text(card.label, long=True)
+    meaning = punctuate("{}: {}", label, tr(f"cards.meaning.{card.label.value}")) if label else ""
+    rows = (
+        (Span(offer.name, bold=True), " · ".join(filter(None, (offer.strategy, meaning)))),
+        (tr("chooser.in-a-partition"), description.partition),
+        (tr("chooser.when-healthy"), description.healthy),
+        (tr("chooser.real-systems"), description.systems),
+    )
+    yield from (row for row in rows if row[1])
 
 
 def _features(brief: BriefingView) -> StyledText:

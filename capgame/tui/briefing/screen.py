@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from enum import Enum, auto
 
 from textual import events
@@ -14,10 +15,10 @@ from capgame.levels.forecast import reveals_night
 from capgame.render.actions import DETAILS, HINT, SHARE, WATCH
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, join_styled
-from capgame.tui.briefing.cards import StrategyCard
-from capgame.tui.briefing.choice import ChoicePage, describe_moves
+from capgame.tui.briefing.choice import ChoicePage
 from capgame.tui.briefing.details import PlanPage, ScenarioPage
 from capgame.tui.briefing.planning import PlanEditor
+from capgame.tui.briefing.strategy_row import StrategyRow
 from capgame.tui.messages import GoHome, StartShift
 from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
@@ -95,7 +96,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._clicked_card = False
         self._choice: ChoicePage  # the pages and rows are created by `compose_body` and `compose_pinned`
         self._details: tuple[ScenarioPage, PlanPage] | None = None  # None until they are mounted
-        self._moves, self._hint = Text(id="moves", classes="pinned"), Text(id="hint", classes="pinned")
+        self._hint = Text(id="hint", classes="pinned")
 
     def compose_body(self) -> ComposeResult:
         self._choice, self._details = ChoicePage(self.plan.chooser.story, self._product), None
@@ -109,7 +110,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         rival, night = self._campaign.opponent, self.plan.briefing.night
         if rival and night and rival.played_same_night(self._campaign.level, night):
             yield Text(Span(f" ◆ {describe_target(rival.description, rival.name)}", "you"), classes="pinned")
-        yield from (self._moves, self._hint)
+        yield self._hint
 
     def on_mount(self) -> None:
         self.set_timer(PREPARE_DETAILS_S, self._mount_details)
@@ -128,7 +129,10 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def page_title(self) -> StyledText:
         briefing = self.plan.briefing
         number = Span(briefing.level_number, "muted") if briefing.level_number else ""
-        return join_styled("  ", (Span(briefing.title, bold=True), number, self._tabs()))
+        is_plain = self.page is Page.CHOICE and len(self.plan.chooser.products) == 1
+        return join_styled(
+            "  ", (Span(briefing.title, bold=True), number, tr("chooser.goal") if is_plain else self._tabs())
+        )
 
     def title_note(self) -> StyledText:
         """Return the requested seed and the best run."""
@@ -209,13 +213,9 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         """Bring the widgets up to date with the plan and the page."""
         plan, on_choice = self.plan, self.page is Page.CHOICE
         self._choice.display = on_choice
-        self._moves.display = on_choice and bool(plan.chooser.moves)
         if on_choice:
-            self._moves.update(describe_moves(plan.chooser, is_tall=self.is_tall))
-            self._choice.show(
-                self._product, plan.chooser, plan.briefing.knobs, plan.knob_index,
-                nudge=self._nudge, is_wide=self.is_wide, is_tall=self.is_tall,
-            )  # fmt: skip
+            state = replace(self.render_state(), side_panel_hidden=True)
+            self._choice.show(self._product, plan.chooser, plan.briefing, state, plan.knob_index, nudge=self._nudge)
         else:
             self._mount_details()
         if self._details is not None:
@@ -223,10 +223,6 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._hint.display = self._is_hint_open
         self._hint.update(self._hint_text() if self._is_hint_open else "")
         self.repaint_frame()
-
-    def body_resized(self) -> None:
-        for card in self._choice.query(StrategyCard) if self.page is Page.CHOICE else ():
-            card.reveal_if_selected()
 
     def _mount_details(self) -> None:
         if self._details is None and self.body.is_attached:
@@ -237,9 +233,9 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def _show_details(self, scenario: ScenarioPage, plan: PlanPage) -> None:
         scenario.display, plan.display = self._open_tab is Page.SCENARIO, self._shows_plan
         if scenario.display:
-            scenario.show(self.plan.briefing, self.plan.chooser.forecast)
+            scenario.show(self.plan.briefing, self.plan.chooser)
         if plan.display:
-            plan.show(self.plan.briefing, self.plan.knob_index)
+            plan.show(self.plan.briefing, self.plan.chooser, self.plan.knob_index)
 
     def _hint_text(self) -> StyledText:
         hints = self.plan.chooser.hints
@@ -358,7 +354,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
     def on_click(self, event: events.Click) -> None:
         """Select a card. A double click starts the shift, wherever the first click has moved the card."""
         widget = next((widget for widget, _ in self.get_widgets_at(*event.screen_offset)), None)
-        card = widget if isinstance(widget, StrategyCard) and click_target(event.style) is None else None
+        card = widget if isinstance(widget, StrategyRow) and click_target(event.style) is None else None
         if event.chain > 1 and self._clicked_card:
             event.prevent_default()
             self.clear_selection()

@@ -9,7 +9,8 @@ from capgame.i18n import tr, tr_lazy
 from capgame.render.actions import GO_ON
 from capgame.render.canvas import Span
 from capgame.render.flow import COLUMN, NEXT_LINE, SPACER, StyledText, join_styled, unbroken
-from capgame.render.indicators import CAP_LABEL_COLOURS, cap_label_text
+from capgame.render.indicators import cap_label_text
+from capgame.strategies.cap import CapLabel
 from capgame.tui.messages import GoHome, OpenBriefing
 from capgame.tui.preferences.keys import bind
 from capgame.tui.progress.campaign import Campaign
@@ -64,7 +65,6 @@ def _describe_choice(choice: LevelChoice) -> StyledText:
     title: StyledText = [Span(f"{choice.number:>2}", "muted"), COLUMN, Span(choice.title, bold=True)]
     if not choice.offer:
         return [title, SPACER, Span(tr("ending.not-played"), "muted")]
-    colour = CAP_LABEL_COLOURS.get(choice.label)
-    label = Span(cap_label_text(choice.label), colour, bold=True) if colour else ""
+    label = "" if choice.label in (None, CapLabel.UNKNOWN) else Span(cap_label_text(choice.label), bold=True)
     result = unbroken(join_styled("  ", (choice.offer, label, stars(choice.stars, choice.hollow_stars))))
     return [title, SPACER, result, [NEXT_LINE, Span(choice.takeaway, "data")] if choice.takeaway else ""]

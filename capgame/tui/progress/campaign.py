@@ -355,8 +355,7 @@ class Campaign:
     def chooser(self, picks: Mapping[str, str]) -> ChooserView:
         from capgame.views.briefing.chooser import chooser_view
 
-        night = self._nights.reserve(self.level) if reveals_night(self.level) else ""
-        return chooser_view(self.level, picks, self.experience, night)
+        return chooser_view(self.level, picks, self.experience, self._nights.reserve(self.level))
 
     def briefing(self) -> BriefingView:
         """Return the briefing's view for the current level and plan."""

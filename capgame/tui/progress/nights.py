@@ -5,7 +5,7 @@ Rules:
 2. A requested night is used for the first attempt.
 3. A player's very first shift uses the level's own seed.
 4. An attack always uses the night that it was made for.
-5. If the choice page has a forecast of the night, that night is requested as the page opens.
+5. The choice page shows the night's limits and forecast, so that night is requested as the page opens.
 """
 
 from __future__ import annotations

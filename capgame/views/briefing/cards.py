@@ -17,17 +17,17 @@ from capgame.levels.level import Level
 from capgame.levels.sections.offers import Offer
 from capgame.sim.geography import Geography
 from capgame.strategies.cap import CapLabel, cap_label
-from capgame.values.units import format_bare_ms, format_duration
+from capgame.values.units import format_duration
 from capgame.workloads.base import Workload
 
 
 @dataclass(frozen=True, slots=True)
 class StrategyDescription:
+    summary: str  # what it does, in one line
     partition: str
     healthy: str
     systems: str  # empty if none is known
     stands_for: str = ""  # if the title is an abbreviation
-    latency_note: str = ""  # explains a latency that would surprise, where `healthy` is not shown
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,6 @@ class StrategyCard:
     title: str  # the strategy's title
     label: CapLabel
     description: StrategyDescription
-    latency: str  # empty if the strategy does not declare it
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +55,7 @@ def strategy_card(config: RunConfig) -> StrategyCard:
     label = offer_label(config)
     describe = DESCRIBERS.get(config.strategy.id, _describe_from_declaration)
     description = describe(_OfferContext(config, geography, build_workload(config.level), label))
-    return StrategyCard(str(config.strategy.title), label, description, _describe_latency(config, geography))
+    return StrategyCard(str(config.strategy.title), label, description)
 
 
 def offer_label(config: RunConfig) -> CapLabel:
@@ -80,39 +79,33 @@ def find_matching_offer(level: Level, picks: Mapping[str, str]) -> Offer:
     return next(offer for offer in level.offers if picks.items() <= offer_names_by_product(offer).items())
 
 
-def _describe_latency(config: RunConfig, geography: Geography) -> str:
-    """Describe the fault-free read and write latency as a range over the customer groups; "" if undeclared."""
-    spans = {}
-    for f in ("read", "write"):
-        try:
-            times = [config.strategy.good_day(geography, config.knobs, group, f).total_us for group in geography.groups]
-        except NotImplementedError:
-            return ""
-        if not times:
-            return ""
-        spans[f] = "–".join(dict.fromkeys((format_bare_ms(min(times)), format_bare_ms(max(times)))))
-    return tr("cards.latency", read=spans["read"], write=spans["write"])
-
-
 def _describe_from_declaration(context: _OfferContext) -> StrategyDescription:
     strategy = context.config.strategy
     values = {name: knob.show(context.knobs[name]) for name, knob in strategy.knobs.items()}
     partition, healthy = (as_sentence(text) if text else "" for text in (strategy.fails, strategy.promised(values)))
-    return StrategyDescription(partition, healthy, "")
+    return StrategyDescription(healthy or partition, partition, healthy, "")
 
 
 def _describe_raft(context: _OfferContext) -> StrategyDescription:
     match context.knobs["reads"]:
         case "local":
             return StrategyDescription(
-                tr("cards.raft-local-cut"), tr("cards.raft-local"), tr("cards.raft-local-systems")
+                tr("cards.does-raft-local"),
+                tr("cards.raft-local-cut"),
+                tr("cards.raft-local"),
+                tr("cards.raft-local-systems"),
             )
         case "lease":
             return StrategyDescription(
-                tr("cards.majority-only"), tr("cards.raft-lease"), tr("cards.raft-lease-systems")
+                tr("cards.does-raft-lease"),
+                tr("cards.majority-only"),
+                tr("cards.raft-lease"),
+                tr("cards.raft-lease-systems"),
             )
         case _:
-            return StrategyDescription(tr("cards.majority-only"), tr("cards.raft"), tr("cards.raft-systems"))
+            return StrategyDescription(
+                tr("cards.does-raft"), tr("cards.majority-only"), tr("cards.raft"), tr("cards.raft-systems")
+            )
 
 
 def _describe_majority(context: _OfferContext) -> StrategyDescription:
@@ -121,11 +114,14 @@ def _describe_majority(context: _OfferContext) -> StrategyDescription:
         partition = join_sentences(partition, tr("cards.updates-overwrite"))
     if context.knobs["write-back"]:
         return StrategyDescription(
-            partition, tr("cards.majority"), tr("cards.majority-systems"), latency_note=tr("cards.two-round-trips")
+            tr("cards.does-majority"), partition, tr("cards.majority"), tr("cards.majority-systems")
         )
     partition = join_sentences(partition, tr("cards.reads-can-flip"))
     return StrategyDescription(
-        partition, tr("cards.majority-no-write-back"), tr("cards.majority-no-write-back-systems")
+        tr("cards.does-majority"),
+        partition,
+        tr("cards.majority-no-write-back"),
+        tr("cards.majority-no-write-back-systems"),
     )
 
 
@@ -148,7 +144,10 @@ def _describe_primary_backup(context: _OfferContext) -> StrategyDescription:
             "witness": (tr("cards.witness-cut"), ""),
         }[knobs["fallback"]]
     return StrategyDescription(
-        join_sentences(writes, _describe_backup_reads(knobs), _describe_failover(context)), healthy, systems
+        tr(f"cards.does-{knobs['replication']}", count=acks),
+        join_sentences(writes, _describe_backup_reads(knobs), _describe_failover(context)),
+        healthy,
+        systems,
     )
 
 
@@ -195,7 +194,13 @@ def _describe_quorum(context: _OfferContext) -> StrategyDescription:
         systems = tr("cards.siblings-systems")
     else:
         systems = tr("cards.sloppy-systems" if sloppy else "cards.quorum-systems")
-    return StrategyDescription(partition, tr("cards.quorum", n=n, r=r, w=w), systems)
+    if siblings:
+        summary = tr("cards.does-siblings", n=n, r=r, w=w)
+    elif context.label is CapLabel.AP:
+        summary = tr("cards.does-last-write", n=n, r=r, w=w)
+    else:
+        summary = tr("cards.does-sloppy" if sloppy else "cards.does-quorum", n=n, r=r, w=w)
+    return StrategyDescription(summary, partition, tr("cards.quorum", n=n, r=r, w=w), systems)
 
 
 def _describe_crdt(context: _OfferContext) -> StrategyDescription:
@@ -211,7 +216,11 @@ def _describe_crdt(context: _OfferContext) -> StrategyDescription:
     healthy = tr("cards.gossip", interval=format_duration(knobs["gossip"]))
     systems = "" if counts_twice else tr("cards.crdt-systems")
     return StrategyDescription(
-        join_sentences(tr("cards.every-node-answers"), merging), healthy, systems, tr("cards.crdt-stands-for")
+        tr("cards.does-crdt"),
+        join_sentences(tr("cards.every-node-answers"), merging),
+        healthy,
+        systems,
+        tr("cards.crdt-stands-for"),
     )
 
 
@@ -221,12 +230,12 @@ def _describe_causal(context: _OfferContext) -> StrategyDescription:
     geography = context.geography
     regions = len({geography.nodes[node] for node in geography.copies})
     if regions == 1:
-        return StrategyDescription(tr("cards.causal-one-region"), healthy, systems)
+        return StrategyDescription(tr("cards.does-causal"), tr("cards.causal-one-region"), healthy, systems)
     partition = tr("cards.causal-cut" if regions == len(geography.copies) else "cards.causal-sharded-cut")
     roaming = ""
     if context.config.level.workload.parameters.get("roaming"):
         roaming = tr("cards.roaming-waits" if context.knobs["dependency-wait"] else "cards.roaming-goes-back")
-    return StrategyDescription(join_sentences(partition, roaming), healthy, systems)
+    return StrategyDescription(tr("cards.does-causal"), join_sentences(partition, roaming), healthy, systems)
 
 
 def _describe_escrow(context: _OfferContext) -> StrategyDescription:
@@ -235,7 +244,7 @@ def _describe_escrow(context: _OfferContext) -> StrategyDescription:
         partition = join_sentences(tr("cards.every-node-answers"), tr("cards.merges"))
     else:
         partition = tr("cards.escrow-overdraft-cut", limit=overdraft) if overdraft else tr("cards.escrow-cut")
-    return StrategyDescription(partition, tr("cards.escrow"), tr("cards.escrow-systems"))
+    return StrategyDescription(tr("cards.does-escrow"), partition, tr("cards.escrow"), tr("cards.escrow-systems"))
 
 
 def _describe_chain(context: _OfferContext) -> StrategyDescription:
@@ -246,8 +255,8 @@ def _describe_chain(context: _OfferContext) -> StrategyDescription:
     else:
         partition = tr("cards.chain-fixed-cut" if at_tail else "cards.craq-fixed-cut")
     if at_tail:
-        return StrategyDescription(partition, tr("cards.chain"), tr("cards.chain-systems"))
-    return StrategyDescription(partition, tr("cards.craq"), tr("cards.craq-systems"))
+        return StrategyDescription(tr("cards.does-chain"), partition, tr("cards.chain"), tr("cards.chain-systems"))
+    return StrategyDescription(tr("cards.does-craq"), partition, tr("cards.craq"), tr("cards.craq-systems"))
 
 
 DESCRIBERS: dict[str, Callable[[_OfferContext], StrategyDescription]] = {

@@ -1,4 +1,4 @@
-"""The first page of a briefing: the story, the promises with estimated counts, and a card for each offer."""
+"""The first page of a briefing: the story, the night's limits, the cluster as it will start, and the offers."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from decimal import ROUND_HALF_UP, Context, Decimal
 
 from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import CONTRACTS
-from capgame.game.config import RunConfig, build_geography, build_workload, configure_run
+from capgame.game.config import RunConfig, build_workload, configure_run, product_level
 from capgame.game.operator.rules import offered_moves
 from capgame.game.settings import plan_settings
-from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr, tr_prose, tr_term
+from capgame.i18n import join_names, join_sentences, punctuate, tr, tr_prose
 from capgame.levels.forecast import BEFORE_SHIFT, as_announced
 from capgame.levels.level import Level
 from capgame.levels.nights import draw_night
@@ -21,7 +21,8 @@ from capgame.levels.sections.offers import Offer
 from capgame.moves import VERBS, MoveKind
 from capgame.nemesis.faults import start_ranges
 from capgame.nemesis.variation import TimeRange
-from capgame.values.units import SECOND_US, WHOLE_PPM, format_ms, format_share
+from capgame.strategies.cap import CapLabel
+from capgame.values.units import SECOND_US, WHOLE_PPM
 from capgame.views.briefing.cards import (
     StrategyCard,
     display_order,
@@ -29,15 +30,15 @@ from capgame.views.briefing.cards import (
     offer_names_by_product,
     strategy_card,
 )
-from capgame.views.briefing.contract import ContractView, contract_view, round_down_to_two_digits
-from capgame.views.briefing.plan import knob_label
+from capgame.views.briefing.limits import LimitsView, limits_view
+from capgame.views.briefing.plan import PlanKnob, knob_label, plan_knobs
+from capgame.views.briefing.start import StartView, start_view
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.forecast.view import ForecastView, format_times
 from capgame.views.wording.anomalies import anomaly_name
 from capgame.views.wording.correctness import (
     ANY_KIND,
     MINOR_KINDS,
-    charges_stale_reads,
     expected_prices,
     format_cost,
     harm_unit,
@@ -55,7 +56,7 @@ class OfferCard:
     differences: str  # the knobs that distinguish it from offers whose summary is the same
     selected: bool
     no_known_win: bool  # only set after the player has lost with it
-    expects_partition: bool  # if not, the card's summary is its behaviour on a healthy network
+    knobs: tuple[PlanKnob, ...]  # the settings that the level opens for it
 
     @property
     def strategy(self) -> str:
@@ -68,9 +69,11 @@ class OfferCard:
 @dataclass(frozen=True, slots=True)
 class ProductChoice:
     name: str  # empty in a level with one product
-    uptime: str
-    correctness: str
+    limits: LimitsView
+    start: StartView
     cards: tuple[OfferCard, ...]
+    legend: str  # what the cards' CAP labels mean
+    rules: str  # the exchange rate and the model, for the details
 
     @property
     def selected(self) -> OfferCard | None:
@@ -92,7 +95,6 @@ class AllowedMove:
 @dataclass(frozen=True, slots=True)
 class ChooserView:
     story: str
-    replicas: str
     products: tuple[ProductChoice, ...]
     hints: tuple[str, ...]  # the level's hints, then one that lists the offers with no known win
     moves: tuple[AllowedMove, ...] = ()
@@ -113,14 +115,22 @@ class LevelExperience:
 def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperience, night: str = "") -> ChooserView:
     """Build the chooser. `picks` maps each product that has a selection to the name of its offer."""
     forecast = forecast_view(draw_night(level, night), BEFORE_SHIFT)
-    level = as_announced(level, night)
+    written, level = level, as_announced(level, night)
     picked = find_matching_offer(level, picks)
     visible = [
         offer for offer in level.offers
         if experience.unlocked is None or offer.name in experience.unlocked or (picks == offer_names_by_product(offer))
     ]  # fmt: skip
+    knob_values = experience.knobs.get(picked.name) or {}
     products = tuple(
-        _product_choice(level, name, visible, picks, experience) for name in offer_names_by_product(picked)
+        _product_choice(
+            level,
+            name,
+            _offer_cards(level, name, visible, picks, experience),
+            limits_view(written, night, index),
+            start_view(written, picked.name, knob_values, index, is_picked=name in picks),
+        )
+        for index, name in enumerate(offer_names_by_product(picked))
     )
     is_complete = len(picks) == len(products)
     config = configure_run(level, offer=picked.name)
@@ -129,7 +139,6 @@ def chooser_view(level: Level, picks: Mapping[str, str], experience: LevelExperi
     knob_counts = [len(plan_settings(configure_run(level, offer=offer.name))) for offer in visible]
     return ChooserView(
         tr_prose(level.story).strip(),
-        _sketch_map(level, config.first_leader if is_complete else "") if forecast else _describe_replicas(level),
         products,
         _hints(level, products),
         tuple(
@@ -152,17 +161,24 @@ def config_for_product(level: Level, picks: Mapping[str, str], product: str, exp
 
 
 def _product_choice(
-    level: Level, product: str, visible: Sequence[Offer], picks: Mapping[str, str], experience: LevelExperience
+    level: Level, name: str, cards: tuple[OfferCard, ...], limits: LimitsView, start: StartView
 ) -> ProductChoice:
+    labels = [
+        label for label in CapLabel if label is not CapLabel.UNKNOWN and any(c.card.label is label for c in cards)
+    ]
+    legend = " · ".join(tr(f"chooser.legend-{label.value}") for label in labels)
+    own = next((product_level(level, product) for product in level.products if product.name == name), level)
+    return ProductChoice(name, limits, start, cards, legend, _describe_rules(own))
+
+
+def _offer_cards(
+    level: Level, product: str, visible: Sequence[Offer], picks: Mapping[str, str], experience: LevelExperience
+) -> tuple[OfferCard, ...]:
     names = dict.fromkeys(offer_names_by_product(offer)[product] for offer in visible)
     settings = {name: config_for_product(level, {**picks, product: name}, product, experience) for name in names}
     cards = {name: strategy_card(config) for name, config in settings.items()}
     lost = [offer_names_by_product(offer)[product] for offer in level.offers if offer.name in experience.lost_with]
-    expects_partition = _expects_partition(level)
-    summaries = {
-        name: card.description.partition if expects_partition else card.description.healthy
-        for name, card in cards.items()
-    }
+    summaries = {name: card.description.summary for name, card in cards.items()}
     shown = []
     for key, offer in enumerate(display_order(config.offer for config in settings.values()), 1):
         name = offer.name
@@ -171,15 +187,9 @@ def _product_choice(
         no_known_win = name in lost and _has_no_known_win(level, product, name)
         differences = _describe_knob_differences(settings[name], lookalikes)
         selected = picks.get(product) == name
-        shown.append(OfferCard(str(key), name, cards[name], differences, selected, no_known_win, expects_partition))
-    config = next(iter(settings.values()))
-    promised = contract_view(config.level, config.share_ppm)
-    return ProductChoice(
-        product,
-        _describe_uptime_promise(promised),
-        _describe_correctness_promise(config.level, promised),
-        tuple(shown),
-    )
+        knobs = plan_knobs(settings[name], tried=False)
+        shown.append(OfferCard(str(key), name, cards[name], differences, selected, no_known_win, knobs))
+    return tuple(shown)
 
 
 def _move_help(verb: str, knobs: Sequence[str], config: RunConfig) -> str:
@@ -220,13 +230,6 @@ def _describe_attention(level: Level, verbs: Sequence[str]) -> str:
     return tr(message_id, points=rules.budget, prices=join_names([*prices, *free], ""))
 
 
-def _expects_partition(level: Level) -> bool:
-    """Return whether the player has to allow for a partition. Ruling one out would be a clue to a hidden fault."""
-    if level.is_attack or level.cluster.fog:
-        return True
-    return any(fault.cuts_links or fault.unseen_us or level.causes for fault in level.faults)
-
-
 def _has_no_known_win(level: Level, product: str, name: str) -> bool:
     winners = [offer_names_by_product(offer)[product] for offer in level.offers if offer.name in winning_offers(level)]
     return bool(winners) and name not in winners
@@ -252,90 +255,16 @@ def _hints(level: Level, products: Sequence[ProductChoice]) -> tuple[str, ...]:
     return (*hints, tr("chooser.no-known-win-hint", offers=join_names(names, "or"))) if names else hints
 
 
-def _sketch_map(level: Level, leader: str) -> str:
-    """Return a map in one line, because a forecast names regions while moves name nodes."""
-    return " ╌ ".join(
-        " ".join((region_name(region.name), *(f"♛ {node}" if node == leader else node for node in region.nodes)))
-        for region in level.cluster.regions
-    )
-
-
-def _describe_replicas(level: Level) -> str:
-    geography = build_geography(level)
-    regions = [geography.nodes[node] for node in geography.copies]
-    if len(dict.fromkeys(regions)) == 1:
-        return tr("chooser.nodes", count=len(regions))
-    counts = [
-        tr("chooser.nodes-in", number=regions.count(name), region=region_name(name)) for name in dict.fromkeys(regions)
-    ]
-    return tr("chooser.nodes-by-region", regions=join_names(counts, ""))
-
-
-def _describe_uptime_promise(promised: ContractView) -> str:
-    if len(promised.deadlines) == 1:
-        deadline = format_ms(promised.deadlines[0][1])
-    else:
-        deadline = tr("chooser.two-deadlines", **{f: format_ms(us) for f, us in promised.deadlines})
-    if promised.uptime_ppm == WHOLE_PPM:
-        sentence = tr("chooser.uptime-all", deadline=deadline)
-    else:
-        sentence = tr(  # a ratio, because the number of requests varies from night to night
-            "chooser.uptime-of-every",
-            share=format_share(promised.uptime_ppm),
-            unanswered=promised.unanswered,
-            requests=promised.requests,
-            deadline=deadline,
-        )
-    return join_sentences(
-        sentence, *(tr("chooser.weight", operation=tr_term(f), weight=weight) for f, weight in promised.weights)
-    )
-
-
-def _describe_correctness_promise(level: Level, promised: ContractView) -> str:
+def _describe_rules(level: Level) -> str:
     workload, prices = build_workload(level), expected_prices(level)
     model = workload.checked_as(level.score.model)
     banned = (kind for name in level.score.contracts for kind in CONTRACTS[name])
-    unnamed = workload.possible_anomalies(model) - {
-        *prices,
-        *dict(level.score.prices),
-        *banned,
-        *MINOR_KINDS,
-        AnomalyKind.FALSE_DECLINE,
-    }
-    forbidden = [anomaly_name(kind, 2) for kind, price in prices.items() if price > promised.correctness_budget]
-    has_room = len(forbidden) < len(prices)
-    room_id = "chooser.other-priced-allowance" if level.score.contracts or forbidden else "chooser.priced-allowance"
+    named = {*prices, *dict(level.score.prices), *banned, *MINOR_KINDS, AnomalyKind.FALSE_DECLINE}
+    has_others = ANY_KIND not in prices and workload.possible_anomalies(model) - named
     return join_sentences(
-        *(tr(f"chooser.contract.{name}") for name in level.score.contracts),
-        tr("chooser.none-at-all", kinds=join_names(forbidden, "or")) if forbidden else "",
-        tr(room_id, amounts=_describe_room(level, promised.correctness_budget)) if has_room else "",
-        tr("chooser.more-if-busy") if has_room and promised.max_requests > 1.2 * promised.requests else "",
-        _describe_exchange_rate(level) if has_room else "",
+        _describe_exchange_rate(level),
         tr(f"chooser.model.{model}") if model in ("eventual", "sessions", "causal", "sequential") else "",
-        tr("chooser.others-count") if has_room and unnamed and ANY_KIND not in prices else "",
-    )
-
-
-def _describe_room(level: Level, budget: Decimal) -> str:
-    unit = harm_unit(level)
-    if unit is None:
-        return tr(
-            "chooser.points", points=round_down_to_two_digits(budget) or f"{budget:.1g}", prices=_list_prices(level)
-        )
-    count = round_down_to_two_digits(budget / unit.price)
-    amount = tr("briefing.so-many", number=count, kind=anomaly_name(unit.kind, count))
-    return (
-        tr("chooser.such-as-stale", amount=amount) if unit.kind == ANY_KIND and charges_stale_reads(level) else amount
-    )
-
-
-def _list_prices(level: Level) -> str:
-    """Return `4 per lost seat or ticket without a seat, 1 per refund`."""
-    names: dict[Decimal, list[str]] = {}
-    for kind, price in expected_prices(level).items():
-        names.setdefault(price, []).append(anomaly_name(kind, 1))
-    return join_names(
-        [tr("harm.per", cost=format_cost(price), kind=join_names(kinds, "or")) for price, kinds in names.items()], ""
+        tr("chooser.others-count") if has_others else "",
     )
 
 

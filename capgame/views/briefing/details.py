@@ -85,11 +85,10 @@ class BriefingView:
     lesson: str  # what the level teaches; empty until it is won
     novelties: tuple[tuple[str, str], ...]  # (name, explanation) of each new feature; empty once it is won
     best: LevelRecord | None
-    night: str  # the requested seed; empty if a new one will be drawn
+    night: str  # the seed of the next attempt; empty if it is not drawn yet
     last_night: str  # the seed of the previous attempt, which can be replayed
     regions: tuple[RegionPlan, ...]
     distances: tuple[DistanceView, ...]
-    leader: str  # the initial leader; empty if there is none
     duration: int
     commonest_operation: tuple[str, int]  # ("reads", share in ppm)
     keys: int | None  # None if every write uses a new key
@@ -99,7 +98,6 @@ class BriefingView:
     knobs: tuple[PlanKnob, ...]
     baseline_latencies: tuple[BaselineLatencyView, ...]
     fault_forecasts: tuple[FaultForecast, ...]
-    roles: tuple[tuple[str, str], ...] = ()  # (node, role) for nodes that are not replicas
     monitor: str = ""  # a sentence about the monitor; empty if there is none
     products: tuple[tuple[str, ContractView], ...] = ()  # each product's promises, if there are several
     par: int | None = None  # the par number of moves; None until the level is won
@@ -132,7 +130,6 @@ def briefing_view(
             RegionPlan(region.name, region.nodes, _load_steps(known, region.name)) for region in level.cluster.regions
         ),
         distances=_distance_views(level),
-        leader=config.first_leader if picked else "",
         duration=level.duration_us,
         commonest_operation=_commonest_operation(level),
         keys=level.workload.keys,
@@ -145,10 +142,6 @@ def briefing_view(
         knobs=plan_knobs(config, tried=tried) if picked else (),
         baseline_latencies=_if_declared(baseline_latency_views, config) if picked else (),
         fault_forecasts=_if_declared(fault_forecasts, config) if picked and tried else (),
-        roles=(
-            *((name, "witness") for name in level.cluster.witnesses),
-            *((name, "resource") for name in level.cluster.resource),
-        ),
         monitor=_describe_monitor(level),
         products=tuple(
             (part.product, contract_view(replace(part.level, causes=known.causes), part.share_ppm))

@@ -1,4 +1,4 @@
-"""Both budgets as counts that a player can recompute: `12 of 60 allowed failed requests used`."""
+"""Both budgets as counts that a player can recompute: `12 of 60 allowed failed requests`."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from functools import partial
 from heapq import merge
 from math import ceil
 
-from capgame.game.recovery import offered_recovery
 from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import join_names, tr, tr_term
+from capgame.levels.level import Level
 from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage
 from capgame.views.wording.anomalies import anomaly_name
@@ -29,10 +29,17 @@ from capgame.views.wording.correctness import (
 
 def uptime_usage(service: Service, tally: Tally) -> BudgetUsage:
     budget = tally.uptime
-    unit = "missed" if service.judge.meters.totals().late else "unanswered"
-    name = tr("display.unit-weighted" if _has_weights(service) else f"display.unit-{unit}")
-    wordings = usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), name)
+    units = uptime_units(service.level, has_late=bool(service.judge.meters.totals().late))
+    wordings = usage_wordings(budget.spent, displayed_budget(budget.spent, budget.size), *units)
     return BudgetUsage(wordings, _describe_allowance(service, budget))
+
+
+def uptime_units(level: Level, *, has_late: bool) -> tuple[str, ...]:
+    """Return the names of what the uptime budget counts, longest first."""
+    if _has_weights(level):
+        return (tr("display.unit-weighted"),)
+    unit = "missed" if has_late else "unanswered"
+    return tr(f"display.unit-{unit}"), tr(f"display.unit-{unit}-brief")
 
 
 def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemized: bool) -> BudgetUsage:
@@ -53,14 +60,15 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
         return described((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
     unit, name = usage.unit, usage.unit_name
-    counts = usage_wordings(usage.used, usage.allowed, name)
+    counts = usage_wordings(usage.used, usage.allowed, *usage.unit_names)
     working = _describe_working(service, budget, usage) if itemized else ""
     at_stake = projected.truth.spent - budget.spent
-    if (
-        at_stake > 0 and budget.kept and not projected.truth.kept and not offered_recovery(session)
-    ):  # else the bar counts
-        more = tr("display.more-at-risk", count=ceil(at_stake / unit.price) if unit else format_cost(at_stake))
-        return described((*(tr("display.both", first=text, second=more) for text in counts), counts[-1]), working)
+    if at_stake > 0:
+        count = ceil(at_stake / unit.price) if unit else format_total(at_stake)
+        more = tr("display.more-at-risk", count=count)
+        named = (tr("display.both", first=text, second=more) for text in counts[:2])
+        brief = tr("display.with-risk", used=format_total(usage.used), allowed=format_total(usage.allowed), count=count)
+        return described((*named, brief, more), working)
     if contracts and not budget.spent:  # "0 of 5 allowed" would suggest that the contract may be broken five times
         texts = (tr("display.contract-kept", contracts=join_names(list(contracts))), tr("display.kept"))
         return described(texts, tr("display.other-answers", unit=name, allowed=int(usage.allowed)))
@@ -97,7 +105,7 @@ def _with_contracts(counts: tuple[str, ...], contracts: list[str]) -> tuple[str,
 
 def _describe_allowance(service: Service, budget: ErrorBudget) -> str:
     return tr(
-        "display.allowance-weighted" if _has_weights(service) else "display.allowance",
+        "display.allowance-weighted" if _has_weights(service.level) else "display.allowance",
         promised=format_share(budget.slo_ppm),
         share=format_share(WHOLE_PPM - budget.slo_ppm),
         offered=format_cost(budget.offered),
@@ -105,5 +113,5 @@ def _describe_allowance(service: Service, budget: ErrorBudget) -> str:
     )
 
 
-def _has_weights(service: Service) -> bool:
-    return any(Decimal(weight) != 1 for _, weight in service.level.score.weights)
+def _has_weights(level: Level) -> bool:
+    return any(Decimal(weight) != 1 for _, weight in level.score.weights)

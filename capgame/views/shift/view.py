@@ -210,7 +210,7 @@ class FlightView(NamedTuple):
 class BudgetUsage(NamedTuple):
     """A budget's usage, expressed as counts."""
 
-    texts: tuple[str, ...]  # longest first: "12 of 60 allowed failed requests used"
+    texts: tuple[str, ...]  # longest first: "12 of 60 allowed failed requests"
     working: str  # the calculation: "60 is 10% of 600 requests (promised: 90%)"
     broken: bool = False  # a contract is broken, whatever the counts say
     harm: str = ""  # "42 oversold seats", where prices would make a percentage misleading

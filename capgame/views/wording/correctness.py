@@ -56,6 +56,11 @@ class CorrectnessUsage:
         return anomaly_name(self.unit.kind, int(self.allowed)) if self.unit else tr("display.unit-points")
 
     @property
+    def unit_names(self) -> tuple[str, ...]:
+        """Longest first."""
+        return (self.unit_name,) if self.unit else (self.unit_name, tr("display.unit-points-brief"))
+
+    @property
     def is_priced(self) -> bool:
         """Whether prices make the correctness percentage differ from the share of right answers."""
         return self.unit is None or self.unit.kind != ANY_KIND
@@ -157,11 +162,15 @@ def displayed_budget(spent: Decimal, budget: Decimal) -> Decimal:
     return budget if budget // ONE < spent <= budget else budget // ONE
 
 
-def usage_wordings(amount: Decimal, limit: Decimal, unit: str = "") -> tuple[str, ...]:
-    """Return what is used of either budget, longest first: from `12 of 60 allowed stale reads used` to `12/60`."""
+def usage_wordings(amount: Decimal, limit: Decimal, *units: str) -> tuple[str, ...]:
+    """Return what is used of either budget, longest first: from `12 of 60 allowed stale reads` to `12/60`.
+
+    `units` are the wordings of what is counted, longest first.
+    """
     used, allowed = format_total(amount), format_total(limit)
-    named = (tr(name, used=used, allowed=allowed, unit=unit) for name in ("display.used", "display.used-short") if unit)
-    return *named, tr("screens.used-of-allowed", used=used, allowed=allowed), f"{used}/{allowed}"
+    full = (tr("display.used", used=used, allowed=allowed, unit=unit) for unit in units[:1])
+    short = (tr("display.used-short", used=used, allowed=allowed, unit=unit) for unit in units)
+    return *full, *short, tr("screens.used-of-allowed", used=used, allowed=allowed), f"{used}/{allowed}"
 
 
 def format_total(amount: Decimal) -> str:

@@ -1,0 +1,83 @@
+"""The cluster as it will start, for the map on the choice page. It is built without the night's faults and cause."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import closing
+from dataclasses import dataclass, replace
+
+from capgame.game.config import RunConfig, configure_run
+from capgame.game.session import Session
+from capgame.i18n import current_language
+from capgame.levels.level import Level
+from capgame.levels.nights import as_written
+from capgame.runtime.identity_cache import cached_by_identity
+from capgame.sim.stepped import run_stepped
+from capgame.strategies.registry import BUILTIN_STRATEGIES
+from capgame.views.briefing.plan import BaselineLatencyView, baseline_latency_views
+from capgame.views.briefing.stand_in import with_stand_in
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.view import NodeView, ShiftView
+
+
+@dataclass(frozen=True, slots=True)
+class StartView:
+    cluster: ShiftView
+    latencies: tuple[BaselineLatencyView, ...]  # of the selected strategy; empty unless latency decides the level
+    shows_distances: bool
+
+
+def start_view(level: Level, offer: str, knobs: Mapping[str, str], product: int, *, is_picked: bool) -> StartView:
+    """Unless the offer `is_picked` and built in, the replicas have no roles and no data."""
+    config, is_decisive = configure_run(level, offer=offer, knobs=knobs), _latency_decides(level)
+    has_roles = is_picked and all(part.strategy.id in BUILTIN_STRATEGIES for part in config.parts)
+    cluster = _cluster_view(
+        level, offer if has_roles else "", tuple(knobs.items()) if has_roles else (), product, current_language()
+    )
+    return StartView(cluster, _latencies(config.parts[product]) if is_picked and is_decisive else (), is_decisive)
+
+
+@cached_by_identity
+def _cluster_view(
+    level: Level, offer: str, knobs: tuple[tuple[str, str], ...], product: int, _language: str
+) -> ShiftView:
+    """Without an offer, the replicas have no strategy."""
+    config = _without_events(configure_run(as_written(level), offer=offer, knobs=dict(knobs)))
+    with closing(Session(config if offer else with_stand_in(config), traced=False)) as session:
+        session.shown = product
+        if offer:
+            run_stepped(session.advance(0))
+        view = build_shift_view(session)
+    return view if offer else replace(view, copies=(), nodes=tuple(_without_data(node, level) for node in view.nodes))
+
+
+def _without_events(config: RunConfig) -> RunConfig:
+    """Return a run of one millisecond in which nothing is scheduled."""
+    level = config.level
+    regions = tuple(replace(region, clients=region.clients[:1]) for region in level.cluster.regions)
+    quiet = replace(
+        level, cluster=replace(level.cluster, regions=regions), faults=(), pages=(), causes=(), requests=(),
+        forecast=(), duration_us=1_000,
+    )  # fmt: skip
+    return replace(config, level=quiet, products=tuple(map(_without_events, config.products)))
+
+
+def _without_data(node: NodeView, level: Level) -> NodeView:
+    roles = dict.fromkeys(level.cluster.witnesses, "witness") | dict.fromkeys(level.cluster.resource, "resource")
+    role = roles.get(node.name, "replica")
+    return NodeView(node.name, node.region, role, leads=False, epoch=0, epoch_letter="", newest=None, lag=0)
+
+
+@cached_by_identity
+def _latency_decides(level: Level) -> bool:
+    """Return whether some offer misses a deadline on a healthy network."""
+    parts = (part for offer in level.offers for part in configure_run(level, offer=offer.name).parts)
+    return any(view.latency.total_us > view.deadline_us for part in parts for view in _latencies(part))
+
+
+def _latencies(part: RunConfig) -> tuple[BaselineLatencyView, ...]:
+    """A user's strategy need not declare them."""
+    try:
+        return baseline_latency_views(replace(part, product=""))
+    except NotImplementedError:
+        return ()
