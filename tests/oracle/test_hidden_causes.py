@@ -91,7 +91,8 @@ def assert_read_the_same(hidden_by, role, faults):
         for session in (first, second):
             run_stepped(session.advance(at))
         assert symptoms(first) == symptoms(second)
-        assert whole_screen(first) == whole_screen(second)
+        one, other = whole_screen(first), whole_screen(second)
+        assert one == other, f"these differ: {', '.join(name for name in one if one[name] != other.get(name))}"
 
 
 @pytest.mark.slow
