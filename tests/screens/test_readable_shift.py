@@ -124,4 +124,4 @@ async def test_on_call_introduces_the_score_and_counts_budgets_as_the_main_campa
         await player.press("exclamation_mark")
         assert quote("display.about-score") in player.text
         assert quote("display.about-log") not in player.text  # log indexes appear only on request
-        assert quote("screens.used-of-allowed", used=0) in player.text
+        assert quote("display.used-short", used=0, allowed=116, unit="failed") in player.text
