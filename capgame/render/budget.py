@@ -34,7 +34,7 @@ class Gauge(NamedTuple):
 
 
 def draw_budgets(canvas: Canvas, area: Rect, uptime: Gauge, correctness: Gauge) -> int:
-    """Draw both gauges side by side, in one row or two, with bars of the same length. Return the number of rows."""
+    """Draw both gauges side by side, in one row or two. Return the number of rows."""
     left, right = gauge_areas(area, uptime, correctness)
     bar_width = _bar_width(left, uptime)
     for half, gauge, colour in zip((left, right), (uptime, correctness), BUDGET_COLOURS, strict=True):

@@ -108,7 +108,7 @@ def test_each_budget_shows_its_points_and_what_is_used(case: Case, size: tuple[i
             int(found(rf"{tr(f'common.{half}')} (\d+) {tr('screens.points')}", text)[1])
             == case.document[half]["points"]
         )
-    shown = found(r"([\d,.]+) of ([\d,.]+) [a-z -]*used +([\d,.]+) of ([\d,.]+) [a-z -]*used", text)
+    shown = found(r"([\d,.]+)(?: of |/)([\d,.]+) [a-z -]+  ([\d,.]+)(?: of |/)([\d,.]+) [a-z]", text)
     assert shown.groups()[:2] == (amount(uptime["spent"]), amount(int(uptime["budget"])))
     assert_harm(case, shown[3], shown[4])
 
