@@ -21,10 +21,13 @@ class FixedAnalysis(DebriefAnalysis):
         super().__init__(None, FIRST_CUT, idle_result(), best=report.best, unlocked=())
         self.report = report
 
-    async def load_outcome(self, choices) -> None:
+    async def load_outcome(self) -> None:
         """Have no pictures."""
 
-    async def load_trade_off(self, on_update) -> None:
+    async def load_rows(self) -> None:
+        """Play nothing."""
+
+    async def load_advice(self) -> None:
         """Play nothing."""
 
     async def load_summary(self) -> None:

@@ -282,7 +282,7 @@ async def playing(
         progress.record(winning_result())
     clock = ManualFrameClock()
     options = options or PlayerOptions(
-        ink=RenderMode.FULL, reduced_motion=True, kernel="stepped", prepares_rewind=False
+        ink=RenderMode.FULL, reduced_motion=True, kernel="stepped", prepares_rewind=False, prepares_result=False
     )
     app = CapgameApp(
         level or find_level("first-cut"), progress, options=options, clock=clock, **({"tutorial": False} | more)

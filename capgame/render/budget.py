@@ -69,7 +69,7 @@ def draw_budget(canvas: Canvas, area: Rect, gauge: Gauge, colour_name: str, bar_
         text = first_that_fits(area.width, *gauge.texts) or clip(gauge.texts[-1], area.width)
     canvas.put(x, y, text, colour if is_alarming else palette.text, bold=is_alarming)
     if bar_end > bar_x:
-        _draw_bar(canvas, bar_x, area.y, bar_end - bar_x, gauge, colour)
+        draw_bar(canvas, bar_x, area.y, bar_end - bar_x, gauge, colour)
 
 
 def _extra_text_width(correctness: Gauge) -> int:
@@ -81,7 +81,7 @@ def _bar_width(area: Rect, gauge: Gauge) -> int:
     return max(_BAR_WIDTH_MIN, room * 2 // 5, room - gauge.text_width)
 
 
-def _draw_bar(canvas: Canvas, x: int, y: int, width: int, gauge: Gauge, colour: str) -> None:
+def draw_bar(canvas: Canvas, x: int, y: int, width: int, gauge: Gauge, colour: str) -> None:
     palette = canvas.palette
     spill = width // _CELLS_PER_SPILL_CELL
     size = width - 1 - spill  # the cells before the limit

@@ -9,7 +9,7 @@ from quotes import QuotableText, quote
 from capgame.game.results.schema import MoveResult, RunResult
 from capgame.i18n import tr
 from capgame.moves import MoveStatus
-from capgame.views.debrief.comparison import comparison_view
+from capgame.views.debrief.other_causes import comparison_view
 from tests.render.report_views import LEVEL, result
 
 S = 1_000_000

@@ -16,7 +16,7 @@ from capgame.render.canvas import Canvas, Rect
 from capgame.render.charts.sequence import _STEP_GLYPHS, draw_sequence, sequence_height
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
-from capgame.tui.debrief.detail_screens import SequenceScreen
+from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.views.debrief.view import DebriefView, debrief_view
 from capgame.views.sequence.view import CauseDiagrams, Lifeline, SequenceHop, SequenceStep, SequenceView
 from tests.render.report_views import LEVEL, lost_by_truth

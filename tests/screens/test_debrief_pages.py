@@ -17,10 +17,10 @@ from capgame.game.results.schema import MoveResult
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
-from capgame.tui.debrief.detail_screens import ComparisonScreen
 from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.debrief.sequence_screen import ComparisonScreen
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.debrief.comparison import comparison_view
+from capgame.views.debrief.other_causes import comparison_view
 from capgame.views.debrief.view import DebriefSummary, OfferView, WinScore, debrief_view
 from tests.render.report_views import LEVEL, REPORTS, lost_by_truth, lost_by_uptime, refusal, report, result, won
 

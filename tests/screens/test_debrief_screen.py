@@ -20,7 +20,7 @@ from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
-from capgame.views.debrief.comparison import CauseOutcome
+from capgame.views.debrief.other_causes import CauseOutcome
 
 
 @pytest.fixture(scope="module")

@@ -22,7 +22,7 @@ from capgame.records.puzzle_progress import puzzle_stars, record_puzzle_stars
 from capgame.tui.app import launch
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.briefing.screen import BriefingScreen
-from capgame.tui.debrief.detail_screens import SequenceScreen
+from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import CodePasted, OpenLevel
 from capgame.tui.playground.screen import PlaygroundScreen

@@ -9,8 +9,8 @@ import pytest
 from players import idle_result, playing
 from quotes import QuotableText, quote
 
-from capgame.tui.debrief.detail_screens import SequenceScreen
 from capgame.tui.debrief.screen import DebriefScreen
+from capgame.tui.debrief.sequence_screen import SequenceScreen
 
 
 @pytest.mark.slow

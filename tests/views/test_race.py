@@ -30,7 +30,7 @@ from capgame.rewind.snapshots import TimedMoves
 from capgame.rewind.storage import format_samples, parse_samples
 from capgame.tui.briefing.planning import PlanEditor
 from capgame.tui.progress.campaign import Campaign
-from capgame.views.debrief.comparison import comparison_view
+from capgame.views.debrief.other_causes import comparison_view
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 

@@ -51,7 +51,8 @@ def draw_shift_overview(canvas: Canvas, report: DebriefView, selected: CauseView
             canvas.put(rect.x + x, bottom, "·", canvas.palette.faint)
     axis_y = rect.y + 1 + bar_height
     _draw_time_axis(canvas, rect, axis_y, report, selected)
-    _draw_move_labels(canvas, rect, axis_y, report)
+    labels = _draw_move_labels(canvas, rect, axis_y, report)
+    _draw_legend(canvas, axis_y + 1, report, labels)
 
 
 def overview_column(report: DebriefView, width: int, at: int) -> int:
@@ -102,9 +103,9 @@ def _draw_time_axis(canvas: Canvas, rect: Rect, y: int, report: DebriefView, sel
             canvas.put(rect.x + x, y, label, palette.muted)
 
 
-def _draw_move_labels(canvas: Canvas, rect: Rect, axis_y: int, report: DebriefView) -> None:
-    """Mark each move on the axis and label it below. Labels that would overlap are joined."""
-    palette = canvas.palette
+def _draw_move_labels(canvas: Canvas, rect: Rect, axis_y: int, report: DebriefView) -> list[range]:
+    """Mark each move on the axis and label it below. Labels that would overlap are joined. Return their columns."""
+    palette, taken = canvas.palette, []
     marks = [(overview_column(report, rect.width, move.at), move) for move in report.moves]
     for column, _ in marks:
         canvas.put(rect.x + column, axis_y, "▲", palette.you, bold=True)
@@ -113,7 +114,23 @@ def _draw_move_labels(canvas: Canvas, rect: Rect, axis_y: int, report: DebriefVi
             Span(name, palette.you, bold=True) for name in _labels_that_fit([move.label for move in moves], rect.width)
         ]
         spans = [span for name in names for span in (Span(MOVE_SEPARATOR, palette.muted), name)][1:]
-        canvas.put_spans(rect.x + start, axis_y + 1, *spans)
+        taken.append(range(rect.x + start, canvas.put_spans(rect.x + start, axis_y + 1, *spans)))
+    return taken
+
+
+def _draw_legend(canvas: Canvas, y: int, report: DebriefView, taken: Sequence[range]) -> None:
+    """Name the colours that the bars have, at whichever end of the row the moves leave free."""
+    missed = "result.missed" if any(second.late for second in report.seconds) else "result.failed"
+    samples = {"result.served": (1, 0, 0), missed: (0, 1, 0), "result.wrong": (0, 0, 1)}
+    totals = zip(samples.items(), sum_outcomes(report.seconds), strict=True)
+    entries = [(f" {tr(name)}  ", counts) for (name, counts), total in totals if total]
+    width = sum(1 + text_width(label) for label, _ in entries)
+    x = canvas.width - width + 2 if taken and taken[0].start < width else 0
+    if x and x < taken[-1].stop + 2:
+        return
+    for label, counts in entries:
+        draw_outcome_column(canvas, x, y, 1, counts)
+        x = canvas.put(x + 1, y, label, canvas.palette.muted)
 
 
 def _labels_that_fit(names: list[str], max_width: int) -> list[str]:

@@ -1,4 +1,4 @@
-"""What the debrief's pages share: the title, the offers, the lesson, and a measured play's outcome and costs."""
+"""What the debrief's pages share: the title, the stars, and a measured play's outcome and costs."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from capgame.render.text import text_width
 from capgame.values.units import format_share
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import ChartAxes
-from capgame.views.debrief.view import DebriefView, OfferView
+from capgame.views.debrief.view import DebriefView
 
 MIN_ROWS_FOR_LEGEND = 10
 
@@ -23,34 +23,16 @@ def stars_text(stars: int, *, hollow: bool = False) -> StyledText:
 
 
 def title_text(report: DebriefView) -> StyledText:
-    run = f"{report.offer} · {tr('screens.night', night=report.seed)}"
-    return [Span(tr("screens.debrief"), bold=True), f"  {report.title}  ", Span(run, "muted")]
+    number = report.level_number and Span(report.level_number, "muted")
+    night = Span(tr("screens.night", night=report.seed), "muted")
+    return join_styled("  ", (Span(report.title, bold=True), number, night))
 
 
-def score_text(report: DebriefView, last_score: int | None = None) -> StyledText:
-    """Return the level's number, the stars and the score. An abandoned shift has a note instead of stars."""
-    number = Span(f"{report.level_number}  ", "muted")
-    if not report.is_finished:
-        return [number, Span(f"{tr('screens.not-counted')} {report.score}", "muted")]
-    score = [number, stars_text(report.stars, hollow=report.rewound), Span(f" {report.score}", bold=True)]
-    if last_score is None:
-        return score
+def gain_text(report: DebriefView, last_score: int | None) -> StyledText:
+    if last_score is None or not report.is_finished:
+        return ""
     gain = report.score - last_score
-    return [*score, Span("  " + tr("planner.since-last", points=f"{gain:+}"), "unanswered" if gain < 0 else "ok")]
-
-
-def offers_text(offers: Sequence[OfferView], label: str) -> StyledText:
-    """Return `same night with  1  raft  2  pb-async`, or nothing if there are fewer than two offers."""
-
-    def entry(offer: OfferView) -> StyledText:
-        name = f"[{offer.name}]" if offer.chosen else offer.name
-        return [
-            Span(f" {offer.key} ", "background", True, "you", ("key", offer.key)),
-            Span(NO_BREAK_SPACE + name, "text" if offer.chosen else "data", offer.chosen, meta=("key", offer.key)),
-            Span(NO_BREAK_SPACE + tr("screens.new") if offer.newly_unlocked else "", "you", True),
-        ]
-
-    return join_styled("  ", [Span(label, "muted"), *map(entry, offers)]) if len(offers) > 1 else ""
+    return Span(tr("planner.since-last", points=f"{gain:+}"), "unanswered" if gain < 0 else "ok")
 
 
 def outcome_label(outcome: str) -> str:

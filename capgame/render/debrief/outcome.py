@@ -1,39 +1,64 @@
-"""One play's outcome: its data at the end, and the requests that it served."""
+"""The result's picture: the data at the end if that shows the harm, or else what each region's customers got."""
 
 from __future__ import annotations
 
-from capgame.i18n import tr
+from collections.abc import Sequence
+
+from capgame.i18n import region_name, tr
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.drawing import count_spans, draw_picture
 from capgame.render.map.customers import draw_outcome_bar
-from capgame.render.text import clip, first_that_fits
-from capgame.views.copy_picture import HARM_MARKS, Mark
-from capgame.views.debrief.outcome import Outcome
-
-_LABEL_WIDTH = 18
+from capgame.render.text import clip, first_that_fits, text_width
+from capgame.views.copy_picture import CopyPicture
+from capgame.views.debrief.outcome import Outcome, RegionOutcome
 
 
-def draw_outcome(canvas: Canvas, title: str, outcome: Outcome | None) -> None:
-    """Draw a title row and the picture and, with more than two rows, the requests. None is still being played."""
-    palette, width = canvas.palette, canvas.width
-    x = canvas.put(0, 0, clip(title, width // 2), palette.text, bold=True) + 2
-    if outcome is None:
-        return
-    picture, has_requests = outcome.picture, canvas.height > 2 or not outcome.picture.parts
-    counts = count_spans(canvas, picture.counts, width - x)
-    is_unexplained = outcome.wrong > 0 and not any(
-        count.mark in (*HARM_MARKS, Mark.DIVERGED, Mark.REFUNDED) for count in picture.counts
-    )
-    if is_unexplained:
-        wrong = Span(" " + tr("copies.wrong", count=outcome.wrong), palette.wrong, bold=True)
-        counts = [*count_spans(canvas, picture.counts, width - x - spans_width([wrong])), wrong]
-    canvas.put_right(width - 1, 0, *counts)
+def min_outcome_height(outcome: Outcome) -> int:
+    return 2 if outcome.shows_data else len(outcome.regions)
+
+
+def draw_outcome(canvas: Canvas, outcome: Outcome) -> None:
+    """Fill the canvas. The first spare rows become margins, below and then above."""
+    spare = canvas.height - min_outcome_height(outcome)
+    area = Rect(0, int(spare > 1), canvas.width, canvas.height - max(0, min(2, spare)))
+    if outcome.shows_data:
+        _draw_data(canvas, area, outcome.picture)
+    elif outcome.regions:
+        _draw_regions(canvas, area, outcome.regions)
+
+
+def _draw_data(canvas: Canvas, area: Rect, picture: CopyPicture) -> None:
+    counts = count_spans(canvas, picture.counts, area.width)
+    canvas.put_right(area.right - 1, area.y, *counts)
     if all(count.label != picture.values[0] for count in picture.counts):
-        canvas.put(x, 0, first_that_fits(width - x - spans_width(counts) - 1, picture.values[0]), palette.data)
-    rows = canvas.height - 1 - has_requests if picture.parts else 0
-    draw_picture(canvas, Rect(0, 1, width, rows), picture)
-    if has_requests:
-        requests = max(0, outcome.served - outcome.wrong), 0, outcome.unserved, 0, 0, outcome.wrong
-        draw_outcome_bar(canvas, 0, 1 + rows, width - _LABEL_WIDTH, requests)
-        label = Span(tr("copies.unserved", figure=f"{outcome.unserved:,}"), palette.unanswered)
-        canvas.put_right(width - 1, 1 + rows, label if outcome.unserved else Span(tr("copies.all-served"), palette.ok))
+        canvas.put(
+            0, area.y, first_that_fits(area.width - spans_width(counts) - 1, *picture.values), canvas.palette.data
+        )
+    draw_picture(canvas, area._replace(y=area.y + 1, height=area.height - 1), picture)
+
+
+def _draw_regions(canvas: Canvas, area: Rect, regions: Sequence[RegionOutcome]) -> None:
+    """Each region has a bar as long as its number of requests."""
+    names = [clip(f"⌂ {region_name(region.name)}", area.width // 4) for region in regions]
+    labels = [_describe_region(canvas, region) for region in regions]
+    left = max(map(text_width, names)) + 1
+    room, most = area.width - left - max(map(spans_width, labels)), max(region.requests for region in regions)
+    pitch = max(1, (area.height + 1) // len(regions))
+    thickness = max(1, pitch - 1)
+    for index, (region, name, label) in enumerate(zip(regions, names, labels, strict=True)):
+        top, width = area.y + index * pitch, max(4, room * region.requests // most)
+        for y in range(top, top + thickness):
+            draw_outcome_bar(canvas, left, y, width, (region.served, region.late, region.failed, 0, 0, region.wrong))
+        canvas.put(0, top + (thickness - 1) // 2, name, canvas.palette.text, bold=True)
+        canvas.put_spans(left + width, top + (thickness - 1) // 2, *label)
+
+
+def _describe_region(canvas: Canvas, region: RegionOutcome) -> list[Span]:
+    palette = canvas.palette
+    harms = (
+        (region.late, "result.late", palette.unanswered),
+        (region.failed, "result.failed", palette.unanswered),
+        (region.wrong, "result.wrong", palette.wrong),
+    )
+    spans = [Span(f"  {count:,} {tr(name)}", colour, True) for count, name, colour in harms if count]
+    return spans or [Span(f"  {tr('copies.all-served')}", palette.ok)]

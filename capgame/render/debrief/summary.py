@@ -1,4 +1,4 @@
-"""The text of the debrief's "what happened" page: a few short sections, and the whole lesson."""
+"""The text with which the details open: a few short sections, and the whole lesson."""
 
 from __future__ import annotations
 
@@ -13,14 +13,13 @@ from capgame.views.debrief.view import DebriefView
 def summary_text(report: DebriefView, advice: str = "", hints: int = 0) -> StyledText:
     """Return the sections that are not empty. The `hints` that were asked for come first, the latest on top."""
     summary = report.summary
-    cause = join_sentences(report.cause, tr("verdict.other-causes", count=report.other_causes)) if report.cause else ""
     achievements = (tr("report.achievement", name=name, what=what) for name, what in report.achievements)
     sections = [
         *(
             _section(tr("screens.hint-of", number=number, most=len(report.hints)), report.hints[number - 1], "you")
             for number in range(hints, 0, -1)
         ),
-        _section(tr("verdict.really-was"), cause),
+        _section(tr("verdict.really-was"), report.cause),
         _section(tr("report.happened"), join_sentences(_play_caveat(report), describe_events(report))),
         _section(tr("report.cost"), summary.cost if summary else tr("report.waiting")),
         _section(tr("report.to-try"), join_sentences(_describe_stars(report), advice)),
@@ -37,7 +36,8 @@ def describe_events(report: DebriefView) -> str:
 def lesson_text(lesson: LessonView) -> StyledText:
     """Return the level's insight, its question to think about, and its source."""
     further = "\n".join(filter(None, (lesson.ask, lesson.source)))
-    return join_styled("\n\n", (lesson.aha and Span(lesson.aha, bold=True), further and Span(further, "muted")))
+    insight = lesson.aha or lesson.rule
+    return join_styled("\n\n", (insight and Span(insight, bold=True), further and Span(further, "muted")))
 
 
 def _section(title: str, text: str, colour: str = "muted") -> StyledText:

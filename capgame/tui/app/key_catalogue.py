@@ -32,7 +32,7 @@ SCREEN_MODULES = (
     "briefing.demo_screen",
     "playground.form_screen",
     "debrief.screen",
-    "debrief.detail_screens",
+    "debrief.sequence_screen",
     "debrief.case_screen",
     "debrief.what_if_screen",
     "playground.my_levels_screen",

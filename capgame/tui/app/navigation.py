@@ -42,7 +42,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import record_tutorial
-from capgame.tui.progress.last_attempts import LastAttempt, LastAttempts
+from capgame.tui.progress.last_attempts import LastAttempts
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
@@ -199,7 +199,7 @@ class Navigator:
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
             race=None if watch else campaign.race(seed), lesson=lesson,
-            last_moves=self._attempts.get(campaign.level, seed, campaign.offer).moves,
+            last_moves=self._attempts.moves(campaign.level, seed, campaign.offer),
         )  # fmt: skip
 
     async def follow_link(self, text: str) -> None:
@@ -319,7 +319,7 @@ class Navigator:
     async def start_shift(self, message: StartShift) -> None:
         """Save the plan and start a shift, on a new night unless the message names one."""
         if (shift := self.running_shift) is not None and not (self._watching or self._borrowed):
-            config, abandoned = shift.config, LastAttempt(shift.attempt.intended_moves)
+            config, abandoned = shift.config, shift.attempt.intended_moves
             self._attempts.record(self.campaign.level, config.seed, config.offer.name, abandoned)
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
@@ -329,7 +329,19 @@ class Navigator:
         elif self.campaign.backend:
             await self._start_on_servers(running=message.watch)
         else:
-            await self._switch_to(self._make_shift(night=message.seed, watch=message.watch, lesson=message.lesson))
+            shift = self._make_shift(night=message.seed, watch=message.watch, lesson=message.lesson)
+            await self._switch_to(shift)
+            self._prepare_result(shift)
+
+    def _prepare_result(self, shift: ShiftScreen) -> None:
+        """The work belongs to the shift's screen, and ends with it."""
+        from capgame.tui.debrief.preparation import prepare_rows
+
+        async def prepare() -> None:
+            await prepare_rows(self._analysis, self.campaign.level, shift.attempt.past.choices, self.campaign.unlocked)
+
+        if shift.is_attached and shift.game.options.prepares_result:
+            shift.run_worker(prepare(), exit_on_error=False)
 
     async def _start_on_servers(self, *, running: bool) -> None:
         from capgame.tui.real.campaign import planned_config
@@ -374,7 +386,7 @@ class Navigator:
         elif message.is_other_run:
             self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
         level, offer = self.campaign.level, past.config.offer.name
-        last_moves = self._attempts.get(level, past.config.seed, offer).moves
+        last_moves = self._attempts.moves(level, past.config.seed, offer)
         shift = ShiftScreen(level, offer, race=race, start=start, last_moves=last_moves)
         previous_screen, points = self._app.screen, rewind.points
 
@@ -388,6 +400,7 @@ class Navigator:
             await self._app.push_screen(shift, restore_earlier_run)
         else:
             await self._switch_to(shift)
+        self._prepare_result(shift)
         if self._borrowed and self.home_screen is None:
             self._app.notify(tr("game.borrowed"), markup=False)
         if message.takeover.key:
@@ -495,15 +508,17 @@ class Navigator:
             samples = None if message.played is None else message.played.race.samples
             achievements = campaign.record_result(result, samples, went_back=message.went_back)
             self._show_save_warning()
-        last_score = self._attempts.get(campaign.level, result.seed, result.offer).score
+        last_try = self._attempts.result(campaign.level, result.seed)
         if not (message.watched or self._borrowed):
-            attempt = LastAttempt(message.moves, None if message.left else result.score)
-            self._attempts.record(campaign.level, result.seed, result.offer, attempt)
+            finished = None if message.left else result
+            self._attempts.record(campaign.level, result.seed, result.offer, message.moves, finished)
+        abandoned = message.played.race.rival_run if message.played else None
         next_level, opponent = campaign.next_level(), campaign.opponent
         analysis = DebriefAnalysis(
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
-            went_back=message.went_back, earlier=earlier, last_score=last_score,
+            went_back=message.went_back, earlier=earlier, last_try=last_try,
+            abandoned=abandoned.choices if abandoned else None,
             opponent=opponent if opponent and opponent.played_same_night(campaign.level, result.seed) else None,
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once

@@ -4,18 +4,19 @@ from __future__ import annotations
 
 import asyncio
 from collections import ChainMap
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
 from capgame.game.headless import RunChoices
+from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
 from capgame.records.best_known import Distinction
 from capgame.trials.anchors import with_prompt_recovery
 from capgame.tui.engine.workers import AnalysisWorker
-from capgame.views.debrief.comparison import CauseOutcome, ComparisonView, compare_with_rerun, rerun_with_each_cause
 from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import weakest_product
 from capgame.views.debrief.hindsight import needs_hindsight
@@ -30,10 +31,11 @@ from capgame.views.debrief.mistake import (
     list_changes,
     plays_to_try,
 )
+from capgame.views.debrief.other_causes import CauseOutcome, rerun_with_each_cause
 from capgame.views.debrief.outcome import Outcome, measure_outcome
-from capgame.views.debrief.plays import PlayPoint, known_plays, measure_play, play_point, plays_on_night
+from capgame.views.debrief.plays import PlayPoint, compared_plays, measure_play, play_point, plays_on_night
+from capgame.views.debrief.rows import ResultTable, result_table
 from capgame.views.debrief.summary import summarize_result
-from capgame.views.debrief.theorem import explain_by_theorem
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import (
     DebriefSummary,
@@ -43,6 +45,7 @@ from capgame.views.debrief.view import (
     summary_without_reruns,
 )
 from capgame.views.debrief.what_if import Measurements, WhatIf
+from capgame.views.rival import describe_race, rival_label
 from capgame.views.sequence.view import CauseDiagrams
 
 if TYPE_CHECKING:
@@ -50,7 +53,6 @@ if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
     from capgame.records.progress import Progress
     from capgame.records.save_entries import RecentRun
-    from capgame.rewind.past import RewindableRun
     from capgame.rewind.race import Opponent
     from capgame.views.case.view import CaseOption, CaseSource, CaseStep
 
@@ -60,7 +62,8 @@ class DebriefAnalysis:
 
     `best` is the best earlier win, and `unlocked` names the offers to show. If the player `left` early, `result` is
     what the run would have come to. `earlier` are the player's previous attempts, and `opponent` is a shared run of
-    this night that they tried to beat. `last_score` is that of the last attempt at this night with this strategy.
+    this night that they tried to beat. Without one, the rival is the `last_try` at this night, or else the run that
+    they `abandoned` by rewinding.
     """
 
     def __init__(
@@ -77,12 +80,16 @@ class DebriefAnalysis:
         went_back: bool = False,
         earlier: Sequence[RecentRun] = (),
         opponent: Opponent | None = None,
-        last_score: int | None = None,
+        last_try: RunResult | None = None,
+        abandoned: RunChoices | None = None,
     ) -> None:
         self.level, self.result, self.watched = level, result, watched
         self._worker, self._best, self._unlocked, self._left = worker, best, unlocked, left
         self._achievements = tuple((achievement.name, achievement.description) for achievement in deeds)
-        self._went_back, self.last_score = went_back, last_score
+        self._went_back, self.last_score = went_back, last_try.score if last_try else None
+        self._abandoned = abandoned
+        # Whether the lesson and better plays may be shown: they spoil nothing after three stars, or on request.
+        self.is_revealed = result.stars == 3 or (best is not None and best.stars == 3)
         self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None
@@ -96,13 +103,14 @@ class DebriefAnalysis:
             next(part for part in yours.choices.config(level).parts if part.product == self._product),
             yours,
             pending=True,
-            reveals_plays=result.won or best is not None,
-            has_frontier=level.debrief.frontier,
-            opponent=None if opponent is None else play_point(level, opponent.result, self._product),
-            opponent_name=opponent.name if opponent else "",
             earlier=tuple(run for run in earlier if run.position and level.debrief.frontier),
         )
-        self.outcomes: dict[RunChoices, Outcome | None] = {}  # None while it is played, or if it crashed
+        self._opponent, rival = opponent, opponent.result if opponent else last_try
+        if rival is not None:
+            self._view = replace(self._view, rival=play_point(level, rival, self._product))
+        self.outcome: Outcome | None = None  # None while the run is played again, or if that crashed
+        self.other_causes: tuple[CauseOutcome, ...] | None = None
+        self._is_advised = False
         # Every whole run of this night so far. The what-if adds its points.
         self.measured: dict[RunChoices, PlayPoint | None] = {yours.choices: yours} if result.stopped_us is None else {}
 
@@ -115,8 +123,27 @@ class DebriefAnalysis:
         failed = dict.fromkeys(choices.offer for choices, point in self.measured.items() if point is None)
         mistake = self._mistake and describe_mistake(self.level, self.result, self._view.yours, self._mistake)
         return replace(
-            self._view, others=others, advised=advised, explored=explored, failed=tuple(failed), mistake=mistake or ""
-        )
+            self._view, others=others, advised=advised, explored=explored, failed=tuple(failed), mistake=mistake or "",
+            rival_name=self._rival_name, race_result=self._race_result,
+        )  # fmt: skip
+
+    @property
+    def table(self) -> ResultTable:
+        """The strategies' rows appear together, so that none changes once it is shown."""
+        offers = () if self._view.pending else self.report.offers
+        return result_table(self.trade_off, offers, rewound=self._went_back)
+
+    @property
+    def _rival_name(self) -> str:
+        if self._opponent:
+            return rival_label(self._opponent.name)
+        return tr("result.before-rewind" if self.last_score is None else "result.last-try")
+
+    @property
+    def _race_result(self) -> str:
+        if not self._opponent or RunOutcome.PENDING in (self.result.outcome, self._opponent.result.outcome):
+            return ""
+        return describe_race(self.result.score, self._opponent.result.score, self._opponent.name)
 
     @cached_property
     def is_plan_sound(self) -> bool:
@@ -134,65 +161,71 @@ class DebriefAnalysis:
 
     @property
     def mistake_us(self) -> int | None:
-        """When the decision with most to gain was due; None unless it is about a move."""
-        return None if self._mistake is None else decision_time(self._view.yours.choices, self._mistake.change)
+        """When the decision with most to gain was due; None unless it is about a move, and may be revealed."""
+        if self._mistake is None or not self.is_revealed:
+            return None
+        return decision_time(self._view.yours.choices, self._mistake.change)
 
     def open_what_if(self) -> WhatIf:
         """Return a what-if of the run. A player who asks for it has no more solution to be spoiled."""
-        self._view = replace(self._view, reveals_plays=True, has_frontier=True)
+        self.is_revealed = True
         self.measured.update(self._changed_plays)
         return WhatIf(self.level, self._view.yours.choices, self._unlocked, self._product, self.measured)
 
-    async def load_outcome(self, choices: RunChoices) -> None:
-        if choices not in self.outcomes:
-            self.outcomes[choices] = None
-            self.outcomes[choices] = await self._worker.run_on_level(
-                measure_outcome, self.level, choices, self._product
-            )
+    async def load_outcome(self) -> None:
+        self.outcome = await self._worker.run_on_level(measure_outcome, self.level, self.result)
 
-    async def load_trade_off(self, on_update: Callable[[], None]) -> None:
-        """Fill in the first page, one run at a time. A night's frontier takes the place of the theorem."""
-        if not self.level.debrief.frontier:
-            theorem = await self._worker.run_on_level(explain_by_theorem, self.level, self.result)
-            self._view = replace(self._view, theorem=theorem or "")
-        await self.find_distinction(on_update)
-        on_update()
-        if self._view.pending and self.result.stars < 3 and self.result.stopped_us is None and not self.watched:
+    async def load_rows(self) -> None:
+        """Measure the plays that the result is compared with. `prepare_rows` has usually played them already."""
+        own, rival = self._view.yours.choices, self._view.rival
+        has_moves = bool(self.result.moves_done) and self.result.stopped_us is None
+        without_moves = await self._point(replace(own, moves=())) if has_moves else None
+        if rival is None and self._abandoned is not None:
+            rival = await self._measure(self._abandoned)
+        await self.find_distinction()
+        self._view = replace(self._view, pending=False, without_moves=without_moves, rival=rival)
+
+    async def load_advice(self) -> None:
+        """Find the decision with most to gain, after `load_rows`."""
+        if not self._is_advised and self.result.stars < 3 and self.result.stopped_us is None and not self.watched:
             await self._find_mistake()
-        self._view = replace(self._view, pending=False)
-        on_update()
+        self._is_advised = True
 
-    async def find_distinction(self, on_update: Callable[[], None] = lambda: None) -> Distinction | None:
-        """Measure the known plays, and return the run's distinction if it won without help and none scores more."""
+    async def find_distinction(self) -> Distinction | None:
+        """Measure the known plays, and return the run's distinction if it has earned one.
+
+        It must have won without help, and no play may score more. Its settings or moves must have gained something.
+        """
         level, result = self.level, self.result
-        offers = [offer.offer for offer in self.report.offers]
-        winners = list(plays_on_night(level, winning_plays(level), result.seed))
-        plays = known_plays(level, result.seed, self._product, offers)
-        plays += (play for play in winners if play.offer in offers)
-        if (best := await self._best_of(plays, on_update)) is None:
+        plays = compared_plays(level, result.seed, self._product, [offer.offer for offer in self.report.offers])
+        if (best := await self._best_of(plays)) is None:
             return None
         if result.won and best.score <= result.score:  # the offers that are not listed are worth the wait only now
-            plays += winners
-            best = await self._best_of(plays, on_update) or best
+            plays += plays_on_night(level, winning_plays(level), result.seed)
+            best = await self._best_of(plays) or best
         plays.append(with_prompt_recovery(level, best.choices))
-        best = await self._best_of(plays, on_update) or best
+        best = await self._best_of(plays) or best
         is_comparable = result.won and bool(winning_plays(level)) and all(self.measured[play] for play in plays)
         if is_comparable and best.score <= result.score and not (self.watched or self._left or self._went_back):
-            self._view = replace(self._view, distinction=Distinction(result.seed, result.score, best.score))
+            untouched = await self._point(RunChoices(result.offer, result.seed))
+            if untouched and untouched.score < result.score:
+                self._view = replace(self._view, distinction=Distinction(result.seed, result.score, best.score))
         return self._view.distinction
 
     async def save_distinction(self, progress: Progress, key: str) -> None:
         if distinction := await self.find_distinction():
             progress.record_distinction(key, distinction)
 
-    async def _best_of(self, plays: Sequence[RunChoices], on_update: Callable[[], None]) -> PlayPoint | None:
+    async def _best_of(self, plays: Sequence[RunChoices]) -> PlayPoint | None:
         self._known.update(plays)
-        for choices in plays:
-            async with self._measuring:
-                if choices not in self.measured:
-                    self.measured[choices] = await self._measure(choices)
-            on_update()
-        return max(filter(None, map(self.measured.get, plays)), key=lambda point: point.score, default=None)
+        points = [await self._point(choices) for choices in plays]
+        return max(filter(None, points), key=lambda point: point.score, default=None)
+
+    async def _point(self, choices: RunChoices) -> PlayPoint | None:
+        async with self._measuring:
+            if choices not in self.measured:
+                self.measured[choices] = await self._measure(choices)
+        return self.measured[choices]
 
     async def _find_mistake(self) -> None:
         own, known = self._view.yours, (self._view.yours, *self.trade_off.others)
@@ -240,7 +273,7 @@ class DebriefAnalysis:
 
     def retranslate(self) -> None:
         self._summary = None
-        self.outcomes.clear()
+        self.outcome = self.other_causes = None
         self.report = self._build_report()
 
     def _build_report(self) -> DebriefView:
@@ -254,12 +287,9 @@ class DebriefAnalysis:
         """When the cause blamed by the summary began; 0 until that is known."""
         return 0 if self._summary is None else self._summary.cause_start_us
 
-    async def with_each_cause(self) -> tuple[CauseOutcome, ...] | None:
-        return await self._worker.run_on_level(rerun_with_each_cause, self.level, self.result)
-
-    async def compare_runs(self, old: RewindableRun, name: str) -> ComparisonView | None:
-        """Play `old` to its end and compare it with the result."""
-        return await self._worker.run_on_level(compare_with_rerun, self.level, self.result, old.choices, name)
+    async def load_other_causes(self) -> None:
+        if self.report.other_causes and self.other_causes is None:
+            self.other_causes = await self._worker.run_on_level(rerun_with_each_cause, self.level, self.result) or ()
 
     async def case_options(self) -> tuple[CaseOption, ...] | None:
         from capgame.views.case.story import list_cases  # imported late, so that the debrief opens at once

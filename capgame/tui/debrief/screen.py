@@ -1,4 +1,4 @@
-"""The debrief screen, with pages for the trade-off, a summary and the details.
+"""The screen after a shift: the result, and behind it the details. It leads to the what-if, a case or a play.
 
 The pages draw on other runs of the same night. Until the worker has played those, each page shows what is known.
 """
@@ -11,29 +11,29 @@ from textual.widgets import OptionList
 
 from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy
-from capgame.render.actions import DETAILS, EXPLAIN, GO_ON, HINT, SHARE, WATCH, WHAT_IF
+from capgame.render.actions import DETAILS, GO_ON, HINT, SHARE, WATCH, WHAT_IF
 from capgame.render.canvas import ClickTarget
-from capgame.render.debrief.figures import offers_text, score_text, title_text
+from capgame.render.debrief.figures import gain_text, title_text
+from capgame.render.debrief.result import verdict_text
 from capgame.render.flow import StyledText
 from capgame.rewind.past import Moment, RewindableRun
-from capgame.rewind.race import Race
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
-from capgame.tui.debrief.detail_screens import CauseOutcomesScreen, ComparisonScreen, SequenceScreen
-from capgame.tui.debrief.pages import DebriefPage, DetailsPage, PageState, SummaryPage, TradeOffPage
+from capgame.tui.debrief.details_page import DetailsPage, DetailsState
+from capgame.tui.debrief.result_page import ResultPage
+from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.tui.debrief.what_if_screen import WhatIfScreen, watch_run
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
 from capgame.tui.preferences.keys import bind
-from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.plays import PlayPoint
-from capgame.views.debrief.view import DebriefView
+from capgame.views.debrief.view import DebriefView, OfferView
 
-LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "hint", "look_back", "compare_runs", "share", "what_if"})
+LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "details", "hint", "look_back", "share", "what_if"})
 
 
 class DebriefScreen(WidgetScreen):
@@ -46,17 +46,21 @@ class DebriefScreen(WidgetScreen):
 
     BINDINGS = [
         bind(GO_ON, "continue", "debrief.go_on"),
+        Binding(
+            "s",
+            "again(0, True)",
+            tr_lazy("tradeoff.retry-this-night"),
+            tooltip=tr_lazy("keys.the-same-night-again"),
+            id="debrief.same_night",
+        ),
         bind(WHAT_IF, "what_if", "debrief.what_if", aliases="i", tooltip=tr_lazy("whatif.help")),
         bind(WATCH, "watch", "debrief.watch", tooltip=tr_lazy("keyhelp.watch-play")),
         bind(WATCH, "case", "debrief.case", aliases="o", tooltip=tr_lazy("case.key")),
-        Binding("s", "again(0, True)", tr_lazy("tradeoff.retry-this-night"), id="debrief.same_night"),
         Binding("a", "again", tr_lazy("tradeoff.another-night"), id="debrief.again"),
         Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
         Binding("p", "brief(False)", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
         Binding("n", "brief(True)", tr_lazy("keys.next-level-anyway"), id="debrief.next"),
-        Binding("b", "compare_runs", tr_lazy("keys.both-runs"), id="debrief.both"),
         Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="debrief.servers"),
-        Binding("c", "causes", tr_lazy("keys.other-causes"), id="debrief.causes"),
         Binding(
             "up,k",
             "select(-1)",
@@ -73,11 +77,9 @@ class DebriefScreen(WidgetScreen):
             tooltip=tr_lazy("keys.choose"),
             id="debrief.down",
         ),
-        bind(EXPLAIN, "summary", "debrief.summary"),
-        bind(DETAILS, "details", "debrief.details"),
+        bind(DETAILS, "details", "debrief.details", aliases="e,tab"),
         bind(HINT, "hint", "debrief.hint"),
         bind(SHARE, "share", "debrief.share", tooltip=tr_lazy("keyhelp.share")),
-        Binding("tab", "next_page", tr_lazy("chooser.next-page"), show=False, id="debrief.page"),
         *(
             Binding(
                 str(n),
@@ -105,18 +107,14 @@ class DebriefScreen(WidgetScreen):
     ) -> None:
         super().__init__()
         self._played, self._backend, self._ends_act = played, backend, ends_act
-        self._race = Race() if played is None else played.race
         self._findings, self._result = analysis, analysis.result
         self._next_level, self._in_playground = next_level, in_playground
         self._selected: int | None = None
-        self._selected_play: PlayPoint | None = None
-        self._hints_shown = 0
-        self._shown: TradeOffPage | SummaryPage | DetailsPage | None = None
-        self._offers = Text(id="offers", classes="pinned")
+        self._row = 0  # the player's own run stands for no selection
+        self._hints_shown, self._asked_for_lesson = 0, False
+        self._page: ResultPage | DetailsPage | None = None
         self._what_if: WhatIfScreen | None = None
-        # The playground has no promises and no offers to compare.
-        self._pages = [page for page in DebriefPage if not (in_playground and page is DebriefPage.TRADE_OFF)]
-        self.page = self._before_details = self._pages[0]
+        self.shows_details = in_playground  # the playground has no promises and no offers to compare
 
     @property
     def report(self) -> DebriefView:
@@ -126,24 +124,16 @@ class DebriefScreen(WidgetScreen):
         return title_text(self.report)
 
     def title_note(self) -> StyledText:
-        return score_text(self.report, self._findings.last_score)
+        if self.shows_details:
+            return verdict_text(self.report)
+        return gain_text(self.report, self._findings.last_score)
 
     def compose_body(self) -> ComposeResult:
-        if self.page is DebriefPage.DETAILS:
-            self._shown = DetailsPage(self.report)
-        else:
-            self._shown = TradeOffPage() if self.page is DebriefPage.TRADE_OFF else SummaryPage()
-        self._shown.show(self._page_state)
-        yield from self._shown.compose()
-
-    def compose_pinned(self) -> ComposeResult:
-        yield self._offers
-
-    def repaint_frame(self) -> None:
-        super().repaint_frame()
-        is_first_act = self._findings.level.act == 1 and len(self.report.offers) <= 3  # where "night" is a new word
-        label = tr("tradeoff.same-night-explained" if is_first_act else "tradeoff.same-night-with")
-        self._offers.update(offers_text(self.report.offers, label))
+        self._page = (
+            DetailsPage(self.report, lesson_first=self._asked_for_lesson) if self.shows_details else ResultPage()
+        )
+        self._show()
+        yield from self._page.compose()
 
     def on_mount(self) -> None:
         self._load()
@@ -155,85 +145,86 @@ class DebriefScreen(WidgetScreen):
         self._load()
 
     def _load(self) -> None:
+        """Load the result first. What follows is for the details and the what-if, and doesn't change it."""
+
         async def load() -> None:
-            if DebriefPage.TRADE_OFF in self._pages:
-                await self._load_outcomes()
-                await self._findings.load_trade_off(self._update)
-                await self._load_outcomes()
-            if self._what_if is not None and (row := self._findings.mistake_row) is not None:
-                self._what_if.suggest(row)
-            await self._findings.load_summary()
-            self._update()
+            analysis = self._findings
+            steps = analysis.load_rows, analysis.load_outcome, analysis.load_summary, analysis.load_advice
+            for step in (analysis.load_summary,) if self._in_playground else steps:
+                await step()
+                self._update()
+                if self._what_if is not None:
+                    self._what_if.follow_analysis()
 
         self.run_worker(load(), exit_on_error=False)
+        self._load_other_causes()
 
-    async def _load_outcomes(self) -> None:
-        for play in self._page_state.pictured_plays:
-            await self._findings.load_outcome(play.choices)
+    def _load_other_causes(self) -> None:
+        async def load() -> None:
+            await self._findings.load_other_causes()
             self._update()
 
-    @property
-    def _page_state(self) -> PageState:
-        view = self._findings.trade_off
-        return PageState(
-            self.report,
-            view,
-            self._selected_play,
-            self._selected_cause,
-            self._hints_shown,
-            self.is_tall,
-            self._findings.outcomes,
-        )
+        if self.shows_details:
+            self.run_worker(load(), exit_on_error=False)
 
     def layout_changed(self) -> None:
         self._update()
 
     def _update(self) -> None:
         with contain_errors(Extra.PAGE):
-            if self._shown is not None:
-                self._shown.show(self._page_state)
+            self._show()
         self.repaint_frame()
 
+    def _show(self) -> None:
+        analysis, view = self._findings, self._findings.trade_off
+        if isinstance(self._page, ResultPage):
+            self._page.show(self.report, view, analysis.table, analysis.outcome, self._row)
+        elif self._page is not None:
+            state = DetailsState(
+                self.report, view, analysis.other_causes, analysis.is_revealed or self._in_playground,
+                self._selected_cause, self._hints_shown, self.is_tall,
+            )  # fmt: skip
+            self._page.show(state)
+
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
-        """Hint at the likely next steps, and at the keys of this page. The help lists the other ways to play again."""
-        name, on_first_page = str(binding.id).removeprefix("debrief."), self.page is self._pages[0]
-        if not self._has_rows and name in ("down", "page.page_down"):
-            return ("↑↓", tr("keys.scroll")) if name == "down" and self.body.show_vertical_scrollbar else None
-        hint = super().key_hint(binding)
-        if hint is None or not self._is_worth_a_hint(name):
+        """Hint at the likely next steps and the ways to look further. The help has the rest."""
+        name, hint = str(binding.id).removeprefix("debrief."), super().key_hint(binding)
+        if hint is None or not (name in self._hinted or name.startswith("page.")):
             return None
         labels = {
-            "case": tr("case.key"),
             "go_on": self._continue_label,
+            "what_if": hint[1] if self._findings.is_revealed else tr("result.key-reveal"),
+            "watch": tr("result.key-watch-play"),
             "servers": tr("servers.offer", backend=self._backend),
-            "down": tr("balance.select-key" if self.page is DebriefPage.TRADE_OFF else "keys.cause"),
+            "down": tr("keys.cause" if self.report.causes else "keys.scroll"),
+            "hint": hint[1] if self._hints_left else tr("tradeoff.show-lesson"),
         }
-        if on_first_page:
-            labels["back"] = tr("keys.build-on" if self._in_playground else "keys.home")
         return hint[0], labels.get(name, hint[1])
 
-    def _is_worth_a_hint(self, name: str) -> bool:
-        level, page = self._findings.level, self.page
-        if page is DebriefPage.DETAILS:
-            return name in ("go_on", "down", "case", "share", "help", "back") or name.startswith("page.")
-        can_go_back = self._played is not None and bool(level.moves.allow) and self._result.stars < 3
-        return {
-            "same_night": self._returns_to_move or (can_go_back and bool(self._result.moves_done)),
-            "again": bool(level.causes),
-            "look_back": can_go_back and not self._returns_to_move,
-            "plan": bool(level.plan_knobs) and not self._returns_to_choice,
-            "next": bool(self._next_level) and not self._result.won,
-            "both": self._race.rival_run is not None,
-            "causes": page is DebriefPage.SUMMARY and bool(self.report.other_causes),
-            "down": self._selected_play is None,
-            "summary": page is DebriefPage.TRADE_OFF,
-            "hint": self._hints_left,
-        }.get(name, True)
+    @property
+    def _hinted(self) -> tuple[str, ...]:
+        if self.shows_details:
+            return "down", "case", "hint", "servers", "back", "help"
+        if self._selected_play is not None:
+            return "go_on", "what_if", "watch", "help"
+        return "go_on", "share" if self._result.stars == 3 else "same_night", "what_if", "case", "details", "help"
+
+    @property
+    def _selected_play(self) -> PlayPoint | None:
+        return self._findings.table.rows[self._row].play if self._row and not self.shows_details else None
+
+    @property
+    def _selected_offer(self) -> OfferView | None:
+        """None also for a rival's offer that the player has yet to unlock."""
+        play = self._selected_play
+        return next((offer for offer in self.report.offers if play and offer.name == play.name), None)
 
     @property
     def _continue_label(self) -> str:
         if self._in_playground:
             return tr("keys.build-on")
+        if offer := self._selected_offer:
+            return tr("result.key-play", offer=offer.name)
         if self._returns_to_choice:
             return tr("tradeoff.choose-again")
         if self._returns_to_move:
@@ -260,15 +251,19 @@ class DebriefScreen(WidgetScreen):
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         if action == "watch":  # otherwise its key shows a case
-            return self.page is DebriefPage.TRADE_OFF and self._selected_play is not None
+            return self._selected_play is not None
+        if action == "hint" and not self._hints_left and (self._findings.is_revealed or not self.report.is_finished):
+            return False
         if action == "play_on_servers":
             return bool(self._backend)
         return not (self._in_playground and action in LEVEL_ONLY_ACTIONS) and super().check_action(action, parameters)
 
     def action_continue(self) -> None:
-        """Take the default next step: return to the choice or the move after a loss, and go on after a win."""
+        """Play the selected strategy, or else return to the choice or the move after a loss, and go on after a win."""
         if self._in_playground:
             self.dismiss()
+        elif offer := self._selected_offer:
+            self._play_with(offer.offer)
         elif self._returns_to_choice:
             self.action_brief(following=False)
         elif self._played is not None and self._returns_to_move:
@@ -293,7 +288,7 @@ class DebriefScreen(WidgetScreen):
         offers = [entry.offer for entry in self.report.offers]
         if not offer:
             self._retry(self._result.offer, self._result.seed if same_night else "")
-        elif offer <= len(offers) > 1:
+        elif offer <= len(offers):
             self._play_with(offers[offer - 1])
 
     def _play_with(self, offer: str) -> None:
@@ -315,13 +310,9 @@ class DebriefScreen(WidgetScreen):
         lines = self.report.summary
         return "" if lines is None or self._result.won else self.report.cause or lines.happened
 
-    def action_causes(self) -> None:
-        if self.report.other_causes:
-            self.app.push_screen(CauseOutcomesScreen(self._findings.with_each_cause, rewound=self.report.rewound))
-
     def action_case(self) -> None:
         """Open the example. On the details page it starts with the messages of the selected cause."""
-        if self.page is DebriefPage.DETAILS and self.report.causes:
+        if self.shows_details and self.report.causes:
             self._show_messages()
         else:
             self.app.push_screen(CaseScreen(self._findings, self._show_messages))
@@ -333,9 +324,8 @@ class DebriefScreen(WidgetScreen):
             what_if.start_from(what_if.own, self._findings.mistake_row)
         else:
             what_if.start_from(selected.choices)
-        self._selected_play = None  # new points may push it off the list
-        self._what_if = WhatIfScreen(what_if, self._findings.measured, self._play_on)
-        self.app.push_screen(self._what_if, lambda _: self._select_play(0))
+        self._what_if = WhatIfScreen(what_if, self._findings.measured, self._play_on, analysis=self._findings)
+        self.app.push_screen(self._what_if, lambda _: self._select_row(0))
 
     def action_watch(self) -> None:
         if self._selected_play is not None:
@@ -346,31 +336,21 @@ class DebriefScreen(WidgetScreen):
         self.post_message(ResumeRun(played, takeover, is_other_run=played is not self._played))
 
     def action_hint(self) -> None:
+        """Show the next hint, and after the last one the lesson."""
         if self._hints_left:
             self._hints_shown += 1
-            self._show_page(DebriefPage.SUMMARY)
+        else:
+            self._findings.is_revealed = self._asked_for_lesson = True
+        self._show_page(details=True)
 
-    def _show_page(self, page: DebriefPage) -> None:
+    def _show_page(self, *, details: bool) -> None:
         self.body.scroll_home(animate=False)
-        self.page = page
+        self.shows_details = details
         self.repaint()
-        if page is not DebriefPage.DETAILS:
-            self._before_details = page
-
-    def action_summary(self) -> None:
-        self._show_page(self._pages[0] if self.page is DebriefPage.SUMMARY else DebriefPage.SUMMARY)
+        self._load_other_causes()
 
     def action_details(self) -> None:
-        self._show_page(self._before_details if self.page is DebriefPage.DETAILS else DebriefPage.DETAILS)
-
-    def action_next_page(self) -> None:
-        self._show_page(self._pages[(self._pages.index(self.page) + 1) % len(self._pages)])
-
-    @property
-    def _has_rows(self) -> bool:
-        if self.page is DebriefPage.TRADE_OFF:
-            return bool(self._findings.trade_off.listed)
-        return self.page is DebriefPage.DETAILS and bool(self.report.causes)
+        self._show_page(details=not self.shows_details)
 
     @property
     def _selected_cause(self) -> int:
@@ -378,29 +358,23 @@ class DebriefScreen(WidgetScreen):
         return self.report.worst_cause_index if self._selected is None else self._selected
 
     def action_select(self, delta: int) -> None:
-        """Select another play or cause, or scroll a page that has none."""
-        if not self._has_rows:
-            self.action_scroll_lines(delta)
-        elif self.page is DebriefPage.DETAILS:
-            self._selected = max(0, min(len(self.report.causes) - 1, self._selected_cause + delta))
+        """Select another row or cause, or scroll beyond the last cause."""
+        if not self.shows_details:
+            self._select_row(self._row + delta)
+        elif 0 <= self._selected_cause + delta < len(self.report.causes):
+            self._selected = self._selected_cause + delta
             self._update()
         else:
-            rows = self._findings.trade_off.rows
-            self._select_play((rows.index(self._selected_play) if self._selected_play in rows else 0) + delta)
+            self.action_scroll_lines(delta)
 
-    def _select_play(self, row: int) -> None:
-        """The player's own run, in the first row, stands for no selection."""
-        rows = self._findings.trade_off.rows
-        self._selected_play = rows[row % len(rows)] if row % len(rows) else None
+    def _select_row(self, row: int) -> None:
+        self._row = row % len(self._findings.table.rows)
         self._update()
-        self.run_worker(self._load_outcomes(), exit_on_error=False)
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
-        if isinstance(self._shown, DetailsPage) and event.option_list.id == "causes":
-            self._selected = self._shown.cause_at(event.option_index)
+        if isinstance(self._page, DetailsPage):
+            self._selected = self._page.cause_at(event.option_index)
             self._update()
-        elif event.option_list.id == "plays":
-            self._select_play(event.option_index)
 
     def _show_messages(self) -> None:
         screen = SequenceScreen(self.report, self._selected_cause, self._findings.sequences)
@@ -426,10 +400,6 @@ class DebriefScreen(WidgetScreen):
 
         self.app.push_screen(screen, go_on)
 
-    def action_compare_runs(self) -> None:
-        if (old := self._race.rival_run) is not None:
-            self.app.push_screen(ComparisonScreen(lambda: self._findings.compare_runs(old, self._race.name)))
-
     def action_play_on_servers(self) -> None:
         self.post_message(PlanOnServers(self._backend, self._result.offer, self._result.seed))
 
@@ -441,15 +411,20 @@ class DebriefScreen(WidgetScreen):
         self.app.push_screen(share_screen(self._findings.level, self._result, went_back))
 
     def action_back(self) -> None:
-        """Go back one page, and from the first page leave."""
-        if self.page is not self._pages[0]:
-            self._show_page(self._before_details if self.page is DebriefPage.DETAILS else self._pages[0])
-        elif self._in_playground:
+        """Close the details, then drop the selection, then leave."""
+        if self._in_playground:
             self.dismiss()
+        elif self.shows_details:
+            self._show_page(details=False)
+        elif self._row:
+            self._select_row(0)
         else:
             self.post_message(GoHome())
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
+        """Select a row. A second click plays its strategy."""
         kind, row = target
-        if kind == "play":
-            self._select_play(int(row))
+        if kind == "row" and int(row) == self._row and self._selected_offer:
+            self.action_continue()
+        elif kind == "row":
+            self._select_row(int(row))

@@ -16,12 +16,15 @@ from capgame.game.decisions import describe_timed_move
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_names, join_sentences, tr, tr_lazy
 from capgame.render.actions import WATCH
-from capgame.render.canvas import ClickTarget
+from capgame.render.canvas import Canvas, ClickTarget
 from capgame.render.debrief import what_if as parts
+from capgame.render.debrief.trade_off import draw_plays
 from capgame.render.flow import StyledText
 from capgame.rewind.jobs import play_point_job
 from capgame.rewind.keeper import KeeperRequest
 from capgame.rewind.past import Moment, RewindableRun
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.debrief.known_plays import KnownPlays
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.workers import KeeperUnavailable
 from capgame.tui.lookback.played_run import PlayedRun
@@ -38,6 +41,7 @@ from capgame.views.debrief.plays import PlayPoint, measure_play
 from capgame.views.debrief.what_if import DecisionKind, WhatIf
 
 LEAD_IN_US = 2 * SECOND_US  # how long before a decision its run starts to play
+DIAL_ACTIONS = ("turn", "nudge", "best")
 
 PlayOn = Callable[[PlayedRun, Takeover], object]
 
@@ -45,9 +49,11 @@ PlayOn = Callable[[PlayedRun, Takeover], object]
 class WhatIfScreen(WidgetScreen):
     """Adds its points to `measured`. `play_on` is called if the player takes over one of the runs.
 
-    `faults` are listed above the decisions, for a player who has chosen them.
+    `faults` are listed above the decisions, for a player who has chosen them. The `analysis` of a level adds
+    the decision with most to gain, and a table of known plays to start from.
     """
 
+    WIDE_HINTS = frozenset(("whatif.best", "whatif.reset", "whatif.play_on"))
     BINDINGS = [
         Binding(
             "up,k",
@@ -58,7 +64,7 @@ class WhatIfScreen(WidgetScreen):
             id="whatif.up",
         ),
         Binding(
-            "down,j,tab",
+            "down,j",
             "select(1)",
             tr_lazy("whatif.key-decision"),
             key_display="↑↓",
@@ -99,6 +105,7 @@ class WhatIfScreen(WidgetScreen):
             id="whatif.later",
         ),
         Binding("b", "best", tr_lazy("whatif.key-best"), tooltip=tr_lazy("whatif.help-best"), id="whatif.best"),
+        Binding("tab", "plays", tr_lazy("whatif.key-plays"), id="whatif.plays"),
         bind(WATCH, "watch", "whatif.watch", aliases="enter", tooltip=tr_lazy("whatif.help-watch")),
         Binding("p", "play_on", tr_lazy("whatif.key-play"), tooltip=tr_lazy("whatif.help-play"), id="whatif.play_on"),
         Binding("r", "reset", tr_lazy("whatif.key-reset"), tooltip=tr_lazy("whatif.help-reset"), id="whatif.reset"),
@@ -107,9 +114,15 @@ class WhatIfScreen(WidgetScreen):
     ]
 
     def __init__(
-        self, what_if: WhatIf, measured: dict[RunChoices, PlayPoint | None], play_on: PlayOn, faults: Sequence[str] = ()
+        self,
+        what_if: WhatIf,
+        measured: dict[RunChoices, PlayPoint | None],
+        play_on: PlayOn,
+        faults: Sequence[str] = (),
+        analysis: DebriefAnalysis | None = None,
     ) -> None:
         super().__init__()
+        self._analysis, self.shows_plays = analysis, False
         self._faults, self._is_touched = faults, False
         self.what_if, self.measured, self._play_on = what_if, measured, play_on
         self._first_row = what_if.row if what_if.choices(what_if.play) == what_if.own else None
@@ -134,32 +147,71 @@ class WhatIfScreen(WidgetScreen):
 
     def compose_body(self) -> ComposeResult:
         self._decisions, self._question, self._result = TextList("decisions"), Text(classes="part"), Text(id="result")
-        self._chart = Drawing(lambda canvas: parts.draw_chart(canvas, self.what_if, self.measured), id="runs")
+        self._chart = Drawing(self._draw_chart, id="runs")
+        self._mistake, self._plays = Text(id="mistake"), KnownPlays()
         self._dial = Drawing(lambda canvas: parts.draw_dial(canvas, self.what_if, self.measured), id="dial")
         self._show()
         choices = Vertical(Text(heading(tr("whatif.decisions"))), self._decisions, id="choices")
+        yield self._mistake
         yield Horizontal(choices, self._chart, id="upper")
         yield self._question
         yield self._dial
         yield self._result
+        yield self._plays
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        if action == "plays":
+            return self._analysis is not None
+        return not (self.shows_plays and action in DIAL_ACTIONS) and super().check_action(action, parameters)
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         what_if = self.what_if
         is_time, is_changed = what_if.decision.kind is DecisionKind.TIME, what_if.choices(what_if.play) != what_if.own
+        if self.shows_plays and binding.id in ("whatif.down", "whatif.plays"):
+            return ("tab", tr("whatif.key-dial")) if binding.id == "whatif.plays" else ("↑↓", tr("keys.choose"))
         if binding.id == "whatif.later":
-            return (",.", "1 s") if is_time else None
+            return (",.", "1 s") if is_time and self.is_wide else None
         is_shown = {"whatif.best": not is_time, "whatif.reset": is_changed}.get(str(binding.id), True)
         return super().key_hint(binding) if is_shown else None
 
-    def suggest(self, row: int) -> None:
-        """Select a decision that was found after the screen opened, unless the player has begun to look around."""
-        if self.is_active and not self._is_touched and self.what_if.choices(self.what_if.play) == self.what_if.own:
-            self.action_select(row - self.what_if.row)
+    def follow_analysis(self) -> None:
+        """Show what was found after the screen opened. Select its decision, unless the player has looked around."""
+        if not (self._analysis and self.is_mounted and self.is_attached):
+            return
+        row = self._analysis.mistake_row
+        if row is not None and not self._is_touched and self.what_if.choices(self.what_if.play) == self.what_if.own:
+            self._select_decision(row)
+        self._show()
+
+    def action_plays(self) -> None:
+        self.shows_plays = not self.shows_plays
+        self._update()
 
     def action_select(self, delta: int) -> None:
-        self.what_if.select(self.what_if.row + delta)
+        if self._analysis and self.shows_plays:
+            plays, selected = self._analysis.trade_off.rows, self._selected_play
+            self._select_play(plays.index(selected) + delta if selected in plays else 0)
+        else:
+            self._select_decision(self.what_if.row + delta)
+
+    def _select_decision(self, row: int) -> None:
+        self.what_if.select(row)
         self._followed_us = -1
         self._update()
+
+    def _select_play(self, index: int) -> None:
+        assert self._analysis is not None
+        plays = self._analysis.trade_off.rows
+        self.what_if.start_from(plays[index % len(plays)].choices)
+        self._select_decision(self.what_if.row)
+
+    @property
+    def _selected_play(self) -> PlayPoint | None:
+        choices, listed = (
+            self.what_if.choices(self.what_if.play),
+            self._analysis.trade_off.rows if self._analysis else [],
+        )
+        return next((play for play in listed if play.choices == choices), self.measured.get(choices))
 
     def action_turn(self, delta: int) -> None:
         self.what_if.turn_to(self.what_if.position + delta)
@@ -177,7 +229,7 @@ class WhatIfScreen(WidgetScreen):
 
     def action_reset(self) -> None:
         self.what_if.start_from(self.what_if.own, self._first_row)
-        self.action_select(0)
+        self._select_decision(self.what_if.row)
 
     def action_watch(self) -> None:
         watch_run(self, self._selected_run(), self.what_if.decided_us - LEAD_IN_US, self._play_on)
@@ -197,19 +249,25 @@ class WhatIfScreen(WidgetScreen):
         kind, index = target
         if kind == "stop":
             self.action_turn(int(index) - self.what_if.position)
+        elif kind == "play":
+            self._select_play(int(index))
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
-        self.action_select(event.option_index - bool(self._faults) - self.what_if.row)
+        if event.option_list is self._decisions:
+            self.shows_plays = False
+            self._select_decision(event.option_index - bool(self._faults))
+        else:
+            self._select_play(event.option_index)
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         if event.button and (target := click_target(event.style)):
             self.handle_click(target, 1)
 
-    def on_mouse_scroll_up(self) -> None:
-        self.action_turn(-1)
+    async def on_mouse_scroll_up(self) -> None:
+        await self.run_action("turn(-1)")
 
-    def on_mouse_scroll_down(self) -> None:
-        self.action_turn(1)
+    async def on_mouse_scroll_down(self) -> None:
+        await self.run_action("turn(1)")
 
     def _update(self) -> None:
         self._is_touched = True
@@ -220,15 +278,31 @@ class WhatIfScreen(WidgetScreen):
     def _show(self) -> None:
         what_if, measured = self.what_if, self.measured
         with contain_errors(Extra.PAGE):
+            selected = None if self.shows_plays else what_if.row
             rows = [
-                parts.decision_row(row, is_selected=index == what_if.row) for index, row in enumerate(what_if.decisions)
+                parts.decision_row(row, is_selected=index == selected) for index, row in enumerate(what_if.decisions)
             ]
             faults = [f"{tr('whatif.faults')} {join_sentences(*self._faults)}"] if self._faults else []
-            self._decisions.show([*faults, *rows], len(faults) + what_if.row, headings=range(len(faults)))
+            self._decisions.show(
+                [*faults, *rows], None if selected is None else len(faults) + selected, headings=range(len(faults))
+            )
             self._question.update(heading(parts.question(what_if), parts.dial_note(what_if, measured)))
             self._result.update(parts.selected_result(what_if, measured))
             self._chart.update()
             self._dial.update()
+            self._question.display = self._dial.display = self._result.display = not self.shows_plays
+            self._plays.display = self.shows_plays
+            if self._analysis:
+                view = self._analysis.trade_off
+                self._mistake.update(view.mistake)
+                if self.shows_plays:
+                    self._plays.show(self._analysis.report, view, self._selected_play)
+
+    def _draw_chart(self, canvas: Canvas) -> None:
+        if self._analysis and self.shows_plays:
+            draw_plays(canvas, self._analysis.report, self._analysis.trade_off, self._selected_play)
+        else:
+            parts.draw_chart(canvas, self.what_if, self.measured)
 
     def _selected_run(self) -> RewindableRun:
         return RewindableRun.of(self.what_if.level, self.what_if.choices(self.what_if.play))
@@ -236,7 +310,7 @@ class WhatIfScreen(WidgetScreen):
     async def _measure_with(self, run: Callable[[RunChoices], Awaitable[PlayPoint | None]]) -> None:
         """Ask for one play at a time, so that the next is always the one nearest to the selection."""
         while True:
-            wanted = self.what_if.wanted() if self.is_active else []
+            wanted = self.what_if.wanted() if self.is_active and not self.shows_plays else []
             missing = [play for play in wanted if play not in self.measured and play not in self._in_progress]
             if not missing:
                 self._has_work.clear()

@@ -100,18 +100,26 @@ class AnalysisWorker:
             self._process.submit(warm_up)
 
     async def run_on_level(
-        self, job: Callable[..., T | RunCrash], level: Level, *args: Hashable | RunResult
+        self, job: Callable[..., T | RunCrash], level: Level, *args: Hashable | RunResult, quiet: bool = False
     ) -> T | None:
         """Run `job(level, *given)` with caching. The level is sent as source text."""
         key = job, level.hash, *(_run_identity(arg) if isinstance(arg, RunResult) else arg for arg in args)
-        return await self.run_cached(key, call_with_level, job, level.source, level.path, *args, level=level)
+        return await self.run_cached(
+            key, call_with_level, job, level.source, level.path, *args, level=level, quiet=quiet
+        )
 
     async def run_cached(
-        self, key: Hashable, job: Callable[..., T | RunCrash], *args: object, level: Level | None = None
+        self,
+        key: Hashable,
+        job: Callable[..., T | RunCrash],
+        *args: object,
+        level: Level | None = None,
+        quiet: bool = False,
     ) -> T | None:
         """Run `job(*given)`, caching the result under the job, `key` and the current language.
 
-        `level` is the one that the job plays, for the command that repeats a crashed run.
+        `level` is the one that the job plays, for the command that repeats a crashed run. A `quiet` job only fills
+        the cache, and leaves it to a later one to report a failure.
         """
         from capgame.game.crashes import RunCrash, find_crash, is_crash
 
@@ -120,6 +128,8 @@ class AnalysisWorker:
             try:
                 answer = await asyncio.wrap_future(self._process.submit(partial(job, *args)))
             except Exception as error:
+                if quiet:
+                    return None
                 if level is not None and (crash := find_crash(level, error)):
                     self._on_crash(crash)
                 elif is_crash(error) and not self._is_stopped:
@@ -127,11 +137,13 @@ class AnalysisWorker:
                         raise
                 return None
             if isinstance(answer, RunCrash):
-                self._on_crash(answer)
+                if not quiet:
+                    self._on_crash(answer)
                 return None
             self._results[key] = answer
-            for oldest in list(self._results)[:-MAX_CACHED_RESULTS]:
-                del self._results[oldest]
+        self._results[key] = self._results.pop(key)  # now the most recently used
+        for oldest in list(self._results)[:-MAX_CACHED_RESULTS]:
+            del self._results[oldest]
         return cast("T", self._results[key])
 
     def stop(self) -> None:

@@ -1,35 +1,36 @@
-"""The last attempt at each night with each strategy, for as long as the game is open."""
+"""The last attempts at each night, for as long as the game is open."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from capgame.values.seed import canonical_seed
 
 if TYPE_CHECKING:
+    from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
     from capgame.rewind.snapshots import TimedMoves
 
 
-class LastAttempt(NamedTuple):
-    moves: TimedMoves = ()
-    score: int | None = None  # of the last attempt that was played to its end
-
-
 class LastAttempts:
     def __init__(self) -> None:
-        self._attempts: dict[tuple[str, str, str], LastAttempt] = {}
+        self._moves: dict[tuple[str, str, str], TimedMoves] = {}
+        self._results: dict[tuple[str, str], RunResult] = {}
 
-    def get(self, level: Level, night: str, offer: str) -> LastAttempt:
-        return self._attempts.get(_key(level, night, offer), LastAttempt())
+    def moves(self, level: Level, night: str, offer: str) -> TimedMoves:
+        return self._moves.get((*_key(level, night), offer), ())
 
-    def record(self, level: Level, night: str, offer: str, attempt: LastAttempt) -> None:
-        """An abandoned attempt keeps the earlier score, and the earlier moves if it has none."""
-        if attempt.score is None:
-            earlier = self.get(level, night, offer)
-            attempt = earlier._replace(moves=attempt.moves or earlier.moves)
-        self._attempts[_key(level, night, offer)] = attempt
+    def result(self, level: Level, night: str) -> RunResult | None:
+        """Return the last attempt that was played to its end, with any strategy."""
+        return self._results.get(_key(level, night))
+
+    def record(self, level: Level, night: str, offer: str, moves: TimedMoves, result: RunResult | None = None) -> None:
+        """An abandoned attempt has no result. It keeps the earlier moves if it has none."""
+        if result is not None:
+            self._results[_key(level, night)] = result
+        if result is not None or moves:
+            self._moves[*_key(level, night), offer] = moves
 
 
-def _key(level: Level, night: str, offer: str) -> tuple[str, str, str]:
-    return level.hash, canonical_seed(night or level.seed), offer
+def _key(level: Level, night: str) -> tuple[str, str]:
+    return level.hash, canonical_seed(night or level.seed)

@@ -333,7 +333,7 @@ class PuzzleScreen(WidgetScreen):
 async def show_violation(screen: PuzzleScreen, kind: str) -> None:
     """Open the sequence diagram for the first wrong answer of this kind."""
     from capgame.tui.debrief.analysis import DebriefAnalysis
-    from capgame.tui.debrief.detail_screens import SequenceScreen
+    from capgame.tui.debrief.sequence_screen import SequenceScreen
 
     worker, attempt = screen.game.analysis, screen.attempt
     night = await run_on_script(worker, run_as_level, attempt.puzzle, attempt.script)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -22,7 +21,7 @@ from capgame.views.wording.correctness import (
     ANY_KIND,
     expected_prices,
     format_cost,
-    format_total,
+    limit_wordings,
     measure_correctness,
 )
 
@@ -47,11 +46,11 @@ def limits_view(level: Level, night: str, product: int) -> LimitsView:
         uptime, correctness = Decimal(quietest.unanswered), quietest.correctness_budget
     usage = measure_correctness(part.level, (), correctness)
     allowed = usage.allowed if is_exact else Decimal(round_down_to_two_digits(usage.allowed))
-    counts = _wordings(allowed, usage.unit_names, is_exact=is_exact)
+    counts = limit_wordings(allowed, usage.unit_names, is_exact=is_exact)
     if contracts := join_names([tr_term(name.replace("-", " ")) for name in part.level.score.contracts]):
         counts = (*(tr("display.both", first=contracts, second=text) for text in counts[:1]), contracts)
     return LimitsView(
-        _wordings(uptime // 1, uptime_units(part.level, has_late=False), is_exact=is_exact),
+        limit_wordings(uptime // 1, uptime_units(part.level, has_late=False), is_exact=is_exact),
         counts,
         "" if usage.unit else _list_prices(part.level),
     )
@@ -63,11 +62,6 @@ def _budgets(level: Level, night: str) -> list[tuple[Decimal, Decimal]]:
     with closing(Session(with_stand_in(configure_run(level, seed=night)), traced=False)) as session:
         tallies = (service.judge.meters.tally for service in session.services)
         return [(tally.uptime.size, tally.truth.size) for tally in tallies]
-
-
-def _wordings(limit: Decimal, units: Sequence[str], *, is_exact: bool) -> tuple[str, ...]:
-    message_id = "chooser.max" if is_exact else "chooser.max-about"
-    return tuple(tr(message_id, limit=format_total(limit), unit=unit).strip() for unit in (*units, ""))
 
 
 def _list_prices(level: Level) -> str:

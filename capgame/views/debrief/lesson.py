@@ -22,6 +22,7 @@ class LessonView(NamedTuple):
     ask: str
     source: str
     with_rule: str = ""  # `aha` together with the rule
+    rule: str = ""  # what the level teaches, whatever the run
 
 
 def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
@@ -42,6 +43,7 @@ def lesson_view(level: Level, result: RunResult, luck: str = "") -> LessonView:
         ask=tr_prose(level.debrief.ask).strip(),
         source=next(iter(level.debrief.sources), "").strip(),
         with_rule=join_sentences(luck, with_rule),
+        rule=tr_prose(level.teaches).strip(),
     )
 
 

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
 from typing import NamedTuple
 
-from capgame.game.headless import RunChoices
 from capgame.game.ledger.entries import UpdateState
+from capgame.game.results.schema import RunResult
+from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.views.copy_picture import CopyPicture, Mark, Part, Scale
+from capgame.views.analysis.rerun import rerun_night
+from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark, Part, Scale
+from capgame.views.debrief.diagnosis import HarmKind, diagnose
+from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.copies.amounts import add_up, compose, describe_levels, find_blocks
 from capgame.views.shift.copies.counts import count_parts
 from capgame.views.shift.copies.sight import Standing
@@ -27,37 +30,56 @@ _STANDINGS = {  # in the picture's order
 }
 
 
+_NOTABLE_MARKS = (*HARM_MARKS, *(standing.mark for standing in _STANDINGS.values()))
+
+
+class RegionOutcome(NamedTuple):
+    """What became of one region's requests. Each counts once, and a wrong answer only as wrong."""
+
+    name: str
+    served: int
+    late: int
+    failed: int
+    wrong: int
+
+    @property
+    def requests(self) -> int:
+        return self.served + self.late + self.failed + self.wrong
+
+
 class Outcome(NamedTuple):
     picture: CopyPicture
-    served: int  # in time, whether or not correctly
-    unserved: int
-    wrong: int  # all charges, also for harm that left no trace in the data
+    regions: tuple[RegionOutcome, ...]
+    shows_data: bool  # `picture` says more about the night than `regions`
+    theorem: str
 
 
-def measure_outcome(level: Level, choices: RunChoices, product: str) -> Outcome:
-    """Play a night to its end. A result has the ledger's totals, but not the data."""
-    run = choices.run(level, traced=False)
-    service = next(service for service in run.judged.services if service.name == product)
-    rows = next((own for own in run.result.products if own.name == product), run.result).timeline
-    served = sum(row.in_time for row in rows)
-    wrong = sum(bool(charge.price) for charge in service.judge.charges)
-    return Outcome(final_picture(service), served, sum(row.offered for row in rows) - served, wrong)
+def measure_outcome(level: Level, result: RunResult) -> Outcome:
+    """Play a run again for its weakest product. A result has the ledger's totals, but not the data or the links."""
+    run, diagnosis = rerun_night(level, result), diagnose(level, result)
+    picture = final_picture(run.service)
+    is_about_uptime = diagnosis is not None and diagnosis.kind in (HarmKind.UNSERVED, HarmKind.LEFT_ON)
+    shows_data = not is_about_uptime and any(count.mark in _NOTABLE_MARKS for count in picture.counts)
+    return Outcome(picture, region_outcomes(run.service), shows_data, theorem_sentence(run))
 
 
-def on_one_scale(outcomes: Sequence[Outcome | None]) -> list[Outcome | None]:
-    """Give each picture room for the largest spill, so that equal stocks are drawn equally wide."""
-
-    def spill(outcome: Outcome | None) -> int:
-        return sum(part.size for part in outcome.picture.beyond or ()) if outcome else 0
-
-    def padded(outcome: Outcome | None) -> Outcome | None:
-        room = max(map(spill, outcomes)) - spill(outcome)
-        if outcome is None or outcome.picture.beyond is None or not room:
-            return outcome
-        beyond = (*outcome.picture.beyond, Part(Mark.ABSENT, room))
-        return outcome._replace(picture=outcome.picture._replace(beyond=beyond))
-
-    return [padded(outcome) for outcome in outcomes]
+def region_outcomes(service: Service) -> tuple[RegionOutcome, ...]:
+    """Return the regions that sent requests, in the map's order."""
+    wrong = {charge.anomaly.operations[0] for charge in service.judge.charges if charge.price}
+    counts = {region.name: Counter[ResponseStatus | None]() for region in service.level.cluster.regions}
+    for op in service.judge.offered:
+        counts.setdefault(op.group, Counter())[None if op.id in wrong else response_status(op)] += 1
+    return tuple(
+        RegionOutcome(
+            name,
+            served=count[ResponseStatus.IN_TIME],
+            late=count[ResponseStatus.LATE],
+            failed=count[ResponseStatus.REFUSED] + count[ResponseStatus.UNANSWERED],
+            wrong=count[None],
+        )
+        for name, count in counts.items()
+        if count
+    )
 
 
 def final_picture(service: Service) -> CopyPicture:

@@ -48,6 +48,12 @@ class PlayPoint(TrialOutcome):
     penalty: float  # the price of all wrong answers
     broken: tuple[str, ...]  # names of contracts
     other_losers: tuple[str, ...]  # the other products that lost
+    product: str = ""
+
+    @property
+    def judged(self) -> RunResult | ProductResult:
+        """The result that has the product's budgets."""
+        return next((entry for entry in self.result.products if entry.name == self.product), self.result)
 
     @property
     def outcome(self) -> RunOutcome:
@@ -92,6 +98,7 @@ def play_point(level: Level, result: RunResult, product: str) -> PlayPoint:
         penalty=judged.truth.spent,
         broken=tuple(name for name, state in judged.contracts.items() if state == "broken"),
         other_losers=tuple(name for name in losers if name != product),
+        product=product,
     )
 
 
@@ -107,6 +114,12 @@ def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) ->
     charted = (play for play in level.plays if level.debrief.frontier or play.name.startswith(best_play_name("known")))
     others = plays_on_night(level, (play for play in charted if not _is_guess(level, play, seed)), seed)
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
+
+
+def compared_plays(level: Level, seed: str, product: str, offers: Sequence[str]) -> list[RunChoices]:
+    """Return the plays that a result is compared with: the known ones, and all others that claim a win."""
+    winners = (play for play in plays_on_night(level, winning_plays(level), seed) if play.offer in offers)
+    return list(dict.fromkeys([*known_plays(level, seed, product, offers), *winners]))
 
 
 def _is_guess(level: Level, play: Play, seed: str) -> bool:

@@ -11,18 +11,16 @@ from dataclasses import dataclass
 from itertools import permutations
 
 from capgame.game.headless import HeadlessRun
-from capgame.game.results.schema import RunResult, standing_anomalies
+from capgame.game.results.schema import standing_anomalies
 from capgame.game.scoring.refusals import ResponseStatus, response_status
 from capgame.game.service import Service
 from capgame.history.operation import OK, Operation
-from capgame.i18n import ReasonCode, join_clauses, reason_code, tr
-from capgame.levels.level import Level
+from capgame.i18n import ReasonCode, reason_code, tr
 from capgame.moves import MoveKind
 from capgame.nemesis.runner import ReachabilityChange
 from capgame.sim.cluster import client_endpoint
 from capgame.strategies.cap import CapLabel
 from capgame.values.sequential import READ_OPERATIONS
-from capgame.views.analysis.rerun import rerun_night
 from capgame.views.debrief.cap_labels import STRICT_MODELS, run_label
 from capgame.views.shift.workload_state import spare_share
 
@@ -44,30 +42,23 @@ class _StablePeriod:
         return any(pair in self.change.down for pair in permutations(running, 2))
 
 
-def explain_by_theorem(level: Level, result: RunResult) -> str:
-    return theorem_sentence(rerun_night(level, result))
-
-
 def theorem_sentence(run: HeadlessRun) -> str:
     """Relate the run to the CAP theorem. With several products it is about the weakest one.
 
-    Late answers come first if they were the largest cost. Otherwise a sentence follows if most failures came outside
-    the partition. The theorem is no excuse for either.
+    If uptime cost most, and mostly by late answers or outside the partition, the theorem is no excuse.
     """
     periods = _stable_periods(run)
     partitions = [period for period in periods if period.separates(run.service.cluster.members)]
     if not partitions:
         return _describe_unpartitioned_run(run, periods)
-    sentence = _describe_partitioned_run(run, periods, partitions)
     failed = [op for op in run.service.judge.offered if op.completion is not OK]
-    outside = sum(not _overlaps_any(partitions, op) for op in failed)
     uptime = run.result.uptime
-    if uptime.late > len(failed) and uptime.points <= run.result.truth.points:
-        return tr("summary.mostly-late", count=uptime.late, sentence=sentence)
-    total = uptime.offered - uptime.in_time
-    if 2 * outside > total:
-        return tr("tradeoff.and-outside", sentence=sentence, total=total)
-    return sentence
+    if uptime.points <= run.result.truth.points and "broken" not in run.result.contracts.values():
+        if uptime.late > len(failed):
+            return tr("tradeoff.mostly-late")
+        if 2 * sum(not _overlaps_any(partitions, op) for op in failed) > uptime.offered - uptime.in_time:
+            return tr("tradeoff.mostly-outside")
+    return _describe_partitioned_run(run, periods, partitions)
 
 
 def _stable_periods(run: HeadlessRun) -> list[_StablePeriod]:
@@ -93,37 +84,25 @@ def _describe_partitioned_run(
     failed = [op for op in requests if op.completion is not OK]
     unanswered = [op for op in failed if not _missed_healthy_node(run, periods, op)]
     # A read just after the heal can miss a write that was made in the partition.
-    wrong = sum(any(_overlaps_any(partitions, operations[id_ - 1]) for id_ in found.operations) for found in anomalies)
-    counts = {
-        "unanswered": tr("tradeoff.unanswered", count=len(unanswered)),
-        "wrong": tr(
-            "tradeoff.wrong" if wrong == len(anomalies) else "tradeoff.wrong-of", count=wrong, total=len(anomalies)
-        ),
-        "run": _sentence_subject(service),
-    }
+    wrong = any(any(_overlaps_any(partitions, operations[id_ - 1]) for id_ in found.operations) for found in anomalies)
     weak = service.judge.model not in STRICT_MODELS
     if wrong and unanswered:
-        return tr("tradeoff.gave-up-both", **counts)
+        return tr("tradeoff.gave-up-both")
     if wrong:
-        return tr("tradeoff.weak-and-wrong" if weak else "tradeoff.gave-up-consistency", **counts)
+        return tr("tradeoff.gave-up-consistency")
     if _was_routed_around(run, partitions, requests, failed):
         return tr("tradeoff.routed-around")
     if unanswered and all(reason_code(op.why) is ReasonCode.NO_SHARE for op in unanswered):
         left = any(spare_share(service, node) != 0 for node in service.cluster.copies)
-        return tr("tradeoff.out-of-share" if left else "tradeoff.sold-out", **counts)
+        return tr("tradeoff.out-of-share" if left else "tradeoff.sold-out")
     if weak and not unanswered:
         return tr("tradeoff.weak-and-available")
     if weak:
         label = run_label(service.config, run.result)
-        return tr("tradeoff.weak-and-unanswered" if label is CapLabel.CP else "tradeoff.weak-and-stale", **counts)
+        return tr("tradeoff.gave-up-availability" if label is CapLabel.CP else "tradeoff.weak-and-stale")
     if not unanswered:
         return tr("tradeoff.unreached" if failed else "tradeoff.unharmed")
-    return tr("tradeoff.gave-up-availability-wrong-outside" if anomalies else "tradeoff.gave-up-availability", **counts)
-
-
-def _sentence_subject(service: Service) -> str:
-    product = service.config.product
-    return tr("tradeoff.this-product", product=product) if product else tr("tradeoff.this-run")
+    return tr("tradeoff.gave-up-availability-wrong-outside" if anomalies else "tradeoff.gave-up-availability")
 
 
 def _missed_healthy_node(run: HeadlessRun, periods: Sequence[_StablePeriod], operation: Operation) -> bool:
@@ -168,23 +147,17 @@ def _nodes_asked(operations: Iterable[Operation]) -> list[str]:
 def _describe_unpartitioned_run(run: HeadlessRun, periods: Sequence[_StablePeriod]) -> str:
     result = run.result
     service = run.service
-    unanswered = result.uptime.refused + result.uptime.unanswered
-    late = result.uptime.late
-    costs = {"unanswered": unanswered, "late": late, "wrong": len(standing_anomalies(result))}
-    wrong_cost_most = result.truth.points < result.uptime.points
-    order = sorted(costs, key=lambda name: ((name == "wrong") != wrong_cost_most, -costs[name]))
-    cost = join_clauses([tr(f"tradeoff.{name}", count=costs[name]) for name in order if costs[name]])
     links = (pair for fault in run.judged.nemesis.begun for pair in fault.degraded_links)
     if any(all(end in service.cluster.members for end in pair) for pair in links):
-        return tr("tradeoff.bad-link-and-cost", cost=cost) if cost else tr("tradeoff.bad-link")
+        return tr("tradeoff.bad-link")
     if any(node in period.change.stopped for period in periods for node in service.cluster.members):
-        return tr("tradeoff.stopped-and-cost", cost=cost) if cost else tr("tradeoff.stopped")
+        return tr("tradeoff.stopped")
     if not run.judged.nemesis.begun:
-        if late and _is_late_by_distance(service):
-            return tr("tradeoff.paid-in-latency", late=tr("tradeoff.late", count=late))
+        if result.uptime.late and _is_late_by_distance(service):
+            return tr("tradeoff.paid-in-latency")
         if result.anomalies and service.config.strategy.model(service.config.knobs) != "linearizable":
-            return tr("tradeoff.paid-in-consistency", wrong=tr("tradeoff.wrong", count=len(standing_anomalies(result))))
-    return tr("tradeoff.no-partition-and-cost", cost=cost) if cost else tr("tradeoff.no-partition")
+            return tr("tradeoff.paid-in-consistency")
+    return tr("tradeoff.no-partition")
 
 
 def _is_late_by_distance(service: Service) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from capgame.game.config import RunConfig, build_workload
+from capgame.game.headless import RunChoices
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import join_names, punctuate, tr, tr_prose
 from capgame.levels.level import Level
@@ -17,7 +18,6 @@ from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.cap_labels import STRICT_MODELS
 from capgame.views.debrief.lanes import Lane, lane_marks
 from capgame.views.debrief.plays import PlayPoint, describe_play, unbeaten_plays
-from capgame.views.rival import describe_race
 from capgame.views.wording.correctness import CorrectnessUsage
 
 MAX_LISTED = 8
@@ -55,18 +55,17 @@ class TradeOffView:
     explored: tuple[PlayPoint, ...] = ()  # in the what-if, which may use hindsight
     failed: tuple[str, ...] = ()  # the offers of plays that could not be run
     pending: bool = False  # some known plays have yet to run
-    reveals_plays: bool = True  # they and the lesson stay hidden until the player wins, or asks for the what-if
-    has_frontier: bool = False
-    opponent: PlayPoint | None = None  # the shared run that the player tried to beat
-    opponent_name: str = ""
+    without_moves: PlayPoint | None = None  # the player's strategy and settings, if they made a move
+    rival: PlayPoint | None = None  # the shared run that the player tried to beat, or else their last try
+    rival_name: str = ""
+    race_result: str = ""  # against a shared run
     earlier: tuple[RecentRun, ...] = ()  # earlier attempts, on any night
-    theorem: str = ""
     mistake: str = ""  # names the decision with most to gain
     distinction: Distinction | None = None  # the run matched or beat the best known play
 
     @property
     def points(self) -> list[PlayPoint]:
-        return [self.yours, *([self.opponent] if self.opponent else []), *self.others, *self.explored]
+        return [self.yours, *([self.rival] if self.rival else []), *self.others, *self.explored]
 
     @property
     def axes(self) -> ChartAxes:
@@ -78,16 +77,22 @@ class TradeOffView:
         best = {point.name: point for point in sorted([*self.others, self.yours], key=lambda point: point.score)}
         return [point for point in best.values() if point is not self.yours]
 
+    def best_with(self, offer: str) -> PlayPoint | None:
+        """Return the best known play with one of the product's offers."""
+        plays = (point for point in self.others if point.name == offer)
+        return max(plays, key=lambda point: (point.score, point.merit), default=None)
+
     @property
     def rows(self) -> list[PlayPoint]:
-        """The runs of the table."""
-        return [self.yours, *([self.opponent] if self.opponent else []), *self.listed]
+        """The runs of the what-if's table, each once."""
+        runs: dict[RunChoices, PlayPoint] = {}
+        for run in filter(None, (self.yours, self.rival, *self.listed)):
+            runs.setdefault(run.choices, run)
+        return list(runs.values())
 
     @property
     def listed(self) -> list[PlayPoint]:
-        """Each offer's best play and then the rest of the frontier, each part by score, once revealed."""
-        if not self.reveals_plays:
-            return []
+        """Each offer's best play and then the rest of the frontier, each part by score."""
         best = self.best_of_each_offer
         rest = [
             point
@@ -100,7 +105,7 @@ class TradeOffView:
     @property
     def better_play(self) -> PlayPoint | None:
         """The best play that was run, preferably with the player's offer, if it is clearly better than theirs."""
-        if self.pending or not self.reveals_plays or self.yours.outcome is RunOutcome.PENDING:
+        if self.pending or self.yours.outcome is RunOutcome.PENDING:
             return None
         better = (point for point in (*self.others, self.advised) if point and point.clearly_outscores(self.yours))
 
@@ -116,20 +121,12 @@ class TradeOffView:
             return ""
         return Statement(tr("whatif.better", play=self.describe(best)), RivalScore(best.choices, best.score))
 
-    @property
-    def brief_advice(self) -> str:
-        if (best := self.better_play) is None:
-            return ""
-        return tr(
-            "whatif.better", play=punctuate("{}, {}", best.name, format_outcome(best.outcome, best.stars, best.score))
-        )
-
     def compared_play(self, selected: PlayPoint | None) -> PlayPoint | None:
-        """Return the play for the second lane: the selected one, or else the rival's or the best, once revealed."""
+        """Return the play for the second lane: the selected one, or else the best."""
         best = max([*self.best_of_each_offer, *self.others], key=lambda point: point.score, default=None)
         if self.advised and not (best and best.clearly_outscores(self.yours)):
             best = self.advised
-        return selected or self.opponent or (best if self.reveals_plays else None)
+        return selected or best
 
     def lanes(self, selected: PlayPoint | None) -> list[Lane]:
         """Return the player's lane and the compared play's; none if there is nothing to draw in either."""
@@ -138,12 +135,6 @@ class TradeOffView:
         if other := self.compared_play(selected):
             lanes.append(Lane(f"▸ {other.score}", lane_marks(other.result, duration_us)))
         return lanes if any(lane.marks for lane in lanes) else []
-
-    @property
-    def race_result(self) -> str:
-        if self.opponent is None or RunOutcome.PENDING in (self.yours.outcome, self.opponent.outcome):
-            return ""
-        return describe_race(self.yours.score, self.opponent.score, self.opponent_name)
 
     @property
     def third_star(self) -> str:

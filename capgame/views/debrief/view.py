@@ -10,7 +10,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from capgame.game.config import build_topology
+from capgame.game.config import build_topology, find_offer
 from capgame.game.results.schema import RunResult, SloResult, TimelineRow, UptimeResult
 from capgame.game.scoring.bounds import AvailabilityBound
 from capgame.game.scoring.refusals import ResponseStatus
@@ -18,13 +18,14 @@ from capgame.i18n import punctuate, tr, tr_prose, tr_term
 from capgame.levels.campaign import position_label
 from capgame.levels.level import Level
 from capgame.levels.nights import cause_for_seed, draw_night, varies_by_night
+from capgame.levels.sections.offers import Offer
 from capgame.moves import MoveKind
 from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_machines
 from capgame.values.units import WHOLE_PPM
 from capgame.views.analysis.claims import claims_of
-from capgame.views.briefing.cards import display_order, find_matching_offer
+from capgame.views.briefing.cards import display_order, find_matching_offer, offer_names_by_product
 from capgame.views.claims import Claim
 from capgame.views.debrief.causes import BOUND_LABEL_IDS, CauseView, unserved_causes, wrong_answer_causes
 from capgame.views.debrief.diagnosis import diagnose, rank_harms
@@ -60,18 +61,23 @@ def offer_views(
     that a first win has just unlocked."""
     if level.products and not result.products:  # a result that was stored without its per-product lists
         return ()
-    product = weakest_product(result)
-    picks = {entry.name: entry.offer for entry in result.products}
-    offers = next((entry.offers for entry in level.products if entry.name == product), level.offers)
     views: list[OfferView] = []
-    for offer in display_order(offers):
-        name = find_matching_offer(level, {**picks, product: offer.name}).name
+    for offer, name in alternative_offers(level, result.offer, weakest_product(result)):
         chosen = name == result.offer
         if unlocked is None or name in unlocked or chosen:
             views.append(
                 OfferView(str(len(views) + 1), offer.name, chosen, fresh and offer.unlock == "first-win", name)
             )
     return tuple(views)
+
+
+def alternative_offers(level: Level, chosen: str, product: str) -> list[tuple[Offer, str]]:
+    """Return each of a product's offers, with the name of the level's offer that differs from `chosen` only in it."""
+    if not product:
+        return [(offer, offer.name) for offer in display_order(level.offers)]
+    picks = offer_names_by_product(find_offer(level, chosen))
+    offers = display_order(next(entry.offers for entry in level.products if entry.name == product))
+    return [(offer, find_matching_offer(level, {**picks, product: offer.name}).name) for offer in offers]
 
 
 MIN_LEFT_PPM = -999_000_000  # the lowest value that fits a bar's label

@@ -1,4 +1,4 @@
-"""The text of the pages that compare runs: the same moves against each possible cause, and two runs of one night."""
+"""The details' list of how the same moves fare against each possible cause."""
 
 from __future__ import annotations
 
@@ -8,9 +8,7 @@ from capgame.i18n import tr
 from capgame.render.canvas import Span
 from capgame.render.debrief.figures import stars_text
 from capgame.render.flow import COLUMN, NEXT_LINE, StyledText, join_styled, unbroken
-from capgame.render.indicators import format_percent
-from capgame.views.debrief.comparison import CauseOutcome
-from capgame.views.debrief.view import DebriefView
+from capgame.views.debrief.other_causes import CauseOutcome
 
 
 def cause_outcomes_text(outcomes: Sequence[CauseOutcome], *, rewound: bool) -> StyledText:
@@ -31,14 +29,4 @@ def cause_outcomes_text(outcomes: Sequence[CauseOutcome], *, rewound: bool) -> S
             [NEXT_LINE, COLUMN, Span(outcome.cost, "muted")] if outcome.cost else "",
         ]
 
-    return join_styled("\n\n", map(row, outcomes))
-
-
-def run_heading(name: str, report: DebriefView) -> StyledText:
-    uptime, truth = (format_percent(budget.value_ppm) for budget in (report.uptime, report.truth))
-    return [
-        Span(f"{name}  ", bold=True),
-        Span(f"{report.score} ", "ok" if report.outcome == "won" else "unanswered", True),
-        stars_text(report.stars),
-        Span(f"   {tr('report.both-halves', uptime=uptime, truth=truth)}", "muted"),
-    ]
+    return join_styled("\n", map(row, outcomes))

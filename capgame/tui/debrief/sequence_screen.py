@@ -1,10 +1,9 @@
-"""Overlays of the debrief: two runs compared, the run under each cause, and the sequence diagram of one cause."""
+"""The messages behind one cause, as a sequence diagram."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import Generic, TypeVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -13,82 +12,17 @@ from capgame.i18n import punctuate, tr, tr_lazy
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.sequence import draw_sequence, sequence_height
 from capgame.render.debrief.causes import steps_text
-from capgame.render.debrief.comparison import cause_outcomes_text, run_heading
 from capgame.render.flow import StyledText
 from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
-from capgame.views.debrief.comparison import CauseOutcome, ComparisonView
 from capgame.views.debrief.view import DebriefView
 from capgame.views.sequence.view import CauseDiagrams, SequenceView
 
-T = TypeVar("T")
 
-
-class _LoadingScreen(WidgetScreen, Generic[T]):
-    """A page about runs that the worker has yet to play. `fetch` returns None if that fails."""
-
-    def __init__(self, fetch: Callable[[], Awaitable[T | None]]) -> None:
-        super().__init__()
-        self._fetch = fetch
-        self.fetched: T | None = None
-        self.ready = False
-
-    def on_mount(self) -> None:
-        self.run_worker(self._load(), exit_on_error=False)
-
-    async def _load(self) -> None:
-        self.fetched, self.ready = await self._fetch(), True
-        self.repaint()
-
-
-class ComparisonScreen(_LoadingScreen[ComparisonView]):
-    """Compares a rewound run with the one that it replaced."""
-
-    BINDINGS = [
-        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="both.help"),
-        Binding("escape,enter,b", "dismiss", tr_lazy("keys.back"), id="both.close"),
-    ]
-
-    def page_title(self) -> StyledText:
-        view = self.fetched
-        night = f"  {view.new.title}  {tr('screens.night', night=view.new.seed)}" if view else ""
-        return [Span(tr("report.both"), bold=True), Span(night, "muted")]
-
-    def compose_body(self) -> ComposeResult:
-        view = self.fetched
-        if view is None:
-            yield Text(tr("report.other-missing" if self.ready else "report.other-waiting"), classes="muted")
-            return
-        yield Text("\n".join(view.changes))
-        for name, report in ((str(view.name).upper(), view.old), (tr("report.this-run"), view.new)):
-            yield Text(run_heading(name, report), classes="part")
-            yield Drawing(overview(report), classes="overview")
-
-
-class CauseOutcomesScreen(_LoadingScreen[Sequence[CauseOutcome]]):
-    """Shows how the same moves fare against every possible cause of the page."""
-
-    BINDINGS = [Binding("escape,enter,space,question_mark", "dismiss", tr_lazy("keys.back"), id="debrief.close_causes")]
-
-    def __init__(self, fetch: Callable[[], Awaitable[Sequence[CauseOutcome] | None]], *, rewound: bool) -> None:
-        super().__init__(fetch)
-        self._rewound = rewound
-
-    def page_title(self) -> str:
-        return tr("verdict.causes-title")
-
-    def compose_body(self) -> ComposeResult:
-        if not self.fetched:
-            yield Text(tr("verdict.causes-failed" if self.ready else "verdict.causes-waiting"), classes="muted")
-            return
-        yield Text(tr("verdict.causes-introduction"), classes="data")
-        yield Text(cause_outcomes_text(self.fetched, rewound=self._rewound), classes="section")
-
-
-class SequenceScreen(_LoadingScreen[CauseDiagrams]):
-    """Shows how one cause led to its effects."""
+class SequenceScreen(WidgetScreen):
+    """Shows how one cause led to its effects. `fetch` plays the run again, and returns None if that fails."""
 
     BINDINGS = [
         Binding(
@@ -104,8 +38,17 @@ class SequenceScreen(_LoadingScreen[CauseDiagrams]):
     ]
 
     def __init__(self, report: DebriefView, index: int, fetch: Callable[[], Awaitable[CauseDiagrams | None]]) -> None:
-        super().__init__(fetch)
-        self._report, self.cause_index = report, index
+        super().__init__()
+        self._report, self.cause_index, self._fetch = report, index, fetch
+        self.fetched: CauseDiagrams | None = None
+        self.ready = False
+
+    def on_mount(self) -> None:
+        self.run_worker(self._load(), exit_on_error=False)
+
+    async def _load(self) -> None:
+        self.fetched, self.ready = await self._fetch(), True
+        self.repaint()
 
     @property
     def view(self) -> SequenceView | None:

@@ -1,0 +1,52 @@
+"""The result's lines of text: the verdict, what happened, and the quiet remarks."""
+
+from __future__ import annotations
+
+from capgame.i18n import join_names, join_sentences, punctuate, tr
+from capgame.records.best_known import BEST_KNOWN_MARK
+from capgame.render.canvas import Span
+from capgame.render.debrief.figures import outcome_label, stars_text
+from capgame.render.flow import COLUMN, StyledText, join_styled
+from capgame.views.debrief.trade_off import TradeOffView
+from capgame.views.debrief.verdict import describe_third_star
+from capgame.views.debrief.view import DebriefView
+
+_OUTCOME_COLOURS = {"won": "ok", "lost": "fault"}
+
+
+def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
+    """Return ` WON  ★★☆ 758  Your move turned a loss into a win.`"""
+    colour = _OUTCOME_COLOURS.get(report.outcome, "muted")
+    tag = Span(f" {outcome_label(report.outcome).upper()} ", "background", True, colour)
+    score = [" ", stars_text(report.stars, hollow=report.rewound), Span(f" {report.score}", bold=True)]
+    return [tag, score if report.is_finished else "", [COLUMN, remark] if remark else ""]
+
+
+def cause_text(report: DebriefView, theorem: str = "") -> StyledText:
+    """Return the largest avoidable harm, or else why the run was lost, and then its cause in the theorem's words."""
+    fact = report.diagnosis or (report.sentence if report.outcome == "lost" else "")
+    return join_styled("\n", (fact and Span(fact, bold=True), theorem))
+
+
+def next_step_text(report: DebriefView, view: TradeOffView) -> StyledText:
+    """Say what three stars need. With three, there is nothing left to spoil, and the lesson takes its place."""
+    if report.stars == 3 and report.is_finished:
+        return Span(report.lesson.rule, bold=True)
+    losers = view.yours.other_losers
+    also_lost = tr("result.also-lost", products=join_names(losers)) if losers else ""
+    return Span(join_sentences(also_lost, describe_third_star(view, report.stars_at[-1])), bold=True)
+
+
+def remarks_text(report: DebriefView, view: TradeOffView) -> StyledText:
+    crown: StyledText = ""
+    if run := view.distinction:
+        text = tr("tradeoff.beaten" if run.lead else "tradeoff.matched", score=run.score, known=run.known)
+        crown = Span(f"{BEST_KNOWN_MARK} {text}", "ok", True)
+    achievements = join_names([name for name, _ in report.achievements], "")
+    remarks = (
+        punctuate("{}: {}", join_names(view.failed), tr("tradeoff.not-run")) if view.failed else "",
+        tr("tradeoff.hollow") if report.rewound and report.stars else "",
+        tr("screens.new-best") if report.new_best and report.best else "",
+        tr("tradeoff.deeds", deeds=achievements) if achievements else "",
+    )
+    return join_styled("\n", (crown, " · ".join(filter(None, remarks))))

@@ -1,0 +1,50 @@
+"""The first page after a shift: what happened, how that compares, and what three stars need."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from textual.app import ComposeResult
+
+from capgame.i18n import join_sentences, punctuate, tr
+from capgame.render.debrief import result
+from capgame.render.debrief.outcome import draw_outcome, min_outcome_height
+from capgame.render.debrief.rows import draw_rows
+from capgame.tui.debrief.parts import overview
+from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.group import Group
+from capgame.tui.widgets.text import Text
+from capgame.views.debrief.outcome import Outcome
+from capgame.views.debrief.rows import ResultTable
+from capgame.views.debrief.trade_off import TradeOffView
+from capgame.views.debrief.verdict import describe_move_effect
+from capgame.views.debrief.view import DebriefView
+
+
+class ResultPage:
+    def __init__(self) -> None:
+        self._verdict, self._cause = Text(id="verdict"), Text(id="cause")
+        self._picture, self._rows = Drawing(lambda _: None, id="picture"), Drawing(lambda _: None, id="rows")
+        self._next_step, self._remarks = Text(id="next-step"), Text(id="remarks")
+        self._timeline = Drawing(lambda _: None, id="night")
+
+    def compose(self) -> ComposeResult:
+        yield from (self._verdict, self._cause, self._picture, self._rows, self._next_step)
+        yield Group(id="gap")
+        yield from (self._timeline, self._remarks)
+
+    def show(
+        self, report: DebriefView, view: TradeOffView, table: ResultTable, outcome: Outcome | None, selected: int | None
+    ) -> None:
+        """`outcome` is None until the run has been played again."""
+        race = view.race_result and punctuate("{}.", view.race_result)
+        remark = join_sentences(race, describe_move_effect(view)) if report.is_finished else tr("tradeoff.so-far")
+        self._verdict.update(result.verdict_text(report, remark))
+        self._cause.update(result.cause_text(report, outcome.theorem if outcome else ""))
+        if outcome:
+            self._picture.styles.min_height = min_outcome_height(outcome)
+            self._picture.update(partial(draw_outcome, outcome=outcome))
+        self._rows.update(partial(draw_rows, table=table, selected=selected))
+        self._next_step.update(tr("tradeoff.running") if view.pending else result.next_step_text(report, view))
+        self._timeline.update(overview(report))
+        self._remarks.update(result.remarks_text(report, view))

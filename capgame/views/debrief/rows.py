@@ -1,0 +1,129 @@
+"""A result's rows of meters: runs of one night, side by side under its two limits. No row tells its moves."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from math import floor
+
+from capgame.game.scoring.budgets import RunOutcome
+from capgame.i18n import join_names, tr, tr_term
+from capgame.levels.level import Level
+from capgame.strategies.cap import CapLabel
+from capgame.values.units import WHOLE_PPM
+from capgame.views.debrief.plays import PlayPoint
+from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss
+from capgame.views.debrief.view import OfferView
+from capgame.views.shift.budget_usage import uptime_units
+from capgame.views.wording.correctness import displayed_budget, format_total, limit_wordings
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """What a run used of one budget."""
+
+    figure: str
+    left_ppm: int  # negative if overspent
+
+    @classmethod
+    def of(cls, figure: str, spent: float, budget: float) -> Reading:
+        if not budget:
+            return cls(figure, -WHOLE_PPM if spent else WHOLE_PPM)
+        return cls(figure, floor((budget - spent) / budget * WHOLE_PPM))
+
+
+@dataclass(frozen=True, slots=True)
+class ResultRow:
+    name: str
+    uptime: Reading
+    correctness: Reading
+    verdict: str  # "★★☆ 758"
+    is_lost: bool = False
+    is_own: bool = False
+    note: str = ""  # why it lost, if the meters don't show that
+    label: CapLabel = CapLabel.UNKNOWN
+    key: str = ""  # plays the night with its strategy
+    play: PlayPoint | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ResultTable:
+    """Each limit has its wordings, longest first. The `others` stand under `heading`."""
+
+    uptime_limit: tuple[str, ...]
+    correctness_limit: tuple[str, ...]
+    runs: tuple[ResultRow, ...]
+    others: tuple[ResultRow, ...] = ()
+    heading: str = ""
+    contracts: str = ""
+    product: str = ""  # that the meters are about
+
+    @property
+    def rows(self) -> tuple[ResultRow, ...]:
+        return *self.runs, *self.others
+
+
+def result_table(view: TradeOffView, offers: Sequence[OfferView], *, rewound: bool = False) -> ResultTable:
+    """Return the player's run, the same without its moves, its rival, and each offer's best known play.
+
+    The player's own offer is listed only if its best play is clearly better, and has no row already.
+    """
+    yours = view.yours
+    own = replace(play_row(tr("result.you", offer=yours.name), yours, yours), is_own=True)
+    runs = [replace(own, verdict=own.verdict.replace("★", "✧")) if rewound else own]
+    if view.without_moves:
+        name = tr("result.without-moves", count=len(yours.result.moves_done))
+        runs.append(replace(play_row(name, view.without_moves, yours), label=CapLabel.UNKNOWN))
+    if view.rival:
+        runs.append(play_row(tr("result.rival", name=view.rival_name, offer=view.rival.name), view.rival, yours))
+    others = []
+    for offer in offers:
+        best = view.best_with(offer.name)
+        if best and (not offer.chosen or (best.clearly_outscores(yours) and best != view.without_moves)):
+            name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
+            others.append(replace(play_row(name, best, yours), key=offer.key, label=best.labels[0]))
+    return table_of_plays(view.config.level, yours, runs, others)
+
+
+def table_of_plays(
+    level: Level, yours: PlayPoint, runs: Sequence[ResultRow], others: Sequence[ResultRow] = ()
+) -> ResultTable:
+    """Put rows under the limits of the player's run. `level` is that of its product."""
+    uptime = yours.judged.uptime
+    allowed = displayed_budget(Decimal(str(uptime.spent)), Decimal(str(uptime.budget)))
+    return ResultTable(
+        limit_wordings(allowed, uptime_units(level, has_late=bool(uptime.late))),
+        limit_wordings(yours.harm.allowed, yours.harm.unit_names),
+        tuple(runs),
+        tuple(others),
+        heading=tr("result.best-known"),
+        contracts=join_names([tr_term(name.replace("-", " ")) for name in level.score.contracts], ""),
+        product=yours.product,
+    )
+
+
+def play_row(name: str, play: PlayPoint, yours: PlayPoint) -> ResultRow:
+    """Return a row that counts harm in the unit of the player's run, or else says that it counts points."""
+    uptime, correctness = play.judged.uptime, play.judged.truth
+    harm = format_total(play.harm.used if yours.harm.unit else Decimal(str(correctness.spent)))
+    if yours.harm.unit and not play.harm.unit:
+        harm = tr("result.points", points=harm)
+    is_unexplained = not correctness.overspent and (bool(play.broken) or not uptime.overspent)
+    return ResultRow(
+        name,
+        Reading.of(format_total(Decimal(str(uptime.spent))), uptime.spent, uptime.budget),
+        Reading.of(harm, correctness.spent, correctness.budget),
+        _verdict(play),
+        is_lost=play.outcome is RunOutcome.LOST,
+        note=describe_hidden_loss(play) if is_unexplained else "",
+        label=play.labels[0] if len(play.labels) == 1 else CapLabel.UNKNOWN,
+        play=play,
+    )
+
+
+def _verdict(play: PlayPoint) -> str:
+    if play.outcome is RunOutcome.PENDING:
+        return tr("result.so-far")
+    stars = "★" * play.stars + "☆" * (3 - play.stars) if play.won else tr("result.lost")
+    return f"{stars} {play.score:>3}"

@@ -1,0 +1,69 @@
+"""What the player's moves changed, and what three stars need. Neither gives a better play's moves away."""
+
+from __future__ import annotations
+
+from enum import Enum
+
+from capgame.i18n import tr
+from capgame.views.analysis.claims import RivalScore, Statement
+from capgame.views.debrief.plays import PlayPoint
+from capgame.views.debrief.trade_off import TradeOffView
+
+
+class Difference(Enum):
+    """How a play differs from the player's, from least to most. Its sentence is the message `result.needs-VALUE`."""
+
+    TIMING = "timing"
+    NO_MOVES = "no-moves"
+    A_MOVE = "a-move"
+    MOVES = "moves"
+    SETTING = "setting"
+    SETTING_AND_MOVES = "setting-and-moves"
+    STRATEGY = "strategy"
+    STRATEGY_AND_MORE = "strategy-and-more"
+
+
+def describe_move_effect(view: TradeOffView) -> str:
+    """Compare the run with the same one without moves. Empty if the level has no moves, or that run is unknown."""
+    yours, idle, count = view.yours, view.without_moves, len(view.yours.result.moves_done)
+    if idle is None:
+        return tr("result.no-move") if view.level.moves.allow and not count else ""
+    gain = yours.score - idle.score
+    if yours.won != idle.won:
+        text = tr("result.moves-won" if yours.won else "result.moves-lost", count=count)
+    elif gain:
+        points = tr("common.points", count=abs(gain))
+        text = tr("result.moves-gained" if gain > 0 else "result.moves-cost", count=count, points=points)
+    else:
+        text = tr("result.moves-equal", count=count)
+    return Statement(text, RivalScore(idle.choices, idle.score))
+
+
+def describe_third_star(view: TradeOffView, needed: int) -> str:
+    """Name the score, and the least that a known play changes to reach it. Empty once the run has three stars."""
+    if view.yours.stars == 3:
+        return ""
+    plays = [play for play in (*view.others, view.without_moves) if play and play.stars == 3]
+    if not plays or view.yours.result.stopped_us is not None:
+        return tr("result.needs", score=needed)
+    nearest = min(plays, key=lambda play: list(Difference).index(find_difference(view.yours, play)))
+    text = tr(f"result.needs-{find_difference(view.yours, nearest).value}", score=needed)
+    return Statement(text, RivalScore(nearest.choices, nearest.score))
+
+
+def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
+    own_moves, other_moves = _deciding_moves(own), _deciding_moves(other)
+    if own.choices.offer != other.choices.offer:
+        return Difference.STRATEGY_AND_MORE if other_moves or other.choices.knobs else Difference.STRATEGY
+    if own.choices.knobs != other.choices.knobs:
+        return Difference.SETTING if own_moves == other_moves else Difference.SETTING_AND_MOVES
+    if not other_moves:
+        return Difference.NO_MOVES
+    if not own_moves:
+        return Difference.A_MOVE
+    return Difference.TIMING if own_moves == other_moves else Difference.MOVES
+
+
+def _deciding_moves(play: PlayPoint) -> list[str]:
+    """Leave out the refused moves, and the probes, which only inform."""
+    return sorted(played.move.text for played in play.result.moves_done if not played.move.row.in_fog)
