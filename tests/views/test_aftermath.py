@@ -40,7 +40,7 @@ def test_the_heal_reveals_the_sales_that_the_primary_lacks_until_they_are_replay
     missing = sum(op.value not in kept for op in updates(session, "reserve"))
     view = build_shift_view(session)
     assert view.aftermath == (
-        f"{missing} reservations from the door are not on the primary. n2 has {400 - len(kept)} free seats."
+        f"{missing} reservations from DOOR are not on the primary. n2 has {400 - len(kept)} free seats."
     )
     assert (view.headline.tag, view.aftermath in view.headline.sentence) == ("AFTERMATH", True)
     assert [verb.verb for verb in moves_for_alert(view)] == ["reconcile", "thaw"]

@@ -9,32 +9,42 @@ from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.drawing import count_spans, draw_picture
 from capgame.render.map.customers import draw_outcome_bar
 from capgame.render.text import clip, first_that_fits, text_width
-from capgame.views.copy_picture import CopyPicture
+from capgame.views.copy_picture import CopyPicture, Part
 from capgame.views.debrief.outcome import Outcome, RegionOutcome
 
 
-def min_outcome_height(outcome: Outcome) -> int:
-    return 2 if outcome.shows_data else len(outcome.regions)
-
-
 def draw_outcome(canvas: Canvas, outcome: Outcome) -> None:
-    """Fill the canvas. The first spare rows become margins, below and then above."""
-    spare = canvas.height - min_outcome_height(outcome)
+    """Fill the canvas. The first spare rows become margins, below and then above. It needs only one row."""
+    spare = canvas.height - (2 if outcome.shows_data else len(outcome.regions))
     area = Rect(0, int(spare > 1), canvas.width, canvas.height - max(0, min(2, spare)))
     if outcome.shows_data:
         _draw_data(canvas, area, outcome.picture)
     elif outcome.regions:
-        _draw_regions(canvas, area, outcome.regions)
+        _draw_regions(canvas, area, outcome.regions if spare >= 0 else [outcome.all_regions])
 
 
 def _draw_data(canvas: Canvas, area: Rect, picture: CopyPicture) -> None:
-    counts = count_spans(canvas, picture.counts, area.width)
+    picture = _enlarged(picture, area.width * area.height)
+    counts = count_spans(canvas, picture.counts, area.width if area.height > 1 else area.width // 2)
     canvas.put_right(area.right - 1, area.y, *counts)
+    if area.height == 1:
+        draw_picture(canvas, area._replace(width=area.width - spans_width(counts) - 1), picture)
+        return
     if all(count.label != picture.values[0] for count in picture.counts):
         canvas.put(
             0, area.y, first_that_fits(area.width - spans_width(counts) - 1, *picture.values), canvas.palette.data
         )
     draw_picture(canvas, area._replace(y=area.y + 1, height=area.height - 1), picture)
+
+
+def _enlarged(picture: CopyPicture, cells: int) -> CopyPicture:
+    """On a replica an item takes at most one cell. Here the items share all of them."""
+    factor = 1 + cells // max(1, sum(part.size for part in picture.parts))
+
+    def enlarge(parts: Sequence[Part]) -> tuple[Part, ...]:
+        return tuple(part._replace(size=part.size * factor) for part in parts)
+
+    return picture._replace(parts=enlarge(picture.parts), beyond=picture.beyond and enlarge(picture.beyond))
 
 
 def _draw_regions(canvas: Canvas, area: Rect, regions: Sequence[RegionOutcome]) -> None:

@@ -72,8 +72,14 @@ def _draw_head(canvas: Canvas, table: ResultTable, columns: _Columns) -> None:
     canvas.put(left, 0, tr("common.uptime"), palette.unanswered, bold=True)
     canvas.put(left, 1, first_that_fits(right - left - _GAP, *table.uptime_limit), palette.data)
     x = canvas.put(right, 0, tr("common.truth"), palette.wrong, bold=True) + 1
-    canvas.put(x, 0, first_that_fits(canvas.width - x, table.contracts), palette.data)
-    canvas.put(right, 1, first_that_fits(canvas.width - right, *table.correctness_limit), palette.data)
+    ends = (
+        canvas.put(x, 0, first_that_fits(canvas.width - x, table.contracts), palette.data),
+        canvas.put(right, 1, first_that_fits(canvas.width - right, *table.correctness_limit), palette.data),
+    )
+    for y in (1, 0):
+        if ends[y] + text_width(table.verdict_heading) < canvas.width:
+            canvas.put_right(canvas.width - 1, y, Span(table.verdict_heading, palette.muted))
+            break
 
 
 def _draw_row(canvas: Canvas, y: int, row: ResultRow, columns: _Columns) -> None:

@@ -8,7 +8,7 @@ from textual.app import ComposeResult
 
 from capgame.i18n import join_sentences, punctuate, tr
 from capgame.render.debrief import result
-from capgame.render.debrief.outcome import draw_outcome, min_outcome_height
+from capgame.render.debrief.outcome import draw_outcome
 from capgame.render.debrief.rows import draw_rows
 from capgame.tui.debrief.parts import overview
 from capgame.tui.widgets.drawing import Drawing
@@ -42,7 +42,6 @@ class ResultPage:
         self._verdict.update(result.verdict_text(report, remark))
         self._cause.update(result.cause_text(report, outcome.theorem if outcome else ""))
         if outcome:
-            self._picture.styles.min_height = min_outcome_height(outcome)
             self._picture.update(partial(draw_outcome, outcome=outcome))
         self._rows.update(partial(draw_rows, table=table, selected=selected))
         self._next_step.update(tr("tradeoff.running") if view.pending else result.next_step_text(report, view))

@@ -53,11 +53,18 @@ class Outcome(NamedTuple):
     shows_data: bool  # `picture` says more about the night than `regions`
     theorem: str
 
+    @property
+    def all_regions(self) -> RegionOutcome:
+        _, *counts = zip(*self.regions, strict=True)
+        return RegionOutcome("", *map(sum, counts))
+
 
 def measure_outcome(level: Level, result: RunResult) -> Outcome:
     """Play a run again for its weakest product. A result has the ledger's totals, but not the data or the links."""
     run, diagnosis = rerun_night(level, result), diagnose(level, result)
     picture = final_picture(run.service)
+    if (limit := run.service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
+        picture = picture._replace(values=(tr("judge.seats", count=limit.size * len(stored_keys(run.service))),))
     is_about_uptime = diagnosis is not None and diagnosis.kind in (HarmKind.UNSERVED, HarmKind.LEFT_ON)
     shows_data = not is_about_uptime and any(count.mark in _NOTABLE_MARKS for count in picture.counts)
     return Outcome(picture, region_outcomes(run.service), shows_data, theorem_sentence(run))

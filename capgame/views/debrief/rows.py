@@ -56,6 +56,7 @@ class ResultTable:
     runs: tuple[ResultRow, ...]
     others: tuple[ResultRow, ...] = ()
     heading: str = ""
+    verdict_heading: str = ""
     contracts: str = ""
     product: str = ""  # that the meters are about
 
@@ -98,6 +99,7 @@ def table_of_plays(
         tuple(runs),
         tuple(others),
         heading=tr("result.best-known"),
+        verdict_heading=tr("whatif.score"),
         contracts=join_names([tr_term(name.replace("-", " ")) for name in level.score.contracts], ""),
         product=yours.product,
     )

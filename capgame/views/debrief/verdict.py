@@ -26,6 +26,8 @@ class Difference(Enum):
 def describe_move_effect(view: TradeOffView) -> str:
     """Compare the run with the same one without moves. Empty if the level has no moves, or that run is unknown."""
     yours, idle, count = view.yours, view.without_moves, len(view.yours.result.moves_done)
+    if yours.result.moves and not count:
+        return tr("result.moves-not-done", count=len(yours.result.moves))
     if idle is None:
         return tr("result.no-move") if view.level.moves.allow and not count else ""
     gain = yours.score - idle.score

@@ -12,7 +12,7 @@ from capgame.game.ledger.entries import LiveTotals, UpdateState
 from capgame.game.recovery import RecoveryVerbs, can_replay, offered_recovery
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.i18n import join_sentences, region_name, tr, tr_prose
+from capgame.i18n import join_sentences, region_name, tr
 from capgame.moves import MoveKind
 from capgame.moves.attention import UNLIMITED_ATTENTION
 from capgame.strategies.inspector import DiscardedUpdate
@@ -126,13 +126,12 @@ def _describe_discarded(session: Session) -> Statement | None:
 
 
 def _place_of_origin(service: Service, updates: Sequence[DiscardedUpdate]) -> str:
-    """Return the story's name for the region whose primary took all these updates; empty if there are several."""
+    """Return the map's name for the region whose primary took all these updates; empty if there are several."""
     regions = service.cluster.geography.nodes
     origins = {regions.get(update.node, "") for update in updates}
     if len(origins) > 1 or len({*regions.values()}) == 1 or not (region := origins.pop()):
         return ""
-    place = service.level.debrief.nouns.places.get(region)
-    return tr_prose(place) if place else region_name(region)
+    return region_name(region)
 
 
 def _describe_overbooking(session: Session) -> Statement | None:

@@ -1,0 +1,79 @@
+"""Reads each row of a result off the screen, and checks it against the history of a separate headless run."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from dataclasses import replace
+
+import pytest
+from result_screen import result_on_screen
+
+from capgame.game.headless import RunChoices
+from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.views.debrief.plays import plays_on_night
+
+METER = r"([█·]+)┃(█*) +([\d,.]+)"
+ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) +(\d+)")
+SAMPLE = ("sold-out", "overbooked", "keep-the-receipt", "payday", "opening-night", "volunteers-wanted", "first-cut")
+LEVELS = [
+    pytest.param(level.id, marks=pytest.mark.slow if level.id in SAMPLE else pytest.mark.soak)
+    for level in load_all_levels()
+]
+
+
+def number(text):
+    return float(text.replace(",", ""))
+
+
+def check_meter(bar, spill, spent, budget):
+    assert bool(spill) == (spent > budget)
+    assert ("█" in bar) == (spent > 0)
+    assert abs(bar.count("█") - len(bar) * min(1, spent / budget)) <= 1
+
+
+def check_row(line, level, choices, product, limits):
+    bar, spill, failed, harm_bar, harm_spill, harm, in_points, stars, score = ROW.search(line).groups()
+    run = choices.run(level, traced=False)
+    service = next(service for service in run.judged.services if service.name == product)
+    rules, requests = service.level.score, service.judge.offered
+    weights = [float(dict(rules.weights).get(op.f, 1)) for op in requests]
+    missed = sum(weight for op, weight in zip(requests, weights, strict=True) if not op.in_time)
+    allowed = sum(weights) * (1_000_000 - rules.uptime_ppm) / 1_000_000
+    assert number(failed) == pytest.approx(missed, abs=0.1)
+    assert allowed - 1 < limits[0] < allowed + 0.1
+    check_meter(bar, spill, missed, allowed)
+    assert (stars == "lost", stars.count("★"), int(score)) == (not run.result.won, run.result.stars, run.result.score)
+
+    prices = [float(charge.price) for charge in service.judge.charges if charge.price]
+    budget = sum(weights) * (1_000_000 - rules.truth_ppm) / 1_000_000
+    if harm is None:
+        assert not run.result.won
+        return
+    counts_points = in_points or limits[1] > budget - 1
+    assert number(harm) == pytest.approx(sum(prices) if counts_points else len(prices), abs=0.1)
+    check_meter(harm_bar, harm_spill, sum(prices), budget)
+    assert run.result.won == (not spill and not harm_spill), "a lost row must show why"
+
+
+@pytest.mark.parametrize("name", LEVELS)
+async def test_each_row_equals_a_headless_run(tmp_path, name):
+    level = find_level(name)
+    plays = list(plays_on_night(level, level.plays, "OTTER"))
+    own, last_try = max(reversed(plays), key=lambda play: bool(play.moves)), RunChoices(level.offers[0].name, "OTTER")
+    async with result_on_screen(tmp_path, level, last_try, own, size=(120, 40)) as (player, analysis):
+        text, table, outcome = str(player.text), analysis.table, analysis.outcome
+    lines = [line for line in text.splitlines() if ROW.search(line)]
+    limits = [number(limit) for limit in re.findall(r"max ([\d,.]+)", text)]
+    run = own.run(level, traced=False)
+    idle = [replace(own, moves=())] if run.result.moves_done else []
+    expected = [own, *idle, last_try, *(row.play.choices for row in table.others)]
+    for line, choices in zip(lines, expected, strict=True):
+        check_row(line, level, choices, run.service.name, limits)
+    for row in table.others:
+        assert row.name.split()[0] in re.split("[=,]", row.play.choices.offer)
+        assert row.play.choices.seed == "OTTER"
+
+    assert {region.name: region.requests for region in outcome.regions} == Counter(
+        op.group for op in run.service.judge.offered
+    )

@@ -1,0 +1,147 @@
+"""The result: what it says about the player's moves, what it keeps to itself, and where its rows lead."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from players import SHARED_POOL, playing
+from result_screen import result_on_screen
+
+from capgame.game.headless import RunChoices
+from capgame.levels.catalogue import find_level, load_main_campaign
+from capgame.tui.debrief.analysis import DebriefAnalysis
+from capgame.tui.engine.workers import AnalysisWorker
+from capgame.tui.preferences.options import PlayerOptions
+from capgame.views.debrief.plays import best_known_play, plays_on_night
+from capgame.views.debrief.verdict import describe_move_effect, describe_third_star
+
+pytestmark = pytest.mark.slow
+
+OVERBOOKED = find_level("overbooked")
+LESSON = "While the seats cover both sides"
+
+
+def play(offer, *moves, night="WOSO7"):
+    return RunChoices(offer, night, (), moves)
+
+
+async def analyse(level, choices, worker=None):
+    offers = [offer.name for offer in level.offers]
+    worker = worker or AnalysisWorker(SHARED_POOL)
+    analysis = DebriefAnalysis(worker, level, choices.run(level).result, best=None, unlocked=offers)
+    await analysis.load_rows()
+    return analysis
+
+
+@pytest.mark.parametrize(
+    ("choices", "effect", "need"),
+    [
+        (play("crdt"), "You made no move.", "your strategy, with the right moves"),
+        (play("crdt", "25s freeze n3"), "Your move turned a loss into a win.", "with better timing"),
+        (play("crdt", "31s freeze n3"), "Your move gained 125 points.", "with better timing"),
+        (play("crdt", "35.9s freeze n2"), "Your move never took effect.", "your strategy, with the right moves"),
+        (play("crdt", "35s freeze n2"), "Your move did not change the score.", "your strategy, with other moves"),
+        (play("escrow", "4s freeze n3"), "Your move cost 21 points.", "another strategy, played well"),
+    ],
+)
+async def test_says_what_the_move_changed_and_what_three_stars_need(choices, effect, need):
+    view = (await analyse(OVERBOOKED, choices)).trade_off
+    assert describe_move_effect(view) == effect
+    assert describe_third_star(view, 810).endswith(f"{need}.")
+
+
+async def test_the_same_move_a_second_apart_gets_no_row_but_doing_nothing_does():
+    level = find_level("just-looking")
+    table = (await analyse(level, play("raft", "5s reads n3 stale", night="MIWE8"))).table
+    assert [(row.name, row.is_lost) for row in table.runs] == [("You: raft", False), ("└ without your move", True)]
+    assert [row.name for row in table.others] == ["crdt"]
+
+
+async def test_two_stars_show_the_best_score_but_its_move_and_the_lesson_only_on_request(tmp_path):
+    async with result_on_screen(tmp_path, OVERBOOKED, play("escrow")) as (player, analysis):
+        result = str(player.text)
+        assert "★★★ 882" in result
+        await player.app.workers.wait_for_complete()
+        await player.look()
+        assert str(player.text) == result, "the rest of the analysis must not change the result"
+        await player.press("d")
+        for spoiler in ("freeze", "0:22", LESSON, "not all or nothing"):
+            assert spoiler not in result + str(player.page_text)
+        await player.press(*["h"] * len(analysis.report.hints))
+        assert LESSON not in player.page_text
+        await player.press("h")
+        assert LESSON in player.text
+
+
+async def test_the_what_if_reveals_the_moves_of_the_selected_row(tmp_path):
+    async with result_on_screen(tmp_path, OVERBOOKED, play("escrow")) as (player, _):
+        await player.press("down", "w", "tab")
+        assert "Move: freeze n3" in player.text
+        assert "freeze n3 at 0:22" in player.text
+
+
+@pytest.mark.parametrize("by_mouse", [False, True])
+async def test_a_selected_row_plays_its_strategy_on_the_same_night(tmp_path, by_mouse):
+    async with result_on_screen(tmp_path, OVERBOOKED, play("escrow")) as (player, _):
+        await (player.click("raft (CP)") if by_mouse else player.press("down", "down"))
+        assert "play raft" in player.text
+        await (player.click("raft (CP)") if by_mouse else player.press("enter"))
+        assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "WOSO7")
+
+
+async def test_a_loss_opens_with_its_verdict_and_ends_with_its_achievement(tmp_path):
+    async with result_on_screen(tmp_path, find_level("sold-out"), play("crdt", night="KIWI")) as (player, _):
+        lines = str(player.text).splitlines()
+        assert lines[1].split()[0] == "LOST"
+        assert [index for index, line in enumerate(lines) if "achieved" in line] == [22]
+        assert len(player.app.screen.footer_keys()) == 6
+
+
+@pytest.mark.parametrize(
+    ("name", "choices", "is_crowned"),
+    [
+        ("sold-out", play("raft"), False),
+        ("one-cart-two-phones", play("crdt"), False),
+        ("not-for-the-boss", play("causal"), False),
+        ("overbooked", play("crdt", "22s freeze n3"), True),
+    ],
+)
+async def test_the_best_play_earns_a_crown_only_if_it_took_some_tuning(name, choices, is_crowned):
+    view = (await analyse(find_level(name), choices)).trade_off
+    assert view.yours.score >= max(other.score for other in view.others)
+    assert (view.distinction is not None) == is_crowned
+
+
+@pytest.mark.parametrize("name", ["overbooked", "opening-night", "two-box-offices"])
+async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_path, name):
+    level, options = find_level(name), PlayerOptions(kernel="stepped", prepares_rewind=False)
+    async with playing(tmp_path, level=level, skip_home=True, options=options, seed="OTTER") as player:
+        await player.press("enter")
+        await player.app.workers.wait_for_complete()
+        config = player.shift.config
+        own = best_known_play(level, config.seed, config.parts[0].product, config.offer.name)
+        player.app.analysis.adopt(None)  # any further run would fail
+        analysis = await analyse(level, replace(own, offer=config.offer.name, moves=own.moves[:1]), player.app.analysis)
+        player.app.analysis.adopt(SHARED_POOL)
+    assert analysis.table.others
+    assert analysis.trade_off.without_moves
+    assert not analysis.trade_off.failed
+
+
+@pytest.mark.parametrize(
+    "level",
+    [
+        pytest.param(
+            level, id=level.id, marks=() if level.id in ("man-overboard", "opening-night") else pytest.mark.soak
+        )
+        for level in load_main_campaign().levels
+    ],
+)
+async def test_a_result_with_every_kind_of_row_fits_the_smallest_screen(tmp_path, level):
+    plays = sorted(plays_on_night(level, level.plays, level.seed), key=lambda choices: not choices.moves)
+    last_with_moves = max(reversed(plays), key=lambda choices: bool(choices.moves))
+    for index, attempts in enumerate(((plays[0], last_with_moves), (plays[-1], plays[0]))):
+        async with result_on_screen(tmp_path / str(index), level, *attempts) as (player, _):
+            assert "Last try" in player.text
+            assert not player.app.screen.body.max_scroll_y, player.text
