@@ -13,7 +13,7 @@ from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.views.debrief.plays import plays_on_night
 
-METER = r"([█·]+)┃(█*) +([\d,.]+)"
+METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
 ROW = re.compile(rf"{METER} +(?:{METER}( pts)?|✕.*?) +(lost|[★☆]{{3}}) +(\d+)")
 SAMPLE = ("sold-out", "overbooked", "keep-the-receipt", "payday", "opening-night", "volunteers-wanted", "first-cut")
 LEVELS = [
@@ -47,7 +47,8 @@ def check_row(line, level, choices, product, limits):
 
     prices = [float(charge.price) for charge in service.judge.charges if charge.price]
     budget = sum(weights) * (1_000_000 - rules.truth_ppm) / 1_000_000
-    if harm is None:
+    assert (harm == "broken") == (not all(service.judge.meters.tally.contracts.values()))
+    if harm in (None, "broken"):
         assert not run.result.won
         return
     counts_points = in_points or limits[1] > budget - 1

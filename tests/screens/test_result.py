@@ -51,6 +51,13 @@ async def test_says_what_the_move_changed_and_what_three_stars_need(choices, eff
     assert describe_third_star(view, 810).endswith(f"{need}.")
 
 
+async def test_a_failover_that_loses_its_sales_is_credited_with_the_uptime():
+    view = (
+        await analyse(find_level("two-box-offices"), play("primary-backup", "5s promote n2", night="PLAY"))
+    ).trade_off
+    assert describe_move_effect(view) == "Your move saved uptime, but cost 323 points overall."
+
+
 async def test_the_same_move_a_second_apart_gets_no_row_but_doing_nothing_does():
     level = find_level("just-looking")
     table = (await analyse(level, play("raft", "5s reads n3 stale", night="MIWE8"))).table

@@ -111,11 +111,14 @@ def play_row(name: str, play: PlayPoint, yours: PlayPoint) -> ResultRow:
     harm = format_total(play.harm.used if yours.harm.unit else Decimal(str(correctness.spent)))
     if yours.harm.unit and not play.harm.unit:
         harm = tr("result.points", points=harm)
-    is_unexplained = not correctness.overspent and (bool(play.broken) or not uptime.overspent)
+    reading = Reading.of(harm, correctness.spent, correctness.budget)
+    if play.broken:  # a contract allows no harm at all
+        reading = Reading(tr("result.broken"), -WHOLE_PPM)
+    is_unexplained = reading.left_ppm >= 0 and not uptime.overspent
     return ResultRow(
         name,
         Reading.of(format_total(Decimal(str(uptime.spent))), uptime.spent, uptime.budget),
-        Reading.of(harm, correctness.spent, correctness.budget),
+        reading,
         _verdict(play),
         is_lost=play.outcome is RunOutcome.LOST,
         note=describe_hidden_loss(play) if is_unexplained else "",

@@ -35,7 +35,7 @@ def describe_move_effect(view: TradeOffView) -> str:
         text = tr("result.moves-won" if yours.won else "result.moves-lost", count=count)
     elif gain:
         points = tr("common.points", count=abs(gain))
-        text = tr("result.moves-gained" if gain > 0 else "result.moves-cost", count=count, points=points)
+        text = tr("result.moves-gained" if gain > 0 else _cost_message(yours, idle), count=count, points=points)
     else:
         text = tr("result.moves-equal", count=count)
     return Statement(text, RivalScore(idle.choices, idle.score))
@@ -64,6 +64,13 @@ def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     if not own_moves:
         return Difference.A_MOVE
     return Difference.TIMING if own_moves == other_moves else Difference.MOVES
+
+
+def _cost_message(yours: PlayPoint, idle: PlayPoint) -> str:
+    """A move that lowers the score may still have done what it was meant to."""
+    if yours.uptime_ppm > idle.uptime_ppm:
+        return "result.moves-cost-correctness"
+    return "result.moves-cost-uptime" if yours.penalty < idle.penalty else "result.moves-cost"
 
 
 def _deciding_moves(play: PlayPoint) -> list[str]:
