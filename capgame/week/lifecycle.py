@@ -77,17 +77,22 @@ class NightCost(NamedTuple):
 
     def within(self, pars: Sequence[NightPar], *, trades: bool = False) -> bool:
         """Return whether the cost meets any of the pars. With `trades`, unused uptime pays for wrong answers."""
-        allowed = (
-            truth + trades * (uptime - self.uptime) // REQUESTS_PER_WRONG_ANSWER
-            for uptime, truth in pars
-            if self.uptime <= uptime
-        )
+        allowed = wrong_answers_allowed(pars, self.uptime, trades=trades)
         return any(self.truth <= truth for truth in allowed) and not self.split
 
     def is_near(self, par: NightPar) -> bool:
         return (
             self.uptime <= par[0] + NEAR_PAR_MARGIN[0] and self.truth <= par[1] + NEAR_PAR_MARGIN[1] and not self.split
         )
+
+
+def wrong_answers_allowed(pars: Sequence[NightPar], unserved: int, *, trades: bool) -> list[int]:
+    """Return the limit on wrong answers of each par that allows this many unserved requests."""
+    return [
+        truth + trades * (uptime - unserved) // REQUESTS_PER_WRONG_ANSWER
+        for uptime, truth in pars
+        if unserved <= uptime
+    ]
 
 
 def raise_par(par: NightPar, runbook: NightCost) -> NightPar:

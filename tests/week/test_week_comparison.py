@@ -4,6 +4,8 @@ from functools import cache, partial
 
 import pytest
 from command import capgame
+from hypothesis import example, given
+from hypothesis import strategies as st
 from players import playing
 
 from capgame import week as weeks
@@ -12,14 +14,15 @@ from capgame.i18n import tr
 from capgame.records.progress import Progress
 from capgame.render.flow import Flow
 from capgame.tui.messages import CodePasted
-from capgame.tui.week.between_nights import describe_dawn
 from capgame.tui.week.comparison import describe_rival
+from capgame.tui.week.dawn import describe_night_details
 from capgame.tui.week.screens import DayScreen, opening_screen
 from capgame.values.units import SECOND_US
 from capgame.views.analysis.claims import UnservedDuring
 from capgame.week import NightCost, Week, WeekRecord
 from capgame.week.editions import EDITIONS
 from capgame.week.night_diagnosis import diagnose_night
+from capgame.week.par_rows import par_table, with_runbook_par
 from capgame.week.rival import RIVALS_SAVE_KEY, NightScore, WeekStanding, load_rival, save_rival
 from capgame.week.troubles import NightPlan, dusk_us
 
@@ -85,8 +88,38 @@ def test_dawn_accounts_for_every_request_when_errors_cost_less_than_their_number
     week.begin_night()
     week.play(week.tonight.runbook_scripts[1])
     week.end_night()
-    text = Flow(describe_dawn(week, WeekRecord("2026-12-21/1"), [])).plain
-    assert tr("week.priced", offered=503, served=440, uptime=45, answers=18, cost=17) in text
+    text = Flow(describe_night_details(week.results[-1], [], "")).plain
+    assert tr("week.requests", offered=503, served=440, uptime=45, answers=18) in text
+    assert tr("week.priced", cost=17) in text
+
+
+COSTS = st.tuples(st.integers(0, 40), st.integers(0, 9))
+
+
+@given(st.lists(COSTS, min_size=1, max_size=2), st.lists(COSTS, min_size=3, max_size=4), st.booleans())
+@example([(228, 4), (106, 34)], [(170, 13), (170, 14), (106, 34), (107, 34), (228, 4), (229, 0)], True)
+def test_row_made_par_exactly_if_its_meters_are_within_their_limits(pars, pairs, trades):
+    own, theirs, *plays = costs = [NightCost(*pair) for pair in pairs]
+    night = two_nights().results[0]._replace(cost=own, par=tuple(pars), trades_uptime=trades)
+    table = par_table(night, [("fix", cost) for cost in plays], WeekStanding("Ada", (NightScore("✓", 1, theirs),)))
+    for row, cost in zip(table.rows, costs, strict=True):
+        is_within = row.uptime.left_ppm >= 0 and row.correctness.left_ppm >= 0
+        assert is_within == night.is_par(cost) == (row.verdict == tr("week.row.made-par"))
+
+
+@pytest.mark.parametrize(
+    ("own", "fast", "makes_par"),
+    [((170, 13), (108, 32), True), ((170, 13), (177, 32), False), ((178, 32), (176, 32), False)],
+)
+def test_runbook_play_near_par_makes_it_unless_that_would_change_the_verdict(own, fast, makes_par):
+    night = two_nights().results[0]._replace(cost=NightCost(*own), par=((228, 4), (106, 34)))
+    shown = with_runbook_par(night, [NightCost(223, 2), NightCost(*fast)])
+    assert (shown.is_par(NightCost(*fast)), shown.won) == (makes_par, night.won)
+
+
+def test_split_brain_takes_the_place_of_a_meter_that_is_within_par():
+    (row,) = par_table(two_nights().results[0]._replace(cost=NightCost(0, 0, 1)), [], None).rows
+    assert (row.is_lost, row.note) == (True, tr("week.row.split-brain"))
 
 
 def test_rival_is_compared_on_the_nights_that_both_played():
@@ -120,7 +153,10 @@ async def test_pasted_week_is_taken_on_and_skipping_stops_at_the_page_and_then_a
             while week.is_night and player.app.screen.live.running:
                 await player.app.clock.tick(200_000)
         assert stops == [0, *sorted(week.tonight.alerts)]
-        await player.until(lambda: isinstance(player.app.screen, DayScreen) and "◆ Ada" in player.text)
+        await player.until(lambda: isinstance(player.app.screen, DayScreen) and tr("week.row.runbook") in player.text)
+        assert any("Ada" in line and tr("week.row.made-par") in line for line in player.text.splitlines())
+        assert not player.app.screen.body.max_scroll_y
+        await player.press("d")
         assert diagnose_night(week).text[:40] in player.text
 
 

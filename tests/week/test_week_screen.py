@@ -41,7 +41,7 @@ async def to_dawn(player, *, by_the_runbook=True):
         player.app.screen.attempt.set_running(True)
         while week.is_night and player.app.screen.live.running:
             await player.app.clock.tick(FRAME_US)
-    await player.until(lambda: isinstance(player.app.screen, DayScreen) and quote("week.rightly") in player.text)
+    await player.until(lambda: isinstance(player.app.screen, DayScreen) and quote("week.row.runbook") in player.text)
 
 
 def a_week_of(tmp_path, name, nights):
@@ -181,10 +181,16 @@ def test_coffee_replays_one_night_once(tmp_path):
     async def play():
         async with playing(tmp_path, first_screen=partial(opening_screen, "KIWI")) as player:
             assert quote("week.dawn.lost") in player.text
-            await player.until(lambda: f"1 {tr('week.label.safe')}" in player.text)
+            await player.until(lambda: tr("week.row.runbook") in player.text)
+            (safe_moves, _), *_ = weeks.runbook_costs("KIWI", tuple(player.app.screen.week_attempt.week.results))
+            assert safe_moves not in player.text
+            await player.press("d")
+            assert safe_moves in player.text
+            await player.press("escape")
             await player.press("c", "y")
             await to_dawn(player)
             assert quote("week.dawn.won") in player.text
+            assert safe_moves in player.text
             await player.press("c")
             assert isinstance(player.app.screen, DayScreen)
 

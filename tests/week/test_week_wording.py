@@ -10,11 +10,11 @@ from capgame import week as weeks
 from capgame.i18n import tr
 from capgame.moves.parser import parse_immediate_move
 from capgame.render.flow import Flow
-from capgame.tui.week.between_nights import describe_dawn
+from capgame.tui.week.dawn import describe_night_details
 from capgame.tui.week.reference import describe_runbook
 from capgame.values.units import SECOND_US
 from capgame.views.shift.builder import build_shift_view
-from capgame.week import NightCost, Week, WeekRecord
+from capgame.week import NightCost, Week
 from capgame.week.troubles import NIGHT_US
 
 pytestmark = pytest.mark.slow
@@ -37,7 +37,7 @@ def after_failover():
 
 
 def dawn_text(week):
-    return QuotableText(Flow(describe_dawn(week, WeekRecord(NAME), [])).plain)
+    return QuotableText(Flow(describe_night_details(week.results[-1], [], "")).plain)
 
 
 def preview_text(week, move):
@@ -111,9 +111,8 @@ def test_dawn_names_the_limit_that_a_night_over_par_exceeded():
     assert quote("week.par-unserved", most=200, actual=201) in text(201, 0)
     assert quote("week.par-wrong", uptime=200, most=4, actual=5) in text(200, 5)
     assert quote("week.par-wrong", uptime=100, most=30, actual=31) in text(100, 31)
-    assert quote("week.par-wrong", most=6) + " " + quote("week.par-trade", requests=6) in text(188, 7)
+    assert quote("week.par-wrong", most=6) in text(188, 7)
     assert quote("week.par-wrong") not in text(188, 6)
     assert quote("week.par-trade", requests=6) in text(188, 6)
-    assert quote("week.par-trade") not in text(188, 4)
     assert quote("week.par-wrong", most=4) in text(188, 6, trades=False)
     assert quote("week.par-trade") not in text(188, 6, trades=False)

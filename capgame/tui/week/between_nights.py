@@ -1,4 +1,4 @@
-"""The pages between nights: the dawn report, the morning's choice, the waiting page and the week's summary."""
+"""The pages between nights: the morning's choice, the waiting page and the week's summary."""
 
 from __future__ import annotations
 
@@ -14,8 +14,7 @@ from capgame.render.week.top_bar import debt_text
 from capgame.tui.week.status import calendar_text, mark_span
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.values.units import SECOND_US
-from capgame.week import Debt, ImprovementEffect, NightCost, NightResult, Week, WeekRecord, day_name
-from capgame.week.lifecycle import REQUESTS_PER_WRONG_ANSWER
+from capgame.week import ImprovementEffect, NightResult, Week, WeekRecord, day_name
 
 
 class OfferCard(Text):
@@ -37,82 +36,6 @@ class OfferCard(Text):
             Span(limits, "muted"),
         )
         self.update(join_styled(NEXT_LINE, lines))
-
-
-def compose_verdict(week: Week, diagnosis: str) -> ComposeResult:
-    """Yield the verdict on the night just played, its largest harm and its cause."""
-    night = week.results[-1]
-    verdict = "won" if night.won else "lost"
-    text = tr(f"week.dawn.{'broken' if night.cost.split else verdict}", day=day_name(night.day).upper())
-    tag = Span(f" {text} ", "background", True, mark_span(weeks.night_mark(night)).fg)
-    yield Text(tag, "  ", tr("week.rightly", served=night.served, offered=night.offered), classes="section")
-    yield Text(join_styled("\n", (Span(diagnosis, bold=True) if diagnosis else "", weeks.describe_causes(night))))
-
-
-def describe_dawn(week: Week, record: WeekRecord, plays: Sequence[tuple[str, NightCost]]) -> StyledText:
-    """Describe the last night's par and what it leaves behind. `plays` are the runbook's."""
-    rows = _dawn_rows(week, record, plays)
-    return facts(((label, Span(text, colour)) for label, text, colour in rows if text))
-
-
-def _dawn_rows(
-    week: Week, record: WeekRecord, plays: Sequence[tuple[str, NightCost]]
-) -> Sequence[tuple[str, str, str]]:
-    """Return the label, text and colour of each paragraph about the last night. One without text is not shown."""
-    night = week.results[-1]
-    in_debt = bool(plays) and not night.won and not any(night.is_par(cost) for _, cost in plays)
-    offer_coffee = record.coffee is None and not night.won and bool(plays) and (not in_debt or night.cost.split)
-    return (
-        (
-            tr("week.label.helped"),
-            join_sentences(*(tr(f"week.acts.{name}") for name in night.helped if name not in weeks.KIT_FIELDS)),
-            "ok",
-        ),
-        (tr("week.label.called"), weeks.describe_called_debt(night), "fault"),
-        (tr("week.label.par"), _describe_missed_par(night) or _describe_par(night), "text"),
-        (tr("week.label.cost"), _explain_cost(night), "text"),
-        (" ", tr("week.out-of-reach") if in_debt else "", "muted"),
-        (
-            tr("week.label.never"),
-            night.split_brain_evidence and tr("week.order-gone", sentence=night.split_brain_evidence),
-            "wrong",
-        ),
-        (tr("week.label.budgets"), "" if night.budgets_hold or week.over else tr("week.half"), "unanswered"),
-        (tr("week.label.debts"), "" if week.over else _debts_text(night.debts) or tr("week.no-debts"), "data"),
-        (tr("week.coffee"), tr("week.coffee-offer") if offer_coffee else "", "you"),
-    )
-
-
-def _describe_par(night: NightResult) -> str:
-    first, *others = (weeks.describe_cost(NightCost(*cost)) for cost in night.par)
-    limit = tr("week.either", first=first, second=others[0]) if others else first
-    has_traded = night.won and not night.cost.within(night.par, trades=False)
-    trade = tr("week.par-trade", requests=REQUESTS_PER_WRONG_ANSWER) if has_traded else ""
-    return join_sentences(tr("week.par", limit=limit), trade)
-
-
-def _explain_cost(night: NightResult) -> str:
-    """Account for the requests that were neither served nor unserved, where their price differs from their number."""
-    lost = tr("week.orders-lost", count=night.lost_orders) if night.lost_orders and not night.cost.split else ""
-    answers, cost = night.offered - night.served - night.cost.uptime, night.cost.truth
-    counts = {"offered": night.offered, "served": night.served, "uptime": night.cost.uptime, "answers": answers}
-    return join_sentences(lost, tr("week.priced", cost=cost, **counts) if answers != cost else "")
-
-
-def _describe_missed_par(night: NightResult) -> str:
-    """Return the limit that the night exceeded; "" if it made par or ended in a split brain."""
-    cost = night.cost
-    if night.won or cost.split:
-        return ""
-    allowed = [wrong for wrong in range(cost.truth) if night.is_par(NightCost(cost.uptime, wrong))]
-    if not allowed:
-        return tr("week.par-unserved", most=max(uptime for uptime, _ in night.par), actual=cost.uptime)
-    trade = tr("week.par-trade", requests=REQUESTS_PER_WRONG_ANSWER) if night.trades_uptime else ""
-    return join_sentences(tr("week.par-wrong", uptime=cost.uptime, most=max(allowed), actual=cost.truth), trade)
-
-
-def _debts_text(debts: Sequence[Debt]) -> str:
-    return tr("words.semicolon").join(punctuate("{} ({})", debt.description, debt.fix) for debt in debts)
 
 
 def compose_morning(week: Week, offers: Sequence[OfferCard]) -> ComposeResult:

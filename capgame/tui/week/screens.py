@@ -41,15 +41,14 @@ from capgame.tui.week.between_nights import (
     OfferCard,
     compose_morning,
     compose_summary,
-    compose_verdict,
     compose_waiting,
-    describe_dawn,
     describe_end,
 )
-from capgame.tui.week.comparison import compose_night_plays, compose_standings, describe_rival
+from capgame.tui.week.comparison import compose_standings, describe_rival
+from capgame.tui.week.dawn import compose_dawn, describe_night_details
 from capgame.tui.week.night import NightAttempt, NightPicture, NightPlayback, NightView
 from capgame.tui.week.reference import compose_briefing, describe_rules, describe_runbook
-from capgame.tui.week.status import compose_status, mark_span
+from capgame.tui.week.status import compose_budgets, compose_status, mark_span
 from capgame.tui.widgets.clipboard import copy
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.tui.widgets.drawing import Drawing
@@ -322,6 +321,7 @@ class DayScreen(WidgetScreen):
         Binding("left,backspace", "dawn", tr_lazy("keys.last-night"), id="day.dawn"),
         Binding("c", "coffee", tr_lazy("keys.coffee-last-night-again"), id="day.coffee"),
         Binding("h", "runbook", tr_lazy("keys.runbook"), id="day.runbook"),
+        bind(DETAILS, "details", "day.details"),
         bind(SHARE, "share", "day.share"),
         Binding("question_mark", "rules", tr_lazy("keys.help"), id="day.help"),
         Binding("escape", "back", tr_lazy("keys.the-list-of-weeks"), id="day.back"),
@@ -337,10 +337,7 @@ class DayScreen(WidgetScreen):
         self._selected = 0  # the index of the selected offer
         self._last_night = weeks.last_night_view(attempt.week) if attempt.week.results else None
         self._rival = load_rival(attempt.progress, attempt.record.name)
-        self._diagnosis = ""
-        with contain_errors(Extra.ANALYSIS):
-            if attempt.week.results and (diagnosis := diagnose_night(attempt.week)):
-                self._diagnosis = diagnosis.text
+        self._details: TextPageScreen | None = None
         self._policies: list[WeekStanding | None] = []
         self._improvement_effects: list[ImprovementEffect | None] = []
         self._runbook_costs: list[tuple[str, NightCost]] = []  # costs of the runbook's plays last night, once computed
@@ -367,6 +364,8 @@ class DayScreen(WidgetScreen):
         self._runbook_costs = await self.game.analysis.run_cached(past, weeks.runbook_costs, *past) or []
         if self._shows_dawn:
             self.repaint()
+        if self._details is not None and self._details.is_attached:
+            self._details.repaint()
         for name in SHIPPED_POLICIES if week.over else ():
             self._policies.append(
                 await self.game.analysis.run_cached((week.seed, name), policy_standing, week.seed, name)
@@ -393,7 +392,9 @@ class DayScreen(WidgetScreen):
                 return "↵", self._describe_next_step()
             case "coffee" if on_dawn and self.week_attempt.record.coffee is None:
                 return "c", tr("week.key.coffee")
-            case "runbook" if on_dawn or (self._night_is_open and not week.day):
+            case "details":
+                return super().key_hint(binding)
+            case "runbook" if self._night_is_open and not week.day:
                 return "h", tr("week.key.runbook")
             case "dawn" if week.results and not on_dawn:
                 return "←", tr("week.key.last-night")
@@ -403,9 +404,12 @@ class DayScreen(WidgetScreen):
                 return "esc", tr("week.key.leave")
             case "share" if not (on_dawn or self._night_is_open):
                 return super().key_hint(binding)
-            case "rules" if not week.results:
+            case "rules" if on_dawn or not week.results:
                 return super().key_hint(binding)
         return None if str(binding.id).startswith("day.") else super().key_hint(binding)
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        return self._shows_dawn if action == "details" else super().check_action(action, parameters)
 
     def _describe_next_step(self) -> str:
         if self._shows_dawn:
@@ -419,12 +423,12 @@ class DayScreen(WidgetScreen):
         week, record = self.week_attempt.week, self.week_attempt.record
         separator = "\n\n" if self.is_tall else "\n"
         yield from compose_status(week, record)
+        if not self._shows_dawn:
+            yield from compose_budgets(week)
         if self._rival and not self._shows_offers:
             yield Text(describe_rival(week, self._rival))
         if self._shows_dawn and (last_night := self._last_night):
-            yield from compose_verdict(week, self._diagnosis)
-            yield from compose_night_plays(week, self._runbook_costs, self._rival)
-            yield Text(describe_dawn(week, record, self._runbook_costs), id="dawn-notes")
+            yield from compose_dawn(week, record, self._runbook_costs, self._rival)
             yield Drawing(lambda canvas: draw_timeline(canvas, last_night, self.render_state()), id="timeline")
         elif week.over:
             yield Text(describe_end(week), classes="section")
@@ -485,6 +489,18 @@ class DayScreen(WidgetScreen):
 
     def action_dawn(self) -> None:
         self._show_page(dawn=bool(self.week_attempt.week.results))
+
+    def action_details(self) -> None:
+        week, largest_harm = self.week_attempt.week, ""
+        night = week.results[-1]
+        with contain_errors(Extra.ANALYSIS):
+            if diagnosis := diagnose_night(week):
+                largest_harm = diagnosis.text
+        title = f"{self.page_title()} · {day_name(night.day)}"
+        self._details = TextPageScreen(
+            "night-details", title, lambda: describe_night_details(night, self._runbook_costs, largest_harm)
+        )
+        self.app.push_screen(self._details)
 
     def action_coffee(self) -> None:
         def drink() -> None:

@@ -20,9 +20,12 @@ def compose_status(week: Week, record: WeekRecord) -> ComposeResult:
     days = join_styled("  ", (_day(week, record, day) for day in range(weeks.NIGHTS)))
     score = Span(tr("week.served", score=f"{week.score:,}"), bold=True)
     coffee = Span(f"  {tr('week.coffee-left' if record.coffee is None else 'week.coffee-gone')}", "muted")
+    yield Text(days, SPACER, unbroken([score, coffee]))
+
+
+def compose_budgets(week: Week) -> ComposeResult:
     tally = week.session.tally
     gauges = _gauge(tr("common.uptime"), tally.uptime), _gauge(tr("common.truth"), tally.truth)
-    yield Text(days, SPACER, unbroken([score, coffee]))
     yield Drawing(lambda canvas: draw_budgets(canvas, Rect(0, 0, canvas.width, 1), *gauges))
 
 
