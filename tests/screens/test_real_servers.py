@@ -108,7 +108,8 @@ async def debriefed(player, clock):
     await wait(player, clock, 0.1)
     await wait(player, clock, 3)
     await shown(player, RealDebriefScreen)
-    await player.until(lambda: "…" not in row(player, "servers.row-score"))
+    await player.until(lambda: not any(job.node is player.app.screen for job in player.app.workers))
+    await player.look()
 
 
 def row(player, label):
@@ -122,7 +123,9 @@ async def test_a_lost_shift_shows_the_general_lesson_on_request(tmp_path, server
         await player.press("space")
         await wait(player, clock, 8.1)
         await debriefed(player, clock)
-        assert "★" not in row(player, "servers.row-score")
+        assert tr("report.lost").upper() in player.text
+        assert level.debrief.aha not in player.text
+        await player.press("d")
         assert level.debrief.aha not in player.text
         await player.press("h")
         assert tr("lesson.general", text=level.debrief.aha) in player.text
@@ -147,10 +150,17 @@ async def test_a_shift_is_compared_with_the_simulation_of_its_moves(tmp_path, mo
 
         simulated = run_level(LEVEL, moves=[f"{move.at // 1000}ms route east n1"]).result
         assert simulated.score not in (session.result().score, run_level(LEVEL).result.score)
+        own, same, idle = (int(line.split()[-1]) for line in str(player.text).splitlines() if line.count("┃") == 2)
+        assert (own, same, idle) == (session.result().score, simulated.score, run_level(LEVEL).result.score)
+        assert tr("servers.in-simulator") in player.text
+        assert tr("common.points", count=same - idle) in player.text
+        await player.press("d")
         scores = [word for word in row(player, "servers.row-score").split() if word.isdigit()]
         assert scores == [str(session.result().score), str(simulated.score)]
         assert not player.app.progress.best("small").played
-        assert LEVEL.debrief.aha in player.text
+        assert (LEVEL.debrief.aha in player.text) == (session.result().stars == 3)
+        await player.press("escape")
+        assert tr("servers.in-simulator") in player.text
 
         (tmp_path / "small-etcd.edn").write_text("mine")
         await player.press("s")
@@ -233,6 +243,8 @@ async def test_leaving_early_compares_both_runs_up_to_there(tmp_path, servers, c
         await player.press("escape", "y")
         await debriefed(player, clock)
         assert quote("servers.compared-until", at="0:00") in player.text
+        assert row(player, "servers.same-play").rstrip().endswith(tr("result.so-far"))
+        await player.press("d")
         assert "★" not in player.text
         assert LEVEL.debrief.aha not in player.text
         assert row(player, "servers.row-uptime").split()[1:] == ["100%", "100%"]  # the cut never began

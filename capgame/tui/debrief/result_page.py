@@ -34,12 +34,16 @@ class ResultPage:
         yield from (self._timeline, self._remarks)
 
     def show(
-        self, report: DebriefView, view: TradeOffView, table: ResultTable, outcome: Outcome | None, selected: int | None
+        self,
+        report: DebriefView,
+        view: TradeOffView,
+        table: ResultTable,
+        outcome: Outcome | None,
+        selected: int | None,
+        remark: str = "",
     ) -> None:
-        """`outcome` is None until the run has been played again."""
-        race = view.race_result and punctuate("{}.", view.race_result)
-        remark = join_sentences(race, describe_move_effect(view)) if report.is_finished else tr("tradeoff.so-far")
-        self._verdict.update(result.verdict_text(report, remark))
+        """`outcome` is None until the run has been played again. A `remark` replaces the one beside the verdict."""
+        self._verdict.update(result.verdict_text(report, remark or _verdict_remark(report, view)))
         self._cause.update(result.cause_text(report, outcome.theorem if outcome else ""))
         if outcome:
             self._picture.update(partial(draw_outcome, outcome=outcome))
@@ -47,3 +51,9 @@ class ResultPage:
         self._next_step.update(tr("tradeoff.running") if view.pending else result.next_step_text(report, view))
         self._timeline.update(overview(report))
         self._remarks.update(result.remarks_text(report, view))
+
+
+def _verdict_remark(report: DebriefView, view: TradeOffView) -> str:
+    if not report.is_finished:
+        return tr("tradeoff.so-far")
+    return join_sentences(view.race_result and punctuate("{}.", view.race_result), describe_move_effect(view))

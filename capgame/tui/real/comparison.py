@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from capgame.game.config import RunConfig
-from capgame.game.headless import ScriptRunner, finish_run
+from capgame.game.headless import HeadlessRun, ScriptRunner, finish_run
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.budgets import RunOutcome
 from capgame.game.scoring.refusals import ResponseStatus
@@ -15,7 +15,12 @@ from capgame.render.canvas import Span
 from capgame.render.indicators import format_percent
 from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_headless
+from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US
+from capgame.views.debrief.outcome import Outcome, final_picture, region_outcomes
+from capgame.views.debrief.rows import ResultTable, play_row, table_of_plays
+from capgame.views.debrief.theorem import theorem_sentence
+from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView
 from capgame.views.wording.anomalies import anomaly_name
 
@@ -45,6 +50,25 @@ def mark_if_unfinished(result: RunResult, stopped_us: int, duration_us: int) -> 
     if stopped_us >= duration_us:
         return result
     return replace(result, outcome=RunOutcome.PENDING, virtual_s=stopped_us / SECOND_US)
+
+
+def real_outcome(session: Session, result: RunResult) -> Outcome:
+    """Read the picture and the cause from the settled session, because a real run can't be played again."""
+    run = HeadlessRun(session.config, (), session, result, session)
+    regions = region_outcomes(run.service)
+    return Outcome(final_picture(run.service), regions, shows_data=False, theorem=theorem_sentence(run))
+
+
+def comparison_rows(server: str, real: TradeOffView, simulated: TradeOffView | None) -> ResultTable:
+    """The rows have no CAP label, since they all play one strategy."""
+    plays = [(tr("result.you", offer=server), real.yours)]
+    if simulated:
+        plays.append((tr("servers.same-play"), simulated.yours))
+        if simulated.without_moves:
+            plays.append((tr("result.without-moves", count=len(real.yours.result.moves_done)), simulated.without_moves))
+    own, *others = (replace(play_row(name, play, real.yours), label=CapLabel.UNKNOWN) for name, play in plays)
+    table = table_of_plays(real.config.level, real.yours, [replace(own, is_own=True)], others)
+    return replace(table, heading=tr("servers.in-simulator"))
 
 
 def comparison_table(columns: list[RunColumn]) -> list[list[Span]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from itertools import count
 from pathlib import Path
 
@@ -14,9 +15,22 @@ from capgame.api.history_export import product_histories, write_histories
 from capgame.errors import BadInput, sanitize
 from capgame.game.results.schema import RunResult
 from capgame.i18n import tr, tr_lazy, tr_prose
+from capgame.playground.cleanup import UNNAMED_LEVEL_ID
+from capgame.render.actions import DETAILS
+from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.debrief.parts import overview
-from capgame.tui.messages import OpenBriefing
-from capgame.tui.real.comparison import RunColumn, comparison_table, mark_if_unfinished, simulate
+from capgame.tui.debrief.result_page import ResultPage
+from capgame.tui.engine.extras import Extra, contain_errors
+from capgame.tui.messages import GoHome, OpenBriefing
+from capgame.tui.preferences.keys import bind
+from capgame.tui.real.comparison import (
+    RunColumn,
+    comparison_rows,
+    comparison_table,
+    mark_if_unfinished,
+    real_outcome,
+    simulate,
+)
 from capgame.tui.real.logs import LogScreen
 from capgame.tui.real.run import ServerRun
 from capgame.tui.widgets.drawing import Drawing
@@ -25,11 +39,18 @@ from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import format_clock
 from capgame.views.debrief.lesson import lesson_view
+from capgame.views.debrief.outcome import Outcome
+from capgame.views.debrief.plays import play_point
+from capgame.views.debrief.trade_off import TradeOffView
+from capgame.views.debrief.verdict import describe_move_effect
 from capgame.views.debrief.view import debrief_view
 
 
 class RealDebriefScreen(WidgetScreen):
-    """Compares an ended run with its simulation, or says why it has no result. Nothing is recorded."""
+    """Compares an ended run with its simulation, or says why it has no result. Nothing is recorded.
+
+    A run without a result, and one in the playground, which has no promises, have only the details.
+    """
 
     BINDINGS = [
         Binding("enter,ctrl+r", "again", tr_lazy("keys.again"), key_display="↵", id="servers.again"),
@@ -37,7 +58,9 @@ class RealDebriefScreen(WidgetScreen):
         Binding("p", "plan", tr_lazy("keys.plan"), id="servers.plan"),
         Binding("s,ctrl+s", "save_history", tr_lazy("servers.key-save"), id="servers.save"),
         Binding("l", "log", tr_lazy("servers.key-log"), id="servers.last_log"),
-        Binding("escape", "app.home", tr_lazy("keys.home"), id="servers.leave"),
+        bind(DETAILS, "details", "servers.details"),
+        Binding("question_mark", "app.help", tr_lazy("keys.help"), id="servers.result_help"),
+        Binding("escape", "back", tr_lazy("keys.back"), id="servers.leave"),
     ]
 
     def __init__(self, run: ServerRun, again: Callable[[], Screen[None]]) -> None:
@@ -46,7 +69,12 @@ class RealDebriefScreen(WidgetScreen):
         self._server = run.backend if run.session is None else run.session.server
         self._notes: list[str] = []
         self._columns: list[RunColumn] = []
-        self._lesson, self._shows_lesson = "", False  # after a loss, it would give the solution away
+        self._lesson, self._shows_lesson = "", False  # below three stars, it would give the solution away
+        self._real: TradeOffView | None = None
+        self._simulated: TradeOffView | None = None
+        self._outcome: Outcome | None = None
+        self._shows_details = True
+        self._remark = ""
         self._history_file: Path | None = None
         self._save_note = ""
 
@@ -60,12 +88,20 @@ class RealDebriefScreen(WidgetScreen):
             if result is None:
                 self._notes.append(session.lag.explain(session.server))
             else:
+                result = mark_if_unfinished(result, run.stopped_us, session.duration)
                 self._notes.append(tr("real.played-on", server=session.server, worst=session.lag.worst_us // 1000))
-            if run.stopped_us >= session.duration and result is not None:
-                self._lesson, self._shows_lesson = lesson_view(session.level, result).aha, result.won
+                if session.level.id != UNNAMED_LEVEL_ID:
+                    with contain_errors(Extra.ANALYSIS):
+                        self._real, self._shows_details = replace(self._view_of(result), pending=True), False
+                        self._outcome = real_outcome(session, result)
+            if run.stopped_us < session.duration:
+                self._remark = self._notes[0]
+            elif result is not None:
+                self._lesson, self._shows_lesson = lesson_view(session.level, result).aha, result.stars == 3
             real = self._column(session.server, result, tr("servers.inconclusive"))
             self._columns = [real, RunColumn(tr("servers.simulator"), placeholder="…")]
-            self.run_worker(self._simulate(run.stopped_us))
+            moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
+            self.run_worker(self._compare(moves))
         self.repaint()
 
     @staticmethod
@@ -75,18 +111,33 @@ class RealDebriefScreen(WidgetScreen):
         return tr("servers.compared")
 
     def _column(self, name: str, result: RunResult | None, placeholder: str) -> RunColumn:
-        session, stopped_us = self._run.session, self._run.stopped_us
-        if result is None or session is None or stopped_us is None:
+        if result is None or self._run.session is None:
             return RunColumn(name, placeholder=placeholder)
-        result = mark_if_unfinished(result, stopped_us, session.duration)
-        return RunColumn(name, debrief_view(result, session.simulated_config.level))
+        return RunColumn(name, debrief_view(result, self._run.session.simulated_config.level))
 
-    async def _simulate(self, until_us: int) -> None:
-        session = self._run.session
+    def _view_of(self, result: RunResult) -> TradeOffView:
+        assert self._run.session is not None
+        config = self._run.session.simulated_config
+        return TradeOffView(config.level, config, play_point(config.level, result, config.product))
+
+    async def _simulate(self, moves: TimedMoves) -> RunResult | None:
+        session, until_us = self._run.session, self._run.stopped_us
         assert session is not None
-        moves = tuple((record.at, record.move) for record in session.operator.records if record.accepted)
+        assert until_us is not None
         result = await self.game.analysis.run_cached(object(), simulate, session.simulated_config, moves, until_us)
+        return result and mark_if_unfinished(result, until_us, session.duration)
+
+    async def _compare(self, moves: TimedMoves) -> None:
+        """The moves' effect is measured between two simulations, so that it excludes how the servers differ."""
+        result = await self._simulate(moves)
         self._columns[-1] = self._column(tr("servers.simulator"), result, tr("servers.unavailable"))
+        if self._real and result:
+            idle = await self._simulate(()) if self._real.yours.result.moves_done else None
+            self._simulated = replace(self._view_of(result), without_moves=self._view_of(idle).yours if idle else None)
+            if idle and not self._remark:
+                self._remark = tr("servers.simulated-effect", effect=describe_move_effect(self._simulated))
+        if self._real:
+            self._real = replace(self._real, pending=False, failed=() if result else (tr("servers.simulator"),))
         self.repaint()
 
     def page_title(self) -> str:
@@ -95,19 +146,34 @@ class RealDebriefScreen(WidgetScreen):
         return f"{title}  {config.offer.name} · {tr('screens.night', night=config.seed)}"
 
     def compose_body(self) -> ComposeResult:
-        yield Text("\n".join(filter(None, (self._save_note, *self._notes))))
+        yield Text(self._save_note)
+        if self._real and not self._shows_details and (report := self._columns[0].report):
+            page, table = ResultPage(), comparison_rows(self._server, self._real, self._simulated)
+            page.show(report, self._real, table, self._outcome, None, self._remark)
+            yield from page.compose()
+        else:
+            yield from self._compose_details()
+
+    def _compose_details(self) -> ComposeResult:
+        if self._lesson and self._shows_lesson:
+            yield Text(self._lesson, id="lesson")
+        yield Text("\n".join(self._notes))
         if self._columns:
             yield Table(comparison_table(self._columns), figures=range(1, len(self._columns) + 1)).add_class("section")
-        if self._lesson and self._shows_lesson:
-            yield Text(self._lesson, classes="section")
         for column in self._columns:
             if column.report is not None:
                 yield Text(heading(column.name, tr("screens.served-each-second")), classes="section")
                 yield Drawing(overview(column.report), classes="overview")
 
+    def key_hint(self, binding: Binding) -> tuple[str, str] | None:
+        unhinted = ("details", "plan", "show_lesson") if self._shows_details else ("save_history", "log", "back")
+        return None if binding.action in unhinted else super().key_hint(binding)
+
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:  # noqa: ARG002 (Textual's)
         if action == "show_lesson":
-            return bool(self._lesson) and not self._shows_lesson
+            return bool(self._lesson)
+        if action == "details":
+            return self._real is not None
         if action == "plan":
             return bool(self.game.campaign.backend)  # the playground has no briefing
         return action not in ("log", "save_history") or self._run.session is not None
@@ -128,6 +194,20 @@ class RealDebriefScreen(WidgetScreen):
 
     def action_show_lesson(self) -> None:
         self._shows_lesson = True
+        self._show_page(details=True)
+
+    def action_details(self) -> None:
+        self._show_page(details=not self._shows_details)
+
+    def action_back(self) -> None:
+        if self._real and self._shows_details:
+            self._show_page(details=False)
+        else:
+            self.post_message(GoHome())
+
+    def _show_page(self, *, details: bool) -> None:
+        self._shows_details = details
+        self.scroll_area.scroll_home(animate=False, immediate=True)
         self.repaint()
 
     def action_log(self) -> None:
