@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from functools import cached_property
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
 
 from capgame.errors import BadInput, sanitize
-from capgame.game.headless import HeadlessRun, SessionHook
+from capgame.game.headless import HeadlessRun, RunChoices, SessionHook
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.level import Level
+from capgame.levels.reference_plays import winning_plays
 from capgame.records.share_code import encode_run
 from capgame.report.text import text_report
+from capgame.trials.anchors import with_prompt_recovery
 from capgame.trials.runner import Runner
-from capgame.views.debrief.plays import known_plays, play_point
+from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point, plays_on_night
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefSummary, offer_views
@@ -49,14 +51,29 @@ class CapturedRun:
 
     @cached_property
     def trade_off(self) -> TradeOffView:
-        """The level's known plays on the same night. Computing it takes a run for each."""
-        level, config = self.level, self.run.service.config
-        yours = play_point(level, self.result, config.product)
-        offers = [offer.offer for offer in offer_views(level, self.result)]
-        plays = known_plays(level, self.result.seed, config.product, offers)
-        wanted = (choices for choices in plays if choices != yours.choices or self.result.stopped_us is not None)
-        others = (play_point(level, result, config.product) for result in map(Runner(level).rerun, wanted) if result)
-        return TradeOffView(level, config, yours, tuple(others))
+        """The plays that the game's result compares the run with. Computing it takes a run for each."""
+        level, config, result = self.level, self.run.service.config, self.result
+        yours, runner, is_whole = play_point(level, result, config.product), Runner(level), result.stopped_us is None
+
+        @cache
+        def measure(choices: RunChoices) -> PlayPoint | None:
+            if choices == yours.choices and is_whole:
+                return yours
+            other = runner.rerun(choices)
+            return play_point(level, other, config.product) if other else None
+
+        def best_of(plays: list[RunChoices]) -> PlayPoint | None:
+            return max(filter(None, map(measure, plays)), key=lambda point: point.score, default=None)
+
+        offers = [offer.offer for offer in offer_views(level, result)]
+        plays = compared_plays(level, result.seed, config.product, offers)
+        if best := best_of(plays):
+            if result.won and best.score <= result.score:
+                plays += plays_on_night(level, winning_plays(level), result.seed)
+            plays.append(with_prompt_recovery(level, (best_of(plays) or best).choices))
+        others = tuple(point for point in map(measure, dict.fromkeys(plays)) if point and point is not yours)
+        without_moves = measure(replace(yours.choices, moves=())) if result.moves_done and is_whole else None
+        return TradeOffView(level, config, yours, others, without_moves=without_moves)
 
     @property
     def text(self) -> str:

@@ -21,6 +21,8 @@ from capgame.views.briefing.cards import strategy_card
 from capgame.views.briefing.contract import contract_view
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.debrief.lesson import lesson_view
+from capgame.views.debrief.theorem import theorem_sentence
+from capgame.views.debrief.view import debrief_view
 from capgame.views.shift.timeline import fault_spans
 from capgame.views.wording.correctness import describe_prices, format_cost, result_correctness
 
@@ -58,14 +60,15 @@ def introduction(captured: CapturedRun) -> str:
     return join_sentences(tr("overview.about", night=captured.result.seed.strip()), own, assisted)
 
 
-def opening_sections(captured: CapturedRun) -> tuple[Section, ...]:
-    """Return what the level asked, what the player chose, and what came of it."""
+def opening_sections(captured: CapturedRun, *, has_rows: bool = False) -> tuple[Section, ...]:
+    """Return what the level asked, what the player chose, and what came of it, less what rows of meters show."""
     parts = captured.run.config.parts
     asked = [_of_product(part, join_sentences(*_promises(part, captured.result))) for part in parts]
+    outcome = _cause(captured) if has_rows else _outcome(captured)
     return (
         Section(tr("overview.asked"), (*asked, *_faults(captured))),
         Section(tr("overview.chosen"), (*(_of_product(part, _offer(part)) for part in parts), *_actions(captured))),
-        Section(tr("overview.outcome"), tuple(filter(None, _outcome(captured)))),
+        Section(tr("overview.outcome"), tuple(filter(None, outcome))),
     )
 
 
@@ -142,6 +145,12 @@ def _actions(captured: CapturedRun) -> Iterator[str]:
         yield tr("pages.and-more", count=len(moves) - MAX_MOVES)
     if not moves:
         yield tr("overview.no-moves")
+
+
+def _cause(captured: CapturedRun) -> tuple[str, ...]:
+    """Return the sentences of the game's result."""
+    report = debrief_view(captured.result, captured.level)
+    return report.diagnosis or ("" if captured.result.won else report.sentence), theorem_sentence(captured.run)
 
 
 def _outcome(captured: CapturedRun) -> tuple[str, ...]:

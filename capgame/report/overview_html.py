@@ -14,18 +14,23 @@ from capgame.views.ledger import final_ledger_bar
 
 
 def opening(captured: CapturedRun) -> Markup:
-    sections = (_section(part.heading, _list("ul", part.lines)) for part in overview.opening_sections(captured))
+    parts = overview.opening_sections(captured, has_rows=True)
+    sections = (_section(part.heading, _list("ul", part.lines)) for part in parts)
     return Markup("".join(sections) + _ledger(captured))
 
 
 def chart_and_lesson(captured: CapturedRun) -> Markup:
+    """Below three stars they are folded away, because they tell how to do better."""
     legend = _element("p", tr("overview.chart-about")) + _list("ol", comparison_lines(captured))
     chart = _section(tr("overview.chart"), comparison_svg(captured) + legend)
     lesson = overview.lesson(captured)
     body = _element("p", lesson.text) + _element("p", lesson.question)
     if lesson.sources:
         body += _element("h3", tr("overview.sources")) + _list("ul", lesson.sources)
-    return Markup(chart + (_section(tr("overview.lesson"), body) if body else ""))
+    sections = chart + (_section(tr("overview.lesson"), body) if body else "")
+    state = " open" if captured.result.won and captured.result.stars == 3 else ""
+    summary = _element("summary", tr("overview.spoilers"))
+    return Markup(f'<details id="spoilers"{state}>{summary}<div class="prose charts">{sections}</div></details>')
 
 
 def closing(captured: CapturedRun, file_name: str, site: str) -> Markup:

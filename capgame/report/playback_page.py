@@ -29,6 +29,7 @@ from capgame.report import overview, overview_html
 from capgame.report.budget_history import answered_at, budgets_over_time
 from capgame.report.capture import CapturedRun, FrameRecorder
 from capgame.report.html import interactive_page
+from capgame.report.result_rows import report_table, table_html
 from capgame.values.units import SECOND_US, format_clock, format_fraction
 from capgame.views.debrief.ending import correctness_usage
 from capgame.views.shift.builder import build_shift_view
@@ -153,6 +154,7 @@ def playback_page(captured: CapturedRun, file_name: str = "", site: str = "") ->
     fields = {
         "title": tr_prose(level.title),
         "introduction": overview.introduction(captured),
+        "rows": table_html(report_table(captured)),
         "story": overview.story(captured),
         "opening": overview_html.opening(captured),
         "chart_and_lesson": overview_html.chart_and_lesson(captured),

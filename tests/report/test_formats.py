@@ -33,6 +33,7 @@ from capgame.report.markdown import escape_markdown, markdown_report
 from capgame.report.playback_page import playback_page
 from capgame.report.text import text_report
 from capgame.runtime import shell
+from capgame.views.debrief.theorem import theorem_sentence
 from tests.report.taken import EVIL, shot
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
@@ -164,9 +165,10 @@ def test_report_explains_the_run_before_saying_how_to_play_it(report, monkeypatc
     vars(captured).update(summary=shot().summary, trade_off=shot().trade_off)
     text = report(captured, "my run.txt")
     assert EVIL not in text
+    cause = "It was cut." if report is markdown_report else theorem_sentence(captured.run)
     in_order = [
         tr("overview.own-level"), tr("overview.asked"), tr("overview.chosen"), "promote n4", tr("overview.outcome"),
-        "It was cut.", tr("overview.chart"), tr("overview.this-run"), "Old leaders lie.", "First 2001", "Second",
+        cause, tr("overview.chart"), tr("overview.this-run"), "Old leaders lie.", "First 2001", "Second",
         tr("overview.play"), f"capgame try {shell.quote('my run.txt')}", "https://example.org/game", "<details>",
         captured.code, "</details>",
     ]  # fmt: skip
