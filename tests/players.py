@@ -273,6 +273,8 @@ async def playing(
 ) -> AsyncIterator[Player]:  # fmt: skip
     """Open the game on a shift of `level` (The First Cut by default), or on the home screen with `won` or `home`.
 
+    That shift is paused at 0:00. One that a test starts itself runs, unless there is something to plan.
+
     `won` records an earlier win. `chosen` preselects the first offer that can win. `projected` starts the background
     process that projects the score. Without `options`, the game uses the stepped kernel and doesn't prepare rewinds;
     with them, it runs as it does for a player.
@@ -305,6 +307,9 @@ async def playing(
                 app.post_message(
                     StartShift() if app.campaign.level.id == FIRST_CUT.id else OpenBriefing(app.campaign.level.id)
                 )
+                await player.look()
+                if isinstance(app.screen, ShiftScreen):
+                    await player.press("space")
         await player.look()
         yield player
     assert app.failure.error is None, app.failure.error

@@ -115,7 +115,6 @@ def measure_shift(size: tuple[int, int], seconds: float, program: str = "") -> d
         assert SHIFT_MARKER in game.read(20, SHIFT_MARKER), "the shift did not start"
         game.read(0.5)
         before = game.cpu_s
-        game.press(b" ")
         running_bytes = len(game.read(seconds))
         running_cpu_s = game.cpu_s - before
         game.press(b" ")

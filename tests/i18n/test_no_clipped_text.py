@@ -149,7 +149,7 @@ async def briefing(player: Player, name: str) -> None:
 async def shift(player: Player) -> None:
     """At the first pause, open every panel and start every move; then let the shift run to its end."""
     await reach(player, ShiftScreen, "enter")
-    await player.press("space")
+    await player.press("enter")  # starts the clock if it waits for a plan
     await player.until_it_stops()
     await player.frames(1)
     for keys in ("tab", "i", "tab", "i", "g", "g", "h"), *((verb.key, "tab") for verb in player.shift.view.verbs):

@@ -72,7 +72,7 @@ def test_headlines_of_shipped_levels_take_two_lines_and_do_not_move_the_map(name
             opening, view = build_shift_view(start), build_shift_view(paged)
             run = SimpleNamespace(session=paged, pause_reason=AutoPause(PlayerOptions()).check_page(paged))
             for size in ((80, 24), (120, 40)):
-                assert_fits(opening, _opening_headline(opening, size[0], (), coach=False), size)
+                assert_fits(opening, _opening_headline(opening, size[0], (), coach=False, waits=True), size)
                 page = add_move_suggestions(_paused_headline(view, run, brief=False), view, run, size[0])
                 for headline in (None, page, loss_alert(view)):
                     assert_fits(view, headline, size)

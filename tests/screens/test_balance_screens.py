@@ -97,7 +97,7 @@ async def test_the_tune_prompt_shows_the_current_value_and_the_whole_range(tmp_p
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         await open_briefing(player, "payday")
         await select_offer(player, "escrow")
-        await player.press(*["right"] * 6, "enter", "space")
+        await player.press(*["right"] * 6, "enter")
         await player.until_it_stops()
         await player.frames(1, SECOND_US)
         assert player.shift.config.knobs["stand-in-limit"] == 300

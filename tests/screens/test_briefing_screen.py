@@ -38,7 +38,7 @@ async def finish(player: Player, **changed: Any) -> None:
 
 
 @pytest.mark.slow
-async def test_enter_goes_from_home_to_briefing_to_a_paused_shift_and_escape_goes_back(tmp_path: Path) -> None:
+async def test_enter_goes_from_home_to_briefing_to_a_running_shift_and_escape_goes_back(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True) as player:
         await player.press("enter")
         assert screen_of(player) is BriefingScreen
@@ -54,7 +54,7 @@ async def test_enter_goes_from_home_to_briefing_to_a_paused_shift_and_escape_goe
         assert screen_of(player) is HomeScreen
         await player.press("enter", "enter")
         assert player.shift.live.session.now == 0
-        assert not player.shift.live.running
+        assert player.shift.live.running
 
 
 @pytest.mark.slow

@@ -32,7 +32,6 @@ async def test_chinese_level_renders_correctly_from_briefing_to_debrief(size: tu
             await player.look()
         assert "凌晨两点十三分，光缆断了" in before
         assert "美国" in before
-        await player.press("space")
         await player.until_it_stops()
         paged = await whole(player)
         assert chinese.level().title in paged

@@ -265,14 +265,14 @@ async def test_confirmation_keeps_its_warning_after_a_move_on_another_product(tm
 async def test_small_screen_shows_the_response_to_a_move(tmp_path: Path) -> None:
     """At 80x24, two rows of verbs hide the command row unless it has a message."""
     async with playing(tmp_path, level=load_text(LEVEL), offer=PRIMARY, skip_home=True, size=(80, 24)) as player:
-        await player.press("enter", "z", "2", "enter")
+        await player.press("enter", "space", "z", "2", "enter")
         assert quote("evidence.accepted-standing", move="freeze n2") in player.text, player.text
 
 
 @pytest.mark.slow
 async def test_a_clicked_node_is_the_target_of_the_next_move(tmp_path: Path) -> None:
     async with playing(tmp_path, level=find_level("just-looking"), offer="crdt", skip_home=True) as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         await player.until_it_stops()
         player.shift.handle_click(("node", "n3"), 1)
         await player.look()

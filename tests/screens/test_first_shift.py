@@ -35,7 +35,7 @@ def result_of(player: Player) -> RunResult:
 
 
 @pytest.mark.slow
-async def test_shift_starts_paused_with_key_hints(tmp_path: Path) -> None:
+async def test_shift_paused_at_its_start_has_key_hints(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         await player.frames(10)
         assert player.shift.live.session.now == 0

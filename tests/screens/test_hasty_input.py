@@ -128,9 +128,7 @@ async def test_closed_screens_and_their_sessions_are_freed(tmp_path):
     async def play(rounds):
         for _ in range(rounds):
             await open_scene(player, "PlaygroundScreen", "b", 2, "H", 2, "H", 2, "F", "escape", "3", "escape")
-            await open_scene(
-                player, "HomeScreen", OpenBriefing("first-cut"), StartShift(), "space", 2, idle_result, "escape"
-            )
+            await open_scene(player, "HomeScreen", OpenBriefing("first-cut"), StartShift(), 2, idle_result, "escape")
 
     def alive():
         gc.collect()
@@ -173,7 +171,7 @@ async def test_the_weeks_coffee_is_not_drunk_unasked(tmp_path):
 
 async def test_a_level_about_timing_can_be_skipped_after_the_move(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
-        await open_scene(player, "ShiftScreen", OpenBriefing("mind-the-gap"), StartShift("primary-backup"), "space")
+        await open_scene(player, "ShiftScreen", OpenBriefing("mind-the-gap"), StartShift("primary-backup"))
         await player.until_it_stops()
         await write(player, "j")
         assert not player.shift.live.skipping

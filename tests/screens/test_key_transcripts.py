@@ -32,10 +32,10 @@ TOURS = {
     "puzzles": (SCENES["puzzles"], "down up up"),
     "plan": (("BriefingScreen", OpenBriefing("two-rooms")), "down up 2 h escape"),
     "console": (
-        ("ShiftScreen", StartShift(), "space", 8, "space"),
+        ("ShiftScreen", StartShift(), 8, "space"),
         "plus minus tab tab shift+tab i escape colon r tab e tab backspace escape g",
     ),
-    "page": (("ShiftScreen", StartShift(), "space", 70), "r colon escape r escape space wait exclamation_mark wait"),
+    "page": (("ShiftScreen", StartShift(), 70), "r colon escape r escape space wait exclamation_mark wait"),
     "tuning": (("PlaygroundScreen", "b", "G", 8, "space"), "t right enter tab enter space wait space G G"),
     "node-menu": (("MenuScreen", "b", 8, "3"), "down down up up up escape"),
     "fault-form": (("FormScreen", "b", 8, "F"), "right right right right right left down down down 5 up"),

@@ -17,7 +17,6 @@ S = 1_000_000
 async def paged(player):
     await player.press("enter")
     await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-    await player.press("space")
     while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
         await player.frames(1, S)
 

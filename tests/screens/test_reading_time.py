@@ -19,7 +19,7 @@ AWAKE = replace(ROOMS, faults=(CUT,), moves=replace(ROOMS.moves, from_page=False
 @pytest.mark.slow
 async def test_harmful_move_typed_in_a_burst_waits_until_its_warning_was_shown(tmp_path: Path) -> None:
     async with playing(tmp_path, won=True, level=AWAKE, skip_home=True, offer="pb-async") as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         await player.frames(4, real_us=200_000)
         await player.burst("p2\r")
         records = player.shift.live.session.operator.records
@@ -61,11 +61,11 @@ async def test_only_the_first_late_pause_key_is_ignored(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-async def test_retry_starts_paused(tmp_path: Path) -> None:
+async def test_retry_runs_the_clock(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         for key in ("a", "s", "enter"):
             await player.end_with(idle_result())
             await player.press(key)
-            assert not player.shift.live.running
+            assert player.shift.live.running
         await player.press("ctrl+r")
-        assert not player.shift.live.running
+        assert player.shift.live.running

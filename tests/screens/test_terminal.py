@@ -48,7 +48,6 @@ def test_the_tutorial_opens(tmp_path, words):
 def test_signal_restores_the_terminal(tmp_path: Path, number: signal.Signals) -> None:
     """The alternate screen and mouse reporting are switched off."""
     terminal = open_shift(tmp_path, *PLAY)
-    terminal.type(b" ")
     terminal.read(0.5)
     os.kill(terminal.process, number)
     code, last = terminal.ended()
@@ -112,7 +111,6 @@ raise SystemExit(main(["play", "first-cut", "--strategy", "raft"]))
 def test_crash_restores_the_terminal_and_writes_a_report(tmp_path: Path) -> None:
     """The exit code is 70, and the report has the command that reproduces the shift."""
     terminal = open_shift(tmp_path, "-c", CRASHING)
-    terminal.type(b" ")
     terminal.read(0.5)
     terminal.type(b"i")
     code, last = terminal.ended()
@@ -131,7 +129,6 @@ def test_crash_restores_the_terminal_and_writes_a_report(tmp_path: Path) -> None
 def test_ctrl_c_asks_before_abandoning_a_shift(tmp_path: Path) -> None:
     """A second press quits."""
     terminal = open_shift(tmp_path, *PLAY)
-    terminal.type(b" ")
     terminal.read(0.5)
     terminal.type(b"\x03")
     assert QUIT in terminal.read(10, QUIT)

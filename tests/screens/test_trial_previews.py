@@ -22,7 +22,7 @@ SPLIT = level("primary-backup", faults=("at: 1s, cut: n1 n2 n3 | n4 n5",), rates
 
 
 async def run_to_the_first_stop(player):
-    await player.press("enter", "space")
+    await player.press("enter")
     await player.until_it_stops()
 
 

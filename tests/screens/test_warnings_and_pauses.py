@@ -90,7 +90,7 @@ def test_clients_avoid_a_drained_node_while_another_is_available():
 @pytest.mark.slow
 async def test_typed_move_that_loses_data_needs_confirmation(tmp_path):
     async with playing(tmp_path, level=LAGGING, won=True, skip_home=True, seed="OWL") as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
             await player.frames(1, S)
         records = player.shift.live.session.operator.records
@@ -107,7 +107,7 @@ async def test_typed_move_that_loses_data_needs_confirmation(tmp_path):
 async def test_confirmation_resists_key_repeat_and_moves_that_would_make_it_unaffordable(tmp_path):
     poor = replace(LAGGING, moves=replace(LAGGING.moves, budget=VERBS["promote"].cost))
     async with playing(tmp_path, level=poor, won=True, skip_home=True, seed="OWL", size=(80, 24)) as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
             await player.frames(1, S)
         records = player.shift.live.session.operator.records
@@ -150,7 +150,7 @@ async def test_debrief_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path)
 @pytest.mark.slow
 async def test_win_with_rewind_earns_hollow_stars(tmp_path):
     async with playing(tmp_path, level=LEVEL, won=True, skip_home=True, seed="OWL") as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         await player.until_it_stops()
         await player.burst(":route north n2\r")
         await player.press("space")
@@ -217,7 +217,6 @@ async def test_failed_move_pauses_the_clock(tmp_path):
     async with playing(tmp_path, won=True, level=find_level("tomorrows-writes"), skip_home=True, seed="OWL") as player:
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-        await player.press("space")
         paged = await player.until_it_stops()
         await player.burst(":clock n1\r")  # it is n2's that is wrong
         await player.press("space")
@@ -232,7 +231,6 @@ async def test_every_knob_fits_80_columns(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True, level=level, skip_home=True, seed="PORT") as player:
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-        await player.press("space")
         await player.until_it_stops()
         await player.press("t")
         knobs = {knob.name: knob.value for knob in player.shift.view.knobs}
@@ -245,7 +243,7 @@ async def test_every_knob_fits_80_columns(tmp_path):
 @pytest.mark.slow
 async def test_space_resumes_once_the_pause_has_been_visible_long_enough(tmp_path):
     async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
             await player.frames(1, S)
         await player.frames(2, S)
@@ -256,7 +254,7 @@ async def test_space_resumes_once_the_pause_has_been_visible_long_enough(tmp_pat
 @pytest.mark.slow
 async def test_ignored_pause_key_and_fast_forward_are_indicated(tmp_path):
     async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         while not player.shift.live.pause_reason or player.shift.live.pause_reason.kind != "page":
             await player.frames(1, S)
         await player.press("space")
@@ -289,7 +287,6 @@ async def test_opening_headline_is_replaced_when_traffic_starts(tmp_path):
     async with playing(tmp_path, level=find_level("first-cut"), won=True, skip_home=True, size=(80, 24)) as player:
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-        await player.press("space")
         await player.frames(10, S // 10)
         assert player.shift.view.headline.tag == tr("headline.tag-well")
 
@@ -300,7 +297,7 @@ async def test_the_whole_warning_for_force_is_shown_on_the_smallest_screen(tmp_p
     options = PlayerOptions(language=language, reduced_motion=True, kernel="stepped", prepares_rewind=False)
     level = find_level("man-overboard")
     async with playing(tmp_path, level=level, skip_home=True, offer="raft", size=(80, 24), options=options) as player:
-        await player.press("enter", "space")
+        await player.press("enter")
         await player.until_it_stops()
         for keys in ((*":force", "space", *"n3"), ("enter",)):
             await player.press(*keys)

@@ -81,7 +81,7 @@ def test_link_of_a_won_shift_verifies_in_the_cli_and_the_offline_page(site: Path
             while tr("screens.attention-head") not in player.text:
                 player.press("Enter")
                 player.page.wait_for_timeout(2_000)
-            player.press("Space", "+", "+", "+", "+")
+            player.press("+", "+", "+", "+")
             player.until("‖ 0:14")
             player.move("route eu n1")
             player.until("◆◆◇")

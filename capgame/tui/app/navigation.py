@@ -198,7 +198,7 @@ class Navigator:
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
-            race=None if watch else campaign.race(seed), lesson=lesson,
+            race=None if watch else campaign.race(seed), lesson=lesson, autostart=True,
             last_moves=self._attempts.moves(campaign.level, seed, campaign.offer),
         )  # fmt: skip
 

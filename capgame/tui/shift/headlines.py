@@ -39,6 +39,7 @@ BACK_SUGGESTION, HINT_SUGGESTION = (
     KeySuggestion(*HINT),
 )
 CONFIRM_SUGGESTION = KeySuggestion("↵", tr_lazy("game.do-it"))
+OPENING_US = 7_000_000  # how long an introduction or the last night's lesson may stay up
 _TROUBLE_TAGS = {"aftermath": "aftermath.tag", "failed": "game.move-failed", "refused": "game.refused"}
 _MAX_SUGGESTIONS = 5
 _KNOBS_PER_PAGE = 7
@@ -86,10 +87,13 @@ def choose_headline(
         )
     if input_state.draft is not None:
         return _picking_headline(input_state.draft, input_state, view, brief=brief)
+    waits = run.paused and view.now == 0
+    is_opening = waits or (offers_moves and _is_quiet_opening(view, run))
+    if is_opening and (opening := _opening_headline(view, width, new_details, coach=coach, waits=waits)):
+        return opening
     if not run.paused:
-        return None
-    if view.now == 0:
-        return _opening_headline(view, width, new_details, coach=coach)
+        has_started_itself = offers_moves and view.now == 0 and view.headline.mood == "calm"
+        return view.headline._replace(tag=tr("headline.tag-well")) if has_started_itself else None
     stopped = _paused_headline(view, run, brief=brief)
     return _with_advice(stopped, view, run, width) if offers_moves else stopped
 
@@ -133,15 +137,26 @@ def has_prompt(input_state: InputState) -> bool:
     return input_state.mode is not InputMode.IDLE
 
 
-def _opening_headline(view: ShiftView, width: int, new_details: Container[str], *, coach: bool) -> Headline:
+def _is_quiet_opening(view: ShiftView, run: LiveRun) -> bool:
+    """Return whether the shift has just begun, and nothing has needed the headline yet."""
+    if view.now >= OPENING_US or view.moves or view.headline.mood == "trouble":
+        return False
+    return run.pause_reason is None and not run.session.pages_between(-1, view.now)
+
+
+def _opening_headline(
+    view: ShiftView, width: int, new_details: Container[str], *, coach: bool, waits: bool
+) -> Headline | None:
     side_panel = has_side_panel(width, view)
     if view.display is not None:
-        return introduction_headline(view, view.display.details, side_panel=side_panel)
+        return introduction_headline(view, view.display.details, side_panel=side_panel, waits=waits)
     if coach:
-        return _coach_headline(view)
+        return _coach_headline(view, waits=waits)
     if any(detail in new_details for detail in ScreenDetail):
-        return introduction_headline(view, new_details, side_panel=side_panel)
-    return view.headline._replace(suggestions=(KeySuggestion("space", tr("game.start-clock")),))
+        return introduction_headline(view, new_details, side_panel=side_panel, waits=waits)
+    if waits:
+        return view.headline._replace(suggestions=(KeySuggestion("space", tr("game.start-clock")),))
+    return None
 
 
 def add_move_suggestions(alert: Headline, view: ShiftView, run: LiveRun, width: int) -> Headline:
@@ -174,11 +189,11 @@ def _leave_headline(view: ShiftView) -> Headline:
     return Headline(tr("game.leave-question"), "you", consequence, suggestions)
 
 
-def _coach_headline(view: ShiftView) -> Headline:
+def _coach_headline(view: ShiftView, *, waits: bool) -> Headline:
     """Return the introduction shown to a player who has not won a shift yet."""
     copies = sum(node.role not in ROLES_WITHOUT_DATA for node in view.nodes)
     sentence = tr("game.coach", copies=copies) if view.verbs else tr("display.task-watch")
-    suggestions = [KeySuggestion("space", tr("game.coach-start"))]
+    suggestions = [KeySuggestion("space", tr("game.coach-start"))] if waits else []
     suggestions += [KeySuggestion(verb.key, tr("game.coach-move")) for verb in view.verbs[:1]]
     return Headline(tr("game.on-call"), "you", sentence, tuple(suggestions))
 

@@ -1,4 +1,4 @@
-"""The banner before the clock starts: what to do, and one line for each detail of the screen that needs introducing."""
+"""The banner that opens a shift: what to do, and one line for each detail of the screen that needs introducing."""
 
 from __future__ import annotations
 
@@ -9,19 +9,25 @@ from capgame.levels.sections.display import ScreenDetail
 from capgame.views.shift.view import PARAGRAPH_BREAK, Headline, KeySuggestion, ShiftView
 
 
-def introduction_headline(view: ShiftView, details: Container[str], *, side_panel: bool) -> Headline:
-    task = tr("display.task" if view.verbs else "display.task-watch")
+def introduction_headline(
+    view: ShiftView, details: Container[str], *, side_panel: bool, waits: bool
+) -> Headline | None:
+    """Unless the clock `waits` to be started, there is time to read only about the details. None if there are none."""
     lines = [
         tr(f"display.about-{detail}")
         for detail in ScreenDetail
         if detail in details and _is_detail_visible(view, detail, side_panel=side_panel)
     ]
     if view.display is None:
-        task = tr("display.task-full")
+        lines.insert(0, tr("display.task-full"))
     elif view.products:
         lines.insert(0, tr("display.about-products"))
+    if not waits:
+        return Headline(tr("display.tip"), "you", PARAGRAPH_BREAK.join(lines)) if lines else None
+    if view.display is not None:
+        lines.insert(0, tr("display.task" if view.verbs else "display.task-watch"))
     start = KeySuggestion("space", tr("game.start-clock"))
-    return Headline(tr("display.ready"), "you", PARAGRAPH_BREAK.join((task, *lines)), (start,))
+    return Headline(tr("display.ready"), "you", PARAGRAPH_BREAK.join(lines), (start,))
 
 
 def _is_detail_visible(view: ShiftView, detail: ScreenDetail, *, side_panel: bool) -> bool:

@@ -46,6 +46,7 @@ from capgame.tui.shift.footer_keys import (
     with_plan_keys,
 )
 from capgame.tui.shift.headlines import (
+    OPENING_US,
     add_move_suggestions,
     choose_headline,
     has_prompt,
@@ -285,7 +286,6 @@ def _pause_label(reason: PauseReason | None, view: ShiftView) -> str:
     return reason.summary if reason else ""
 
 
-LESSON_DURATION_US = 7_000_000
 START_SUGGESTION = KeySuggestion("space", tr_lazy("game.start-clock"))
 
 
@@ -308,12 +308,7 @@ def _headline_override(
             return add_move_suggestions(banner, view, live, width) if view.is_simple and view.savable else banner
         if state.fast_forwarding and live.running and not live.skipping:
             return Headline(tr("game.quiet", times=live.speed), "you", tr("game.quiet-explanation"))
-        if (
-            state.lesson
-            and view.headline.mood == "calm"
-            and live.pause_reason is None
-            and view.now < LESSON_DURATION_US
-        ):
+        if state.lesson and view.headline.mood == "calm" and live.pause_reason is None and view.now < OPENING_US:
             return Headline(tr("evidence.last-night"), "you", state.lesson, () if live.running else (START_SUGGESTION,))
     return choose_headline(
         view, live, input_state, coach=state.coach, settling=state.settling, brief=brief, width=width,

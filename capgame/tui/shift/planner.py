@@ -10,11 +10,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from capgame.i18n import tr
+from capgame.levels.forecast import forecast_at
 from capgame.moves.plan import MovePlan, TimedMove, flags_after, unmatched_moves
 from capgame.moves.verbs import Move, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.shift.draft_time import nearest_time
 from capgame.values.units import format_instant
+from capgame.views.shift.decisions import no_decision_left
 from capgame.views.shift.plan import PlanView, plan_view
 from capgame.views.shift.view import ShiftView
 
@@ -41,6 +43,15 @@ class Planner:
         """Why planning has not opened yet, or an empty string."""
         session = self._attempt.live.session
         return session.operator.too_soon(session.now)
+
+    @property
+    def has_something_to_plan(self) -> bool:
+        """Whether moves can be planned now, from a forecast or from the last attempt."""
+        session = self._attempt.live.session
+        if self.too_soon or no_decision_left(session):
+            return False
+        forecast = forecast_at(session.level, session.now)
+        return bool(forecast.faults or forecast.crowds or self.outlines)
 
     def select(self, index: int | None) -> None:
         self._selected, self.dragged_us = index, 0

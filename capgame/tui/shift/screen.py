@@ -96,7 +96,8 @@ _MOVE_KEYS = frozenset({"colon", *(key_for_label(verb.key) for verb in _BOUND_VE
 class ShiftScreen(GameScreen, inherit_bindings=False):
     """One shift of one level. Posts `ShiftOver` with the result, or `GoHome` if the player leaves before starting.
 
-    With `watch` it runs unattended, fast and without pauses, and leaving returns to the briefing.
+    With `watch` it runs unattended, fast and without pauses, and leaving returns to the briefing. With `autostart`
+    the clock runs at once, unless there is something to plan first.
     """
 
     MOUSE_HELP = tr_lazy("keyhelp.click")
@@ -175,7 +176,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def __init__(
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",
         coach: bool = False, watch: bool = False, running: bool = False, race: Race | None = None,
-        start: ResumePoint | None = None, lesson: str = "", last_moves: TimedMoves = (),
+        start: ResumePoint | None = None, lesson: str = "", last_moves: TimedMoves = (), autostart: bool = False,
     ) -> None:  # fmt: skip
         super().__init__()
         self.config = configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.config
@@ -183,7 +184,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one
         self._offer, self._last_moves = offer, last_moves
         self._drag = MarkerDrag()
-        self._watch, self._starts_running = watch, running or watch
+        self._watch, self._starts_running, self._autostart = watch, running or watch, autostart
         self._manual_clock = False  # no automatic pauses and no fast-forwarding
         self._projects = True  # whether to work out how the shift would end
         self._hints = HintSequence(level.hints)
@@ -243,7 +244,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         await self.live.wait_idle()
         if self._watch:
             self.move_input.set_note(WATCHING_NOTE)
-        if self._starts_running:
+        planner = self.move_input.planner
+        if self._starts_running or (self._autostart and not (planner and planner.has_something_to_plan)):
             self.attempt.set_running(True)
         self.renderer.resize(*self.app.size)  # paint before the first layout to avoid a blank frame
 

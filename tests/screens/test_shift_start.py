@@ -1,0 +1,45 @@
+"""Starting runs the clock, unless there is something to plan first."""
+
+import pytest
+from players import CONSOLE_OPEN, FIRST_CUT, SECOND_US, playing
+from quotes import quote
+
+from capgame.i18n import tr
+from capgame.levels.catalogue import find_level
+from capgame.tui.messages import StartShift
+from tests.random_input.scenes import open_scene
+
+
+@pytest.mark.parametrize(
+    ("name", "waits"),
+    [("sold-out", False), ("overbooked", False), ("two-box-offices", False), ("rain-or-shine", True)],
+    ids=["no moves", "no forecast", "a forecast but no moves yet", "a forecast and moves"],
+)
+async def test_the_clock_waits_only_if_a_forecast_can_be_acted_on(tmp_path, name, waits):
+    async with playing(tmp_path, level=find_level(name), skip_home=True) as player:
+        await player.press("enter")
+        assert (tr("display.ready") in player.text) is waits
+        await player.frames(2)
+        assert (player.shift.live.session.now == 0) is waits
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("level", "waits"), [(CONSOLE_OPEN, True), (FIRST_CUT, False)])
+async def test_a_retry_waits_only_if_the_last_moves_can_be_adopted_at_once(tmp_path, level, waits):
+    async with playing(tmp_path, level=level, skip_home=True) as player:
+        await player.press("enter")
+        assert await player.until_it_stops() > 0
+        await player.burst(":route eu n1\r")
+        await open_scene(player, "ShiftScreen", StartShift(seed=player.shift.config.seed))
+        assert player.shift.move_input.planner.outlines
+        assert player.shift.live.paused is waits
+
+
+async def test_details_are_introduced_while_the_clock_runs_until_there_is_trouble(tmp_path):
+    async with playing(tmp_path, level=find_level("just-looking"), skip_home=True) as player:
+        await player.press("enter")
+        await player.frames(3, SECOND_US)
+        assert player.shift.live.running
+        assert quote("display.about-attention") in player.text
+        await player.until_it_stops()
+        assert quote("display.about-attention") not in player.text
