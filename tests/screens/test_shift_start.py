@@ -12,7 +12,7 @@ from tests.random_input.scenes import open_scene
 
 @pytest.mark.parametrize(
     ("name", "waits"),
-    [("sold-out", False), ("overbooked", False), ("two-box-offices", False), ("rain-or-shine", True)],
+    [("sold-out", False), ("overbooked", False), ("closing-night", False), ("rain-or-shine", True)],
     ids=["no moves", "no forecast", "a forecast but no moves yet", "a forecast and moves"],
 )
 async def test_the_clock_waits_only_if_a_forecast_can_be_acted_on(tmp_path, name, waits):
