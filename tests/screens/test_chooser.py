@@ -149,3 +149,13 @@ async def test_trade_off_reports_a_missing_worker_and_keys_still_work(tmp_path):
         await player.until(lambda: tr("tradeoff.not-run") in player.text)
         await player.press("2")
         assert player.shift.config.offer.name == "raft"
+
+
+@pytest.mark.parametrize("size", [(80, 24), (200, 55)], ids=["one line each", "full map"])
+async def test_the_map_shows_the_quorum_and_follows_its_setting(tmp_path, size):
+    async with briefed(tmp_path, find_level("man-overboard"), size=size) as player:
+        await player.press("2", "right")
+        wording = tr("chooser.quorums-short", w=4, r=3) if size == (80, 24) else tr("chooser.quorums", w=4, r=3, n=5)
+        assert player.text.count(wording) == 5
+        await player.press("3")
+        assert player.text.count(tr("chooser.needs", count=3, n=5)) == 1  # only the leader gathers one

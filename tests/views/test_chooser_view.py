@@ -246,3 +246,8 @@ def test_the_details_say_so_when_the_prices_leave_out_a_charged_kind():
 def test_the_details_put_a_moves_note_after_its_description():
     text = briefing_text(find_level("opening-bell"), "d", size=(80, 24), offer="quorum", whole=True)
     assert all(verbatim(ending) in text for ending in ("(strong)", "(takes 1s)", "a read waits for (sets R)"))
+
+
+def test_a_majority_of_four_is_three_and_a_crdt_has_no_quorum():
+    assert choice("not-for-the-boss", "raft").start.cluster.nodes[0].quorum[-1] == "3/4"
+    assert not any(node.quorum for node in choice("sold-out", "crdt").start.cluster.nodes)

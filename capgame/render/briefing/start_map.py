@@ -78,7 +78,8 @@ def _draw_replica(canvas: Canvas, rect: Rect, node: NodeView, start: StartView) 
     canvas.fill(*rect, palette.chip)
     glyph = Span(f"{node_glyph(node)} ", node_colour(canvas, node), bold=True)
     x = canvas.put_spans(rect.x, rect.y, glyph, Span(clip(node.name, rect.width - 2), bold=True))
-    canvas.put(x + 1, rect.y, first_that_fits(rect.right - x - 1, *picture.values) if picture else "", palette.muted)
+    wordings = node.quorum or (picture.values if picture else ())
+    canvas.put(x + 1, rect.y, first_that_fits(rect.right - x - 1, *wordings), palette.muted)
 
 
 def _rate(canvas: Canvas, region: RegionPlan) -> Span:

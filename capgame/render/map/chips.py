@@ -143,7 +143,7 @@ def _draw_value_beside_name(
     least = text_width(picture.values[-1]) + 1 if picture else 0
     details = spans_that_fit(urgent_details(canvas, node, view), room - least)
     is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
-    reserved = (0 if has_picture else least) + is_well * spans_width(details)
+    reserved = (0 if has_picture and not node.quorum else least) + is_well * spans_width(details)
     status = _status_spans(canvas, node, room - reserved, with_role=False)
     status += spans_that_fit(details, room - spans_width(status))
     if picture and view.is_experiment and not has_picture:
@@ -190,7 +190,9 @@ def _status_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: 
     if word == NodeState.SLOW and _operator_flag(node):
         wordings.insert(0, f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}")
     text = "" if word in UNLABELLED_ROLES or (is_role and not with_role) else first_that_fits(max_width, *wordings)
-    role_colour = palette.text if node.leads else palette.muted
+    if node.quorum:
+        text = first_that_fits(max_width, f"{text} {node.quorum[0]}".lstrip(), *node.quorum)
+    role_colour = palette.text if node.leads or node.quorum else palette.muted
     condition = Span(text, role_colour if word == node.role else node_colour(canvas, node))
     problem = Span("")
     if node.status not in HEALTHY_STATUSES:

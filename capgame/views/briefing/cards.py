@@ -79,6 +79,12 @@ def find_matching_offer(level: Level, picks: Mapping[str, str]) -> Offer:
     return next(offer for offer in level.offers if picks.items() <= offer_names_by_product(offer).items())
 
 
+def quorum_sizes(knobs: Mapping[str, Any], nodes: int) -> tuple[int, int, int]:
+    """Return the quorum strategy's N, R and W, as far as that many nodes allow."""
+    n = min(knobs["n"], nodes)
+    return n, min(knobs["r"], n), min(knobs["w"], n)
+
+
 def _describe_from_declaration(context: _OfferContext) -> StrategyDescription:
     strategy = context.config.strategy
     values = {name: knob.show(context.knobs[name]) for name, knob in strategy.knobs.items()}
@@ -173,9 +179,7 @@ def _describe_failover(context: _OfferContext) -> str:
 def _describe_quorum(context: _OfferContext) -> StrategyDescription:
     knobs = context.knobs
     nodes = len(context.geography.copies)
-    n = min(knobs["n"], nodes)
-    r = min(knobs["r"], n)
-    w = min(knobs["w"], n)
+    n, r, w = quorum_sizes(knobs, nodes)
     sloppy = knobs["sloppy"] and n < nodes
     siblings = knobs["conflict"] == "siblings"
     if context.label is CapLabel.AP:

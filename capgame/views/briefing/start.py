@@ -8,12 +8,13 @@ from dataclasses import dataclass, replace
 
 from capgame.game.config import RunConfig, configure_run
 from capgame.game.session import Session
-from capgame.i18n import current_language
+from capgame.i18n import current_language, tr
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.runtime.identity_cache import cached_by_identity
 from capgame.sim.stepped import run_stepped
 from capgame.strategies.registry import BUILTIN_STRATEGIES
+from capgame.views.briefing.cards import quorum_sizes
 from capgame.views.briefing.plan import BaselineLatencyView, baseline_latency_views
 from capgame.views.briefing.stand_in import with_stand_in
 from capgame.views.shift.builder import build_shift_view
@@ -48,7 +49,25 @@ def _cluster_view(
         if offer:
             run_stepped(session.advance(0))
         view = build_shift_view(session)
-    return view if offer else replace(view, copies=(), nodes=tuple(_without_data(node, level) for node in view.nodes))
+        if offer:
+            return replace(view, nodes=tuple(replace(node, quorum=_quorum(session, node)) for node in view.nodes))
+    return replace(view, copies=(), nodes=tuple(_without_data(node, level) for node in view.nodes))
+
+
+def _quorum(session: Session, node: NodeView) -> tuple[str, ...]:
+    """Word the quorum that a node gathers for a request, longest first. Empty if it gathers none."""
+    config, copies = session.service.config, session.cluster.geography.copies
+    if node.name not in copies or not (config.strategy.leaderless or node.leads):
+        return ()
+    match config.strategy.id:
+        case "quorum":
+            n, r, w = quorum_sizes(config.knobs, len(copies))
+            return tr("chooser.quorums", n=n, r=r, w=w), tr("chooser.quorums-short", r=r, w=w), f"W{w} R{r}"
+        case "majority" | "raft":
+            n = len(session.cluster.members)
+            majority = n // 2 + 1
+            return tr("chooser.needs", count=majority, n=n), f"{majority}/{n}"
+    return ()
 
 
 def _without_events(config: RunConfig) -> RunConfig:

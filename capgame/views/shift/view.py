@@ -129,6 +129,7 @@ class NodeView:
     links_known: bool = True  # whether `hears` can be trusted
     clock_known: bool = True
     status: ReplicaStatus = ReplicaStatus.IDLE  # only in a view with pictures
+    quorum: tuple[str, ...] = ()  # wordings of how many nodes it waits for, longest first; only on the choice page
 
 
 class MonitorSiteView(NamedTuple):
