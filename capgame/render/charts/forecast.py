@@ -32,25 +32,30 @@ def forecast_height(forecast: ForecastView | None) -> int:
 
 def draw_forecast(canvas: Canvas, forecast: ForecastView | None) -> int:
     """Draw the whole chart under a heading, and return its height."""
-    if forecast is None or not (height := forecast_height(forecast)):
+    if forecast is None or not forecast_height(forecast):
         return 0
-    palette = canvas.palette
     title, note = tr("forecast.title"), " · ".join(filter(None, (forecast.legend, forecast.demand)))
     canvas.heading(
         0, 0, canvas.width, title, first_that_fits(canvas.width - text_width(title) - 3, note, forecast.demand)
     )
+    return draw_forecast_lanes(canvas, forecast, top=1)
+
+
+def draw_forecast_lanes(canvas: Canvas, forecast: ForecastView, top: int = 0) -> int:
+    """Draw the lanes and their axis from row `top` on, and return the row below them."""
+    palette = canvas.palette
     names = [tr("screens.faults")] if forecast.faults else []
     names += [clip(region_name(name), _NAME_WIDTH_MAX) for name, _ in forecast.crowds]
     left = max(map(text_width, names)) + 1
     axis = TimeAxis(left, max(1, canvas.width - left), forecast.duration)
-    for y, name in enumerate(names, 1):
+    for y, name in enumerate(names, top):
         canvas.put(0, y, name, palette.muted)
         canvas.put(left, y, "·" * axis.columns, palette.faint)
-    draw_coming_faults(canvas, 1, axis, forecast.faults, left)
-    for y, (_, steps) in enumerate(forecast.crowds, 1 + bool(forecast.faults)):
+    draw_coming_faults(canvas, top, axis, forecast.faults, left)
+    for y, (_, steps) in enumerate(forecast.crowds, top + bool(forecast.faults)):
         _draw_crowd(canvas, y, axis, steps, left, _peak_rate(forecast))
-    draw_forecast_times(canvas, height - 1, axis, forecast, left)
-    return height
+    draw_forecast_times(canvas, top + len(names), axis, forecast, left)
+    return top + len(names) + 1
 
 
 def draw_coming_faults(canvas: Canvas, y: int, axis: TimeAxis, faults: Sequence[ComingFault], first_x: int) -> None:

@@ -11,21 +11,22 @@ from capgame.i18n import join_names, tr
 from capgame.render.briefing.start_map import draw_start_map
 from capgame.render.budget import COUNTS_WIDTH, Gauge, draw_budgets
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.charts.forecast import draw_forecast, forecast_height
+from capgame.render.charts.forecast import draw_forecast, draw_forecast_lanes, forecast_height
 from capgame.render.flow import StyledText
 from capgame.render.state import RenderState
 from capgame.render.text import wrap, wrap_whole_sentences
 from capgame.tui.briefing.strategy_row import StrategyRow
-from capgame.tui.widgets.drawing import Drawing
+from capgame.tui.widgets.drawing import Draw, Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text, facts, heading
 from capgame.values.units import WHOLE_PPM
 from capgame.views.briefing.chooser import ChooserView, ProductChoice
-from capgame.views.briefing.details import BriefingView
+from capgame.views.briefing.details import BriefingView, changing_crowds
 from capgame.views.briefing.limits import LimitsView
 
 STORY_LINES_MAX = 3  # the details have the rest
 STORY_WIDTH_MAX = 120
+CROWD_ROWS_MAX = 2  # more would crowd out the map, and are left to the details
 
 
 class ChoicePage(Group):
@@ -53,11 +54,21 @@ class ChoicePage(Group):
         title = tr("chooser.choose" if count > 1 else "chooser.only-one")
         self._heading.update(heading(title, reminder if nudge else product.legend))
         self._map.update(partial(draw_start_map, start=product.start, brief=brief, state=state))
-        self._forecast.update(partial(draw_forecast, forecast=view.forecast))
-        self._forecast.display = forecast_height(view.forecast) > 0
+        timeline = _timeline(view, brief)
+        self._forecast.display = timeline is not None
+        if timeline is not None:
+            self._forecast.update(timeline)
         for row, offer in zip(self._rows, product.cards, strict=True):
             row.show(offer, product.cards, brief.knobs if offer.selected else offer.knobs, knob_index)
         self._notes.update(facts(_note_rows(view, product.limits)))
+
+
+def _timeline(view: ChooserView, brief: BriefingView) -> Draw | None:
+    """Return how to draw the forecast or, without one, the crowds that will change. None if there is neither."""
+    if forecast_height(view.forecast):
+        return partial(draw_forecast, forecast=view.forecast)
+    changing = changing_crowds(brief)
+    return partial(draw_forecast_lanes, forecast=changing) if 0 < len(changing.crowds) <= CROWD_ROWS_MAX else None
 
 
 def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:

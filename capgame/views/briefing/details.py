@@ -23,6 +23,7 @@ from capgame.levels.forecast import as_announced
 from capgame.levels.level import Level
 from capgame.levels.nights import as_written
 from capgame.levels.reference_plays import par_moves
+from capgame.levels.sections.forecast import CrowdStep
 from capgame.moves import VERBS
 from capgame.sim.geography import monitor_quorum
 from capgame.views.briefing.contract import ContractView, contract_view, rates_by_cause
@@ -34,6 +35,7 @@ from capgame.views.briefing.plan import (
     describe_presets,
     plan_knobs,
 )
+from capgame.views.forecast.view import ForecastView
 from capgame.views.home import LevelRecord
 from capgame.workloads import WORKLOADS
 
@@ -149,6 +151,16 @@ def briefing_view(
         ),
         par=par_moves(level) if won else None,
     )  # fmt: skip
+
+
+def changing_crowds(brief: BriefingView) -> ForecastView:
+    """Return the part of the details' load chart that changes during the shift, and in the same way every night."""
+    crowds = []
+    for region in brief.regions:
+        if len({step.most for step in region.load}) > 1 and all(step.least == step.most for step in region.load):
+            periods = zip(region.load, [*(step.at for step in region.load[1:]), brief.duration], strict=True)
+            crowds.append((region.name, tuple(CrowdStep(step.at, end, step.least, step.most) for step, end in periods)))
+    return ForecastView(brief.duration, (), tuple(crowds), "")
 
 
 def _load_steps(level: Level, group: str) -> tuple[LoadStep, ...]:
