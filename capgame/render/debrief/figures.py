@@ -22,14 +22,15 @@ def stars_text(stars: int, *, hollow: bool = False) -> StyledText:
     return [Span(("✧" if hollow else "★") * stars, "text", True), Span("☆" * (3 - stars), "dim")]
 
 
-def title_text(report: DebriefView) -> StyledText:
+def title_text(report: DebriefView, *, with_offer: bool = False) -> StyledText:
     number = report.level_number and Span(report.level_number, "muted")
-    night = Span(tr("screens.night", night=report.seed), "muted")
-    return join_styled("  ", (Span(report.title, bold=True), number, night))
+    night = tr("screens.night", night=report.seed)
+    run = Span(f"{report.offer} · {night}" if with_offer else night, "muted")
+    return join_styled("  ", (Span(report.title, bold=True), number, run))
 
 
 def gain_text(report: DebriefView, last_score: int | None) -> StyledText:
-    if last_score is None or not report.is_finished:
+    if last_score is None:
         return ""
     gain = report.score - last_score
     return Span(tr("planner.since-last", points=f"{gain:+}"), "unanswered" if gain < 0 else "ok")

@@ -12,7 +12,7 @@ from textual.widgets import OptionList
 from capgame.game.config import configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.render.actions import DETAILS, GO_ON, HINT, SHARE, WATCH, WHAT_IF
-from capgame.render.canvas import ClickTarget
+from capgame.render.canvas import ClickTarget, Span
 from capgame.render.debrief.figures import gain_text, title_text
 from capgame.render.debrief.result import verdict_text
 from capgame.render.flow import StyledText
@@ -121,9 +121,11 @@ class DebriefScreen(WidgetScreen):
         return self._findings.report
 
     def page_title(self) -> StyledText:
-        return title_text(self.report)
+        return title_text(self.report, with_offer=self.shows_details)
 
     def title_note(self) -> StyledText:
+        if not self.report.is_finished:
+            return Span(f"{tr('screens.not-counted')} {self.report.score}", "muted")
         if self.shows_details:
             return verdict_text(self.report)
         return gain_text(self.report, self._findings.last_score)
