@@ -35,11 +35,10 @@ from capgame.views.debrief.ending import (
     displayed_uptime_budget,
     format_score,
     weakest_product,
-    weakest_product_level,
 )
 from capgame.views.debrief.lesson import LessonView, lesson_view
 from capgame.views.shift.view import FaultSpan, MoveMark, SecondView
-from capgame.views.wording.correctness import CorrectnessUsage, describe_free_harm
+from capgame.views.wording.correctness import CorrectnessUsage
 from capgame.views.wording.cuts import FaultStart, timeline_labels
 
 
@@ -147,7 +146,6 @@ class DebriefView:
     # (name, description) of each achievement that this run earned for the first time.
     achievements: tuple[tuple[str, str], ...] = ()
     cause: str = ""  # tonight's hidden cause, in a level with several
-    free_harm: str = ""  # harm that the level puts no price on
     other_causes: int = 0
     rewound: bool = False  # the player rewound, so the stars are drawn hollow
     diagnosis: str = ""  # the largest avoidable harm
@@ -227,7 +225,6 @@ def debrief_view(
         achievements=deeds,
         cause=tr_prose(cause_for_seed(level, result.seed).was) if level.causes else "",
         other_causes=max(0, len(level.causes) - 1),
-        free_harm=describe_free_harm(weakest_product_level(level, result), result),
         rewound=went_back,
         diagnosis=diagnosis.text if diagnosis else "",
         worst=next((harm.subjects[0] for harm in rank_harms(level, result)), None),
