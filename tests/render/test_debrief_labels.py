@@ -41,7 +41,7 @@ def test_moves_of_one_instant_are_all_named() -> None:
     moves = (MoveMark(10 * S, "promote n2", True), MoveMark(10 * S, "route eu n2", True))
     canvas = LOOK.canvas(60, 8)
     draw_shift_overview(canvas, replace(view_of(won()), moves=moves), None)
-    assert words(canvas).splitlines()[-1].strip() == "promote n2 · route eu n2"
+    assert words(canvas).splitlines()[-1].partition("█")[0].strip() == "promote n2 · route eu n2"
 
 
 def test_simultaneous_faults_share_a_label_that_omits_a_brief_one() -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 import capgame
-from capgame.game.headless import RunChoices
+from capgame.game.headless import run_level
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.loader import load_text
 from capgame.strategies.crdt import Crdt
@@ -245,18 +245,21 @@ def test_a_refused_customer_is_shown_only_while_the_refusals_last():
 @pytest.mark.slow
 def test_the_outcome_has_the_oversold_seats_or_the_unserved_customers():
     level = find_level("sold-out")
-    crdt, raft = (measure_outcome(level, RunChoices(offer, level.seed), "") for offer in ("crdt", "raft"))
+    crdt, raft = (measure_outcome(level, run_level(level, strategy=offer).result) for offer in ("crdt", "raft"))
     assert numbers(crdt.picture) == {Mark.OVER: capgame.run(level, strategy="crdt").counts["oversold"]}
-    assert (crdt.unserved, raft.picture.counts) == (0, ())
-    assert raft.unserved == capgame.run(level, strategy="raft").uptime.spent
+    assert (crdt.shows_data, raft.shows_data, raft.picture.counts) == (True, False, ())
+    unserved = [sum(region.late + region.failed for region in outcome.regions) for outcome in (crdt, raft)]
+    assert unserved == [0, capgame.run(level, strategy="raft").uptime.spent]
 
 
 @pytest.mark.slow
 def test_an_overdraft_that_was_covered_later_stays_in_the_outcome():
     level = find_level("payday")
-    outcome = measure_outcome(level, RunChoices("crdt", level.seed), "")
+    outcome = measure_outcome(level, run_level(level, strategy="crdt").result)
     assert not outcome.picture.counts
-    assert outcome.wrong >= capgame.run(level, strategy="crdt").counts["overdraft"] > 0
+    assert not outcome.shows_data
+    wrong = sum(region.wrong for region in outcome.regions)
+    assert wrong >= capgame.run(level, strategy="crdt").counts["overdraft"] > 0
 
 
 def test_transfers_do_not_fill_the_stock():

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -191,13 +190,13 @@ def test_a_freeze_is_not_blamed_for_requests_that_fail_without_it():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("fault", ["cut: n3 | *", "crash: n3"])
-def test_late_answers_come_first_when_they_cost_most(fault):
+@pytest.mark.parametrize(("fault", "sentence"), [("cut: n3 | *", "mostly-late"), ("crash: n3", "stopped")])
+def test_late_answers_that_cost_most_are_not_blamed_on_the_theorem(fault, sentence):
     level = load("lease", f"at: 2s, {fault}, for: 3s", changes=[("duration: 20s", "duration: 12s\ndeadline: 18ms")])
     run = run_level(level, strategy="index", traced=False)
     uptime = run.result.uptime
     assert uptime.late > uptime.refused + uptime.unanswered > 0
-    assert re.findall(r"\d+", theorem_sentence(run))[0] == str(uptime.late)
+    assert theorem_sentence(run) == tr(f"tradeoff.{sentence}")
 
 
 LIKES = """

@@ -264,7 +264,8 @@ class InlineWorker:
 def analyse(level, seed, *moves):
     result, offers = run_level(level, seed=seed, moves=moves).result, [offer.name for offer in level.offers]
     analysis = DebriefAnalysis(InlineWorker(), level, result, best=WinScore(1, 1), unlocked=offers)
-    asyncio.run(analysis.load_trade_off(lambda: None))
+    asyncio.run(analysis.load_rows())
+    asyncio.run(analysis.load_advice())
     return analysis.trade_off
 
 

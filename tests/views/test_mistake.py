@@ -53,7 +53,8 @@ def analyse(level, offer, *moves, **knobs):
     result = RunChoices(offer, level.seed, tuple(knobs.items()), moves).run(level, traced=False).result
     offers = [offer.name for offer in level.offers]
     analysis = DebriefAnalysis(SimpleNamespace(run_on_level=run_at_once), level, result, best=None, unlocked=offers)
-    asyncio.run(analysis.load_trade_off(lambda: None))
+    asyncio.run(analysis.load_rows())
+    asyncio.run(analysis.load_advice())
     return analysis, played
 
 
@@ -127,7 +128,9 @@ def test_a_strategy_that_cannot_win_is_blamed_before_its_moves():
 def test_three_stars_have_no_mistake_and_cost_no_search():
     analysis, played = analyse("just-looking", "raft", "6s reads n3 stale")
     assert (analysis.trade_off.mistake, analysis.mistake_row) == ("", None)
-    assert sorted(choices.offer for choices in played) == ["crdt", "raft"]  # only the best known play of each
+    without_moves, *known = played
+    assert without_moves == RunChoices("raft", analysis.level.seed)
+    assert sorted(choices.offer for choices in known) == ["crdt", "raft"]  # only the best known play of each
 
 
 def test_losses_with_equal_scores_are_ordered_by_how_near_they_came():

@@ -12,6 +12,7 @@ from run_cache import replayed_once  # noqa: F401 - a fixture
 
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
+from capgame.game.results.comparison import RunComparison
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.moves import parse_move
@@ -29,8 +30,9 @@ from capgame.rewind.race import (
 from capgame.rewind.snapshots import TimedMoves
 from capgame.rewind.storage import format_samples, parse_samples
 from capgame.tui.briefing.planning import PlanEditor
+from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.progress.campaign import Campaign
-from capgame.views.debrief.other_causes import comparison_view
+from capgame.views.rival import rival_label
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -161,26 +163,9 @@ def test_knob_set_back_to_its_default_counts_as_the_same_plan(tmp_path: Path) ->
 def test_comparison_gives_the_divergence_and_its_effect_on_the_score() -> None:
     level = find_level("first-cut")
     old, new = run_level(level).result, run_level(level, moves=["16s route eu n1"]).result
-    both = comparison_view(old, new, level, OLD_RUN_NAME)
-    first, served, points = both.changes
-    assert first == tr(
-        "comparison.alike-until",
-        at="0:16",
-        moves=tr(
-            "comparison.moves",
-            old=tr("comparison.no-move"),
-            name=tr("console.old-run"),
-            new=tr("common.move-at", move="route eu n1", at="0:16"),
-        ),
-    )
-    assert (
-        served
-        == tr("comparison.more-served", count=new.uptime.in_time - old.uptime.in_time)
-        + ", "
-        + tr("comparison.as-many-wrong")
-        + "."
-    )
-    assert points == tr("comparison.points", gain=new.score - old.score, old=old.score, new=new.score)
+    runs = RunComparison(old, new)
+    assert runs.parted_us == 16 * S
+    assert (runs.served, runs.wrong, runs.points) == (new.uptime.in_time - old.uptime.in_time, 0, new.score - old.score)
 
 
 @pytest.mark.slow
@@ -197,19 +182,10 @@ def test_opponent_run_is_the_rival_on_its_own_seed(tmp_path: Path) -> None:
     assert (again.name, again.rival_run) == (THEIR_RUN_NAME, race.rival_run)
 
     mine = run_level(level).result
-    both = comparison_view(theirs, mine, level, THEIR_RUN_NAME)
-    assert both.changes[0] == tr(
-        "comparison.other-plan",
-        old="pb-async",
-        name=tr("console.their-run"),
-        new="raft",
-        moves=tr(
-            "comparison.moves",
-            old=tr("common.move-at", move="route eu n1", at="0:16"),
-            name=tr("console.their-run"),
-            new=tr("comparison.no-move"),
-        ),
-    )
+    _, rival = DebriefAnalysis(None, level, mine, best=None, unlocked=(), opponent=campaign.opponent).table.runs
+    assert rival.name == tr("result.rival", name=rival_label(""), offer="pb-async")
+    assert (rival.play.score, rival.play.result.moves) == (theirs.score, theirs.moves)
+    assert RunComparison(theirs, mine).parted_us == 0
 
 
 def test_stored_best_run_is_the_one_with_most_stars(tmp_path: Path) -> None:

@@ -14,9 +14,9 @@ from capgame.values.units import SECOND_US
 from capgame.views.debrief.causes import wrong_answer_causes
 from capgame.views.debrief.cost import describe_cost
 from capgame.views.debrief.ending import correctness_usage
+from capgame.views.debrief.outcome import region_outcomes
 from capgame.views.debrief.ranking import ranked_impacts
 from capgame.views.debrief.summary import summarize_run
-from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.shift.timeline import fault_spans
 from tests.previews import as_move, preview_now
 from tests.recount.recount_runs import generated_run, make_level
@@ -67,7 +67,7 @@ def test_a_write_that_a_wiped_disk_lost_is_dated_at_the_wipe():
 def test_one_count_of_wrong_answers_is_shown():
     run = run_level(find_level(str(CASES / "last-replica.yaml")))
     assert correctness_usage(run.config.level, run.result).text == "168 of 9 wrong answers"
-    assert tr("tradeoff.wrong", count=168) in theorem_sentence(run)
+    assert sum(region.wrong for region in region_outcomes(run.service)) == 168
     assert tr("pages.wrong", count=168) in text_report(run)
 
 

@@ -1,4 +1,4 @@
-"""The debrief's first page: which runs are on the chart, and that its sentences are true of the run."""
+"""Which runs a result is compared with, and that its sentences are true of the run."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from capgame.levels.loader import load_text
 from capgame.render.charts.promise_chart import PromiseAxis
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
+from capgame.views.debrief.outcome import measure_outcome
 from capgame.views.debrief.plays import known_plays
 from capgame.views.debrief.summary import summarize_result
-from capgame.views.debrief.theorem import explain_by_theorem
 
 LEVEL = """
 capgame: 1
@@ -53,7 +53,7 @@ def small(fault=CUT, deadline="400ms", model="linearizable", plays=""):
 
 def explained(level, offer, *moves, **how):
     result = run_level(level, strategy=offer, moves=moves, traced=False, **how).result
-    return result, explain_by_theorem(level, result)
+    return result, measure_outcome(level, result).theorem
 
 
 @pytest.mark.parametrize(
@@ -63,7 +63,7 @@ def explained(level, offer, *moves, **how):
         ({}, "crdt", (), "gave-up-consistency"),
         ({}, "pb", (), "gave-up-both"),
         ({"model": "eventual"}, "crdt", (), "weak-and-available"),
-        ({"model": "eventual"}, "raft", (), "weak-and-unanswered"),
+        ({"model": "eventual"}, "raft", (), "gave-up-availability"),
         ({"model": "eventual"}, "raft", ("3s reads n3 stale",), "weak-and-stale"),
         ({"fault": NODES_ONLY}, "raft", ("3s route eu n1",), "routed-around"),
         ({}, "raft", ("3s route eu n1",), "gave-up-availability"),  # this cut stops the customers too
@@ -72,12 +72,12 @@ def explained(level, offer, *moves, **how):
         ({}, "raft", ("0s route eu n1",), "unreached"),
         ({"fault": f"{CUT}, {{at: 4s, for: 4s, slow: n3, factor: 1000}}"}, "crdt", (), "gave-up-consistency"),
         ({}, "crdt", ("6s route eu n1",), "gave-up-consistency"),  # no node refused those who were sent across the cut
-        ({"fault": CRASH}, "raft", (), "stopped-and-cost"),
+        ({"fault": CRASH}, "raft", (), "stopped"),
         ({"fault": CRASH}, "raft", ("0s route eu n1",), "stopped"),
-        ({"fault": "{at: 2s, for: 8s, link: n1 <-> n3, loss: 50%}"}, "raft", (), "bad-link-and-cost"),
+        ({"fault": "{at: 2s, for: 8s, link: n1 <-> n3, loss: 50%}"}, "raft", (), "bad-link"),
         ({"fault": ""}, "raft", (), "no-partition"),
         ({"fault": "", "deadline": "50ms"}, "raft", (), "paid-in-latency"),
-        ({"fault": "", "deadline": "1ms"}, "raft", (), "no-partition-and-cost"),  # no strategy is that fast
+        ({"fault": "", "deadline": "1ms"}, "raft", (), "no-partition"),  # no strategy is that fast
         ({"fault": ""}, "crdt", (), "paid-in-consistency"),
     ],
 )
@@ -87,20 +87,18 @@ def test_theorem_sentence_matches_the_run(level, offer, moves, sentence):
     assert quote(f"tradeoff.{sentence}") in QuotableText(theorem)
 
 
-def test_theorem_sentence_counts_the_requests_that_the_partition_cost():
-    result, theorem = explained(small(), "raft")
-    unanswered = result.uptime.refused + result.uptime.unanswered
-    counted = next(int(word) for word in theorem.split() if word.isdigit())
-    assert 0.9 * unanswered <= counted <= unanswered
+def test_the_picture_counts_the_requests_that_the_partition_cost():
+    result = run_level(small(), strategy="raft", traced=False).result
+    failed = {region.name: region.failed for region in measure_outcome(small(), result).regions}
+    assert failed == {"us": 0, "eu": result.uptime.refused + result.uptime.unanswered}
 
 
 @pytest.mark.slow
 def test_failures_outside_the_partition_are_not_blamed_on_the_theorem():
     level = find_level("keep-the-receipt")
     won, lost = (explained(level, offer, "page 1 + 1s promote n2")[1] for offer in ("semi-sync", "sync"))
-    assert quote("tradeoff.and-outside") in QuotableText(lost)
-    assert lost != won
-    assert quote("tradeoff.and-outside") not in QuotableText(explained(small(), "raft")[1])
+    assert won == lost == tr("tradeoff.mostly-outside")
+    assert quote("tradeoff.mostly-outside") not in QuotableText(explained(small(), "raft")[1])
 
 
 @pytest.mark.slow
@@ -127,8 +125,8 @@ def test_an_offers_known_play_is_its_reference_or_else_a_win_or_else_no_moves():
         ]
 
 
-def debrief(name, offer, *moves):
-    """Return the first page's view, and its text at 80x24, once the worker has done its part."""
+def debrief(name, offer, *moves, keys=()):
+    """Return the analysis, and the screen at 80x24 after the keys, once the worker has done its part."""
 
     async def run_at_once(job, *args):
         return job(*args)
@@ -137,8 +135,8 @@ def debrief(name, offer, *moves):
     result = run_level(level, strategy=offer, moves=moves, traced=False).result
     worker, offers = SimpleNamespace(run_on_level=run_at_once), [offer.name for offer in level.offers]
     analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=offers)
-    text = screen_text(lambda: DebriefScreen(analysis), (80, 24))
-    return analysis.trade_off, text
+    text = screen_text(lambda: DebriefScreen(analysis), (80, 24), *keys)
+    return analysis, text
 
 
 @pytest.mark.parametrize("promised", [0, 500_000, 999_000, 1_000_000])
@@ -156,8 +154,8 @@ def test_a_value_is_inside_the_region_exactly_if_it_keeps_the_promise(promised):
     [
         ("home-crowd", "escrow", ["page 1 + 1s rebalance n1 n3 180"], "TEVO4", "sold-out"),
         ("home-crowd", "escrow", [], "TEVO4", "out-of-share"),
-        ("one-cart-two-phones", "siblings", [], "RAMO6", "weak-and-wrong"),
-        ("not-for-the-boss", "eventual", [], "DEDE5", "weak-and-wrong"),
+        ("one-cart-two-phones", "siblings", [], "RAMO6", "gave-up-consistency"),
+        ("not-for-the-boss", "eventual", [], "DEDE5", "gave-up-consistency"),
     ],
 )
 @pytest.mark.slow
@@ -166,39 +164,39 @@ def test_the_theorem_is_not_blamed_for_an_empty_stock_or_a_bad_merge(name, offer
 
 
 @pytest.mark.slow
-def test_offer_row_explains_the_same_night_if_there_is_room():
-    assert tr("tradeoff.same-night-explained") in debrief("sold-out", "raft")[1]
-    offer_row = debrief("one-cart-two-phones", "crdt")[1].splitlines()[-3]
-    assert tr("tradeoff.same-night-with") in offer_row
-    assert "last-write" in offer_row
+def test_every_other_offer_has_a_row_with_its_key():
+    analysis, text = debrief("one-cart-two-phones", "crdt")
+    others = [offer for offer in analysis.report.offers if not offer.chosen]
+    assert "last-write" in [offer.name for offer in others]
+    assert all(f"{offer.key} {offer.name}" in text for offer in others)
 
 
 @pytest.mark.slow
 def test_runs_with_the_same_result_stand_apart_on_the_chart():
-    _, text = debrief("scan-now-ask-later", "loose", "page 1 + 1s tune r 2")
+    _, text = debrief("scan-now-ask-later", "loose", "page 1 + 1s tune r 2", keys=("w", "tab"))
+    assert text.count("◉") == 2  # on the chart and in the table
     assert not re.search(r"◉\d|\d◉", text)
 
 
 @pytest.mark.slow
-def test_with_several_products_the_page_and_the_theorem_name_the_weakest():
-    view, text = debrief("opening-night", "cart=crdt,seats=escrow,wallet=raft")
-    assert tr("tradeoff.weakest", product="wallet") in text
-    assert tr("tradeoff.this-product", product="wallet") in view.theorem
+def test_with_several_products_the_page_names_the_weakest():
+    _, text = debrief("opening-night", "cart=crdt,seats=escrow,wallet=raft")
+    assert quote("result.weakest") + " wallet" in text
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "offer"), [("sold-out", "raft"), ("the-like-button", "crdt"), ("nothing-is-broken", "crdt")]
 )
-def test_a_win_in_the_first_levels_shows_the_rule_and_the_example(name, offer):
-    level, text = find_level(name), words(debrief(name, offer)[1])
-    assert level.teaches.strip() in text
-    assert level.debrief.aha.strip() in text
+def test_a_win_in_the_first_levels_shows_the_rule_and_its_details_the_example(name, offer):
+    level = find_level(name)
+    assert level.teaches.strip() in words(debrief(name, offer)[1])
+    assert level.debrief.aha.strip() in words(debrief(name, offer, keys="d")[1])
 
 
 @pytest.mark.slow
 def test_a_lesson_that_restates_its_rule_is_shown_once():
-    level, text = find_level("overbooked"), words(debrief("overbooked", "crdt", "22s freeze n3")[1])
+    level, text = find_level("overbooked"), words(debrief("overbooked", "crdt", "22s freeze n3", keys="d")[1])
     assert level.debrief.aha.strip() in text
     assert level.teaches[:30] not in text
 
@@ -213,8 +211,8 @@ def test_regions_are_written_as_on_the_map():
 
 
 @pytest.mark.slow
-def test_a_loser_sees_the_broken_contract_but_no_other_play():
+def test_a_loser_sees_the_broken_contract_but_no_other_moves():
     page = debrief("keep-the-receipt", "async", "8s promote n2")[1]
-    assert "✕ lost writes" in page
+    assert "no lost writes" in page
+    assert "✕ 34 lost" in page
     assert page.count("promote") == 1
-    assert "semi-sync (" not in page

@@ -19,6 +19,8 @@ from capgame.playground.state import PlaygroundState
 from capgame.render.charts.promise_chart import ChartPoint, PromiseAxis, place_points
 from capgame.render.debrief.what_if import dial_note, draw_dial
 from capgame.render.state import RenderState
+from capgame.rewind.race import Opponent
+from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.values.pareto import pareto_frontier
 from capgame.views.debrief.plays import best_known_play, canonical_choices, measure_play
 from capgame.views.debrief.trade_off import TradeOffView
@@ -122,22 +124,21 @@ def test_random_turns_give_only_legal_plays_in_canonical_form(name):
 
 
 @pytest.mark.slow
-def test_advice_names_the_best_measured_play_and_is_hidden_from_a_loser():
+def test_advice_names_the_best_measured_play():
     assert "freeze n3 at 0:22" in trade_off(28, 4, 22).advice
-    assert trade_off(28, 4, 22, reveals_plays=False).advice == ""
     assert trade_off(22, 4, 28).advice == trade_off(28).advice == ""
 
 
 @pytest.mark.slow
 def test_a_race_says_who_won():
-    view = trade_off(22)
-    assert replace(view, opponent=frozen_at(4)).race_result == tr(
-        "rival.won", name=tr("rival.unnamed"), own=869, theirs=720
-    )
-    assert trade_off(4, opponent=view.yours).race_result == tr(
-        "rival.lost", name=tr("rival.unnamed"), own=720, theirs=869
-    )
-    assert replace(view, opponent=view.yours).race_result == tr("rival.tied", name=tr("rival.unnamed"), score=869)
+    def race_result(own, theirs):
+        result, opponent = frozen_at(own).result, Opponent(OVERBOOKED, frozen_at(theirs).result)
+        analysis = DebriefAnalysis(None, OVERBOOKED, result, best=None, unlocked=(), opponent=opponent)
+        return analysis.trade_off.race_result
+
+    assert race_result(22, 4) == tr("rival.won", name=tr("rival.unnamed"), own=869, theirs=720)
+    assert race_result(4, 22) == tr("rival.lost", name=tr("rival.unnamed"), own=720, theirs=869)
+    assert race_result(22, 22) == tr("rival.tied", name=tr("rival.unnamed"), score=869)
 
 
 @given(st.lists(st.tuples(st.integers(0, 5), st.integers(0, 5))))
