@@ -20,6 +20,7 @@ class FixedAnalysis(DebriefAnalysis):
     def __init__(self, report: DebriefView) -> None:
         super().__init__(None, FIRST_CUT, idle_result(), best=report.best, unlocked=())
         self.report = report
+        self.is_revealed |= report.stars == 3
 
     async def load_outcome(self) -> None:
         """Have no pictures."""
@@ -32,6 +33,9 @@ class FixedAnalysis(DebriefAnalysis):
 
     async def load_summary(self) -> None:
         """Keep the given report."""
+
+    async def load_other_causes(self) -> None:
+        """Play nothing."""
 
     async def sequences(self) -> None:
         """Have no diagrams."""

@@ -197,6 +197,13 @@ class Player:
         self.app.post_message(ShiftOver(result, **how))
         await self.until(lambda: isinstance(self.app.screen, DebriefScreen) and self.app.screen is not before)
 
+    async def until_analysed(self) -> None:
+        """Wait until the debrief has its rows, its picture, its summary and its advice."""
+        screen = self.app.screen
+        assert isinstance(screen, DebriefScreen), screen
+        await self.until(lambda: screen.report.summary)
+        await self.until(lambda: all(worker.is_finished for worker in self.app.workers if worker.node is screen))
+
     async def until(self, ready: Callable[[], object]) -> None:
         """Wait for a condition that depends on another process or a later message."""
         end = time.monotonic() + TIMEOUT_S

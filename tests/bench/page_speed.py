@@ -16,7 +16,7 @@ from typing import BinaryIO
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "site"))
 
-from browser import STANDS, Files, Visitor, profile, served
+from browser import OWN_ROW, STANDS, Files, Visitor, profile, served
 
 from capgame.i18n import tr
 
@@ -67,7 +67,7 @@ def measure_shift(visitor: Visitor) -> None:
     peak_mb = 0.0
     visitor.page.evaluate(COUNT_FRAMES)
     visitor.press("Enter")
-    while (match := visitor.until(tr("screens.debrief"), *STANDS, "▸ ")) != tr("screens.debrief"):
+    while (match := visitor.until(OWN_ROW, *STANDS, "▸ ")) != OWN_ROW:
         visitor.press(*["Space"] * (match in STANDS))
         visitor.page.wait_for_timeout(1_500)
         peak_mb = max(peak_mb, renderer_memory_mb())
@@ -75,7 +75,7 @@ def measure_shift(visitor: Visitor) -> None:
     gaps = [later - earlier for earlier, later in pairwise(frame_times) if earlier and later]
     fps = 1_000 * sum(gap > FRAME_GAP_MS for gap in gaps) / sum(gaps)
     print(f"{HEAVIEST_RUN}: {fps:.1f} frames/s, {peak_mb:.0f} MB")
-    visitor.until(tr("keys.go-back-into-it"))
+    visitor.until(tr("result.best-known"))
     steps = {"looking back": "ArrowLeft", "one second back": "ArrowLeft", "one second forward": "ArrowRight"}
     for label, key in steps.items():
         started_at = time.monotonic()

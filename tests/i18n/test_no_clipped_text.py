@@ -166,11 +166,11 @@ async def shift(player: Player) -> None:
 async def debrief(player: Player) -> None:
     await reach(player, DebriefScreen)
     await rest(player)
-    await player.press("e", "h", "h", "h", "d")
+    await player.press("down", "up", "d", *"h" * (len(player.app.screen.report.hints) + 1))
     await rest(player)
     for _ in player.app.screen.report.causes:
         await player.press("down")
-    for keys in ("?",), ("v", "right"), ("c",), ("left", "home", "]", "]", "}"), ("y",):
+    for keys in ("?",), ("v", "right"), ("w", "tab", "down"), ("left", "home", "]", "]", "}"), ("y",):
         await look_at(player, *keys)
 
 

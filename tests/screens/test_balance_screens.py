@@ -73,16 +73,17 @@ async def test_each_press_of_the_right_arrow_runs_one_second_unless_an_alert_com
         assert await player.until_it_stops() == 7 * SECOND_US
 
 
-@pytest.mark.parametrize(("second", "can_watch"), [(5, True), (0, False)])
-async def test_the_debrief_shows_earlier_attempts_and_lets_only_a_winner_watch(tmp_path, second, can_watch):
+@pytest.mark.parametrize("second", [5, 0], ids=["won", "lost"])
+async def test_the_what_if_shows_earlier_attempts_and_a_selected_row_can_be_watched(tmp_path, second):
     Progress(tmp_path).record(frozen_at(30))
     async with playing(tmp_path, size=(120, 40), home=True) as player:
         await open_briefing(player, "overbooked")
         await player.end_with(frozen_at(second))
+        await player.until(lambda: tr("result.best-known") in player.text)
+        await player.press("down", "down", "v")
+        assert isinstance(player.app.screen, LookBackScreen)
+        await player.press("escape", "w", "tab")
         assert tr("tradeoff.this-night") in player.text
-        await player.until(lambda: tr("balance.working") not in player.text)
-        await player.press("down", "v")
-        assert isinstance(player.app.screen, LookBackScreen) == can_watch
 
 
 async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp_path):

@@ -253,8 +253,9 @@ async def test_watch_mode_runs_fast_allows_no_moves_and_records_nothing(tmp_path
             await player.look()
             if screen_of(player) is DebriefScreen:
                 break
-        assert quote("screens.debrief") in player.text
-        assert tr("screens.best") not in player.text
+        assert quote("result.you") in player.text
+        await player.press("d")
+        assert tr("screens.best") not in player.text.replace("At best", "")
         await player.press("p", "w", "escape")
         assert screen_of(player) is BriefingScreen
     assert not Progress(tmp_path).best("two-rooms").played

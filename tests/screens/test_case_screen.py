@@ -10,6 +10,7 @@ from quotes import quote
 
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
+from capgame.render.actions import WATCH
 from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.screen import DebriefScreen
 
@@ -19,7 +20,7 @@ pytestmark = pytest.mark.slow
 async def test_loser_steps_through_the_case_and_returns_to_the_debrief(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="crdt"))
-        await player.click(quote("case.key"))
+        await player.click(f"v {WATCH.name}")
         screen = player.app.screen
         assert isinstance(screen, CaseScreen)
         await player.until(lambda: screen.steps)
@@ -53,7 +54,7 @@ async def test_debrief_shows_one_way_to_play_again_but_the_other_keys_work(tmp_p
     async with playing(tmp_path, size=(80, 24), level=find_level("sold-out")) as player:
         await player.end_with(idle_result("sold-out", strategy="raft"))
         hints = " ".join(player.text.splitlines()[-2:])
-        assert f"↵ {tr('keys.next-level')}  w {tr('whatif.key')}  v {tr('case.key')}" in hints
+        assert f"↵ {tr('keys.next-level')}  w {tr('whatif.key')}  v {WATCH.name}" in hints
         assert tr("tradeoff.retry-this-night") not in hints
         assert tr("tradeoff.another-night") not in hints
         await player.press("s")

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import asyncio
 import re
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from debriefs import FixedAnalysis, debrief_text, screen_text, words
+from debriefs import FixedAnalysis, debrief_text, words
 from golden import check_golden_with_messages
-from players import playing
+from players import idle_result, playing
 from quotes import quote
 
 from capgame.game.results.schema import MoveResult
@@ -18,16 +17,14 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
 from capgame.tui.debrief.screen import DebriefScreen
-from capgame.tui.debrief.sequence_screen import ComparisonScreen
 from capgame.tui.preferences.options import PlayerOptions
-from capgame.views.debrief.other_causes import comparison_view
-from capgame.views.debrief.view import DebriefSummary, OfferView, WinScore, debrief_view
-from tests.render.report_views import LEVEL, REPORTS, lost_by_truth, lost_by_uptime, refusal, report, result, won
+from capgame.views.debrief.view import DebriefSummary, WinScore, debrief_view
+from tests.render.report_views import LEVEL, REPORTS, lost_by_truth, refusal, report, result, won
 
 pytestmark = pytest.mark.slow
 
 GOLDEN = Path(__file__).parents[1] / "golden" / "draw"
-LARGE, SMALL = (120, 40), (80, 24)
+WHOLE, LARGE, SMALL = (120, 60), (120, 40), (80, 24)
 HOSTILE = "\x1b[31m[red]\u202en1\n\t漢"
 LONG = DebriefSummary(
     "At 0:12 n3 was cut off from n1 and n2. " + "It went on, and nobody knew. " * 6,
@@ -38,7 +35,8 @@ LONG = DebriefSummary(
 
 @pytest.mark.parametrize("name", REPORTS)
 def test_details_match_their_golden(name):
-    check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: debrief_text(REPORTS[name](), LARGE, "d") + "\n")
+    idle_result()  # or else it would be cached with the golden's placeholders for messages
+    check_golden_with_messages(GOLDEN / f"{name}.txt", lambda: debrief_text(REPORTS[name](), WHOLE, "d") + "\n")
 
 
 @pytest.mark.parametrize("name", REPORTS)
@@ -53,7 +51,7 @@ async def test_every_cause_of_a_long_list_scrolls_into_view_and_can_be_clicked(t
         screen = DebriefScreen(FixedAnalysis(report(result(refusals=tuple(causes)))))
         await player.app.push_screen(screen)
         await player.press("d")
-        assert tr("common.uptime") in player.text.splitlines()[1]
+        assert tr("report.happened") in player.text.splitlines()[1]
         for index in range(15):
             assert f"sentence number {index}." in player.text
             await player.press("down")
@@ -62,40 +60,45 @@ async def test_every_cause_of_a_long_list_scrolls_into_view_and_can_be_clicked(t
         assert player.app.screen.cause_index == 12
 
 
-def test_long_offers_and_titles_wrap_instead_of_being_cut():
-    names = [f"prices={one},bank={other}" for one in ("pb-async", "raft") for other in ("raft", "majority")]
-    offers = tuple(OfferView(str(key), name, key == 1, newly_unlocked=key == 4) for key, name in enumerate(names, 1))
-    view = replace(report(won()), offers=offers, title="The King Who Did Not Know Yet", seed="SATIN")
+def test_a_long_offer_and_title_wrap_instead_of_being_cut():
+    view = replace(
+        report(won()), offer="prices=pb-async,bank=majority", title="The King Who Did Not Know Yet", seed="SATIN"
+    )
     text = words(debrief_text(view, SMALL, "d"))
-    assert all(name in text for name in (*names, view.title, "SATIN"))
-    assert f"{names[-1]} {tr('screens.new')}" in text
+    assert all(name in text for name in (view.offer, view.title, "SATIN"))
 
 
-def test_a_locked_offer_is_not_shown():
-    assert "pb-async" not in debrief_text(report(lost_by_uptime(), unlocked=("raft",)), LARGE, "d")
+async def test_a_locked_offer_has_no_row_until_a_win_unlocks_it(tmp_path):
+    async with playing(tmp_path, size=SMALL) as player:
+        await player.end_with(idle_result())
+        await player.until(lambda: tr("result.best-known") in player.text)
+        assert "pb-async" not in player.text
+        await player.end_with(idle_result(moves=("14s route eu n1",)))
+        await player.until(lambda: f"2 pb-async ({tr('screens.new')})" in player.text)
 
 
-@pytest.mark.parametrize("key", ["e", "d"])
-def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(key):
+@pytest.mark.parametrize("keys", [(), ("d",)])
+def test_text_from_a_level_or_a_result_is_neither_markup_nor_control_characters(keys):
     prose = replace(LEVEL.debrief, aha=HOSTILE, ask=HOSTILE, sources=(HOSTILE,))
     level = replace(LEVEL, title=HOSTILE, teaches=HOSTILE, debrief=prose)
     cause = refusal(f"refused: {HOSTILE}", 9, 1, 2, "yours", HOSTILE) | {"group": HOSTILE}
     bad = result(refusals=(cause,), moves=(HOSTILE,), seed=HOSTILE, offer=HOSTILE, contracts={HOSTILE: "kept"})
-    text = debrief_text(debrief_view(bad, level, WinScore(1, 600)), LARGE, key)
+    text = debrief_text(debrief_view(bad, level, WinScore(3, 900)), WHOLE, *keys)
     assert "[red]" in text
     assert not {"\x1b", "\u202e", "\t"} & set(text)
 
 
-@pytest.mark.parametrize("keys", [(), ("e",), ("d",), ("i",)])
+@pytest.mark.parametrize("keys", [(), ("d",), ("w",), ("w", "tab")])
 def test_ascii_ink_draws_only_ascii(keys):
     options = PlayerOptions(ink=RenderMode.ASCII, kernel="stepped", prepares_rewind=False)
     view = replace(report(won()), score=1890)
-    assert not re.findall(r"[^\x00-\x7f]", debrief_text(view, LARGE, *keys, options=options))
+    assert not re.findall(r"[^\x00-\x7f]", debrief_text(view, WHOLE, *keys, options=options))
 
 
-def test_a_refused_move_is_not_drawn():
+@pytest.mark.parametrize("keys", [(), ("d",)])
+def test_a_refused_move_is_not_drawn(keys):
     refused = MoveResult(20_000_000, "route eu n3", "refused", "eu is there already")
-    text = debrief_text(debrief_view(replace(won(), moves=(*won().moves, refused)), LEVEL), LARGE, "d")
+    text = debrief_text(debrief_view(replace(won(), moves=(*won().moves, refused)), LEVEL), WHOLE, *keys)
     assert "route eu n1" in text
     assert "route eu n3" not in text
 
@@ -107,29 +110,25 @@ def test_a_watched_run_is_not_a_best_score():
 
 
 def test_best_and_new_best_go_by_stars_before_points():
-    def shown(stars, score, best, key="d"):
-        return words(debrief_text(debrief_view(replace(won(), stars=stars, score=score), LEVEL, best), LARGE, key))
+    def shown(stars, score, best):
+        return words(debrief_text(debrief_view(replace(won(), stars=stars, score=score), LEVEL, best), LARGE, "d"))
 
     assert tr("screens.new-best") in shown(3, 975, WinScore(2, 974))
     assert tr("screens.new-best-by-stars") in shown(3, 943, WinScore(2, 974))
     assert tr("screens.best-score", best=943) + " ★★★" in shown(2, 974, WinScore(3, 943))
-    assert tr("verdict.stars-first", score=934) in shown(3, 922, WinScore(2, 934), "e")
-    assert quote("verdict.stars-first") not in shown(3, 922, WinScore(3, 934), "e")
+    assert tr("verdict.stars-first", score=934) in shown(3, 922, WinScore(2, 934))
+    assert quote("verdict.stars-first") not in shown(3, 922, WinScore(3, 934))
 
 
-def test_the_summary_has_the_latest_hint_on_top_and_scrolls_to_the_longest_lesson():
+def test_the_details_have_the_latest_hint_on_top_and_scroll_to_the_longest_lesson():
     hints = ("Is it its customers who are cut off? " * 4, "Far is slower than near. " * 5)
     level = replace(LEVEL, hints=hints, debrief=replace(LEVEL.debrief, aha=find_level("stampede").debrief.aha))
-    view = debrief_view(lost_by_truth(), level, WinScore(1, 600), lines=LONG)
+    view = debrief_view(lost_by_truth(), level, WinScore(3, 900), lines=LONG)
     top = words(debrief_text(view, SMALL, "h", "h"))
     assert top.index(hints[1].strip()) < top.index(hints[0].strip()) < top.index(LONG.happened.strip())
     assert words(level.debrief.aha) not in top
-    assert words(level.debrief.aha) in words(debrief_text(view, SMALL, "h", "h", *["down"] * 14))
-
-
-def test_two_runs_are_compared_with_a_chart_each_on_a_small_screen():
-    view = comparison_view(lost_by_uptime(), won(), LEVEL, "before")
-    text = words(screen_text(lambda: ComparisonScreen(lambda: asyncio.sleep(0, view)), SMALL))
-    assert all(sentence in text for sentence in view.changes)
-    assert f"BEFORE {view.old.score}" in text
-    assert "route eu n1" in text.partition(tr("report.this-run"))[2]
+    below = words(debrief_text(view, SMALL, "h", "h", "pagedown"))
+    assert words(level.debrief.aha)[:40] in top
+    assert words(level.debrief.aha)[-40:] in below
+    unrevealed = replace(view, best=None)  # then one more `h` puts the lesson on top
+    assert words(level.debrief.aha) in words(debrief_text(unrevealed, SMALL, "h", "h", "h"))

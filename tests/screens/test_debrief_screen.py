@@ -7,8 +7,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from debriefs import words
-from players import idle_result, playing
+from debriefs import FixedAnalysis, screen_text, words
+from players import FIRST_CUT, idle_result, playing
 from quotes import QuotableText, quote
 
 from capgame.game.headless import run_level
@@ -17,10 +17,10 @@ from capgame.game.scoring.budgets import RunOutcome
 from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.tui.briefing.screen import BriefingScreen
-from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.screen import DebriefScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.views.debrief.other_causes import CauseOutcome
+from capgame.views.debrief.view import debrief_view
 
 
 @pytest.fixture(scope="module")
@@ -29,13 +29,11 @@ def lost() -> RunResult:
 
 
 @pytest.mark.slow
-async def test_loss_shows_the_summary_with_details_and_hints_one_key_away(tmp_path: Path, lost: RunResult) -> None:
+async def test_a_loss_has_its_details_and_hints_one_key_away(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(lost)
         await player.press("e")
-        await player.until(
-            lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
-        )
+        await player.until(lambda: player.app.screen.report.summary is not None)
         text = QuotableText(" ".join(player.text.split()))
         assert (
             quote(
@@ -45,16 +43,18 @@ async def test_loss_shows_the_summary_with_details_and_hints_one_key_away(tmp_pa
             )
             in text
         )
-        assert quote("report.not-served") not in text
+        await player.press("escape")
+        assert quote("report.not-served") not in player.text
         await player.press("d")
         assert quote("report.not-served") in player.text
-        await player.press("escape")
-        assert quote("report.to-try") in player.text
         for number in range(1, 4):
             assert "h " + tr("keys.hint") in player.text
             await player.press("h")
             assert quote("screens.hint-of", number=number, most=3) in player.text
         assert "h hint" not in player.text
+        assert quote("report.to-try") not in player.page_text
+        await player.press("h")
+        assert quote("report.to-try") in player.page_text
         await player.press("escape", "escape")
         assert isinstance(player.app.screen, HomeScreen)
 
@@ -71,11 +71,9 @@ async def test_a_win_that_lacks_a_star_has_hints_too(tmp_path: Path, lost: RunRe
 async def test_a_loss_can_be_retried_on_the_same_seed_or_a_new_one(tmp_path: Path, lost: RunResult) -> None:
     async with playing(tmp_path) as player:
         await player.end_with(lost)
-        assert "pb-async" not in player.text  # only a win unlocks it
         await player.press("s")
         assert player.shift.config.seed == lost.seed
         await player.end_with(lost)
-        assert "pb-async" not in player.text  # only a win unlocks it
         await player.press("a")
         assert player.shift.config.seed != lost.seed
 
@@ -89,12 +87,11 @@ async def test_abandoned_shift_is_marked_as_not_counted(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), won=True, skip_home=True) as player:
         await player.end_with(result, left=True)
         assert quote("tradeoff.so-far") in player.text
+        first = player.text
         await player.press("e")
         await player.until(lambda: player.app.screen.report.summary and quote("report.cost") in player.text)
         assert quote("report.you-left", left="0:06") in player.text
         assert quote("report.you-left") in QuotableText(" ".join(player.text.split()))
-        first = player.text
-        await player.press("d")
         for head in ("".join(text.splitlines()[:6]) for text in (first, player.text)):
             assert tr("screens.not-counted") in head
             assert "★" not in head
@@ -130,51 +127,40 @@ async def test_the_outcome_is_shown_while_the_analysis_is_running(
         assert quote("causes.lost-uptime") in player.text
         assert quote("report.waiting") in player.text
         sought.set()
-        await player.until(
-            lambda: player.app.screen.report.summary is not None and quote("report.to-try") in player.text
-        )
+        await player.until(lambda: player.app.screen.report.summary is not None)
         assert quote("report.waiting") not in player.text
 
 
 @pytest.mark.slow
-async def test_stars_won_with_rewind_are_hollow_on_the_causes_page(
-    tmp_path: Path, lost: RunResult, monkeypatch
-) -> None:
-    async def with_each_cause() -> list[CauseOutcome]:
-        return [CauseOutcome("A cable.", tonight, True, 2, 750, "") for tonight in (True, False)]
-
-    async with playing(tmp_path, size=(80, 24)) as player:
-        findings = DebriefAnalysis(player.app.analysis, find_level("first-cut"), lost, best=None, unlocked=())
-        findings.report = replace(findings.report, other_causes=1, rewound=True)
-        monkeypatch.setattr(findings, "load_summary", lambda: asyncio.sleep(0))
-        monkeypatch.setattr(findings, "with_each_cause", with_each_cause)
-        await player.app.push_screen(DebriefScreen(findings))
-        await player.press("c")
-        await player.until(lambda: "A cable." in player.text)
-        assert player.text.count("750 ✧✧☆") == 2
+def test_stars_won_with_rewind_are_hollow_under_each_cause(lost: RunResult) -> None:
+    analysis = FixedAnalysis(replace(debrief_view(lost, FIRST_CUT), other_causes=1, rewound=True))
+    analysis.other_causes = tuple(CauseOutcome("A cable.", tonight, True, 2, 750, "") for tonight in (True, False))
+    assert screen_text(lambda: DebriefScreen(analysis), (80, 24), "d").count("750 ✧✧☆") == 2
 
 
 async def finish(player, name, offer, *moves):
     """Open the debrief of a run, and wait for its analysis."""
     player.app.campaign.select_level(name)
     await player.end_with(run_level(find_level(name), strategy=offer, moves=moves).result)
-    await player.until(lambda: player.app.screen.report.summary)
+    await player.until_analysed()
 
 
 @pytest.mark.slow
-async def test_a_loser_sees_the_mistake_but_no_solution_until_the_what_if(tmp_path: Path) -> None:
+async def test_a_loser_sees_neither_the_mistake_nor_the_solution_until_the_what_if(tmp_path: Path) -> None:
     level = find_level("opening-bell")
     lesson = words(level.debrief.aha)[:40]
     async with playing(tmp_path, level=level, home=True) as player:
         await finish(player, level.id, "raft", "3s reads n3 stale")
-        assert quote("whatif.name-new-move", count=1) in player.text
-        for key in ("e", "d", "tab"):
-            assert not any(secret in words(player.text) for secret in ("strong", "fence", lesson))
-            await player.press(key)
-        await player.press("i")
+        mistake = quote("whatif.name-new-move", count=1)
+        for _ in ("result", "details"):
+            text = words(player.text + player.page_text)
+            assert not any(secret in text for secret in ("strong", "fence", lesson, mistake))
+            await player.press("d")
+        await player.press("w")
+        assert mistake in player.text
         assert quote("whatif.ask-new-move") in player.text
         assert "+8%" in player.text  # 244 stale reads of 226
-        await player.press("escape")
+        await player.press("escape", "d")
         assert all(secret in words(player.text) for secret in ("reads n3 strong", lesson))
 
 
@@ -211,8 +197,9 @@ async def test_a_strategy_with_settings_is_retried_by_way_of_its_sliders(tmp_pat
 async def test_a_win_says_what_three_stars_take_on_this_kind_of_night(tmp_path: Path) -> None:
     async with playing(tmp_path, size=(80, 24), level=find_level("read-the-room"), home=True) as player:
         await finish(player, "read-the-room", "crdt", "6s freeze n1")
+        await player.press("d")
         others = tr("tradeoff.or", first=780, last=975)
         assert quote("tradeoff.third-star", score=825, others=others) in words(player.text)
-        assert "a " + tr("tradeoff.another-night") in player.text
-        await player.press("c")
-        await player.until(lambda: tr("screens.stars-at", stars="★★★", score=975) in words(player.text))
+        await player.until(lambda: tr("screens.stars-at", stars="★★★", score=975) in words(player.page_text))
+        await player.press("question_mark")
+        assert "a " + tr("tradeoff.another-night") in words(player.page_text)

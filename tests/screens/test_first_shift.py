@@ -89,7 +89,7 @@ async def test_first_level_is_won_with_three_stars_by_keys_alone(tmp_path: Path)
         await player.press("enter", "space")
         await player.until_it_is_over()
         assert result_of(player).stars == 3
-        assert tr("report.won") in player.text
+        assert tr("report.won").upper() in player.text
     assert Progress(tmp_path).best("first-cut").stars == 3
 
 

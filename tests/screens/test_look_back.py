@@ -115,6 +115,7 @@ async def test_lost_shift_can_be_won_by_resuming_from_the_debrief(tmp_path: Path
         won = player.app.screen
         assert isinstance(won, DebriefScreen)
         assert won._result.won
+        await player.until(lambda: quote("result.rival", name=quote("result.last-try"), offer="raft") in player.text)
         moves = [f"{move.at_us // S}s {move.text}" for move in won._result.moves]
         assert moves == ["4s route eu n1"]
         again = run_level(lost._findings.level, seed=won._result.seed, moves=moves)

@@ -7,8 +7,8 @@ import re
 import pytest
 from players import playing
 
-import capgame
 from capgame.game.headless import run_level
+from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.render.glyphs import RenderMode
 from capgame.tui.messages import StartShift
@@ -53,13 +53,13 @@ async def test_gaps_fill_at_normal_speed_unless_a_key_is_pressed(tmp_path, key):
 
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 @pytest.mark.slow
-async def test_the_debrief_opens_with_both_strategies_outcomes(tmp_path, size):
+async def test_the_debrief_draws_the_oversold_seats_and_compares_both_strategies(tmp_path, size):
     level = find_level("sold-out")
-    oversold = capgame.run(level, strategy="crdt").counts["oversold"]
+    crdt, raft = (run_level(level, strategy=offer).result for offer in ("crdt", "raft"))
+    oversold = crdt.counts["oversold"]
     async with playing(tmp_path, level=level, skip_home=True, size=size) as player:
-        await player.end_with(run_level(level, strategy="raft").result)
+        await player.end_with(crdt)
         await player.until(lambda: f"{oversold} oversold" in player.text)
-        title, cells, *_ = [line for line in player.text.splitlines()[1:] if line.strip()]
-        assert title.split() == f"You: raft 0 seats left crdt {oversold} oversold".split()
-        assert (cells.count("■┃ "), cells.count("■┃■")) == (1, 1)
-        assert len({len(hall) for hall in re.findall("■+┃", cells)}) == 1
+        assert "■┃■" in player.text
+        figures = re.findall(r"(crdt|raft) .*┃█* +(\d+) .*┃█* +(\w+) ", player.text)
+        assert figures == [("crdt", "0", tr("result.broken")), ("raft", f"{raft.uptime.spent:g}", "0")]

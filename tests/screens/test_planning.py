@@ -226,13 +226,14 @@ async def test_a_lost_shift_suggests_no_move_but_accepts_one(tmp_path):
         assert player.shift.live.session.operator.records[-1].accepted
 
 
-async def test_the_debrief_shows_the_decisive_move_and_rewinds_to_it(tmp_path):
+async def test_the_what_if_shows_the_decisive_move_and_the_debrief_then_rewinds_to_it(tmp_path):
     level = find_level("skeleton-crew")
     moves = "3s route coast n1", "53s promote n2", "71s reconcile all replay"
     async with shift(tmp_path, level, "primary-backup") as player:
         await enter(player, *moves)
         await finish(player)
+        await player.press("w", "tab")
         await player.until(lambda: "Most to gain" in player.text)
         assert "▲promote n2" in player.text or "promote n2▲" in player.text
-        await player.press("left")
+        await player.press("escape", "left")
         await player.until(lambda: "0:53.0" in player.text)

@@ -32,6 +32,7 @@ from capgame.tui.sharing import screens as sharing_screens
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.clipboard import CopyResult
 from capgame.views.puzzles.view import puzzle_list_entries
+from capgame.views.rival import rival_label
 from tests.puzzles.clusters import ASKS, LEASE
 
 BREAKS = load_text(f"{LEASE}  par: 5\n  afterwards: By its own watch.\n")
@@ -223,7 +224,7 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
         assert quote("game.page") in player.text
         await player.burst(":tune reads log\r")
         await player.until_it_is_over()
-        await player.until(lambda: quote("keys.both-runs") in player.text)
+        await player.until(lambda: quote("result.rival", name=rival_label("")) in player.text)
         assert player.app.progress.best("small-attacked").won
 
     sit(tmp_path, play)

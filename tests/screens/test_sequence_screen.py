@@ -18,8 +18,7 @@ async def test_sequence_screen_explains_each_cause(tmp_path: Path) -> None:
     """The anomaly is marked after its proof. The last cause viewed stays selected in the debrief's details."""
     async with playing(tmp_path, size=(80, 24)) as player:
         await player.end_with(idle_result(strategy="pb-async"))
-        await player.press("e")
-        await player.until(lambda: player.app.screen.report.summary and quote("report.cost") in player.text)
+        await player.until(lambda: player.app.screen.report.summary)
         await player.press("o", "m")
         screen = player.app.screen
         assert isinstance(screen, SequenceScreen)

@@ -134,9 +134,9 @@ async def test_debrief_reveals_the_cause_and_the_next_shift_recalls_it(tmp_path)
         await player.end_with(tempted)
         await player.press("e")
         await player.until(lambda: "Only the cable was cut." in player.text)
-        await player.press("c")
-        await player.until(lambda: "n1 was dead." in player.text)
-        rows = {words: next(row for row in player.text.splitlines() if words in row) for words in ("cable", "dead")}
+        await player.until(lambda: "n1 was dead." in player.page_text)
+        lines = player.page_text.partition(tr("verdict.causes-title"))[2].splitlines()
+        rows = {words: next(row for row in lines if words in row) for words in ("cable", "dead")}
         assert (rows["cable"].split()[0], rows["dead"].split()[0]) == (tr("verdict.lost"), tr("verdict.won"))
         await player.press("escape")
         await player.end_with(lost)
@@ -161,6 +161,7 @@ async def test_win_with_rewind_earns_hollow_stars(tmp_path):
         await player.burst("\r:route north n2\r")
         await player.until_it_is_over()
         await player.until(lambda: "✧✧✧" in player.text)
+        await player.until(lambda: tr("result.before-rewind") in player.text)
         assert player.app.progress.hollow(LEVEL.id) == 3
 
 

@@ -23,10 +23,10 @@ def frozen_late():
     return idle_result("overbooked", strategy="crdt", moves=("28s freeze n3",))
 
 
-async def test_each_point_equals_its_headless_run_and_joins_the_first_page(tmp_path):
+async def test_each_point_equals_its_headless_run_and_joins_the_known_plays(tmp_path):
     async with playing(tmp_path, size=(80, 24), level=OVERBOOKED) as player:
         await player.end_with(frozen_late())
-        await player.until(lambda: tr("balance.working") not in player.text)
+        await player.until_analysed()
         assert player.text.count("▲") == 1
         await player.press("i")
         screen = player.app.screen
@@ -39,9 +39,19 @@ async def test_each_point_equals_its_headless_run_and_joins_the_first_page(tmp_p
         assert tr("whatif.gain", gain=869 - 499) in player.text
         await player.press("enter")
         assert isinstance(player.app.screen, LookBackScreen)
-        await player.press("escape", "escape")
+        await player.press("escape", "tab")
         best = max(point.score for point in screen.measured.values())
         assert f"{best} ★★★" in player.text
+
+
+async def test_the_dial_stays_on_the_smallest_screen_below_two_lines_of_advice(tmp_path):
+    async with playing(tmp_path, size=(80, 24), level=find_level("keep-the-receipt")) as player:
+        await player.end_with(idle_result("keep-the-receipt", strategy="async", moves=("8s promote n2",)))
+        await player.until_analysed()
+        await player.press("w")
+        assert player.where(tr("whatif.decisions"))[1] == 3
+        assert tr("whatif.ask-strategy") in player.text
+        assert player.app.screen.body.max_scroll_y == 0
 
 
 async def test_playing_on_with_another_strategy_needs_no_point_and_wins_hollow_stars(tmp_path, monkeypatch):

@@ -25,6 +25,7 @@ FLAGS = (
 )  # fmt: skip
 PATIENT_S = 90
 STANDS = ("‖ 0:", "‖ 1:")  # how the paused clock starts
+OWN_ROW = tr("result.you", offer="")  # only the result has it
 
 
 class Files(SimpleHTTPRequestHandler):
@@ -85,7 +86,7 @@ class Visitor:
 
     def to_the_debrief(self) -> None:
         """Play on to the debrief, resuming whenever the clock pauses."""
-        while self.until(tr("screens.debrief"), *STANDS) != tr("screens.debrief"):
+        while self.until(OWN_ROW, *STANDS) != OWN_ROW:
             self.press("Space")
             self.page.wait_for_timeout(500)
 

@@ -89,12 +89,14 @@ def test_title_shows_the_run_its_stars_and_its_score(case: Case, size: tuple[int
     document = case.document
     title = case.screen(*size).splitlines()[0]
     night = tr("screens.night", night=document["seed"])
-    assert f"{document['level']['title']}  {document['offer']} · {night}" in title
+    assert title.lstrip().startswith(document["level"]["title"])
+    assert f"{document['offer']} · {night}" in title
     assert title.endswith(f"{'★' * document['stars']}{'☆' * (3 - document['stars'])} {document['score']}")
 
 
 def test_the_large_digits_are_the_score(case: Case) -> None:
-    rows = case.screen(120, 40).splitlines()[2:5]
+    lines = case.screen(120, 40).splitlines()
+    rows = lines[next(index for index, line in enumerate(lines) if tr("common.uptime") in line) :][:3]
     digits = [DIGITS3X3_BOLD[3 * DIGITS.index(digit) :] for digit in str(case.document["score"])]
     for row, line in enumerate(rows):
         assert line.lstrip().startswith("".join(digit[row].ljust(3) for digit in digits).strip())
