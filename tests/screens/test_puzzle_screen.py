@@ -219,7 +219,6 @@ def test_shared_attack_can_be_played_as_a_defence(tmp_path: Path, monkeypatch: p
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
         assert player.shift.config.seed == "OWL"
-        await player.press("space")
         await player.frames(8, 250_000)
         assert quote("game.page") in player.text
         await player.burst(":tune reads log\r")
