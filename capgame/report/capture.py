@@ -12,12 +12,10 @@ from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.reference_plays import winning_plays
 from capgame.records.share_code import encode_run
 from capgame.report.text import text_report
-from capgame.trials.anchors import with_prompt_recovery
 from capgame.trials.runner import Runner
-from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point, plays_on_night
+from capgame.views.debrief.plays import PlayPoint, compared_plays, play_point
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefSummary, offer_views
@@ -62,16 +60,11 @@ class CapturedRun:
             other = runner.rerun(choices)
             return play_point(level, other, config.product) if other else None
 
-        def best_of(plays: list[RunChoices]) -> PlayPoint | None:
-            return max(filter(None, map(measure, plays)), key=lambda point: point.score, default=None)
-
-        offers = [offer.offer for offer in offer_views(level, result)]
-        plays = compared_plays(level, result.seed, config.product, offers)
-        if best := best_of(plays):
-            if result.won and best.score <= result.score:
-                plays += plays_on_night(level, winning_plays(level), result.seed)
-            plays.append(with_prompt_recovery(level, (best_of(plays) or best).choices))
-        others = tuple(point for point in map(measure, dict.fromkeys(plays)) if point and point is not yours)
+        offers, score = [offer.offer for offer in offer_views(level, result)], result.score if result.won else 0
+        measured: dict[RunChoices, PlayPoint | None] = {}
+        for choices in compared_plays(level, result.seed, config.product, offers, measured, score):
+            measured[choices] = measure(choices)
+        others = tuple(point for point in measured.values() if point and point is not yours)
         without_moves = measure(replace(yours.choices, moves=())) if result.moves_done and is_whole else None
         return TradeOffView(level, config, yours, others, without_moves=without_moves)
 

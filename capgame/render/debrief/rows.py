@@ -60,8 +60,9 @@ def _lay_out(table: ResultTable, width: int) -> _Columns:
     uptime = max(_FIGURE_WIDTH_MIN, *(text_width(row.uptime.figure) for row in rows))
     correctness = max(_FIGURE_WIDTH_MIN, *(text_width(row.correctness.figure) for row in rows))
     left = _MARKER_WIDTH + min(names, width * 2 // 5) + _GAP
-    bar_width = max(2, (width - left - uptime - correctness - verdicts) // 2 - 1 - _GAP)
-    return _Columns((left, left + bar_width + 1 + uptime + _GAP), bar_width, (uptime, correctness))
+    gap = max(_GAP, (width - left) // 18)  # keeps a figure nearer to its own meter than to the next
+    bar_width = max(2, (width - left - uptime - correctness - verdicts) // 2 - 1 - gap)
+    return _Columns((left, left + bar_width + 1 + uptime + gap), bar_width, (uptime, correctness))
 
 
 def _draw_head(canvas: Canvas, table: ResultTable, columns: _Columns) -> None:

@@ -34,10 +34,11 @@ def describe_events(report: DebriefView) -> str:
 
 
 def lesson_text(lesson: LessonView) -> StyledText:
-    """Return the level's insight, its question to think about, and its source."""
+    """Return the level's rule, its insight, its question to think about, and its source."""
     further = "\n".join(filter(None, (lesson.ask, lesson.source)))
-    insight = lesson.aha or lesson.rule
-    return join_styled("\n\n", (insight and Span(insight, bold=True), further and Span(further, "muted")))
+    return join_styled(
+        "\n\n", (lesson.rule and Span(lesson.rule, bold=True), lesson.aha, further and Span(further, "muted"))
+    )
 
 
 def _section(title: str, text: str, colour: str = "muted") -> StyledText:

@@ -22,9 +22,9 @@ from capgame.render.indicators import format_percent
 from capgame.render.palette import blend
 from capgame.render.text import clip, clip_middle, first_that_fits, pad, text_width
 from capgame.views.briefing.plan import plan_knobs
-from capgame.views.debrief.plays import PlayPoint, unbeaten_plays
+from capgame.views.debrief.plays import Measurements, PlayPoint, unbeaten_plays
 from capgame.views.debrief.trade_off import ChartAxes, chart_axes, describe_hidden_loss
-from capgame.views.debrief.what_if import Decision, DecisionKind, Measurements, WhatIf
+from capgame.views.debrief.what_if import Decision, DecisionKind, WhatIf
 
 MAX_SCORE = 1000
 BAR_GLYPHS = " ▁▂▃▄▅▆▇█"

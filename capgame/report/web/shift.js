@@ -100,7 +100,7 @@ function showBudget(name, half, left) {
   const label = say("browser.used", { share: percent(1 - left / 1e6) });
   $(`${name}-left`).textContent = label;
   $(`${name}-came`).hidden = now < film.until; // what the whole shift came to
-  $(`${name}-bar`).style.width = `${Math.max(0, left) / 1e4}%`;
+  $(`${name}-bar`).style.width = `${100 - Math.max(0, left) / 1e4}%`;
   $(name).dataset.tip = say("browser.budget", { name: say(name === "uptime" ? "cli.head-uptime" : "cli.head-truth"), slo: percent(half.slo), budget: half.budget, spent: +lost.toFixed(1) });
 }
 

@@ -15,7 +15,6 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.reference_plays import winning_plays
 from capgame.records.best_known import Distinction
-from capgame.trials.anchors import with_prompt_recovery
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.diagnosis import diagnose
 from capgame.views.debrief.ending import weakest_product
@@ -33,7 +32,15 @@ from capgame.views.debrief.mistake import (
 )
 from capgame.views.debrief.other_causes import CauseOutcome, rerun_with_each_cause
 from capgame.views.debrief.outcome import Outcome, measure_outcome
-from capgame.views.debrief.plays import PlayPoint, compared_plays, measure_play, play_point, plays_on_night
+from capgame.views.debrief.plays import (
+    Measurements,
+    PlayPoint,
+    best_of,
+    compared_plays,
+    measure_play,
+    play_point,
+    plays_on_night,
+)
 from capgame.views.debrief.rows import ResultTable, result_table
 from capgame.views.debrief.summary import summarize_result
 from capgame.views.debrief.trade_off import TradeOffView
@@ -44,7 +51,7 @@ from capgame.views.debrief.view import (
     debrief_view,
     summary_without_reruns,
 )
-from capgame.views.debrief.what_if import Measurements, WhatIf
+from capgame.views.debrief.what_if import WhatIf
 from capgame.views.rival import describe_race, rival_label
 from capgame.views.sequence.view import CauseDiagrams
 
@@ -197,14 +204,14 @@ class DebriefAnalysis:
         It must have won without help, and no play may score more. Its settings or moves must have gained something.
         """
         level, result = self.level, self.result
-        plays = compared_plays(level, result.seed, self._product, [offer.offer for offer in self.report.offers])
-        if (best := await self._best_of(plays)) is None:
+        offers, score = [offer.offer for offer in self.report.offers], result.score if result.won else 0
+        plays = []
+        for choices in compared_plays(level, result.seed, self._product, offers, self.measured, score):
+            plays.append(choices)
+            self._known.add(choices)
+            await self._point(choices)
+        if (best := best_of(plays, self.measured)) is None:
             return None
-        if result.won and best.score <= result.score:  # the offers that are not listed are worth the wait only now
-            plays += plays_on_night(level, winning_plays(level), result.seed)
-            best = await self._best_of(plays) or best
-        plays.append(with_prompt_recovery(level, best.choices))
-        best = await self._best_of(plays) or best
         is_comparable = result.won and bool(winning_plays(level)) and all(self.measured[play] for play in plays)
         if is_comparable and best.score <= result.score and not (self.watched or self._left or self._went_back):
             untouched = await self._point(RunChoices(result.offer, result.seed))
@@ -215,11 +222,6 @@ class DebriefAnalysis:
     async def save_distinction(self, progress: Progress, key: str) -> None:
         if distinction := await self.find_distinction():
             progress.record_distinction(key, distinction)
-
-    async def _best_of(self, plays: Sequence[RunChoices]) -> PlayPoint | None:
-        self._known.update(plays)
-        points = [await self._point(choices) for choices in plays]
-        return max(filter(None, points), key=lambda point: point.score, default=None)
 
     async def _point(self, choices: RunChoices) -> PlayPoint | None:
         async with self._measuring:
@@ -249,19 +251,19 @@ class DebriefAnalysis:
         """Pass over the changes that gain only in hindsight, and after a few of those over all doubtful ones."""
         own = self._view.yours
 
-        def best_of(changes: Sequence[Change]) -> Mistake | None:
+        def worst_of(changes: Sequence[Change]) -> Mistake | None:
             points = {change.choices: measured.get(change.choices) for change in changes}
             return find_mistake(changes, own, points | {point.choices: point for point in known})
 
         for _ in range(MAX_HINDSIGHT_CHECKS):
-            mistake = best_of(changes)
+            mistake = worst_of(changes)
             if mistake is None or mistake.better is None or mistake.change.is_foreseeable:
                 return mistake
             play = mistake.change.choices
             if await self._worker.run_on_level(needs_hindsight, self.level, own.choices, play) is False:
                 return mistake
             changes = [change for change in changes if change.choices != play]
-        return best_of([change for change in changes if change.is_foreseeable])
+        return worst_of([change for change in changes if change.is_foreseeable])
 
     async def _measure(self, choices: RunChoices) -> PlayPoint | None:
         return await self._worker.run_on_level(measure_play, self.level, choices, self._product)

@@ -8,7 +8,6 @@ from functools import partial
 
 from capgame.game.headless import RunChoices
 from capgame.levels.level import Level
-from capgame.trials.anchors import with_prompt_recovery
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.views.debrief.plays import canonical_choices, compared_plays, measure_play
 from capgame.views.debrief.view import alternative_offers
@@ -20,8 +19,6 @@ async def prepare_rows(worker: AnalysisWorker, level: Level, own: RunChoices, un
     idle = canonical_choices(level, replace(own, moves=()))
     for product in [product.name for product in level.products] or [""]:
         offers = [name for _, name in alternative_offers(level, own.offer, product) if name in unlocked]
-        plays = compared_plays(level, own.seed, product, offers)
-        await measure(idle, product)
-        points = [await measure(play, product) for play in plays]
-        if best := max(filter(None, points), key=lambda point: point.score, default=None):
-            await measure(with_prompt_recovery(level, best.choices), product)
+        measured = {idle: await measure(idle, product)}
+        for choices in compared_plays(level, own.seed, product, offers, measured):
+            measured[choices] = await measure(choices, product)

@@ -209,7 +209,8 @@ class DebriefScreen(WidgetScreen):
             return "down", "case", "hint", "servers", "back", "help"
         if self._selected_play is not None:
             return "go_on", "what_if", "watch", "help"
-        return "go_on", "share" if self._result.stars == 3 else "same_night", "what_if", "case", "details", "help"
+        retry = "again" if self.report.cause else "same_night"  # this night's cause is no secret any more
+        return "go_on", "share" if self._result.stars == 3 else retry, "what_if", "case", "details", "help"
 
     @property
     def _selected_play(self) -> PlayPoint | None:

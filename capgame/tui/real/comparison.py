@@ -17,9 +17,8 @@ from capgame.rewind.snapshots import TimedMoves
 from capgame.sim.stepped import run_headless
 from capgame.strategies.cap import CapLabel
 from capgame.values.units import SECOND_US
-from capgame.views.debrief.outcome import Outcome, final_picture, region_outcomes
+from capgame.views.debrief.outcome import Outcome, read_outcome
 from capgame.views.debrief.rows import ResultTable, play_row, table_of_plays
-from capgame.views.debrief.theorem import theorem_sentence
 from capgame.views.debrief.trade_off import TradeOffView
 from capgame.views.debrief.view import DebriefView
 from capgame.views.wording.anomalies import anomaly_name
@@ -54,9 +53,7 @@ def mark_if_unfinished(result: RunResult, stopped_us: int, duration_us: int) -> 
 
 def real_outcome(session: Session, result: RunResult) -> Outcome:
     """Read the picture and the cause from the settled session, because a real run can't be played again."""
-    run = HeadlessRun(session.config, (), session, result, session)
-    regions = region_outcomes(run.service)
-    return Outcome(final_picture(run.service), regions, shows_data=False, theorem=theorem_sentence(run))
+    return read_outcome(session.level, HeadlessRun(session.config, (), session, result, session))
 
 
 def comparison_rows(server: str, real: TradeOffView, simulated: TradeOffView | None) -> ResultTable:

@@ -21,8 +21,8 @@ from capgame.moves import Move
 from capgame.values.units import format_clock
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.hindsight import changed_moves, follows_known_play
-from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, best_known_play, timed_moves
-from capgame.views.debrief.what_if import Decision, DecisionKind, Measurements, WhatIf
+from capgame.views.debrief.plays import CLOSE_POINTS, Measurements, PlayPoint, best_known_play, timed_moves
+from capgame.views.debrief.what_if import Decision, DecisionKind, WhatIf
 
 EVENT_BUDGET = 450_000  # simulator events; about three seconds of computing
 MIN_RUNS, MAX_RUNS = 12, 24

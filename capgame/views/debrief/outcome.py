@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import NamedTuple
 
+from capgame.game.headless import HeadlessRun
 from capgame.game.ledger.entries import UpdateState
 from capgame.game.results.schema import RunResult
 from capgame.game.scoring.refusals import ResponseStatus, response_status
@@ -61,8 +62,11 @@ class Outcome(NamedTuple):
 
 def measure_outcome(level: Level, result: RunResult) -> Outcome:
     """Play a run again for its weakest product. A result has the ledger's totals, but not the data or the links."""
-    run, diagnosis = rerun_night(level, result), diagnose(level, result)
-    picture = final_picture(run.service)
+    return read_outcome(level, rerun_night(level, result))
+
+
+def read_outcome(level: Level, run: HeadlessRun) -> Outcome:
+    picture, diagnosis = final_picture(run.service), diagnose(level, run.result)
     if (limit := run.service.workload.reader.limit) and picture.number(Mark.OVER):  # its value repeats that count
         picture = picture._replace(values=(tr("judge.seats", count=limit.size * len(stored_keys(run.service))),))
     is_about_uptime = diagnosis is not None and diagnosis.kind in (HarmKind.UNSERVED, HarmKind.LEFT_ON)

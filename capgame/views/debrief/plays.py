@@ -5,7 +5,7 @@ With several products, a point has the figures of one `product`, and the score o
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -24,6 +24,7 @@ from capgame.levels.sections.plays import Play
 from capgame.moves import Move
 from capgame.moves.parser import parse_timed_move
 from capgame.strategies.cap import CapLabel
+from capgame.trials.anchors import with_prompt_recovery
 from capgame.trials.outcome import TrialOutcome, summarize
 from capgame.trials.runner import run_trial
 from capgame.values.pareto import pareto_frontier
@@ -66,6 +67,9 @@ class PlayPoint(TrialOutcome):
     def clearly_outscores(self, other: PlayPoint) -> bool:
         """Return whether this play wins with more stars, or with clearly more points."""
         return self.stars > other.stars or (self.stars > 0 and self.score >= other.score + CLOSE_POINTS)
+
+
+Measurements = Mapping[RunChoices, PlayPoint | None]  # None for a play that could not be run
 
 
 def canonical_choices(level: Level, choices: RunChoices) -> RunChoices:
@@ -116,10 +120,25 @@ def known_plays(level: Level, seed: str, product: str, offers: Sequence[str]) ->
     return list(dict.fromkeys([*best, *(choices for choices in others if choices.offer in offers)]))
 
 
-def compared_plays(level: Level, seed: str, product: str, offers: Sequence[str]) -> list[RunChoices]:
-    """Return the plays that a result is compared with: the known ones, and all others that claim a win."""
-    winners = (play for play in plays_on_night(level, winning_plays(level), seed) if play.offer in offers)
-    return list(dict.fromkeys([*known_plays(level, seed, product, offers), *winners]))
+def compared_plays(
+    level: Level, seed: str, product: str, offers: Sequence[str], measured: Measurements, winning_score: int = 0
+) -> Iterator[RunChoices]:
+    """Yield the plays that a result is compared with. The caller adds each to `measured` before asking for the next.
+
+    The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten.
+    """
+    winners = list(plays_on_night(level, winning_plays(level), seed))
+    plays = [*known_plays(level, seed, product, offers), *(play for play in winners if play.offer in offers)]
+    yield from plays
+    if winning_score and (best := best_of(plays, measured)) and best.score <= winning_score:
+        plays += winners
+        yield from winners
+    if best := best_of(plays, measured):
+        yield with_prompt_recovery(level, best.choices)
+
+
+def best_of(plays: Iterable[RunChoices], measured: Measurements) -> PlayPoint | None:
+    return max(filter(None, map(measured.get, plays)), key=lambda point: point.score, default=None)
 
 
 def _is_guess(level: Level, play: Play, seed: str) -> bool:

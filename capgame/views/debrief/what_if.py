@@ -7,7 +7,7 @@ plays do instead.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 from enum import Enum
 
@@ -23,12 +23,10 @@ from capgame.moves.plan import unmatched_moves
 from capgame.trials.space import Candidate, PlaySpace
 from capgame.values.units import SECOND_US, format_clock
 from capgame.views.briefing.cards import display_order, offer_names_by_product
-from capgame.views.debrief.plays import CLOSE_POINTS, PlayPoint, best_known_play, timed_moves
+from capgame.views.debrief.plays import CLOSE_POINTS, Measurements, best_known_play, timed_moves
 
 TIME_STOPS = 11  # with "none", they fill 80 columns
 MEASURED_MAX = 60  # of the stops nearest to the selected one; a dial of further moves can have hundreds
-
-Measurements = Mapping[RunChoices, PlayPoint | None]  # None for a play that could not be run
 
 
 class DecisionKind(Enum):
