@@ -78,7 +78,7 @@ async def test_requested_seed_is_used_for_the_first_attempt(tmp_path: Path) -> N
         await player.press("w")
         assert night(player) == "MANGO"
         await player.press("escape", "enter")
-        assert (night(player), player.shift.live.running) == ("MANGO", False)
+        assert (night(player), player.shift.live.running) == ("MANGO", True)
         await player.end_with(idle_result(seed="MANGO"))
         await player.press("p")
         assert quote("screens.night", night="MANGO") not in player.text
