@@ -140,6 +140,7 @@ def known_rates(level: Level, now: int) -> dict[str, tuple[RateStep, ...]]:
     return rates
 
 
+@cached_by_identity
 def as_announced(level: Level, seed: str) -> Level:
     """Return the level as written, with only the causes that this night's first forecast leaves possible."""
     if not seed:  # the night has not been drawn yet

@@ -36,6 +36,7 @@ class ChoicePage(Group):
         super().__init__()
         self._story, self._limits = story, product.limits
         self._map, self._forecast = Drawing(lambda _: 0, id="map"), Drawing(lambda _: 0, id="forecast")
+        self._mapped: tuple[object, ...] = ()  # what the map was last drawn from
         self._heading, self._notes = Text(id="choose"), Text(id="notes")
         self._rows = [StrategyRow(offer.name) for offer in product.cards]
 
@@ -53,7 +54,9 @@ class ChoicePage(Group):
         reminder = Span(f" {tr('chooser.choose-first', keys=f'1–{count}')} ", "background", True, "you")
         title = tr("chooser.choose" if count > 1 else "chooser.only-one")
         self._heading.update(heading(title, reminder if nudge else product.legend))
-        self._map.update(partial(draw_start_map, start=product.start, brief=brief, state=state))
+        if self._mapped != (product.start, brief.regions, state):
+            self._mapped = product.start, brief.regions, state
+            self._map.update(partial(draw_start_map, start=product.start, brief=brief, state=state))
         timeline = _timeline(view, brief)
         self._forecast.display = timeline is not None
         if timeline is not None:

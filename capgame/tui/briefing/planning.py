@@ -5,7 +5,7 @@ from __future__ import annotations
 from capgame.game.config import RunConfig, find_offer
 from capgame.tui.progress.campaign import Campaign
 from capgame.views.briefing.cards import find_matching_offer, offer_names_by_product
-from capgame.views.briefing.chooser import ChooserView, OfferCard, config_for_product
+from capgame.views.briefing.chooser import ChooserView, OfferCard, ProductChoice, config_for_product
 from capgame.views.briefing.details import BriefingView
 
 
@@ -35,6 +35,13 @@ class PlanEditor:
     def refresh(self) -> None:
         self.chooser, self.briefing = self._campaign.chooser(self._picks), self._campaign.briefing()
         self.knob_index = max(0, min(self.knob_index, len(self.briefing.knobs) - 1))
+
+    def prepare_maps(self, product: ProductChoice) -> None:
+        """Build the view of each offer ahead of its selection. Its map needs a cluster to be started, and is cached."""
+        if self._campaign.level is not self._level:  # another briefing is about to open
+            return
+        for card in product.cards:
+            self._campaign.chooser({**self._picks, product.name: card.name})
 
     def choose(self, product: str, offer: str) -> None:
         """Select an offer for a product and restore the knob values last used with it."""

@@ -114,6 +114,11 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def on_mount(self) -> None:
         self.set_timer(PREPARE_DETAILS_S, self._mount_details)
+        self.set_timer(PREPARE_DETAILS_S, self._prepare_maps)
+
+    def _prepare_maps(self) -> None:
+        if self.is_active:  # once the shift has started, it would reserve the next night
+            self.plan.prepare_maps(self._product)
 
     @property
     def run_config(self) -> RunConfig:

@@ -49,7 +49,7 @@ class CanvasWidget(Widget):
         """Show a canvas, skipping unchanged lines. Uncovered rows go to `direct_update`, bypassing Textual."""
         previous, self._shown = self._shown, canvas
         if previous is None or (previous.width, previous.height) != (canvas.width, canvas.height):
-            self._lines, self._strips = canvas.lines(), [None] * canvas.height
+            self._load(canvas)
             self.refresh()
             return
         rows = [y for y in range(canvas.height) if not canvas.same_line(y, previous)]
@@ -68,6 +68,10 @@ class CanvasWidget(Widget):
                 direct_update.add(left + x, top + y, to_strip(runs))
         if dirty:
             self.refresh(*dirty)
+
+    def _load(self, canvas: Canvas) -> None:
+        """Replace all lines without asking for a repaint."""
+        self._shown, self._lines, self._strips = canvas, canvas.lines(), [None] * canvas.height
 
     def invalidate(self) -> None:
         """Repaint the next canvas in full."""

@@ -32,19 +32,27 @@ class Drawing(CanvasWidget):
 
     def update(self, draw: Draw | None = None) -> None:
         """Draw again before the next frame, with another function if one is given."""
-        self._draw, self._drawn_size = draw or self._draw, None
-        self.refresh(layout=True)
+        self._draw = draw or self._draw
+        has_fixed_size = self.is_attached and self.styles.height is not None and not self.styles.auto_dimensions
+        if draw is None or self._drawn_size is None or not has_fixed_size:
+            self._drawn_size = None
+            self.refresh(layout=True)
+        else:  # the drawing can't change the layout, so only the lines that differ are sent
+            self.show(self._painted(self._drawn_size))
 
     def get_content_height(self, container: Size, viewport: Size, width: int) -> int:  # noqa: ARG002 (Textual's)
         return self._draw_on(self._blank(width, 0))
 
     def render_lines(self, crop: Region) -> list[Strip]:
         if self.size and self._drawn_size != self.size:  # a widget that was just removed has no size
-            self._drawn_size, canvas = self.size, self._blank(*self.size)
-            self._draw_on(canvas)
-            self.invalidate()
-            self.show(canvas)
+            self._drawn_size = self.size
+            self._load(self._painted(self.size))
         return super().render_lines(crop)
+
+    def _painted(self, size: Size) -> Canvas:
+        canvas = self._blank(*size)
+        self._draw_on(canvas)
+        return canvas
 
     def _blank(self, width: int, height: int) -> Canvas:
         return cast("GameContext", self.app).appearance.canvas(max(1, width), height, self.background_colors[1].hex6)
