@@ -84,7 +84,7 @@ async def test_requested_seed_is_used_for_the_first_attempt(tmp_path: Path) -> N
         assert quote("screens.night", night="MANGO") not in player.text
         assert quote("game.same-night") in player.text
         await player.press("s")
-        assert (night(player), player.shift.live.running) == ("MANGO", False)
+        assert (night(player), player.shift.live.running) == ("MANGO", True)
         await ask(player, StartShift())
         assert night(player) != "MANGO"
     run = Progress(tmp_path).best_run("first-cut")
