@@ -116,7 +116,7 @@ def _draw_chip(
     below, picture = inside._replace(y=inside.y + 1, height=inside.height - 1 - request_rows), view.copy_at(node.name)
     x = _draw_name(canvas, inside, node, background) + 1
     room = inside.right - x
-    if is_value_beside_name(below, picture, view):
+    if is_value_beside_name(below, picture, view) and not node.quorum:
         status = _draw_value_beside_name(canvas, Rect(x, inside.y, room, 1), node, view, has_picture=below.height > 0)
     else:
         status = _status_spans(canvas, node, room, with_role=True)
@@ -143,7 +143,7 @@ def _draw_value_beside_name(
     least = text_width(picture.values[-1]) + 1 if picture else 0
     details = spans_that_fit(urgent_details(canvas, node, view), room - least)
     is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
-    reserved = (0 if has_picture and not node.quorum else least) + is_well * spans_width(details)
+    reserved = (0 if has_picture else least) + is_well * spans_width(details)
     status = _status_spans(canvas, node, room - reserved, with_role=False)
     status += spans_that_fit(details, room - spans_width(status))
     if picture and view.is_experiment and not has_picture:
