@@ -26,6 +26,7 @@ from capgame.views.briefing.limits import LimitsView
 
 STORY_LINES_MAX = 3  # the details have the rest
 STORY_WIDTH_MAX = 120
+ONE_ROW_CONTRACT_WIDTH = 160  # below this, a contract beside its meter would push the limit out
 CROWD_ROWS_MAX = 2  # more would crowd out the map, and are left to the details
 
 
@@ -77,7 +78,8 @@ def _timeline(view: ChooserView, brief: BriefingView) -> Draw | None:
 def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:
     names = (tr("common.uptime"), limits.uptime), (tr("common.truth"), limits.correctness)
     gauges = (Gauge(name, WHOLE_PPM, texts, text_width=COUNTS_WIDTH) for name, texts in names)
-    return draw_budgets(canvas, Rect(1, 0, canvas.width - 2, 1), *gauges)
+    rows = 2 if limits.has_contracts and canvas.width < ONE_ROW_CONTRACT_WIDTH else 1
+    return draw_budgets(canvas, Rect(1, 0, canvas.width - 2, rows), *gauges)
 
 
 def _draw_story(canvas: Canvas, story: str) -> int:

@@ -33,6 +33,7 @@ class LimitsView:
     uptime: tuple[str, ...]
     correctness: tuple[str, ...]
     prices: str  # empty unless the player must weigh two harms
+    has_contracts: bool
 
 
 def limits_view(level: Level, night: str, product: int) -> LimitsView:
@@ -53,6 +54,7 @@ def limits_view(level: Level, night: str, product: int) -> LimitsView:
         limit_wordings(uptime // 1, uptime_units(part.level, has_late=False), is_exact=is_exact),
         counts,
         "" if usage.unit else _list_prices(part.level),
+        bool(contracts),
     )
 
 

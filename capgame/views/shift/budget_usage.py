@@ -11,7 +11,7 @@ from math import ceil
 from capgame.game.scoring.budgets import ErrorBudget, Tally
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.i18n import join_names, tr, tr_term
+from capgame.i18n import join_names, punctuate, tr, tr_term
 from capgame.levels.level import Level
 from capgame.values.units import WHOLE_PPM, format_share
 from capgame.views.shift.view import BudgetUsage
@@ -57,14 +57,15 @@ def correctness_usage(session: Session, tally: Tally, projected: Tally, *, itemi
     if broken := [name for name, kept in contracts.items() if not kept]:
         texts = (tr("display.contract-broken", contracts=join_names(broken)), tr("display.broken"))
         return described(texts, "", broken=True)
-    if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
-        return described((tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")), "")
     unit, name = usage.unit, usage.unit_name
+    at_stake = projected.truth.spent - budget.spent
+    count = ceil(at_stake / unit.price) if unit else format_total(at_stake)
+    if at_risk := [tr_term(name.replace("-", " ")) for name, kept in projected.contracts.items() if not kept]:
+        texts = tr("display.contract-at-risk", contracts=join_names(at_risk)), tr("display.at-risk")
+        return described(tuple(punctuate("{} ({})", text, count) for text in texts) if at_stake > 0 else texts, "")
     counts = usage_wordings(usage.used, usage.allowed, *usage.unit_names)
     working = _describe_working(service, budget, usage) if itemized else ""
-    at_stake = projected.truth.spent - budget.spent
     if at_stake > 0:
-        count = ceil(at_stake / unit.price) if unit else format_total(at_stake)
         more = tr("display.more-at-risk", count=count)
         named = (tr("display.both", first=text, second=more) for text in counts[:2])
         brief = tr("display.with-risk", used=format_total(usage.used), allowed=format_total(usage.allowed), count=count)
