@@ -106,3 +106,21 @@ async def test_theme_and_plan_persist_across_games(tmp_path: Path) -> None:
     async with playing(tmp_path, skip_home=True) as player:
         assert player.app.theme == "cap-night"
         assert "[raft]" in player.text
+
+
+def test_watching_uses_up_a_reserved_night_but_not_a_requested_one(tmp_path):
+    level, nights = find_level("stampede"), NightPicker(Progress(tmp_path), {})
+    for _ in range(2):
+        shown = nights.reserve(level)
+        assert shown == nights.next(level, watch=True) != nights.next(level)
+    nights.request(level, "OTTER")
+    assert nights.reserve(level) == nights.next(level, watch=True) == nights.next(level) == "OTTER"
+
+
+def test_looking_at_choices_leaves_the_first_shift_its_own_seed(tmp_path):
+    level, other = find_level("sold-out"), find_level("stampede")
+    NightPicker(Progress(tmp_path), {}).reserve(level)
+    nights = NightPicker(Progress(tmp_path), {})
+    nights.reserve(other)
+    assert nights.reserve(level) == nights.next(level) == level.seed
+    assert nights.reserve(other) != other.seed

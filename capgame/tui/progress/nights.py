@@ -5,7 +5,8 @@ Rules:
 2. A requested night is used for the first attempt.
 3. A player's very first shift uses the level's own seed.
 4. An attack always uses the night that it was made for.
-5. The choice page shows the night's limits and forecast, so that night is requested as the page opens.
+5. The choice page shows the night's limits and forecast, so that night is reserved as the page opens. Its shift ends
+   the reservation, even a watched one, whose result reveals the night.
 """
 
 from __future__ import annotations
@@ -27,19 +28,20 @@ class NightPicker:
     def __init__(self, progress: Progress, requested: dict[str, str]) -> None:
         self._progress = progress
         self._requested = requested
+        self._reserved: dict[str, str] = {}
         self._tried: dict[str, list[str]] = {}  # by level key, since the game started
 
     def request(self, level: Level, night: str) -> None:
         self._requested[level_key(level)] = night
 
     def requested(self, level: Level) -> str:
-        """Return the requested night if it has not been played yet, else ""."""
-        return self._requested.get(level_key(level), "")
+        """Return the requested or reserved night if it has not been played yet, else ""."""
+        return self._requested.get(level_key(level)) or self._reserved.get(level_key(level), "")
 
     def reserve(self, level: Level) -> str:
         """Return the night of the next attempt, drawing it now unless one is requested."""
         if not self.requested(level):
-            self.request(level, self._new_night(level))
+            self._reserved[level_key(level)] = level.seed if self._is_first else self._new_night(level)
         return self.requested(level)
 
     def last(self, level: Level) -> str:
@@ -48,15 +50,22 @@ class NightPicker:
 
     def next(self, level: Level, wanted: str = "", *, watch: bool = False) -> str:
         """Return `wanted`, or else the requested night, or else a new one. Watching does not use up a request."""
-        requested = self.requested(level) if watch else self._requested.pop(level_key(level), "")
-        night = wanted or requested or self._new_night(level)
+        if self._is_first:
+            self._reserved.clear()  # each is its level's own seed, and has not been counted
+        requested = self._requested.get(level_key(level)) if watch else self._requested.pop(level_key(level), "")
+        reserved = self._reserved.pop(level_key(level), "")
+        night = wanted or requested or reserved or self._new_night(level)
         self._tried.setdefault(level_key(level), []).append(night)
         return night
+
+    @property
+    def _is_first(self) -> bool:
+        return self._progress.chosen(NIGHT_COUNTER_SAVE_KEY) is None and not self._progress.played
 
     def _new_night(self, level: Level) -> str:
         if level.is_attack:
             return level.seed
-        first = self._progress.chosen(NIGHT_COUNTER_SAVE_KEY) is None and not self._progress.played
+        first = self._is_first
         initial_count = int.from_bytes(os.urandom(4))  # so that players get different nights
         stale = self._stale_causes(level)
         while True:
@@ -80,6 +89,9 @@ class FixedNightPicker(NightPicker):
 
     def __init__(self, seed: str) -> None:
         self._seed = seed
+
+    def request(self, level: Level, night: str) -> None:
+        """Do nothing; there is only one night."""
 
     def requested(self, level: Level) -> str:  # noqa: ARG002 (there is one)
         return self._seed
