@@ -15,6 +15,7 @@ from capgame.levels.level import Level
 from capgame.strategies.cap import CapLabel
 from capgame.views.briefing.cards import offer_label
 from capgame.views.home import MAX_STARS, LevelRecord
+from capgame.views.spoilers import is_solved
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +81,7 @@ def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) ->
     title = tr_prose(level.title)
     if record is None:
         return LevelChoice(level.number, title)
-    takeaway = " ".join(tr_prose(level.teaches).split()) if record.stars else ""
+    takeaway = " ".join(tr_prose(level.teaches).split()) if is_solved(level, record.stars) else ""
     choice = LevelChoice(level.number, title, record.offer, takeaway, record.stars, record.hollow_stars)
     try:
         config = (run or RunChoices(record.offer)).config(level)

@@ -29,6 +29,7 @@ from capgame.records.achievements import ACHIEVEMENTS
 from capgame.records.best_known import Distinction
 from capgame.records.daily import DailyShift, daily_best, load_daily_level, recent_dates, shift_for_date
 from capgame.records.progress import Progress
+from capgame.views.spoilers import is_solved
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +125,7 @@ class HomeView:
     title: str
     level_number: str
     story: str
-    lesson: str  # what the level teaches; empty until it is won
+    lesson: str  # what the level teaches; empty until it is solved
     best: LevelRecord | None
     par: int | None = None  # the par number of moves; None until the player has three stars
     unlocked_by: str = ""  # title of the level that must be won first; empty if this one is open
@@ -177,7 +178,7 @@ def home_view(
         title=tr_prose(level.title),
         level_number=position_label(level),
         story=tr_prose(level.story).strip(),
-        lesson=tr_prose(level.teaches).strip() if best and best.stars else "",
+        lesson=tr_prose(level.teaches).strip() if best and is_solved(level, best.stars) else "",
         campaign=level.campaign,
         packs=tuple(PackView(pack.id, tr_prose(pack.title), tr_prose(pack.description)) for pack in menu),
         best=best,

@@ -18,36 +18,36 @@ cluster:
 
 causes:
   long-detour:
-    was: One route could answer the first and the third cut, which left enough for the fourth.
+    was: Customers could cross the first and the third cut, and the island was busier in the middle two.
     third-star: 890
     clients:
       island: {0s: 6/s, 20s: 12/s, 40s: 16/s, 55s: 10/s}
       coast: {0s: 10/s, 20s: 6/s, 40s: 4/s, 55s: 14/s}
   early-return:
-    was: The primary could follow the crowd through two cuts without a replay, which paid for a route in the third.
+    was: The crowd moved from the coast to the island, and customers could cross only the third cut.
     clients:
       island: {0s: 2/s, 20s: 10/s, 40s: 16/s, 55s: 4/s}
       coast: {0s: 14/s, 20s: 2/s, 40s: 16/s, 55s: 4/s}
   two-detours:
-    was: The first and the last cut called for routes, and the third for moving the primary beforehand.
+    was: The crowd changed sides at every cut, and customers could cross the first and the last.
     third-star: 890
     clients:
       island: {0s: 4/s, 20s: 12/s, 40s: 6/s, 55s: 10/s}
       coast: {0s: 16/s, 20s: 2/s, 40s: 16/s, 55s: 8/s}
   late-start:
-    was: The primary could follow the crowd through the middle cuts without a replay, which paid for a route in the last.
+    was: The crowd began on the island and changed sides at every cut. Customers could cross only the last.
     third-star: 870
     clients:
       island: {0s: 14/s, 20s: 2/s, 40s: 14/s, 55s: 8/s}
       coast: {0s: 6/s, 20s: 14/s, 40s: 2/s, 55s: 12/s}
   late-return:
-    was: The primary belonged on the coast for two cuts, and then on the island. Without a replay, a route was affordable.
+    was: The crowd stayed on the coast for two cuts, and then went to the island. Customers could cross only the last.
     third-star: 850
     clients:
       island: {0s: 4/s, 20s: 4/s, 40s: 16/s, 55s: 12/s}
       coast: {0s: 14/s, 20s: 12/s, 40s: 2/s, 55s: 14/s}
   both-open:
-    was: The second and the fourth cut each called for two primaries.
+    was: Both sides were busy in the second and the fourth cut.
     third-star: 890
     clients:
       island: {0s: 2/s, 20s: 14/s, 40s: 2/s, 55s: 10/s}

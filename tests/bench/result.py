@@ -30,7 +30,7 @@ async def seconds_until_complete(name: str, folder: Path) -> float:
     from capgame.tui.preferences.options import PlayerOptions
 
     level = find_level(name)
-    result = run_level(level, offer=CASES[name]).result
+    result = run_level(level, strategy=CASES[name]).result
     options = PlayerOptions(kernel="stepped", prepares_rewind=False)
     async with playing(folder, level=level, skip_home=True, options=options) as player:
         app = player.app

@@ -11,6 +11,7 @@ from result_screen import result_on_screen
 
 from capgame.game.headless import RunChoices
 from capgame.levels.catalogue import find_level, load_all_levels
+from capgame.levels.reference_plays import winning_plays
 from capgame.views.debrief.plays import plays_on_night
 
 METER = r"([█·]+)┃(█*) +([\d,.]+|broken)"
@@ -71,6 +72,12 @@ async def test_each_row_equals_a_headless_run(tmp_path, name):
     expected = [own, *idle, last_try, *(row.play.choices for row in table.others)]
     for line, choices in zip(lines, expected, strict=True):
         check_row(line, level, choices, run.service.name, limits)
+    shown = [row.play for row in table.rows]
+    assert {play.name for play in shown} >= {offer.name for offer in analysis.report.offers}
+    for written in plays_on_night(level, winning_plays(level), "OTTER"):
+        if scores := [play.score for play in shown if play.choices.offer == written.offer]:
+            tolerance = 14 if written.offer == own.offer else 0
+            assert max(scores) >= written.run(level, traced=False).result.score - tolerance
     for row in table.others:
         assert row.name.split()[0] in re.split("[=,]", row.play.choices.offer)
         assert row.play.choices.seed == "OTTER"

@@ -39,7 +39,7 @@ async def analyse(level, choices, worker=None):
     [
         (play("crdt"), "You made no move.", "your strategy, with the right moves"),
         (play("crdt", "25s freeze n3"), "Your move turned a loss into a win.", "with better timing"),
-        (play("crdt", "31s freeze n3"), "Your move gained 125 points.", "with better timing"),
+        (play("crdt", "31s freeze n3"), "Your move saved correctness, but cost uptime.", "with better timing"),
         (play("crdt", "35.9s freeze n2"), "Your move never took effect.", "your strategy, with the right moves"),
         (play("crdt", "35s freeze n2"), "Your move did not change the score.", "your strategy, with other moves"),
         (play("escrow", "4s freeze n3"), "Your move cost 21 points.", "another strategy, played well"),
@@ -55,7 +55,39 @@ async def test_a_failover_that_loses_its_sales_is_credited_with_the_uptime():
     view = (
         await analyse(find_level("two-box-offices"), play("primary-backup", "5s promote n2", night="PLAY"))
     ).trade_off
-    assert describe_move_effect(view) == "Your move saved uptime, but cost 323 points overall."
+    assert describe_move_effect(view) == "Your move saved uptime, but cost correctness."
+
+
+@pytest.mark.parametrize(
+    ("choices", "effect"),
+    [
+        (play("raft", "30s reads n3 stale"), "Your move helped, but not enough."),
+        (play("raft", "4s freeze n1"), "Your move made it worse."),
+    ],
+)
+async def test_two_losses_are_compared_by_their_harm(choices, effect):
+    assert describe_move_effect((await analyse(OVERBOOKED, choices)).trade_off) == effect
+
+
+async def test_a_strategy_that_wins_only_on_other_nights_is_not_worth_a_rewind():
+    level = find_level("closing-night")
+    analyses = [await analyse(level, play(offer, night="FEST")) for offer in ("escrow", "primary-backup")]
+    assert [analysis.is_plan_sound for analysis in analyses] == [False, True]
+
+
+async def test_leaving_early_shows_what_the_own_strategy_can_reach(tmp_path):
+    async with playing(tmp_path, level=OVERBOOKED, skip_home=True) as player:
+        await player.end_with(play("crdt").run(OVERBOOKED, until_us=5_000_000).result, left=True)
+        await player.until(lambda: "★★★ needs 810." in player.text)
+        assert "★★★ 882" in player.text
+
+
+async def test_a_row_with_several_products_plays_the_strategies_that_earned_its_score(tmp_path):
+    choices = play("cart=raft,seats=crdt,wallet=crdt", night="GALA")
+    async with result_on_screen(tmp_path, find_level("opening-night"), choices) as (player, analysis):
+        (row,) = analysis.table.others
+        await player.press(row.key)
+        assert player.shift.config.offer.name == row.play.choices.offer != "cart=crdt,seats=crdt,wallet=crdt"
 
 
 async def test_the_same_move_a_second_apart_gets_no_row_but_doing_nothing_does():
@@ -95,6 +127,19 @@ async def test_a_selected_row_plays_its_strategy_on_the_same_night(tmp_path, by_
         assert "play raft" in player.text
         await (player.click("raft (CP)") if by_mouse else player.press("enter"))
         assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "WOSO7")
+
+
+async def test_choosing_again_stays_on_the_night(tmp_path):
+    async with result_on_screen(tmp_path, find_level("sold-out"), play("crdt")) as (player, _):
+        await player.press("enter", "2", "enter")
+        assert (player.shift.config.offer.name, player.shift.config.seed) == ("raft", "WOSO7")
+
+
+@pytest.mark.parametrize(("choices", "is_shown"), [(play("escrow"), False), (play("crdt", "22s freeze n3"), True)])
+async def test_the_choice_and_home_have_the_lesson_only_after_three_stars(tmp_path, choices, is_shown):
+    async with result_on_screen(tmp_path, OVERBOOKED, choices) as (player, _):
+        campaign = player.app.campaign
+        assert ["not all or nothing" in str(view) for view in (campaign.briefing(), campaign.home())] == [is_shown] * 2
 
 
 async def test_a_loss_opens_with_its_verdict_and_ends_with_its_achievement(tmp_path):

@@ -23,9 +23,9 @@ def verdict_text(report: DebriefView, remark: str = "") -> StyledText:
 
 
 def cause_text(report: DebriefView, theorem: str = "") -> StyledText:
-    """Return the largest avoidable harm, or else why the run was lost, then any hidden cause, and the theorem."""
+    """Return the largest avoidable harm, or else why the run was lost, and then its cause in the theorem's words."""
     fact = report.diagnosis or (report.sentence if report.outcome == "lost" else "")
-    return join_styled("\n", (fact and Span(fact, bold=True), join_sentences(report.cause, theorem)))
+    return join_styled("\n", (fact and Span(fact, bold=True), theorem))
 
 
 def next_step_text(report: DebriefView, view: TradeOffView) -> StyledText:

@@ -4,7 +4,7 @@
                          max 386 failed      max 58 oversold seats
 You: crdt                ███········┃   97   ██████·····┃    31    ★★☆ 758
 └ without your move      ···········┃    0   ███████████┃██ 123   lost 375
-each strategy at its best:
+best known, by strategy:
 2 raft CP                █████████··┃  309   ···········┃     0    ★★☆ 730
 """
 

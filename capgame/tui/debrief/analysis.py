@@ -6,7 +6,6 @@ import asyncio
 from collections import ChainMap
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from functools import cached_property
 from typing import TYPE_CHECKING
 
 from capgame.game.headless import RunChoices
@@ -54,6 +53,7 @@ from capgame.views.debrief.view import (
 from capgame.views.debrief.what_if import WhatIf
 from capgame.views.rival import describe_race, rival_label
 from capgame.views.sequence.view import CauseDiagrams
+from capgame.views.spoilers import is_solved
 
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
@@ -96,7 +96,7 @@ class DebriefAnalysis:
         self._went_back, self.last_score = went_back, last_try.score if last_try else None
         self._abandoned = abandoned
         # Whether the lesson and better plays may be shown: they spoil nothing after three stars, or on request.
-        self.is_revealed = result.stars == 3 or (best is not None and best.stars == 3)
+        self.is_revealed = is_solved(level, max(result.stars if result.won else 0, best.stars if best else 0))
         self._measuring = asyncio.Lock()  # the screen and `find_distinction` ask for the same plays
         self._product = weakest_product(result)
         self._summary: DebriefSummary | None = None
@@ -152,13 +152,15 @@ class DebriefAnalysis:
             return ""
         return describe_race(self.result.score, self._opponent.result.score, self._opponent.name)
 
-    @cached_property
+    @property
     def is_plan_sound(self) -> bool:
         """Whether only the moves are left to change: the level has no other plan, or knows a win with this one."""
         own = self._view.yours.choices
         if len(self.report.offers) < 2 and not self.level.plan_knobs:
             return True
-        winners = plays_on_night(self.level, winning_plays(self.level), own.seed)
+        winners = [play.choices for play in self.trade_off.compared if play.won]
+        if self._view.pending or not winners:  # trust the level's claims, which may be about other nights
+            winners = list(plays_on_night(self.level, winning_plays(self.level), own.seed))
         return any((play.offer, play.knobs) == (own.offer, own.knobs) and play != own for play in winners)
 
     @property

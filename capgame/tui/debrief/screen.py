@@ -31,7 +31,7 @@ from capgame.tui.preferences.keys import bind
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.plays import PlayPoint
-from capgame.views.debrief.view import DebriefView, OfferView
+from capgame.views.debrief.view import DebriefView
 
 LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "details", "hint", "look_back", "share", "what_if"})
 
@@ -209,31 +209,40 @@ class DebriefScreen(WidgetScreen):
             return "down", "case", "hint", "servers", "back", "help"
         if self._selected_play is not None:
             return "go_on", "what_if", "watch", "help"
-        retry = "again" if self.report.cause else "same_night"  # this night's cause is no secret any more
-        return "go_on", "share" if self._result.stars == 3 else retry, "what_if", "case", "details", "help"
+        retry = "again" if self.report.cause and self.report.is_finished else "same_night"  # the cause is known now
+        return (
+            "go_on",
+            "share" if self._result.won and self._result.stars == 3 else retry,
+            "what_if",
+            "case",
+            "details",
+            "help",
+        )
 
     @property
     def _selected_play(self) -> PlayPoint | None:
         return self._findings.table.rows[self._row].play if self._row and not self.shows_details else None
 
     @property
-    def _selected_offer(self) -> OfferView | None:
-        """None also for a rival's offer that the player has yet to unlock."""
-        play = self._selected_play
-        return next((offer for offer in self.report.offers if play and offer.name == play.name), None)
+    def _selected_offer(self) -> str:
+        """Empty also for a rival's offer that the player has yet to unlock."""
+        return self._playable_offer(self._selected_play)
+
+    def _playable_offer(self, play: PlayPoint | None) -> str:
+        return play.choices.offer if play and play.choices.offer in self.game.campaign.unlocked else ""
 
     @property
     def _continue_label(self) -> str:
         if self._in_playground:
             return tr("keys.build-on")
-        if offer := self._selected_offer:
-            return tr("result.key-play", offer=offer.name)
+        if self._selected_offer and (play := self._selected_play):
+            return tr("result.key-play", offer=play.name)
         if self._returns_to_choice:
             return tr("tradeoff.choose-again")
         if self._returns_to_move:
             return tr("tradeoff.back-to-page")
         if not self._result.won:
-            return tr("keys.play-it" if self._findings.watched else "keys.again")
+            return tr("keys.play-it" if self._findings.watched else "tradeoff.another-night")
         if self._ends_act:
             return tr("ending.key")
         return tr("keys.next-level" if self._next_level else "game.what-is-left")
@@ -266,9 +275,9 @@ class DebriefScreen(WidgetScreen):
         if self._in_playground:
             self.dismiss()
         elif offer := self._selected_offer:
-            self._play_with(offer.offer)
+            self._play_with(offer)
         elif self._returns_to_choice:
-            self.action_brief(following=False)
+            self._choose_again()
         elif self._played is not None and self._returns_to_move:
             first_moves = [Moment(at, 0) for at, _ in self._played.past.moves[:1]]
             self._play_on(self._played, Takeover(min([self._played.first_page_since(0), *first_moves])))
@@ -281,6 +290,12 @@ class DebriefScreen(WidgetScreen):
         else:
             self.post_message(GoHome())
 
+    def _choose_again(self) -> None:
+        """Stay on the night that the rows are about, unless the result has revealed its cause."""
+        if not self.report.cause:
+            self.game.campaign.request_level(self._findings.level, "", self._result.seed)
+        self.action_brief(following=False)
+
     def action_brief(self, following: bool) -> None:
         """Open the briefing of the next level if `following`, otherwise of this one."""
         if self._next_level or not following:
@@ -292,7 +307,8 @@ class DebriefScreen(WidgetScreen):
         if not offer:
             self._retry(self._result.offer, self._result.seed if same_night else "")
         elif offer <= len(offers):
-            self._play_with(offers[offer - 1])
+            play = next((row.play for row in self._findings.table.others if row.key == str(offer)), None)
+            self._play_with(self._playable_offer(play) or offers[offer - 1])
 
     def _play_with(self, offer: str) -> None:
         """Play the same night with an offer. One with settings goes to the choice page first, which shows them."""
@@ -371,7 +387,7 @@ class DebriefScreen(WidgetScreen):
             self.action_scroll_lines(delta)
 
     def _select_row(self, row: int) -> None:
-        self._row = row % len(self._findings.table.rows)
+        self._row = 0 if self._findings.trade_off.pending else row % len(self._findings.table.rows)  # rows may yet move
         self._update()
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:

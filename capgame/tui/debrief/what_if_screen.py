@@ -295,6 +295,7 @@ class WhatIfScreen(WidgetScreen):
             if self._analysis:
                 view = self._analysis.trade_off
                 self._mistake.update(view.mistake)
+                self._mistake.visible = what_if.play.offer == what_if.own.offer  # it is about the player's run
                 if self.shows_plays:
                     self._plays.show(self._analysis.report, view, self._selected_play)
 

@@ -37,6 +37,7 @@ from capgame.views.briefing.plan import (
 )
 from capgame.views.forecast.view import ForecastView
 from capgame.views.home import LevelRecord
+from capgame.views.spoilers import is_solved
 from capgame.workloads import WORKLOADS
 
 T = TypeVar("T")
@@ -84,7 +85,7 @@ class AttentionRulesView:
 class BriefingView:
     title: str
     level_number: str  # "1·1"
-    lesson: str  # what the level teaches; empty until it is won
+    lesson: str  # what the level teaches; empty until it is solved
     novelties: tuple[tuple[str, str], ...]  # (name, explanation) of each new feature; empty once it is won
     best: LevelRecord | None
     night: str  # the seed of the next attempt; empty if it is not drawn yet
@@ -123,7 +124,7 @@ def briefing_view(
     return BriefingView(
         title=tr_prose(level.title),
         level_number=position_label(level),
-        lesson=tr_prose(level.teaches).strip() if won else "",
+        lesson=tr_prose(level.teaches).strip() if best and is_solved(level, best.stars) else "",
         novelties=() if won else _novelty_rows(new),
         best=best,
         night=night,

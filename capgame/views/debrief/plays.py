@@ -125,10 +125,11 @@ def compared_plays(
 ) -> Iterator[RunChoices]:
     """Yield the plays that a result is compared with. The caller adds each to `measured` before asking for the next.
 
-    The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten.
+    The winning plays of other `offers` are worth the wait only if the player's `winning_score` is still unbeaten. With
+    several products, each of them belongs to some row.
     """
     winners = list(plays_on_night(level, winning_plays(level), seed))
-    plays = [*known_plays(level, seed, product, offers), *(play for play in winners if play.offer in offers)]
+    plays = [*known_plays(level, seed, product, offers), *(play for play in winners if product or play.offer in offers)]
     yield from plays
     if winning_score and (best := best_of(plays, measured)) and best.score <= winning_score:
         plays += winners

@@ -81,7 +81,7 @@ def result_table(view: TradeOffView, offers: Sequence[OfferView], *, rewound: bo
     others = []
     for offer in offers:
         best = view.best_with(offer.name)
-        if best and (not offer.chosen or (best.clearly_outscores(yours) and best != view.without_moves)):
+        if best and (not offer.chosen or _deserves_row(best, view)):
             name = f"{offer.name} ({tr('screens.new')})" if offer.newly_unlocked else offer.name
             others.append(replace(play_row(name, best, yours), key=offer.key, label=best.labels[0]))
     return table_of_plays(view.config.level, yours, runs, others)
@@ -125,6 +125,11 @@ def play_row(name: str, play: PlayPoint, yours: PlayPoint) -> ResultRow:
         label=play.labels[0] if len(play.labels) == 1 else CapLabel.UNKNOWN,
         play=play,
     )
+
+
+def _deserves_row(best: PlayPoint, view: TradeOffView) -> bool:
+    is_better = view.yours.outcome is RunOutcome.PENDING or best.clearly_outscores(view.yours)
+    return is_better and best not in (view.without_moves, view.rival)
 
 
 def _verdict(play: PlayPoint) -> str:

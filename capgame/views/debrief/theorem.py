@@ -96,7 +96,7 @@ def _describe_partitioned_run(
         left = any(spare_share(service, node) != 0 for node in service.cluster.copies)
         return tr("tradeoff.out-of-share" if left else "tradeoff.sold-out")
     if weak and not unanswered:
-        return tr("tradeoff.weak-and-available")
+        return tr("tradeoff.unreached" if failed else "tradeoff.weak-and-available")
     if weak:
         label = run_label(service.config, run.result)
         return tr("tradeoff.gave-up-availability" if label is CapLabel.CP else "tradeoff.weak-and-stale")

@@ -77,9 +77,15 @@ class TradeOffView:
         best = {point.name: point for point in sorted([*self.others, self.yours], key=lambda point: point.score)}
         return [point for point in best.values() if point is not self.yours]
 
+    @property
+    def compared(self) -> list[PlayPoint]:
+        """The whole runs behind the result's rows. The what-if adds none."""
+        plays = filter(None, (*self.others, self.without_moves, self.rival))
+        return [play for play in plays if play.outcome is not RunOutcome.PENDING]
+
     def best_with(self, offer: str) -> PlayPoint | None:
         """Return the best known play with one of the product's offers."""
-        plays = (point for point in self.others if point.name == offer)
+        plays = (point for point in self.compared if point.name == offer)
         return max(plays, key=lambda point: (point.score, point.merit), default=None)
 
     @property

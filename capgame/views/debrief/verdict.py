@@ -24,18 +24,21 @@ class Difference(Enum):
 
 
 def describe_move_effect(view: TradeOffView) -> str:
-    """Compare the run with the same one without moves. Empty if the level has no moves, or that run is unknown."""
+    """Compare the run with the same one without moves. Empty if no move was called for, or that run is unknown."""
     yours, idle, count = view.yours, view.without_moves, len(view.yours.result.moves_done)
     if yours.result.moves and not count:
         return tr("result.moves-not-done", count=len(yours.result.moves))
     if idle is None:
-        return tr("result.no-move") if view.level.moves.allow and not count else ""
+        could_move = any(play.choices.moves for play in view.others if play.name == yours.name)
+        return tr("result.no-move") if could_move and not count else ""
     gain = yours.score - idle.score
     if yours.won != idle.won:
         text = tr("result.moves-won" if yours.won else "result.moves-lost", count=count)
+    elif not yours.won:
+        text = tr(_compare_losses(yours, idle), count=count)
     elif gain:
         points = tr("common.points", count=abs(gain))
-        text = tr("result.moves-gained" if gain > 0 else _cost_message(yours, idle), count=count, points=points)
+        text = tr("result.moves-gained" if gain > 0 else "result.moves-cost", count=count, points=points)
     else:
         text = tr("result.moves-equal", count=count)
     return Statement(text, RivalScore(idle.choices, idle.score))
@@ -43,9 +46,9 @@ def describe_move_effect(view: TradeOffView) -> str:
 
 def describe_third_star(view: TradeOffView, needed: int) -> str:
     """Name the score, and the least that a known play changes to reach it. Empty once the run has three stars."""
-    if view.yours.stars == 3:
+    if view.yours.won and view.yours.stars == 3:
         return ""
-    plays = [play for play in (*view.others, view.without_moves) if play and play.stars == 3]
+    plays = [play for play in view.compared if play.stars == 3]
     if not plays or view.yours.result.stopped_us is not None:
         return tr("result.needs", score=needed)
     nearest = min(plays, key=lambda play: list(Difference).index(find_difference(view.yours, play)))
@@ -66,11 +69,18 @@ def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     return Difference.TIMING if own_moves == other_moves else Difference.MOVES
 
 
-def _cost_message(yours: PlayPoint, idle: PlayPoint) -> str:
-    """A move that lowers the score may still have done what it was meant to."""
-    if yours.uptime_ppm > idle.uptime_ppm:
-        return "result.moves-cost-correctness"
-    return "result.moves-cost-uptime" if yours.penalty < idle.penalty else "result.moves-cost"
+def _compare_losses(yours: PlayPoint, idle: PlayPoint) -> str:
+    """Return a message id. The scores of losses are capped, so this compares their harm, in all products."""
+    pairs = list(zip(yours.products, idle.products, strict=True))
+    uptime = sum(other.uptime.spent - own.uptime.spent for own, other in pairs)
+    correctness = idle.broken_count - yours.broken_count or sum(
+        other.truth.spent - own.truth.spent for own, other in pairs
+    )
+    if uptime * correctness < 0:
+        return "result.moves-cost-correctness" if uptime > 0 else "result.moves-cost-uptime"
+    if uptime or correctness:
+        return "result.moves-helped" if uptime + correctness > 0 else "result.moves-hurt"
+    return "result.moves-equal"
 
 
 def _deciding_moves(play: PlayPoint) -> list[str]:
