@@ -9,7 +9,7 @@ from players import SHARED_POOL, playing
 from result_screen import result_on_screen
 
 from capgame.game.headless import RunChoices
-from capgame.levels.catalogue import find_level, load_main_campaign
+from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.preferences.options import PlayerOptions
@@ -187,7 +187,7 @@ async def test_the_shift_plays_every_row_that_does_not_depend_on_its_moves(tmp_p
         pytest.param(
             level, id=level.id, marks=() if level.id in ("man-overboard", "opening-night") else pytest.mark.soak
         )
-        for level in load_main_campaign().levels
+        for level in load_all_levels()
     ],
 )
 async def test_a_result_with_every_kind_of_row_fits_the_smallest_screen(tmp_path, level):

@@ -35,10 +35,9 @@ def describe_events(report: DebriefView) -> str:
 
 def lesson_text(lesson: LessonView) -> StyledText:
     """Return the level's rule, its insight, its question to think about, and its source."""
+    rule = lesson.rule if lesson.rule in lesson.with_rule else ""  # otherwise the insight restates it
     further = "\n".join(filter(None, (lesson.ask, lesson.source)))
-    return join_styled(
-        "\n\n", (lesson.rule and Span(lesson.rule, bold=True), lesson.aha, further and Span(further, "muted"))
-    )
+    return join_styled("\n\n", (rule and Span(rule, bold=True), lesson.aha, further and Span(further, "muted")))
 
 
 def _section(title: str, text: str, colour: str = "muted") -> StyledText:

@@ -14,7 +14,7 @@ from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.charts.forecast import draw_forecast, draw_forecast_lanes, forecast_height
 from capgame.render.flow import StyledText
 from capgame.render.state import RenderState
-from capgame.render.text import wrap, wrap_whole_sentences
+from capgame.render.text import text_width, wrap, wrap_whole_sentences
 from capgame.tui.briefing.strategy_row import StrategyRow
 from capgame.tui.widgets.drawing import Draw, Drawing
 from capgame.tui.widgets.group import Group
@@ -26,7 +26,7 @@ from capgame.views.briefing.limits import LimitsView
 
 STORY_LINES_MAX = 3  # the details have the rest
 STORY_WIDTH_MAX = 120
-ONE_ROW_CONTRACT_WIDTH = 160  # below this, a contract beside its meter would push the limit out
+ONE_ROW_TEXT_SHARE = 0.3  # of the width; a longer contract beside its meter would push the limit out
 CROWD_ROWS_MAX = 2  # more would crowd out the map, and are left to the details
 
 
@@ -78,7 +78,7 @@ def _timeline(view: ChooserView, brief: BriefingView) -> Draw | None:
 def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:
     names = (tr("common.uptime"), limits.uptime), (tr("common.truth"), limits.correctness)
     gauges = (Gauge(name, WHOLE_PPM, texts, text_width=COUNTS_WIDTH) for name, texts in names)
-    rows = 2 if limits.has_contracts and canvas.width < ONE_ROW_CONTRACT_WIDTH else 1
+    rows = 2 if limits.has_contracts and text_width(limits.correctness[0]) > ONE_ROW_TEXT_SHARE * canvas.width else 1
     return draw_budgets(canvas, Rect(1, 0, canvas.width - 2, rows), *gauges)
 
 

@@ -209,15 +209,13 @@ class DebriefScreen(WidgetScreen):
             return "down", "case", "hint", "servers", "back", "help"
         if self._selected_play is not None:
             return "go_on", "what_if", "watch", "help"
-        retry = "again" if self.report.cause and self.report.is_finished else "same_night"  # the cause is known now
-        return (
-            "go_on",
-            "share" if self._result.won and self._result.stars == 3 else retry,
-            "what_if",
-            "case",
-            "details",
-            "help",
-        )
+        return "go_on", self._second_step, "what_if", "servers" if self._backend else "case", "details", "help"
+
+    @property
+    def _second_step(self) -> str:
+        if self._result.won and self._result.stars == 3:
+            return "share"
+        return "again" if self.report.cause and self.report.is_finished else "same_night"  # its cause is known now
 
     @property
     def _selected_play(self) -> PlayPoint | None:
