@@ -25,7 +25,7 @@ class LevelChoice:
     number: int
     title: str
     offer: str = ""
-    takeaway: str = ""  # empty until the level is won
+    takeaway: str = ""  # empty until the level is solved
     stars: int = 0
     hollow_stars: int = 0
     label: CapLabel = CapLabel.UNKNOWN  # as the shift started; unknown with several products

@@ -32,11 +32,14 @@ async def open_briefing(player, name):
         ("any-port", "enter", "first-cut"),
     ],
 )
-async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path, last, key, following):
+async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tmp_path, last, key, following):
     progress, level = Progress(tmp_path), find_level(last)
     played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
     for each in played[:-1]:
-        progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
+        stars = 2 if each.id in ("sold-out", "overbooked") else 3  # only the second has a move to give away
+        progress.record(
+            make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=stars)
+        )
     reference = next(play for play in level.plays if play.name == "reference")
     result = run_level(level, strategy=reference.strategy, moves=reference.moves).result
     async with playing(tmp_path, size=(120, 48), home=True) as player:
@@ -45,7 +48,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_level_and_leads_on(tmp_path,
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, EndingScreen))
         assert [each for each in played if each.teaches.strip() in player.page_text] == [
-            each for each in played if each.act == level.act
+            each for each in played if each.act == level.act and each.id != "overbooked"
         ]
         assert tr("ending.also") in player.page_text
         await player.press(key)

@@ -73,9 +73,8 @@ def _compare_losses(yours: PlayPoint, idle: PlayPoint) -> str:
     """Return a message id. The scores of losses are capped, so this compares their harm, in all products."""
     pairs = list(zip(yours.products, idle.products, strict=True))
     uptime = sum(other.uptime.spent - own.uptime.spent for own, other in pairs)
-    correctness = idle.broken_count - yours.broken_count or sum(
-        other.truth.spent - own.truth.spent for own, other in pairs
-    )
+    penalty = sum(other.truth.spent - own.truth.spent for own, other in pairs)
+    correctness = idle.broken_count - yours.broken_count or penalty
     if uptime * correctness < 0:
         return "result.moves-cost-correctness" if uptime > 0 else "result.moves-cost-uptime"
     if uptime or correctness:
