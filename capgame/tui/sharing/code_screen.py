@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Self
 
+from textual import events
 from textual.app import ComposeResult
 
 from capgame.i18n import tr
@@ -14,6 +15,7 @@ from capgame.tui.widgets.text import Text, facts, heading
 from capgame.tui.widgets.text_page import TextPageScreen
 from capgame.views.share_code import CodeState, CodeView
 
+_IMPATIENT_KEYS = "enter", "space", "question_mark"  # these close a page that offers nothing
 _STATE_COLOURS = {
     CodeState.VERIFIED: "ok",
     CodeState.REFUSED: "wrong",
@@ -37,6 +39,14 @@ class CodeScreen(TextPageScreen):
     def compose_body(self) -> ComposeResult:
         yield from super().compose_body()
         yield self._line
+
+    async def on_key(self, event: events.Key) -> None:
+        """Only Escape gives up on a code that is still being played."""
+        if self.view.state is CodeState.PLAYING and self.resolve_key(event.key) in _IMPATIENT_KEYS:
+            event.stop().prevent_default()
+            self.show_key_notice(tr("shared.still-playing"))
+        else:
+            await super().on_key(event)
 
     def show_view(self, view: CodeView) -> None:
         self.view, self._title = view, view.title

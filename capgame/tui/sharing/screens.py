@@ -174,7 +174,7 @@ def offer_run(screen: CodeScreen, replay: Replay, view: CodeView) -> None:
     label = tr("puzzles.defend-it" if view.is_attack else "rival.take-on")
     screen.offer(GO_ON, lambda: screen.app.post_message(OpenLevel(opponent.level, opponent)), label)
     if not view.is_attack:
-        screen.offer(WATCH, partial(open_replay, screen, replay, view))
+        screen.offer(WATCH, partial(open_replay, screen, replay, view, autoplay=True))
 
 
 def verdict_screen(text: str, *, autoplay: bool = False) -> CodeScreen:
