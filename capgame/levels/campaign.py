@@ -1,15 +1,15 @@
-"""The acts of a campaign, and which of its levels are unlocked.
+"""The acts, main line and side levels of a campaign, and which of its levels are unlocked.
 
-1. The first level of every pack, and of every act of a shipped campaign, is unlocked, so a player can go straight to
-   the topic that interests them.
-2. Every other level unlocks when the level before it is won.
-3. A level that was played, or was unlocked in an earlier release, stays unlocked even if it has moved.
-4. A user's level outside any pack is always unlocked. So is every level of a pack that is not `sequential`.
+1. The first level of every pack, and of every act of On Call, is unlocked.
+2. Every other level of the main line unlocks when the one before it is won.
+3. A side level unlocks when the level that it builds on is won, and itself unlocks nothing.
+4. A level that was played, or was unlocked in an earlier release, stays unlocked even if it has moved.
+5. A user's level outside any pack is always unlocked. So is every level of a pack that is not `sequential`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
@@ -28,14 +28,34 @@ class Act(NamedTuple):
     trouble: str
 
 
-# These joined an act that players had already finished, so the act counts as finished without them.
-OPTIONAL_LEVELS = ("read-the-room",)
-FINALE_ACT = 4  # the main campaign's later levels are extras
+FINALE_ACT = 3  # the main campaign's later levels are extras
 _NUMERALS = ("I", "II", "III", "IV", "V")
 
 
 def levels_in_campaign(levels: Sequence[Level], campaign: str) -> tuple[Level, ...]:
     return tuple(level for level in levels if level.campaign == campaign)
+
+
+def main_line(levels: Sequence[Level]) -> list[Level]:
+    return [level for level in levels if level.branch is None]
+
+
+def in_map_order(levels: Sequence[Level]) -> list[Level]:
+    """Sort one campaign's levels so that each side level follows the level that it builds on."""
+    return sorted(levels, key=_map_position)
+
+
+def _map_position(level: Level) -> tuple[int, int, str]:
+    if level.branch:
+        return 0, level.branch.number, level.branch.letter
+    return *position_in_campaign(level), ""
+
+
+def levels_leading_to(level: Level, levels: Sequence[Level]) -> list[Level]:
+    """Return the levels of its pack's main line that come before `level`."""
+    line = main_line(levels_in_campaign(levels, level.campaign))
+    position = _map_position(level), level.id
+    return [other for other in line if is_in_pack(other) and (_map_position(other), other.id) < position]
 
 
 def has_acts(campaign: str) -> bool:
@@ -96,32 +116,53 @@ def required_level(level: Level, levels: Sequence[Level], past: CampaignRecord) 
     """Return the level that must be won to unlock `level`, or None if it is unlocked. `levels` is in campaign order."""
     if not is_in_pack(level) or level_key(level) in past.stars or level_key(level) in past.opened:
         return None
-    act, _ = position = position_in_campaign(level)
-    members = filter(is_in_pack, levels_in_campaign(levels, level.campaign))
-    earlier = [other for other in members if (act, 0) < position_in_campaign(other) < position]
-    if level.shipped:  # `act` has never divided a user's pack
+    earlier = levels_leading_to(level, levels)
+    if has_acts(level.campaign):
         earlier = [other for other in earlier if other.act == level.act]
     return earlier[-1] if earlier and not past.stars.get(level_key(earlier[-1])) else None
 
 
 def next_level(levels: Sequence[Level], past: CampaignRecord, after: str) -> Level | None:
-    """Return the first unlocked level after the one with key `after`, or None."""
-    keys = [level_key(level) for level in levels]
-    following = levels[keys.index(after) + 1 :] if after in keys else ()
-    return next((level for level in following if not required_level(level, levels, past)), None)
+    """Return the main line's first unlocked level after the one with key `after`, or None.
+
+    After a side level, return the one where the player left the main line.
+    """
+    line = main_line(levels)
+    keys = [level_key(level) for level in line]
+    if after in keys:
+        following = line[keys.index(after) + 1 :]
+        return next((level for level in following if not required_level(level, levels, past)), None)
+    return next(_left_to_win(line, levels, past), None) if after in map(level_key, levels) else None
+
+
+def side_levels_to_offer(level: Level, levels: Sequence[Level], past: CampaignRecord) -> list[Level]:
+    """Return the unlocked side levels not yet won that build on `level`, or on the same level as it does."""
+    parent = level.branch.parent if level.branch else level.id
+    beside = [other for other in levels if other.branch and other.branch.parent == parent and other.id != level.id]
+    return list(_left_to_win(beside, levels, past))
 
 
 def level_to_resume(levels: Sequence[Level], past: CampaignRecord) -> Level:
-    """Return the first unlocked level that is not won yet, starting at the last one played and wrapping around."""
+    """Return the first unlocked level that is not won yet, or else the last one played.
+
+    A main line comes before its side levels. Without any, the search starts at the last level played and wraps around.
+    """
     keys = [level_key(level) for level in levels]
     last_index = keys.index(past.last) if past.last in keys else 0
-    rotated = [*levels[last_index:], *levels[:last_index]]
-    unlocked = (level for level in rotated if not required_level(level, levels, past))
-    return next((level for level in unlocked if not past.stars.get(level_key(level))), levels[last_index])
+    sides = [level for level in levels if level.branch]
+    candidates = [*main_line(levels), *sides] if sides else [*levels[last_index:], *levels[:last_index]]
+    return next(_left_to_win(candidates, levels, past), levels[last_index])
+
+
+def _left_to_win(candidates: Sequence[Level], levels: Sequence[Level], past: CampaignRecord) -> Iterator[Level]:
+    unwon = (level for level in candidates if not past.stars.get(level_key(level)))
+    return (level for level in unwon if not required_level(level, levels, past))
 
 
 def position_label(level: Level) -> str:
-    """Return `2` in a pack, act and number (`1·2`) in On Call, and "" for a level outside any pack."""
+    """Return `2` in a pack, `2a` for a side level, act and number (`1·2`) in On Call, and "" outside any pack."""
+    if level.branch:
+        return f"{level.branch.number}{level.branch.letter}"
     if not has_acts(level.campaign):
         return str(level.number)
     return f"{level.act}·{level.number}" if level.shipped else ""

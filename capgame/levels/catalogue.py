@@ -110,8 +110,8 @@ def _load_in_pack(file: LevelFile) -> Level:
     level, pack = load_file(file.path, is_shipped(file.path)), file.pack
     if pack is None or level.is_puzzle:
         return level
-    number = pack.order.index(level.id) + 1 if level.id in pack.order else level.number
-    return replace(level, campaign=pack.id, number=number)
+    number = pack.listed.index(level.id) + 1 if level.id in pack.listed else level.number
+    return replace(level, campaign=pack.id, number=number, branch=pack.find_branch(level.id))
 
 
 def shipped_editions(name: str) -> tuple[Edition, ...]:
@@ -233,9 +233,9 @@ def _in_pack_order(pack: Pack, levels: Sequence[Level]) -> list[Level]:
     by_act = sorted(levels, key=lambda level: (level.act, level.number, level.id))
     if pack.id == ON_CALL_CAMPAIGN:
         return by_act
-    listed = sorted((level for level in levels if level.id in pack.order), key=lambda level: level.number)
-    others = (level for level in by_act if level.id not in pack.order)
-    return [*listed, *(replace(level, number=number) for number, level in enumerate(others, len(pack.order) + 1))]
+    listed = sorted((level for level in levels if level.id in pack.listed), key=lambda level: level.number)
+    others = (level for level in by_act if level.id not in pack.listed)
+    return [*listed, *(replace(level, number=number) for number, level in enumerate(others, len(pack.listed) + 1))]
 
 
 def _load_files(

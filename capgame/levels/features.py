@@ -12,7 +12,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from capgame.i18n import tr, tr_lazy
-from capgame.levels.campaign import is_in_pack, levels_in_campaign, position_in_campaign
+from capgame.levels.campaign import levels_leading_to
 from capgame.levels.level import Level
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS
@@ -40,10 +40,8 @@ class LevelFeature(NamedTuple):
 def introduced_features(
     level: Level, levels: Sequence[Level], played: Sequence[Level] = ()
 ) -> tuple[LevelFeature, ...]:
-    """Return the features of `level` that no earlier level of its pack has, nor a `played` level of another pack."""
-    position = (position_in_campaign(level), level.id)
-    levels = levels_in_campaign(levels, level.campaign)
-    earlier = (other for other in levels if is_in_pack(other) and (position_in_campaign(other), other.id) < position)
+    """Return the features of `level` that no level leading to it has, nor a `played` level of another pack."""
+    earlier = levels_leading_to(level, levels)
     known = (*earlier, *(other for other in played if other.campaign != level.campaign))
     seen = {(feature.sort, feature.name) for other in known for feature in level_features(other)}
     return tuple(feature for feature in level_features(level) if (feature.sort, feature.name) not in seen)

@@ -152,9 +152,10 @@ def _pack_problems(pack: Pack, level_ids: Sequence[str]) -> Iterator[Problem]:
     if not level_ids:
         yield Problem("pack", pack.id, tr("packs.with-levels"), tr("packs.add-level"), where)
         return
-    for name in pack.order:
+    for name in pack.listed:
         if name not in level_ids:
-            yield Problem("order", name, tr("packs.a-level-of-pack"), suggest_name(name, level_ids), where)
+            key = "order" if name in pack.order else "side"
+            yield Problem(key, name, tr("packs.a-level-of-pack"), suggest_name(name, level_ids), where)
 
 
 def _misnamed_file_problems(paths: Sequence[Path]) -> Iterator[Problem]:

@@ -14,6 +14,7 @@ from capgame.checkers.anomaly import AnomalyKind
 from capgame.checkers.contracts import NO_SPLIT_BRAIN
 from capgame.errors import Problem
 from capgame.i18n import tr_lazy
+from capgame.levels.packs import Branch
 from capgame.levels.schema.json_schema import fault_schema
 from capgame.levels.schema.keys import ConvertedFrom, FileKey, Shorthand, ValueType
 from capgame.levels.schema.value_types import (
@@ -107,7 +108,7 @@ class AllCausesScript:
     "Level",
     "capgame id title act number teaches story cluster offers workload deadline_us duration_us seed causes faults"
     " pages requests moves plan_knobs score products plays lesson hints debrief show chair cause written hash "
-    "source path shipped campaign warnings forecast",
+    "source path shipped campaign warnings forecast branch",
 )
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Level:
@@ -293,6 +294,7 @@ class Level:
         tuple[Announcement, ...],
         FileKey("forecast", tr_lazy("forecast.key"), takes=tr_lazy("reference.a-list"), hashed=False),
     ] = ()
+    branch: Branch | None = None  # set for a side level of its pack
 
     @property
     def is_attack(self) -> bool:

@@ -2,7 +2,8 @@
 
 1. A level file belongs to the nearest manifest above it. One that has none is listed with On Call.
 2. A broken manifest never hides its levels: a bad value is reported and replaced by its default.
-3. The manifest is TOML so that nothing mistakes it for a level, and so that start-up needs no YAML parser.
+3. `order` is the main line. `side` hangs optional levels off it.
+4. The manifest is TOML so that nothing mistakes it for a level, and so that start-up needs no YAML parser.
 """
 
 from __future__ import annotations
@@ -10,9 +11,10 @@ from __future__ import annotations
 import json
 import re
 import tomllib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from string import ascii_lowercase
 from typing import Any
 
 from capgame.errors import Problem, describe_os_error, sanitize, suggest_name
@@ -30,6 +32,15 @@ _ERROR_LINE = re.compile(r"\(at line (\d+), column \d+\)")
 
 
 @dataclass(frozen=True, slots=True)
+class Branch:
+    """Where a side level leaves the main line: the id and number of the level that it builds on, and its own letter."""
+
+    parent: str
+    number: int
+    letter: str
+
+
+@dataclass(frozen=True, slots=True)
 class Pack:
     """A campaign as its manifest describes it. `problems` are the manifest's errors."""
 
@@ -42,10 +53,28 @@ class Pack:
     position: int = DEFAULT_POSITION  # among the campaigns, lowest first
     shipped: bool = False
     problems: tuple[Problem, ...] = field(default=(), compare=False)
+    side: dict[str, list[str]] = field(default_factory=dict, hash=False)  # ids, by the level that they build on
 
     @property
     def manifest(self) -> Path:
         return self.folder / MANIFEST_FILE
+
+    @property
+    def listed(self) -> tuple[str, ...]:
+        """The ids that the manifest names: the main line, then the side levels."""
+        return *self.order, *(name for parent in self.order for name in self.side.get(parent, ()))
+
+    def restricted_to(self, ids: Sequence[str]) -> Pack:
+        """Return a pack that lists exactly these levels. A side level without its parent joins the main line."""
+        side = {parent: [name for name in self.side[parent] if name in ids] for parent in ids if parent in self.side}
+        beside = {name for names in side.values() for name in names}
+        return replace(self, order=tuple(name for name in ids if name not in beside), side=side)
+
+    def find_branch(self, level_id: str) -> Branch | None:
+        for parent, names in self.side.items():
+            if level_id in names:
+                return Branch(parent, self.order.index(parent) + 1, ascii_lowercase[names.index(level_id)])
+        return None
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +96,13 @@ def _is_order(value: object) -> bool:
     return isinstance(value, list) and all(isinstance(name, str) for name in value) and len({*value}) == len(value)
 
 
+def _is_side(value: object) -> bool:
+    if not isinstance(value, dict):
+        return False
+    are_lists = all(isinstance(names, list) and len(names) <= len(ascii_lowercase) for names in value.values())
+    return are_lists and _is_order([name for names in value.values() for name in names])
+
+
 MANIFEST_KEYS = {
     "title": _ManifestKey(
         lambda value: _is_line(value, TITLE_MAX) and bool(value.strip()), tr_lazy("packs.a-title"), '"Famous Outages"'
@@ -78,6 +114,7 @@ MANIFEST_KEYS = {
     "id": _ManifestKey(_is_id, tr_lazy("packs.an-id"), '"outages"'),
     "sequential": _ManifestKey(lambda value: isinstance(value, bool), tr_lazy("packs.a-switch"), "true"),
     "position": _ManifestKey(lambda value: type(value) is int, tr_lazy("packs.a-position"), "10"),
+    "side": _ManifestKey(_is_side, tr_lazy("packs.a-side"), '{first-level = ["extra-level"]}'),
 }
 
 
@@ -93,12 +130,32 @@ def read_pack(folder: Path, *, shipped: bool = False) -> Pack:
     valid = {key: value for key, value in values.items() if key in MANIFEST_KEYS and MANIFEST_KEYS[key].accepts(value)}
     problems = tuple(_key_problems(values, valid, text, pack.manifest))
     valid["order"] = tuple(valid.get("order", ()))
-    return replace(pack, **valid, problems=problems)
+    return _without_misplaced_sides(replace(pack, **valid, problems=problems))
 
 
 def format_manifest(pack: Pack) -> str:
     """Return a manifest that describes this pack in a folder of any name."""
-    return "".join(f"{key} = {json.dumps(getattr(pack, key), ensure_ascii=False)}\n" for key in MANIFEST_KEYS)
+    return "".join(f"{key} = {_format_value(getattr(pack, key))}\n" for key in MANIFEST_KEYS)
+
+
+def _format_value(value: object) -> str:
+    return json.dumps(value, ensure_ascii=False, separators=(", ", " = "))  # with `=`, an object is an inline table
+
+
+def _without_misplaced_sides(pack: Pack) -> Pack:
+    """Report and drop the entries of `side` that start off the main line, or that end on it."""
+    side, problems, where = {}, list(pack.problems), str(pack.manifest)
+    for parent, names in pack.side.items():
+        if parent not in pack.order:
+            problems.append(Problem("side", parent, tr("packs.a-main-level"), tr("packs.add-to-order"), where))
+            continue
+        side[parent] = [name for name in names if name not in pack.order]
+        problems += (
+            Problem("side", name, tr("packs.a-side-level"), tr("packs.remove-from-order"), where)
+            for name in names
+            if name in pack.order
+        )
+    return replace(pack, side=side, problems=tuple(problems))
 
 
 def _id_from_name(name: str) -> str:

@@ -21,6 +21,7 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.records.best_known import Distinction, add_distinction, read_distinctions
+from capgame.records.former_unlocks import OPENED_KEY
 from capgame.records.save_entries import (
     ACHIEVEMENTS_KEY,
     CHALLENGES_KEY,
@@ -37,7 +38,6 @@ from capgame.records.save_entries import (
 )
 from capgame.records.save_file import (
     COUNTER_KEYS,
-    OPENED_KEY,
     RUN_COUNTER_KEYS,
     InMemorySave,
     SaveDocument,

@@ -9,12 +9,17 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
-from itertools import pairwise
 from pathlib import Path
 from typing import Any, TypeAlias
 
 from capgame.errors import sanitize
 from capgame.i18n import tr
+from capgame.records.former_unlocks import (
+    LEGACY_OPENED_LEVELS,  # noqa: F401 (released under this path)
+    OPENED_KEY,  # noqa: F401 (released under this path)
+    with_opened_levels,
+    with_order_stamp,
+)
 from capgame.runtime.files import locked, resolve_link, retry_on_windows, unused_path
 
 SAVE_FILE_NAME = "progress.json"
@@ -22,18 +27,6 @@ SAVE_FORMAT = 1  # a file with a higher version is read but never written
 SAVE_BYTES_MAX = 4_000_000
 COUNTER_KEYS = ("played", "won", "stars", "score")
 RUN_COUNTER_KEYS = ("moves", "uptime", "truth")
-OPENED_KEY = "opened"
-LEGACY_OPENED_LEVELS = ("two-rooms", "odd-one-out")  # unlocked, or possibly so, in saves that predate OPENED_KEY
-ORDER_KEY, CAMPAIGN_ORDER = "campaign-order", 2  # the version of the main campaign's order that `OPENED_KEY` allows for
-# The acts of order 1. The first level of each was unlocked, and each win unlocked the next.
-FORMER_ACTS = (
-    (
-        "sold-out", "the-like-button", "nothing-is-broken", "just-looking", "two-out-of-three", "scan-now-ask-later",
-        "keep-the-receipt", "go-on-without-me", "one-cart-two-phones", "not-for-the-boss", "home-crowd",
-        "opening-night",
-    ),
-    ("overbooked", "payday", "anybody-home", "man-overboard", "mind-the-gap", "opening-bell", "read-the-room"),
-)  # fmt: skip
 
 SaveDocument: TypeAlias = dict[str, Any]
 SaveChange: TypeAlias = Callable[[SaveDocument], None]
@@ -126,19 +119,7 @@ def read_save_bytes(path: Path) -> bytes:
 
 
 def format_save(document: SaveDocument) -> str:
-    defaults = {"capgame": SAVE_FORMAT, OPENED_KEY: [], ORDER_KEY: CAMPAIGN_ORDER}
-    return json.dumps(defaults | document, indent=1, ensure_ascii=True) + "\n"
-
-
-def with_opened_levels(document: SaveDocument) -> SaveDocument:
-    """Return a valid save in which the levels that its own version had unlocked are listed under `OPENED_KEY`."""
-    opened = document.get(OPENED_KEY, list(LEGACY_OPENED_LEVELS))
-    if ORDER_KEY in document or not isinstance(opened, list):
-        return document | {OPENED_KEY: opened}
-    won = [name for name, entry in document.get("levels", {}).items() if entry.get("stars")]
-    unlocked = [later for act in FORMER_ACTS for earlier, later in pairwise(act) if earlier in won]
-    added = [name for name in (FORMER_ACTS[1][0], *unlocked) if name not in opened]
-    return document | {OPENED_KEY: [*opened, *added], ORDER_KEY: CAMPAIGN_ORDER}
+    return json.dumps({"capgame": SAVE_FORMAT} | with_order_stamp(document), indent=1, ensure_ascii=True) + "\n"
 
 
 def parse_save(data: bytes) -> SaveDocument | None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from capgame.records.best_known import add_distinction, read_distinctions
+from capgame.records.former_unlocks import OPENED_KEY, with_opened_levels
 from capgame.records.save_entries import (
     FEWEST_MOVES_KEY,
     NO_REWIND_KEY,
@@ -23,7 +24,7 @@ from capgame.records.save_entries import (
     table_at,
     update_player_values,
 )
-from capgame.records.save_file import COUNTER_KEYS, OPENED_KEY, SaveDocument, with_opened_levels
+from capgame.records.save_file import COUNTER_KEYS, SaveDocument
 
 
 def merge_saves(ours: SaveDocument, theirs: SaveDocument) -> SaveDocument:

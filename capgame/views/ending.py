@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from capgame.errors import BadInput
 from capgame.game.headless import RunChoices
 from capgame.i18n import join_sentences, tr, tr_prose
-from capgame.levels.campaign import main_act
+from capgame.levels.campaign import main_act, position_label
 from capgame.levels.index import level_key
 from capgame.levels.level import Level
 from capgame.strategies.cap import CapLabel
@@ -22,7 +22,7 @@ from capgame.views.spoilers import is_solved
 class LevelChoice:
     """The best run of one level. `offer` is empty if the level was not played."""
 
-    number: int
+    number: str
     title: str
     offer: str = ""
     takeaway: str = ""  # empty until the level is solved
@@ -62,7 +62,7 @@ def ending_view(
         ap=labels[CapLabel.AP],
         neither=labels[CapLabel.NEITHER],
     )
-    next_steps = tr("ending.next-on-call")
+    next_steps = tr("ending.next-on-call") if following else ""
     if following is not None and following.campaign == levels[-1].campaign:
         next_act = main_act(following.act)
         next_steps = tr("ending.next-act", act=next_act.name, about=next_act.trouble)
@@ -70,7 +70,7 @@ def ending_view(
         tr("ending.title", numeral=act.numeral, act=act.name),
         choices,
         summary,
-        join_sentences(next_steps, tr("ending.or-on-call") if on_call else "", tr("ending.also")),
+        join_sentences(next_steps, tr("ending.or-on-call") if following and on_call else "", tr("ending.also")),
         level_key(following) if following else "",
         tr_prose(following.title) if following else "",
         level_key(on_call) if on_call else "",
@@ -80,9 +80,9 @@ def ending_view(
 def _choice(level: Level, record: LevelRecord | None, run: RunChoices | None) -> LevelChoice:
     title = tr_prose(level.title)
     if record is None:
-        return LevelChoice(level.number, title)
+        return LevelChoice(position_label(level), title)
     takeaway = " ".join(tr_prose(level.teaches).split()) if is_solved(level, record.stars) else ""
-    choice = LevelChoice(level.number, title, record.offer, takeaway, record.stars, record.hollow_stars)
+    choice = LevelChoice(position_label(level), title, record.offer, takeaway, record.stars, record.hollow_stars)
     try:
         config = (run or RunChoices(record.offer)).config(level)
     except BadInput:  # the save file may hold anything

@@ -12,9 +12,9 @@ from functools import cache
 
 from capgame.i18n import join_names, tr, tr_prose
 from capgame.levels.campaign import (
-    OPTIONAL_LEVELS,
     CampaignRecord,
     has_acts,
+    in_map_order,
     level_to_resume,
     pack_for_level,
     position_label,
@@ -101,11 +101,7 @@ class StationView:
     fewest_moves: int | None = None  # over all three-star runs
     hollow_stars: int = 0
     has_distinction: bool = False
-
-    @property
-    def is_owed(self) -> bool:
-        """Whether its act is unfinished until it is won."""
-        return not self.stars and self.id not in OPTIONAL_LEVELS
+    builds_on: str = ""  # for a side level, the `level_number` of the level that it hangs off
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,7 +157,8 @@ class HomeView:
 
     @property
     def finished(self) -> bool:
-        return not any(station.is_owed for station in self.stations)
+        """Whether the main line is won."""
+        return all(station.stars or station.builds_on for station in self.stations)
 
 
 def home_view(
@@ -174,7 +171,9 @@ def home_view(
     best = records.get(chosen)
     prerequisite = required_level(level, levels, career)
     return HomeView(
-        stations=tuple(_station_view(other, levels, records, career, is_selected=other is level) for other in levels),
+        stations=tuple(
+            _station_view(other, levels, records, career, is_selected=other is level) for other in in_map_order(levels)
+        ),
         title=tr_prose(level.title),
         level_number=position_label(level),
         story=tr_prose(level.story).strip(),
@@ -201,7 +200,8 @@ def suggest_next_level(
     level = level_to_resume(levels, career)
     if career.stars.get(level_key(level)):
         return ""
-    if level.act != chosen.act and not (career.stars.get(level_key(chosen)) or required_level(chosen, levels, career)):
+    is_other_act = has_acts(level.campaign) and level.act != chosen.act
+    if is_other_act and not (career.stars.get(level_key(chosen)) or required_level(chosen, levels, career)):
         return ""  # the player is starting another act
     if level.id != chosen.id:
         return tr("verdict.next-elsewhere", level=tr_prose(level.title))
@@ -235,6 +235,7 @@ def _station_view(
         is_selected, open=not required_level(level, levels, career), score=record.score if record else None,
         fewest_moves=record.fewest_moves if record else None, hollow_stars=record.hollow_stars if record else 0,
         has_distinction=bool(record and record.distinction),
+        builds_on=str(level.branch.number) if level.branch else "",
     )  # fmt: skip
 
 

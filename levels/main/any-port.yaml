@@ -2,8 +2,8 @@
 capgame: 1
 id: any-port
 title: Any Port
-act: 5
-number: 26
+act: 4
+number: 13
 teaches: >
   Under uncertainty, commit enough to last until you can correct, and keep the rest where it can still go either way.
 story: >

@@ -2,8 +2,8 @@
 capgame: 1
 id: cash-in-hand
 title: Cash in Hand
-act: 4
-number: 21
+act: 2
+number: 22
 teaches: >
   A replay corrects the books, but it can't bring back cash. What can't be undone must be limited during the partition.
 story: >

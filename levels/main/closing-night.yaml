@@ -2,8 +2,8 @@
 capgame: 1
 id: closing-night
 title: Closing Night
-act: 4
-number: 23
+act: 3
+number: 10
 teaches: >
   No one response fits every partition. Look at who is cut off from what, spend your attention where the crowd is, and keep enough to recover.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: just-looking
 title: Just Looking
 act: 1
-number: 3
+number: 2
 teaches: >
   You can choose per operation. A replica that is cut off can keep serving reads while it refuses writes.
 story: >

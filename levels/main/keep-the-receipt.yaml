@@ -3,13 +3,13 @@ capgame: 1
 id: keep-the-receipt
 title: Keep the Receipt
 act: 2
-number: 10
+number: 5
 teaches: >
   A failover keeps only the writes that reached the new primary. Replicate before you acknowledge, and promote a
   backup that has the copy.
 story: >
-  You record payments. Once a customer has a receipt, that payment must never vanish; a short outage is only
-  embarrassing. The primary has started to smell of toast. When should it print the receipt?
+  You record payments on a primary, which copies them to two backups. A payment with a receipt must never vanish; a
+  short outage is only embarrassing. The primary has started to smell of toast. When should it print the receipt?
 
 cluster:
   regions:

@@ -3,7 +3,7 @@ capgame: 1
 id: nothing-is-broken
 title: Nothing Is Broken
 act: 1
-number: 5
+number: 15
 teaches: >
   Consistency costs time even without a partition, because a replica has to hear from others before it answers.
 story: >

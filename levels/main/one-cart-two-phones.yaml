@@ -2,8 +2,8 @@
 capgame: 1
 id: one-cart-two-phones
 title: One Cart, Two Phones
-act: 3
-number: 13
+act: 1
+number: 17
 teaches: >
   If both sides take writes, you need a rule to merge them. The rule decides what is lost.
 story: >

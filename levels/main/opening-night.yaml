@@ -3,12 +3,12 @@ capgame: 1
 id: opening-night
 title: Opening Night
 act: 3
-number: 18
+number: 9
 teaches: >
   A system needn't make one choice for everything. Choose for each kind of data, by what a refusal and a wrong answer cost.
 story: >
-  Your own festival, and a familiar ship. Souvenir carts must always take changes. Seats must keep selling everywhere,
-  and never twice. Wallets must not be overdrawn: paying can wait, and an old balance will do.
+  Your own festival, and a familiar ship. Carts must always take changes, and can merge. Seats must
+  keep selling everywhere, and never twice. Wallets must not be overdrawn: paying can wait, and an old balance will do.
 
 cluster:
   regions:

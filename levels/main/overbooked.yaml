@@ -3,7 +3,7 @@ capgame: 1
 id: overbooked
 title: Overbooked
 act: 1
-number: 4
+number: 3
 teaches: >
   Availability is not all or nothing. A side that is cut off can keep selling for as long as the stock covers both sides.
 story: >

@@ -2,8 +2,8 @@
 capgame: 1
 id: rain-or-shine
 title: Rain or Shine
-act: 5
-number: 24
+act: 4
+number: 11
 teaches: >
   The best strategy depends on the partition: on who keeps a majority, and on whether there is time to divide the stock.
 story: >

@@ -2,8 +2,8 @@
 capgame: 1
 id: skeleton-crew
 title: Skeleton Crew
-act: 5
-number: 25
+act: 4
+number: 12
 teaches: >
   You can't answer every partition. Each failover also decides who suffers in the next one, so plan them together.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: the-like-button
 title: The Like Button
 act: 1
-number: 2
+number: 14
 teaches: >
   The same partition can call for the opposite choice: the business decides.
 story: >
@@ -45,7 +45,7 @@ plays:
 lesson: {choice: on}
 
 hints:
-  - The partition is the same as last time. The promises are not. Which one is strict now?
+  - The partition is the same as in Sold Out. The promises are not. Which one is strict now?
   - Europe's replica can't reach a majority. To keep the button working, it has to answer alone.
   - Pick crdt. Each side counts its own likes, and they add them up when the cable is back.
 

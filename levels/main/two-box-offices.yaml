@@ -2,8 +2,8 @@
 capgame: 1
 id: two-box-offices
 title: Two Box Offices
-act: 4
-number: 20
+act: 2
+number: 6
 teaches: >
   Both sides of a partition can keep working, if one side's writes are replayed afterwards and there is still room for them.
 story: >

@@ -3,7 +3,7 @@ capgame: 1
 id: two-out-of-three
 title: Two Out of Three
 act: 2
-number: 6
+number: 4
 teaches: >
   Of N replicas, a read waits for R and a write for W. If R + W > N they share one, so a read sees the last finished
   write, as long as no other node stands in and the clocks agree.

@@ -2,8 +2,8 @@
 capgame: 1
 id: volunteers-wanted
 title: Volunteers Wanted
-act: 4
-number: 22
+act: 3
+number: 8
 teaches: >
   Some mistakes are cheaper to compensate than to prevent. Measure the damage after the heal, and pay for no more than you must.
 story: >

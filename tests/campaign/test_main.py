@@ -2,12 +2,11 @@
 
 from dataclasses import replace
 from functools import cache
-from itertools import pairwise
 
 import pytest
 
 from capgame.game.config import build_geography, configure_run
-from capgame.levels.campaign import CampaignRecord, levels_in_campaign, required_level
+from capgame.levels.campaign import CampaignRecord, in_map_order, levels_in_campaign, main_line, required_level
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.lint.choice_rule import best_plays
@@ -72,19 +71,17 @@ def claims_a_win(play):
 
 def test_moves_come_early_and_often_and_each_balance_level_follows_its_lesson():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
-    ids, needs_move = [level.id for level in levels], [bool(reference_play(level).moves) for level in levels]
+    line, ids = main_line(levels), [level.id for level in in_map_order(levels)]
     assert [level.number for level in levels] == list(range(1, 27))
-    assert [level.act for level in levels] == sorted(level.act for level in levels)
-    assert needs_move.index(True) < 3
-    assert ids.index("overbooked") < 4
-    assert all(first or second for first, second in pairwise(needs_move[1:]))
+    assert [level.act for level in in_map_order(levels)] == sorted(level.act for level in levels)
+    assert [level.id for level in line if not reference_play(level).moves] == ["sold-out"]
+    assert [level.id for level in line].index("overbooked") < 4
     assert all(ids.index(teacher) < ids.index(name) for name, teacher in TAUGHT_BY.items())
 
 
-def test_only_the_first_level_of_each_act_starts_unlocked():
+def test_only_the_first_level_starts_unlocked():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
-    unlocked = [level.id for level in levels if required_level(level, levels, CampaignRecord()) is None]
-    assert unlocked == ["sold-out", "two-out-of-three", "one-cart-two-phones", "two-box-offices", "rain-or-shine"]
+    assert [level.id for level in levels if required_level(level, levels, CampaignRecord()) is None] == ["sold-out"]
 
 
 @pytest.mark.slow

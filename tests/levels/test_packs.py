@@ -24,7 +24,7 @@ def test_the_shipped_campaigns_are_packs():
     catalogue = load_catalogue()
     main, on_call, *_ = catalogue.packs
     assert (main.title, on_call.title, catalogue.problems) == ("Pick a Side", "On Call", ())
-    assert tuple(level.id for level in levels_in_campaign(catalogue.levels, main.id)) == main.order
+    assert tuple(level.id for level in levels_in_campaign(catalogue.levels, main.id)) == main.listed
     assert {level.campaign for level in catalogue.levels} == {pack.id for pack in catalogue.packs}
 
 

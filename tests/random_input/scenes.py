@@ -32,6 +32,7 @@ SCENES: dict[str, tuple[Any, ...]] = {
     "scenario": ("BriefingScreen", OpenBriefing("two-rooms"), "1", "d"),
     "plan": ("BriefingScreen", OpenBriefing("man-overboard"), "2", "shift+tab", "i"),
     "modes": ("HomeScreen", "c", "up"),
+    "more": ("HomeScreen", "tab"),
     "runbook": ("TextPageScreen", "t", "enter", "h", "v"),
     "survivors": ("TextPageScreen", OpenLevel(PUZZLE), "2", "w"),
     "demo": ("DemoScreen", OpenBriefing("two-rooms"), "p"),

@@ -14,9 +14,10 @@ from capgame.game.results.schema import RunResult
 from capgame.levels.campaign import CampaignRecord, required_level
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.records.progress import BestRun, LevelStats, Progress
-from capgame.records.save_file import COUNTER_KEYS, FORMER_ACTS, SAVE_BYTES_MAX, SAVE_FILE_NAME
+from capgame.records.save_file import COUNTER_KEYS, SAVE_BYTES_MAX, SAVE_FILE_NAME
 from capgame.runtime import files
 from capgame.runtime.files import saves_folder
+from tests.released.unlock_rules import FIRST_ORDER, SECOND_ORDER
 
 
 def ending(
@@ -254,7 +255,8 @@ def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, 
     progress, levels = Progress(tmp_path), json.loads(text)["levels"]
     before_acts = {"two-rooms", "odd-one-out"} if "two-rooms" in levels else {}  # one win opened the next level then
     assert (progress.warning, progress.played, len(levels)) == ("", played, known)
-    assert progress.opened == set(json.loads(text).get("opened", before_acts)) | {"overbooked"}  # it began an act
+    began_an_act = {act.split()[0] for act in (*FIRST_ORDER, *SECOND_ORDER)}
+    assert progress.opened == set(json.loads(text).get("opened", before_acts)) | began_an_act
     assert set(progress.deeds) == set(json.loads(text).get("deeds", {}))
     for level, entry in levels.items():
         assert progress.best(level) == LevelStats(*(entry[name] for name in COUNTER_KEYS))
@@ -270,22 +272,6 @@ def test_released_save_opens_with_all_its_progress(tmp_path: Path, commit: str, 
     assert kept["capgame"] == 1
     assert {**kept["levels"], again: None} == {**levels, again: None}
     assert kept["levels"][again]["best"] == levels[again]["best"]
-
-
-@pytest.mark.parametrize("wins", range(20))
-@pytest.mark.slow
-def test_a_save_from_before_the_campaign_was_reordered_keeps_its_unlocked_levels(tmp_path: Path, wins: int) -> None:
-    order = [name for act in FORMER_ACTS for name in act]
-    entry = {"played": 1, "won": 1, "stars": 2, "score": 700}
-    old = {"capgame": 1, "opened": [], "levels": dict.fromkeys(order[:wins], entry)}
-    (tmp_path / SAVE_FILE_NAME).write_text(json.dumps(old))
-    Progress(tmp_path).choose(theme="cap-day")
-    imported = Progress(tmp_path / "elsewhere")
-    imported.take_in(old)
-    for progress in (Progress(tmp_path), imported):
-        record = CampaignRecord(dict.fromkeys(order[:wins], 2), progress.opened)
-        for name in (*order[: wins + 1], "overbooked"):
-            assert required_level(find_level(name), load_all_levels(), record) is None, name
 
 
 def test_the_save_of_the_last_release_before_the_reordering_keeps_its_wins_and_its_next_level() -> None:

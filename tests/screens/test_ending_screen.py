@@ -10,10 +10,10 @@ from capgame.levels.campaign import levels_in_campaign
 from capgame.levels.catalogue import find_level, load_all_levels
 from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.records.progress import Progress
-from capgame.records.save_file import FORMER_ACTS
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.home.ending_screen import EndingScreen
 from capgame.tui.messages import OpenBriefing
+from tests.released.unlock_rules import FIRST_ORDER, SECOND_ORDER
 
 pytestmark = pytest.mark.slow
 
@@ -26,7 +26,7 @@ async def open_briefing(player, name):
 @pytest.mark.parametrize(
     ("last", "key", "following"),
     [
-        ("nothing-is-broken", "enter", "two-out-of-three"),
+        ("overbooked", "enter", "two-out-of-three"),
         ("closing-night", "enter", "rain-or-shine"),
         ("closing-night", "c", "first-cut"),
         ("any-port", "enter", "first-cut"),
@@ -36,7 +36,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tm
     progress, level = Progress(tmp_path), find_level(last)
     played = [each for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN) if each.number <= level.number]
     for each in played[:-1]:
-        stars = 2 if each.id in ("sold-out", "overbooked") else 3  # only the second has a move to give away
+        stars = 2 if each.id in ("sold-out", "just-looking") else 3  # only the second has a move to give away
         progress.record(
             make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=stars)
         )
@@ -48,7 +48,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tm
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, EndingScreen))
         assert [each for each in played if each.teaches.strip() in player.page_text] == [
-            each for each in played if each.act == level.act and each.id != "overbooked"
+            each for each in played if each.act == level.act and each.id != "just-looking"
         ]
         assert tr("ending.also") in player.page_text
         await player.press(key)
@@ -58,7 +58,7 @@ async def test_an_act_ends_with_a_takeaway_for_each_solved_level_and_leads_on(tm
 
 async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_its_ending(tmp_path):
     progress = Progress(tmp_path)
-    for each in levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)[:18]:
+    for each in map(find_level, " ".join(SECOND_ORDER).split()[:18]):
         progress.record(make_result(level={"id": each.id, "hash": "", "title": ""}, offer=each.offers[0].name, stars=2))
     rewound = make_result(level={"id": "payday", "hash": "", "title": ""}, offer="escrow", stars=3, score=990)
     progress.record(rewound, went_back=True)
@@ -73,7 +73,7 @@ async def test_an_act_that_was_finished_before_its_last_level_was_added_keeps_it
 
 async def test_a_save_that_finished_the_former_first_act_keeps_its_ending(tmp_path):
     progress = Progress(tmp_path)
-    for name in FORMER_ACTS[0]:
+    for name in FIRST_ORDER[0].split():
         offer = find_level(name).offers[0].name
         progress.record(make_result(level={"id": name, "hash": "", "title": ""}, offer=offer, stars=2))
     async with playing(tmp_path, home=True) as player:

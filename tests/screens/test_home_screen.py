@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
 from players import playing
-from quotes import quote, verbatim
+from quotes import quote
 from results import make_result
 
 from capgame.i18n import tr
@@ -51,7 +52,7 @@ async def test_the_arrows_reach_every_level_and_bring_it_into_view(tmp_path, siz
                     reached.add(campaign.key)
                     waiting.append(campaign.key)
                     await player.look()
-                    assert "◉ " + verbatim("…. ") + titles[campaign.key] in player.text
+                    assert re.search(rf"◉[ \d]*▸{re.escape(titles[campaign.key])}", player.text)
         assert reached == set(titles)
 
 
@@ -62,7 +63,12 @@ async def test_the_arrows_reach_every_mode_and_key_hint(tmp_path, size):
         while key := player.app.screen.focused_key:
             keys.append(key)
             await player.press("left")
-        assert set("cbtorumd?q") <= set(keys)
+        assert {"b", "tab", "?", "q"} <= set(keys)
+        await player.press("tab")
+        for key in "ctorumd":
+            assert player.app.screen.focused_key == key
+            await player.press("down")
+        await player.press("escape")
         await player.press(*["up"] * (keys.index("b") + 1))
         assert f"▸{tr('home.playground-name')}" in player.text
         await player.press("enter")
@@ -102,10 +108,11 @@ async def test_the_weeks_progress_own_levels_and_stars_won_by_rewinding_are_show
         first, *others = player.app.campaign.home().stations
         stations = replace(first, stars=3, hollow_stars=2, score=900), *others
         await show(player, week="✓✗", stations=stations, own_levels=("Mine",))
-        assert "✓✗·····" in player.text
         assert "★ 1 + ✧ 2 " in player.text
         assert "★✧✧ 900" in player.text
-        assert tr("home.own-name") in player.text
+        await player.press("tab")
+        assert "✓✗·····" in player.text
+        assert "Mine" in player.text
 
 
 async def test_achievements_hide_their_text_until_they_are_earned(tmp_path, size):

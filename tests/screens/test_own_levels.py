@@ -37,6 +37,7 @@ async def test_own_level_can_be_played_edited_or_opened_in_the_playground(
     async with playing(tmp_path) as player:
         player.app.switch_screen(HomeScreen(player.app.campaign))
         await player.look()
+        await player.press("tab")
         assert tr("screens.yours", titles="Night") in player.text
         await player.press("m")
         assert tr("screens.never-played") in player.text

@@ -89,7 +89,7 @@ async def test_many_packs_and_many_levels_fit(tmp_path, size):
         player.app.screen.select_level("z/level-14")
         await player.look()
         assert "[Last]" in player.text
-        assert "◉ 14. Level 14" in player.text
+        assert "◉ 14▸Level 14" in player.text
 
 
 @pytest.mark.slow

@@ -23,6 +23,7 @@ def test_daily_shift_is_played_from_home_without_affecting_the_campaign(tmp_path
         async with playing(tmp_path, won=True) as player:
             app = player.app
             levels, chosen = app.progress._levels, app.campaign.level
+            await player.press("tab")
             await player.until(lambda: quote("home.week-name") in player.text)
             await player.press("t", "o")
             assert isinstance(app.screen, TonightScreen)
@@ -53,6 +54,7 @@ def test_any_day_since_the_first_can_be_played(tmp_path, monkeypatch):
 
     async def play():
         async with playing(tmp_path, won=True) as player:
+            await player.press("tab")
             await player.until(lambda: quote("home.week-name") in player.text)
             await player.press("t", "o", "end")
             await player.until(lambda: str(of.FIRST_DATE) in player.text)

@@ -144,6 +144,7 @@ async def test_tutorial_is_played_and_skipped_by_mouse_and_repeated_from_home(tm
         await player.until(lambda: isinstance(player.app.screen, HomeScreen))
         assert player.app.campaign.level.campaign == MAIN_CAMPAIGN
         assert not is_first_launch(Progress(tmp_path))
+        await player.click(quote("home.more"))
         await player.click(quote("tutorial.name"))
         await player.until(lambda: isinstance(player.app.screen, TutorialScreen))
 

@@ -55,7 +55,7 @@ async def test_one_key_switches_campaigns_and_keeps_the_stars(tmp_path):
     async with playing(tmp_path, size=(80, 24), won=True) as player:
         assert str(winning_result().score) in player.text
         await player.press(*"c" * (len(load_catalogue().packs) - 1))
-        assert "PICK A SIDE" in player.text
+        assert "SOLD OUT" in player.text
         assert "★ 0" in player.text
         await player.press("c")
         assert "★ 2" in player.text

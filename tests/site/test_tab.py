@@ -27,6 +27,7 @@ from capgame.records.share_code import encode_run
 from capgame.runtime.pools.base import WorkerLost, pack_task, run_packed_task
 from capgame.tui.compat.page_driver import PageTerminal
 from capgame.tui.home.screen import HomeScreen
+from capgame.tui.home.tutorial_screen import TutorialScreen
 from capgame.tui.playground.screen import PlaygroundScreen
 from capgame.tui.playground.sharing import share_playground
 from capgame.values.seed import canonical_seed
@@ -128,6 +129,8 @@ def test_playground_links_open_and_can_be_copied_back(visit) -> None:
 def test_invalid_link_shows_an_error_over_the_usual_first_screen(visit) -> None:
     async def play(page: Page) -> None:
         await page.shows(quote("site.link-refused"))
+        await page.until(lambda: page.tab.app.screen.is_mounted and isinstance(page.tab.app.screen, TutorialScreen))
+        page.tab.app.simulate_key("escape")
         await page.until(lambda: page.tab.app.screen.is_mounted and isinstance(page.tab.app.screen, HomeScreen))
         page.tab.handle_message("typed", "?")
         await page.shows(quote("help.nodes"))

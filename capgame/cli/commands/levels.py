@@ -12,7 +12,7 @@ from capgame.cli.catalogue import load_and_warn
 from capgame.cli.output import print_json, print_table
 from capgame.errors import BadInput, Problem
 from capgame.i18n import punctuate, tr, tr_lazy, tr_prose
-from capgame.levels.campaign import Act, act_for_level, levels_in_campaign, position_label
+from capgame.levels.campaign import Act, act_for_level, in_map_order, levels_in_campaign, position_label
 from capgame.levels.catalogue import Catalogue, find_level, load_edition, load_puzzles, shipped_editions
 from capgame.levels.editions import Edition
 from capgame.levels.index import level_key
@@ -102,7 +102,7 @@ def run_levels(options: argparse.Namespace) -> int:
 
 def _sections(catalogue: Catalogue) -> Iterator[tuple[Act, Iterable[Level]]]:
     for pack in catalogue.packs:
-        members = levels_in_campaign(catalogue.levels, pack.id)
+        members = in_map_order(levels_in_campaign(catalogue.levels, pack.id))
         for act, levels in groupby(members, key=lambda level: act_for_level(level, catalogue.packs)):
             name = punctuate("{}: {}", tr_prose(pack.title), act.name) if act.numeral else act.name
             yield act._replace(name=name), levels
@@ -164,6 +164,7 @@ def _level_json(level: Level, packs: Sequence[Pack] = ()) -> dict[str, object]:
         "hash": level.hash,
         "shipped": level.shipped,
         "campaign": level.campaign,
+        "builds_on": level.branch.parent if level.branch else None,
     }
 
 

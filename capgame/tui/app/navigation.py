@@ -41,14 +41,16 @@ from capgame.tui.messages import (
     TutorialOver,
 )
 from capgame.tui.progress.campaign import Campaign
-from capgame.tui.progress.first_launch import record_tutorial
+from capgame.tui.progress.first_launch import is_first_launch, keep_tutorial_pending, record_tutorial
 from capgame.tui.progress.last_attempts import LastAttempts
+from capgame.tui.progress.way_on import find_way_on
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
 if TYPE_CHECKING:
     from capgame.records.achievements import Achievement
     from capgame.records.links import ShareLink
     from capgame.tui.shift.screen import ShiftScreen
+    from capgame.tutorial.steps import Tutorial
 
 LINK_ERROR_S = 20  # how long a bad link's error stays; the player may not be looking yet
 BROKEN_FILES_SHOWN = 4
@@ -77,6 +79,8 @@ class Navigator:
         self._watching = False  # the current or last shift was only watched
         self.followed_link: tuple[str, Screen[None]] | None = None  # code and page of the last run link
         self._borrowed = False  # the current or last shift was resumed from another player's run
+        self._owes_tutorial = False  # it then takes the place of the home screen
+        self._tutorial: Tutorial | None = None  # as far as the player got before a code interrupted it
 
     @property
     def running_shift(self) -> ShiftScreen | None:
@@ -121,6 +125,11 @@ class Navigator:
         self._placeholder = self.campaign.level if first or tonight or link else None
         first = first or (parsed_link and self._screen_for_link(parsed_link))
         code = parsed_link.code if parsed_link else ""
+        self.campaign.is_visiting = self.campaign.opponent is not None
+        chose_level = self._skip_home and not self.campaign.is_visiting
+        if tutorial and self.home_screen is None and not chose_level and is_first_launch(self._progress):
+            self._owes_tutorial = True
+            keep_tutorial_pending(self._progress)
         if self.home_screen is not None:
             app.install_screen(self.home_screen, "desk")
             await app.push_screen(self.home_screen)
@@ -129,9 +138,7 @@ class Navigator:
         elif tonight is None and self._skip_home:
             await app.push_screen(self._make_briefing(self.campaign))
         elif tonight is None and tutorial and not link:
-            from capgame.tui.home.tutorial_screen import TutorialScreen
-
-            await app.push_screen(TutorialScreen())
+            await app.push_screen(self._make_tutorial())
         else:
             from capgame.tui.home.screen import SplashScreen
 
@@ -167,9 +174,20 @@ class Navigator:
             message = tr("packs.skipped", names=sanitize(join_names(shown, "")))
             self._app.notify(message, severity="warning", markup=False)
 
+    def _make_tutorial(self) -> Screen[None]:
+        from capgame.tui.home.tutorial_screen import TutorialScreen
+
+        screen = TutorialScreen()
+        if self._tutorial is not None:
+            screen.tutorial = self._tutorial
+            screen.tutorial.rebuild()  # the language may have changed
+        self._tutorial = screen.tutorial
+        return screen
+
     async def tutorial_over(self, message: TutorialOver) -> None:
         from capgame.tui.home.screen import SplashScreen
 
+        self._owes_tutorial = False
         record_tutorial(self._progress, finished=message.finished)
         self._show_save_warning()
         await self._switch_to(SplashScreen())
@@ -253,7 +271,7 @@ class Navigator:
         except BadInput as error:
             self._report_bad_link(error)
             return None
-        self._placeholder = None
+        self._placeholder, self._player_campaign.is_visiting = None, False
         self._player_campaign.request_level(level, offer if link.strategy else "", link.seed)
         return self._make_briefing(self._player_campaign)
 
@@ -383,6 +401,7 @@ class Navigator:
             self.campaign = self._single_level_campaign(message.level)
         elif message.borrowed:
             self.campaign = self._campaign_for_recorded(past.config.level)
+            self.campaign.is_visiting = self.home_screen is None
         elif message.is_other_run:
             self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
         level, offer = self.campaign.level, past.config.offer.name
@@ -442,7 +461,7 @@ class Navigator:
                     campaign, self._placeholder = self._player_campaign, None
                     campaign.level = own
                 campaign.request_level(campaign.level, "", message.against.result.seed)
-                campaign.opponent = message.against
+                campaign.opponent, campaign.is_visiting = message.against, self.home_screen is None
             await self._switch_to(self._make_briefing(campaign))
 
     def _single_level_campaign(self, level: Level) -> Campaign:
@@ -474,10 +493,10 @@ class Navigator:
             await self._switch_to(self.home_screen)
             return
         self.campaign = self._player_campaign
-        if self.campaign.level is self._placeholder:
+        if self.campaign.level is self._placeholder or self.campaign.is_visiting:
             self.campaign.select_where_left_off()
-        self._placeholder = None
-        await self._switch_to(HomeScreen(self.campaign))
+        self._placeholder, self.campaign.is_visiting = None, False
+        await self._switch_to(self._make_tutorial() if self._owes_tutorial else HomeScreen(self.campaign))
 
     async def open_editor(self, message: OpenEditor) -> None:
         previous_home, self.home_screen = self.home_screen, message.editor
@@ -513,7 +532,7 @@ class Navigator:
             finished = None if message.left else result
             self._attempts.record(campaign.level, result.seed, result.offer, message.moves, finished)
         abandoned = message.played.race.rival_run if message.played else None
-        next_level, opponent = campaign.next_level(), campaign.opponent
+        opponent = campaign.opponent
         analysis = DebriefAnalysis(
             self._analysis, campaign.level, result, best=WinScore(run.stars, run.score) if previous_best.won else None,
             unlocked=campaign.unlocked, watched=message.watched, left=message.left, deeds=achievements,
@@ -523,14 +542,10 @@ class Navigator:
         )  # fmt: skip
         if result.won and not self._borrowed:  # on the app, so that it is saved even if the player goes on at once
             self._app.run_worker(analysis.save_distinction(campaign.progress, campaign.key), exit_on_error=False)
-        next_level_key = level_key(next_level) if next_level else ""
         backend = ""
         if offers_servers:
             from capgame.tui.real.campaign import suggest_backend
 
             backend = suggest_backend(campaign.level, result)
-        await self._switch_to(
-            DebriefScreen(
-                analysis, next_level=next_level_key, played=message.played, backend=backend, ends_act=campaign.ends_act
-            )
-        )
+        onward = find_way_on(campaign, owes_tutorial=self._owes_tutorial)
+        await self._switch_to(DebriefScreen(analysis, onward=onward, played=message.played, backend=backend))

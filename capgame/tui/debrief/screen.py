@@ -10,12 +10,14 @@ from textual.binding import Binding
 from textual.widgets import OptionList
 
 from capgame.game.config import configure_run
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import tr, tr_lazy, tr_prose
+from capgame.levels.index import level_key
+from capgame.levels.level import Level
 from capgame.render.actions import DETAILS, GO_ON, HINT, SHARE, WATCH, WHAT_IF
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.debrief.figures import gain_text, title_text
 from capgame.render.debrief.result import verdict_text
-from capgame.render.flow import StyledText
+from capgame.render.flow import StyledText, join_styled
 from capgame.rewind.past import Moment, RewindableRun
 from capgame.tui.debrief.analysis import DebriefAnalysis
 from capgame.tui.debrief.case_screen import CaseScreen
@@ -28,20 +30,21 @@ from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.lookback.screen import Takeover
 from capgame.tui.messages import GoHome, OpenBriefing, OpenEnding, PlanOnServers, ResumeRun, StartShift
 from capgame.tui.preferences.keys import bind
+from capgame.tui.progress.way_on import WayOn
+from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.view import DebriefView
 
 LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "details", "hint", "look_back", "share", "what_if"})
+SIDE_LEVEL_KEYS = "x", "z"  # any further side levels are offered once these are won
 
 
 class DebriefScreen(WidgetScreen):
     """The debrief of one run.
 
-    `next_level` is the id of the level to continue with, if any.
     `in_playground` disables the actions that need a saved level. `backend` names real servers to offer, if any.
-    With `ends_act`, a win leads to the act's ending.
     """
 
     BINDINGS = [
@@ -60,6 +63,10 @@ class DebriefScreen(WidgetScreen):
         Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
         Binding("p", "brief(False)", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
         Binding("n", "brief(True)", tr_lazy("keys.next-level-anyway"), id="debrief.next"),
+        *(
+            Binding(key, f"side_level({index})", tr_lazy("result.key-side"), show=False, id=f"debrief.side{index + 1}")
+            for index, key in enumerate(SIDE_LEVEL_KEYS)
+        ),
         Binding("r", "play_on_servers", tr_lazy("servers.offer-key"), id="debrief.servers"),
         Binding(
             "up,k",
@@ -99,16 +106,15 @@ class DebriefScreen(WidgetScreen):
         self,
         analysis: DebriefAnalysis,
         *,
-        next_level: str = "",
+        onward: WayOn | None = None,
         played: PlayedRun | None = None,
         in_playground: bool = False,
         backend: str = "",
-        ends_act: bool = False,
     ) -> None:
         super().__init__()
-        self._played, self._backend, self._ends_act = played, backend, ends_act
+        self._played, self._backend = played, backend
         self._findings, self._result = analysis, analysis.result
-        self._next_level, self._in_playground = next_level, in_playground
+        self._onward, self._in_playground = onward or WayOn(), in_playground
         self._selected: int | None = None
         self._row = 0  # the player's own run stands for no selection
         self._hints_shown, self._asked_for_lesson = 0, False
@@ -136,6 +142,13 @@ class DebriefScreen(WidgetScreen):
         )
         self._show()
         yield from self._page.compose()
+        if self._side_levels and not self.shows_details:
+            hints = map(self.hint_text, SIDE_LEVEL_KEYS, (tr_prose(level.title) for level in self._side_levels))
+            yield Text(join_styled("  ", (Span(tr("result.side-levels"), "muted"), *hints)))
+
+    @property
+    def _side_levels(self) -> tuple[Level, ...]:
+        return self._onward.side_levels if self._result.won else ()
 
     def on_mount(self) -> None:
         self._load()
@@ -241,9 +254,7 @@ class DebriefScreen(WidgetScreen):
             return tr("tradeoff.back-to-page")
         if not self._result.won:
             return tr("keys.play-it" if self._findings.watched else "tradeoff.another-night")
-        if self._ends_act:
-            return tr("ending.key")
-        return tr("keys.next-level" if self._next_level else "game.what-is-left")
+        return str(self._onward.label)
 
     @property
     def _returns_to_choice(self) -> bool:
@@ -264,6 +275,8 @@ class DebriefScreen(WidgetScreen):
             return self._selected_play is not None
         if action == "hint" and not self._hints_left and (self._findings.is_revealed or not self.report.is_finished):
             return False
+        if action == "side_level":
+            return parameters[0] in range(len(self._side_levels))
         if action == "play_on_servers":
             return bool(self._backend)
         return not (self._in_playground and action in LEVEL_ONLY_ACTIONS) and super().check_action(action, parameters)
@@ -281,9 +294,9 @@ class DebriefScreen(WidgetScreen):
             self._play_on(self._played, Takeover(min([self._played.first_page_since(0), *first_moves])))
         elif not self._result.won:
             self.action_again()
-        elif self._ends_act:
+        elif self._onward.ends_act:
             self.post_message(OpenEnding())
-        elif self._next_level:
+        elif self._onward.next_level:
             self.action_brief(following=True)
         else:
             self.post_message(GoHome())
@@ -296,8 +309,11 @@ class DebriefScreen(WidgetScreen):
 
     def action_brief(self, following: bool) -> None:
         """Open the briefing of the next level if `following`, otherwise of this one."""
-        if self._next_level or not following:
-            self.post_message(OpenBriefing(self._next_level if following else ""))
+        if self._onward.next_level or not following:
+            self.post_message(OpenBriefing(self._onward.next_level if following else ""))
+
+    def action_side_level(self, index: int) -> None:
+        self.post_message(OpenBriefing(level_key(self._side_levels[index])))
 
     def action_again(self, offer: int = 0, same_night: bool = False) -> None:
         """Retry on a new night or the same one. Choosing an `offer` by number always keeps the night."""

@@ -1,11 +1,12 @@
-"""The acts of a campaign on the home screen. A campaign without acts is a single one.
+"""The levels on the home screen: the acts of On Call, or a main line with its side levels.
 
 `●` is won, `○` is open (locked if dim) and `◉` is selected. `▲` gives the fewest moves that earned three stars.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import groupby
 from typing import NamedTuple
 
 from capgame.i18n import tr
@@ -23,15 +24,14 @@ class ActLevels(NamedTuple):
     stations: tuple[StationView, ...]
 
 
-class ActList(Text):
-    """An act's levels, one to a row. With `as_path`, they are joined by a line, and their scores are below them."""
+class LevelList(Text):
+    """Rows of levels, which keeps the selected one in view."""
 
-    _selected = ""  # the selected level, if it is in this act
+    _selected = ""  # the selected level, if it is in this list
 
-    def show(self, levels: ActLevels, *, numbered: bool, as_path: bool) -> None:
-        rows = _path_rows(levels, numbered) if as_path else _list_rows(levels, numbered)
+    def show(self, rows: Iterable[StyledText], stations: Iterable[StationView]) -> None:
         self.update(join_styled("\n", rows))
-        self._selected = next((station.id for station in levels.stations if station.is_selected), "")
+        self._selected = next((station.id for station in stations if station.is_selected), "")
         self.call_after_refresh(self.on_resize)
 
     def on_resize(self) -> None:
@@ -50,19 +50,37 @@ def group_by_act(home: HomeView) -> list[ActLevels]:
     ]
 
 
-def _list_rows(levels: ActLevels, numbered: bool) -> Iterator[StyledText]:
+def group_by_row(stations: Iterable[StationView]) -> list[tuple[StationView, ...]]:
+    """Return each level of the main line together with its side levels."""
+    return [tuple(row) for _, row in groupby(stations, lambda station: station.builds_on or station.level_number)]
+
+
+def line_rows(home: HomeView, *, is_wide: bool, with_acts: bool) -> Iterator[StyledText]:
+    """Yield a row for each level of the main line. On a narrow screen, side levels take the place of the scores."""
+    with_scores = is_wide or not any(station.builds_on for station in home.stations)
+    for index, levels in enumerate(group_by_act(home)):
+        if not levels.act.numeral:
+            yield from (_heading(levels), Span(levels.act.trouble, "muted"))
+        elif with_acts:
+            yield ["\n" if index else "", _heading(levels), Span(f"  {levels.act.trouble}", "muted")]
+        for station, *sides in group_by_row(levels.stations):
+            title = _name(station, f" {station.level_number:>2}{_pointer(station)}{station.title}")
+            score = _score(station, in_words=False) if with_scores else _stars(station)
+            yield [_glyph(station), title, COLUMN, score, COLUMN, join_styled(" ", map(_side_level, sides))]
+
+
+def list_rows(levels: ActLevels) -> Iterator[StyledText]:
     yield _heading(levels)
-    if not levels.act.numeral:
-        yield Span(levels.act.trouble, "muted")
     for station in levels.stations:
-        yield [_title(station, numbered), SPACER, _score(station, in_words=False)]
+        yield [_title(station), SPACER, _score(station, in_words=False)]
 
 
-def _path_rows(levels: ActLevels, numbered: bool) -> Iterator[StyledText]:
+def path_rows(levels: ActLevels) -> Iterator[StyledText]:
+    """Join an act's levels by a line, with their scores below them."""
     yield _heading(levels)
     yield Span(levels.act.trouble + "\n", "muted")
     for station, following in zip(levels.stations, (*levels.stations[1:], None), strict=True):
-        yield _title(station, numbered)
+        yield _title(station)
         if following or station.score is not None:
             yield [_connector(station, following), COLUMN, _score(station, in_words=True)]
 
@@ -74,23 +92,45 @@ def _heading(levels: ActLevels) -> StyledText:
     return [numeral, name, Span(f"  {earned}/{most}" if earned else "", "ok" if earned == most else "muted")]
 
 
-def _title(station: StationView, numbered: bool) -> StyledText:
-    target, colour = ("level", station.id), "text" if station.open else "muted"
-    title = f"{station.level_number}. {station.title}" if numbered else station.title
+def _title(station: StationView) -> StyledText:
+    return [_glyph(station), COLUMN, _name(station, station.title)]
+
+
+def _side_level(station: StationView) -> StyledText:
+    """Its stars take the place of its glyph and of a part of the line, so that selecting it moves nothing."""
+    mark: StyledText = [Span("──", "dim"), _glyph(station), _name(station, _pointer(station))]
+    if station.stars and not station.is_selected:
+        mark = _stars(station)
+    return unbroken([Span("─", "dim"), mark, _name(station, station.title)])
+
+
+def _pointer(station: StationView) -> str:
+    return "▸" if station.is_selected else " "  # in ASCII, the glyphs for won and selected are the same
+
+
+def _glyph(station: StationView) -> Span:
     if station.is_selected:
-        return [Span("◉", "you", True, meta=target), COLUMN, Span(title, "you", True, meta=target)]
-    glyph = Span("●", "ok") if station.stars else Span("○", colour)
-    return [glyph._replace(bold=station.open, meta=target), COLUMN, Span(title, colour, meta=target)]
+        return _name(station, "◉")
+    glyph = _name(station, "●")._replace(fg="ok") if station.stars else _name(station, "○")
+    return glyph._replace(bold=station.open)
+
+
+def _name(station: StationView, text: str) -> Span:
+    colour = "text" if station.open else "muted"
+    return Span(text, "you" if station.is_selected else colour, station.is_selected, meta=("level", station.id))
+
+
+def _stars(station: StationView) -> StyledText:
+    if station.score is None:
+        return ""
+    crown = Span(BEST_KNOWN_MARK, "ok", True) if station.has_distinction else " "
+    return [stars(station.stars, station.hollow_stars), crown]
 
 
 def _score(station: StationView, *, in_words: bool) -> StyledText:
     if station.score is None:
         return ""
-    score = [
-        stars(station.stars, station.hollow_stars),
-        Span(BEST_KNOWN_MARK, "ok", True) if station.has_distinction else " ",
-        Span(str(station.score), "data" if station.stars else "muted"),
-    ]
+    score = [_stars(station), Span(str(station.score), "data" if station.stars else "muted")]
     if (fewest := station.fewest_moves) is not None:
         score += [Span(" ▲", "you"), Span(tr("screens.moves", count=fewest) if in_words else str(fewest), "data")]
     return unbroken(score)

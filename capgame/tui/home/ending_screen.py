@@ -62,7 +62,7 @@ class EndingScreen(WidgetScreen):
 
 
 def _describe_choice(choice: LevelChoice) -> StyledText:
-    title: StyledText = [Span(f"{choice.number:>2}", "muted"), COLUMN, Span(choice.title, bold=True)]
+    title: StyledText = [Span(f"{choice.number:<2}", "muted"), COLUMN, Span(choice.title, bold=True)]
     if not choice.offer:
         return [title, SPACER, Span(tr("ending.not-played"), "muted")]
     label = "" if choice.label in (None, CapLabel.UNKNOWN) else Span(cap_label_text(choice.label), bold=True)

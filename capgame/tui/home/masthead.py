@@ -44,7 +44,8 @@ def large_masthead(home: HomeView, ink: RenderMode) -> StyledText:
 def small_masthead(home: HomeView) -> StyledText:
     name = [Span("CAP", bold=True), Span("╱", "fault", bold=True), Span("GAME", bold=True)]
     legend = [Span("▲", "you"), Span(" " + tr("screens.fewest-legend"), "muted")]
-    return [name, "  ", legend if home.stars else Span(tr("screens.tagline-short"), "muted"), SPACER, _star_count(home)]
+    has_legend = home.stars and not any(station.builds_on for station in home.stations)
+    return [name, "  ", legend if has_legend else Span(tr("screens.tagline-short"), "muted"), SPACER, _star_count(home)]
 
 
 def campaign_tabs(home: HomeView) -> StyledText:

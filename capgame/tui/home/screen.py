@@ -7,14 +7,15 @@ from textual.binding import Binding
 
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import has_acts, is_main_level
-from capgame.records.save_file import FORMER_ACTS
+from capgame.levels.level import MAIN_CAMPAIGN
 from capgame.render.actions import SHARE
 from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import StyledText, flatten, join_styled
-from capgame.tui.home.acts import ActList, group_by_act
+from capgame.tui.home.acts import LevelList, group_by_act, line_rows, list_rows, path_rows
+from capgame.tui.home.arrows import step_sideways, step_vertically
 from capgame.tui.home.level_panel import describe_level, describe_remaining_goals, describe_unwon_strategies
 from capgame.tui.home.masthead import campaign_tabs, large_masthead, logo_rows, small_masthead
-from capgame.tui.home.modes import describe_modes, other_modes
+from capgame.tui.home.modes import Mode, front_modes, mode_rows, other_modes
 from capgame.tui.messages import OpenBriefing, OpenEnding
 from capgame.tui.preferences.keys import SETTINGS_KEY, KeyHints, bind, key_for_label
 from capgame.tui.progress.campaign import Campaign
@@ -26,6 +27,7 @@ from capgame.views.home import HomeView
 
 # How many acts stand side by side: as lists on a narrow and on a wide screen, and as paths on a large one.
 NARROW_COLUMNS, WIDE_COLUMNS, PATH_COLUMNS = 2, 3, 5
+ACT_HEADINGS_ROWS = 39  # from this height on, the main line fits with the headings of its acts
 
 
 class SplashScreen(WidgetScreen, inherit_bindings=False):
@@ -41,7 +43,10 @@ class SplashScreen(WidgetScreen, inherit_bindings=False):
 
 
 class HomeScreen(WidgetScreen, inherit_bindings=False):
-    """The campaign's acts. The arrows also reach the modes and the key hints below them. Posts `OpenBriefing`."""
+    """A campaign's levels, or in their place the other modes, whose keys work on both pages. Posts `OpenBriefing`.
+
+    The arrows also reach the modes and the key hints below them.
+    """
 
     BINDINGS = [
         Binding("enter,p", "play", tr_lazy("keys.play"), id="home.play"),
@@ -49,15 +54,17 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         Binding("right,l", "move_sideways(1)", tr_lazy("keys.next-act"), show=False, id="home.next"),
         Binding("up,k", "move_vertically(-1)", tr_lazy("keys.previous-level"), show=False, id="home.up"),
         Binding("down,j", "move_vertically(1)", tr_lazy("keys.next-level"), id="home.down"),
-        Binding("c,tab", "other_campaign", tr_lazy("home.other-campaign"), show=False, id="home.campaign"),
+        Binding("tab", "more", tr_lazy("home.more-key"), show=False, id="home.more"),
+        Binding("escape", "close_more", tr_lazy("keys.back"), id="home.back"),
+        Binding("c", "other_campaign", tr_lazy("home.other-campaign"), show=False, id="home.campaign"),
         Binding("r", "manual", tr_lazy("home.manual-name"), show=False, id="home.manual"),
         Binding("u", "tutorial", tr_lazy("tutorial.name"), show=False, id="home.tutorial"),
         Binding("b", "playground", tr_lazy("keys.playground"), show=False, id="home.build"),
         Binding("o", "puzzles", tr_lazy("keys.the-other-chair"), show=False, id="home.other_chair"),
         Binding("t", "weeks", tr_lazy("keys.a-week-on-call"), show=False, id="home.tonight"),
         Binding("e", "ending", tr_lazy("ending.key"), id="home.ending"),
-        Binding("m", "my_levels", tr_lazy("keys.your-levels"), id="home.own"),
-        Binding("d", "achievements", tr_lazy("keys.deeds"), id="home.deeds"),
+        Binding("m", "my_levels", tr_lazy("keys.your-levels"), show=False, id="home.own"),
+        Binding("d", "achievements", tr_lazy("keys.deeds"), show=False, id="home.deeds"),
         bind(SHARE, "share", "home.share", tooltip=tr_lazy("keyhelp.share-best"), show=False),
         Binding("pageup", "scroll_pages(-1)", tr_lazy("keys.page-up"), show=False, id="home.page_up"),
         Binding("pagedown", "scroll_pages(1)", tr_lazy("keys.page-down"), show=False, id="home.page_down"),
@@ -70,20 +77,25 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self._campaign = campaign
         self._home: HomeView = campaign.home()
         self.focused_key = ""  # of the mode or key hint that the arrows have reached; empty while they are on a level
-        self._act_lists: list[ActList] = []
+        self._level_lists: list[LevelList] = []
+        self._shows_more = False
+        self._more = Text()
         self._level, self._modes = Text(), Text(id="modes", classes="pinned")
 
     def page_title(self) -> StyledText:
         home = self._home
         masthead = large_masthead(home, self.game.appearance.ink) if self._is_large else small_masthead(home)
-        return [masthead, "\n", campaign_tabs(home)]
+        has_own_packs = not all(pack.shipped for pack in self._campaign.packs)
+        has_tabs = self._shows_more or has_own_packs or home.campaign != MAIN_CAMPAIGN
+        return [masthead, "\n", campaign_tabs(home)] if has_tabs else masthead
 
     def compose_body(self) -> ComposeResult:
-        self._act_lists = [ActList() for _ in group_by_act(self._home)]
-        acts = Group(*self._act_lists, id="acts", classes="" if self._act_lists[1:] else "-single")
-        acts.styles.grid_size_columns = self._columns
+        count = len(group_by_act(self._home)) if has_acts(self._home.campaign) else 1
+        self._level_lists, self._more = [LevelList() for _ in range(count)], Text(id="more")
+        acts = Group(*self._level_lists, id="acts")
+        acts.styles.grid_size_columns = min(count, self._columns)
         self._show()
-        yield acts
+        yield from (self._more, acts)
         if self._has_won_on_call:
             yield Text(describe_unwon_strategies(self._home), classes="section")
 
@@ -96,13 +108,13 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
             return "↵", tr("home.open-key")
         if binding.id == "home.down":
             return ("↑↓←→", tr("keys.choose")) if self.is_wide else None
-        return ("m", tr("keys.yours")) if binding.action == "my_levels" else super().key_hint(binding)
+        return super().key_hint(binding)
 
     def footer_keys(self) -> KeyHints:
         """Also name the app's own keys, which other screens leave to the help. The ending's key takes one's place."""
         keys = super().footer_keys()
         app_keys = [SETTINGS_KEY, ("ctrl+v", tr("keys.paste-a-code"))]
-        count = (2 if self.is_wide else 1) - self._has_ending
+        count = 1 if self._has_ending and not self.is_wide else 2
         return *keys[:-2], *app_keys[:count], *keys[-2:]
 
     def hint_text(self, key: str, label: str) -> StyledText:
@@ -114,18 +126,21 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
     def layout_changed(self) -> None:
         self.repaint()
 
+    def body_resized(self) -> None:
+        self._show_levels()
+
     def retranslate(self) -> None:
         self._home = self._campaign.home()
         self.repaint()
 
     def repaint(self) -> None:
-        self._act_lists = []  # until the body has been composed again
+        self._level_lists = []  # until the body has been composed again
         super().repaint()
 
     def select_level(self, level: str) -> None:
         shown = self._home.campaign
         self._campaign.select_level(level)
-        self._home, self.focused_key = self._campaign.home(), ""
+        self._home, self.focused_key, self._shows_more = self._campaign.home(), "", False
         if self._home.campaign == shown:
             self._show()
         else:
@@ -146,15 +161,29 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
 
     def _show(self) -> None:
         """Bring the widgets up to date with the selection."""
-        home, acts = self._home, group_by_act(self._home)
-        as_path = self._is_large and len(acts) > 1
-        for act_list, act in zip(self._act_lists, acts, strict=False):
-            act_list.show(act, numbered=not has_acts(home.campaign), as_path=as_path)
-        self._level.update(self._describe_level())
-        self._modes.update(
-            describe_modes(home, self.focused_key, self.game.appearance.key_labels, in_full=self._is_large)
-        )
+        self.set_class(self._shows_more, "-more")
+        self.set_class(not has_acts(self._home.campaign), "-line")
+        modes = mode_rows(self._listed_modes, self.focused_key, self.game.appearance.key_labels)
+        if self._shows_more:
+            self._more.update(join_styled("\n\n", modes))
+        else:
+            self._show_levels()
+            self._level.update(self._describe_level())
+            self._modes.update(join_styled("\n", modes))
         self.repaint_frame()
+
+    def _show_levels(self) -> None:
+        home, acts = self._home, group_by_act(self._home)
+        has_room = self.app.size.height >= ACT_HEADINGS_ROWS
+        for level_list, act in zip(self._level_lists, acts, strict=False):
+            if has_acts(home.campaign):
+                level_list.show(path_rows(act) if self._is_large else list_rows(act), act.stations)
+            else:
+                level_list.show(line_rows(home, is_wide=self.is_wide, with_acts=has_room), home.stations)
+
+    @property
+    def _listed_modes(self) -> list[Mode]:
+        return other_modes(self._home) if self._shows_more else front_modes(self._home)
 
     def _describe_level(self) -> StyledText:
         """A player who has won knows the story, so its rows go to the lesson or to the remaining goals."""
@@ -173,6 +202,15 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
             self.notify(tr("game.locked", locked=self._home.unlocked_by), markup=False)
         else:
             self.post_message(OpenBriefing(self._campaign.key))
+
+    def action_more(self) -> None:
+        self._shows_more = not self._shows_more
+        self.focused_key = self._listed_modes[0].key if self._shows_more else ""
+        self.body.scroll_home(animate=False)
+        self._show()
+
+    def action_close_more(self) -> None:
+        self.action_more()
 
     def action_other_campaign(self) -> None:
         self._select_campaign(self._home.next_pack.id)
@@ -220,15 +258,16 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.post_message(OpenEnding())
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        if action == "close_more":
+            return self._shows_more
         return self._has_ending if action == "ending" else super().check_action(action, parameters)
 
     @property
     def _has_ending(self) -> bool:
-        """Whether the selected level is in an act of the main campaign that is all won, as it is now or once was."""
-        level, stations = self._campaign.level, self._home.stations
-        owed = {station.id for station in stations if station.is_owed}
-        act = [station.id for station in stations if station.act == level.act]
-        return is_main_level(level) and any(level.id in ids and owed.isdisjoint(ids) for ids in (act, *FORMER_ACTS))
+        """Whether the selected level is in an act of the main campaign in which something is won."""
+        level = self._campaign.level
+        has_win = any(station.stars for station in self._home.stations if station.act == level.act)
+        return is_main_level(level) and has_win and not self._shows_more
 
     def action_achievements(self) -> None:
         from capgame.tui.home.achievements_screen import AchievementsScreen
@@ -236,42 +275,24 @@ class HomeScreen(WidgetScreen, inherit_bindings=False):
         self.app.push_screen(AchievementsScreen())
 
     def action_move_vertically(self, delta: int) -> None:
-        """Move along the act, then to the act above or below it, and then to the modes."""
-        if self.focused_key:
+        """Move along the main line or the acts, and then to the modes."""
+        station = None if self.focused_key else step_vertically(self._home, delta, self._columns)
+        if station is None:
             self._move_focus_by(delta)
-            return
-        acts = [act.stations for act in group_by_act(self._home)]
-        index, row = self._position()
-        neighbour = index + delta * self._columns
-        if 0 <= row + delta < len(acts[index]):
-            self.select_level(acts[index][row + delta].id)
-        elif 0 <= neighbour < len(acts):
-            self.select_level(acts[neighbour][0 if delta > 0 else -1].id)
         else:
-            self._move_focus_by(delta)
+            self.select_level(station.id)
 
     def action_move_sideways(self, delta: int) -> None:
         if self.focused_key:
             self._move_focus_by(delta)
-            return
-        acts = group_by_act(self._home)
-        index, row = self._position()
-        stations = acts[(index + delta) % len(acts)].stations
-        self.select_level(stations[min(row, len(stations) - 1)].id)
-
-    def _position(self) -> tuple[int, int]:
-        """Return the index of the selected level's act, and the level's index in that act."""
-        return next(
-            (index, row)
-            for index, act in enumerate(group_by_act(self._home))
-            for row, station in enumerate(act.stations)
-            if station.is_selected
-        )
+        else:
+            self.select_level(step_sideways(self._home, delta).id)
 
     def _move_focus_by(self, delta: int) -> None:
         """Step through the modes and the key hints, and at either end back to the selected level."""
         hints = (key for key, _ in self.footer_keys() if key[0] not in "↵↑")
-        keys = [*dict.fromkeys(("", *(mode.key for mode in other_modes(self._home)), *hints))]
+        level = () if self._shows_more else ("",)
+        keys = [*dict.fromkeys((*level, *(mode.key for mode in self._listed_modes), *hints))]
         position = keys.index(self.focused_key) if self.focused_key in keys else 0
         self.focused_key = keys[(position + delta) % len(keys)]
         self._show()

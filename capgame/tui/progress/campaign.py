@@ -67,6 +67,7 @@ class Campaign:
     ) -> None:  # fmt: skip
         self.level, self.progress = level, progress
         self.opponent: Opponent | None = None  # replaces the best run as the rival on its night
+        self.is_visiting = False  # the level came with another player's run, and is not where this player left off
         self._load, self._initial_level = load, level
         self._main_only: Catalogue | None = None  # serves a new player until another level is needed
         self._nights = NightPicker(progress, {self.key: seed} if seed else {})
@@ -178,7 +179,8 @@ class Campaign:
         """Write the current plan and level to the save file."""
         plan = {"offer": self.offer, "knobs": dict(self.knobs(self.offer))}
         plans = {**self.progress.table(PLANS_SAVE_KEY), self.key: plan}
-        self.progress.choose(**{PLANS_SAVE_KEY: plans, LAST_LEVEL_SAVE_KEY: self.key})
+        position = {} if self.is_visiting else {LAST_LEVEL_SAVE_KEY: self.key}
+        self.progress.choose(**{PLANS_SAVE_KEY: plans, **position})
 
     def race(self, night: str) -> Race:
         """Return the rival for the next run: the opponent on their night, otherwise the best run."""
@@ -408,27 +410,43 @@ class Campaign:
     @property
     def ends_act(self) -> bool:
         """Whether the selected level is the last of an act of the main campaign."""
-        from capgame.levels.campaign import is_main_level
+        from capgame.levels.campaign import is_main_level, main_line
 
-        act = [level.id for level in self.catalogue.levels if is_main_level(level) and level.act == self.level.act]
+        line = main_line(self.catalogue.levels)
+        act = [level.id for level in line if is_main_level(level) and level.act == self.level.act]
         return is_main_level(self.level) and act[-1:] == [self.level.id]
 
     def ending(self) -> EndingView:
         """Return the ending of the selected level's act. It leads to the next act; the last two offer On Call."""
-        from capgame.levels.campaign import FINALE_ACT, level_to_resume
+        from capgame.levels.campaign import FINALE_ACT, in_map_order, level_to_resume
         from capgame.views.ending import ending_view
 
-        main = self._levels_in(MAIN_CAMPAIGN)
-        played = [level for level in main if level.act == self.level.act]
-        later = [level for level in main if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
+        main, career = in_map_order(self._levels_in(MAIN_CAMPAIGN)), self._campaign_progress
+        act = [level for level in main if level.act == self.level.act]
+        played = [level for level in act if not level.branch or level.id in career.stars]
         runs = {key: run.choices for key in map(level_key, played) if (run := _saved_best_run(self.progress, key))}
-        following = level_to_resume(later, self._campaign_progress) if later else None
+        following = self._level_after_act()
         others = self._levels_in(ON_CALL_CAMPAIGN) if self.level.act == FINALE_ACT else ()
-        on_call = level_to_resume(others, self._campaign_progress) if others else None
+        on_call = level_to_resume(others, career) if others else None
         return ending_view(played, self._records, runs, following, on_call)
 
+    def _level_after_act(self) -> Level | None:
+        """Return the level to continue with in a later act or in On Call; None if it is still locked."""
+        from capgame.levels.campaign import level_to_resume, main_line, required_level
+
+        line, career = main_line(self._levels_in(MAIN_CAMPAIGN)), self._campaign_progress
+        later = [level for level in line if level.act > self.level.act] or self._levels_in(ON_CALL_CAMPAIGN)
+        following = level_to_resume(later, career) if later else None
+        return None if following is None or required_level(following, self.levels, career) else following
+
+    def side_levels(self) -> list[Level]:
+        """Return the side levels to offer after the selected level."""
+        from capgame.levels.campaign import side_levels_to_offer
+
+        return side_levels_to_offer(self.level, self._levels_in(self.level.campaign), self._campaign_progress)
+
     def next_level(self) -> Level | None:
-        """Return the level after the selected one, if it is unlocked."""
+        """Return the level of the main line to go on with, if it is unlocked."""
         from capgame.levels.campaign import next_level
 
         return next_level(self._levels_in(self.level.campaign), self._campaign_progress, self.key)

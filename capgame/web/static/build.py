@@ -20,7 +20,6 @@ import re
 import shutil
 import tempfile
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 from string import Template
 
@@ -92,8 +91,8 @@ def own_level_files(levels: Sequence[Level], packs: Sequence[Pack]) -> dict[str,
         folder = PUZZLE_FOLDER if level.is_puzzle else folders.get(level.campaign, ".")
         contents[f"{folder}/{level.id}{LEVEL_SUFFIX}"] = level.source.encode()
     for pack in packs:
-        order = tuple(level.id for level in levels_in_campaign(levels, pack.id))
-        contents[f"{folders[pack.id]}/{MANIFEST_FILE}"] = format_manifest(replace(pack, order=order)).encode()
+        included = pack.restricted_to([level.id for level in levels_in_campaign(levels, pack.id)])
+        contents[f"{folders[pack.id]}/{MANIFEST_FILE}"] = format_manifest(included).encode()
     return contents
 
 

@@ -1,0 +1,68 @@
+"""Keeps unlocked what earlier releases, with other orders of the main campaign, had unlocked.
+
+A save is stamped with its order and its wins whenever it is written. Older releases keep the stamp as it is, so a win
+that the stamp lacks was made in one of them, and unlocks what it did there.
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import Any
+
+OPENED_KEY, ORDER_KEY, STAMPED_WINS_KEY = "opened", "campaign-order", "campaign-wins"
+CAMPAIGN_ORDER = 3
+LEGACY_OPENED_LEVELS = ("two-rooms", "odd-one-out")  # unlocked, or possibly so, in saves that predate OPENED_KEY
+# The acts of each earlier order. The first level of each was unlocked, and each win unlocked the next.
+_ORDER_1 = (
+    (
+        "sold-out", "the-like-button", "nothing-is-broken", "just-looking", "two-out-of-three", "scan-now-ask-later",
+        "keep-the-receipt", "go-on-without-me", "one-cart-two-phones", "not-for-the-boss", "home-crowd",
+        "opening-night",
+    ),
+    ("overbooked", "payday", "anybody-home", "man-overboard", "mind-the-gap", "opening-bell", "read-the-room"),
+)  # fmt: skip
+_ORDER_2 = (
+    ("sold-out", "the-like-button", "just-looking", "overbooked", "nothing-is-broken"),
+    (
+        "two-out-of-three", "anybody-home", "scan-now-ask-later", "man-overboard", "keep-the-receipt", "mind-the-gap",
+        "go-on-without-me",
+    ),
+    (
+        "one-cart-two-phones", "opening-bell", "not-for-the-boss", "home-crowd", "payday", "opening-night",
+        "read-the-room",
+    ),
+    ("two-box-offices", "cash-in-hand", "volunteers-wanted", "closing-night"),
+    ("rain-or-shine", "skeleton-crew", "any-port"),
+)  # fmt: skip
+
+
+def with_opened_levels(document: dict[str, Any]) -> dict[str, Any]:
+    """Return a valid save in which the levels that earlier releases had unlocked are listed under `OPENED_KEY`."""
+    opened = _as_list(document.get(OPENED_KEY, list(LEGACY_OPENED_LEVELS)))
+    stamped = _as_list(document.get(STAMPED_WINS_KEY))
+    wins = [name for name in _wins(document) if name not in stamped]
+    if _order(document) >= CAMPAIGN_ORDER and not wins:
+        return document | {OPENED_KEY: opened}
+    acts = _ORDER_2 if _order(document) == 2 else (*_ORDER_1, *_ORDER_2)
+    unlocked = [act[0] for act in acts] + [later for act in acts for earlier, later in pairwise(act) if earlier in wins]
+    added = [name for name in dict.fromkeys(unlocked) if name not in opened]
+    return with_order_stamp(document | {OPENED_KEY: [*opened, *added]})
+
+
+def with_order_stamp(document: dict[str, Any]) -> dict[str, Any]:
+    stamp = {ORDER_KEY: max(CAMPAIGN_ORDER, _order(document)), STAMPED_WINS_KEY: _wins(document)}
+    return {OPENED_KEY: [], **document, **stamp}
+
+
+def _order(document: dict[str, Any]) -> int:
+    order = document.get(ORDER_KEY)
+    return order if isinstance(order, int) else 1
+
+
+def _wins(document: dict[str, Any]) -> list[str]:
+    levels = document.get("levels", {})
+    return [name for act in _ORDER_2 for name in act if levels.get(name, {}).get("stars")]
+
+
+def _as_list(value: object) -> list[Any]:
+    return value if isinstance(value, list) else []

@@ -1,0 +1,76 @@
+"""Nothing that a release had unlocked is locked today, and a new save follows only today's order."""
+
+import json
+import random
+from functools import cache
+from pathlib import Path
+
+import pytest
+from results import make_result
+
+from capgame.levels.catalogue import find_level, load_main_campaign
+from capgame.records.progress import Progress
+from capgame.tui.progress.campaign import Campaign
+from tests.released.unlock_rules import RELEASES, SECOND_ORDER, open_in_release
+
+pytestmark = pytest.mark.slow
+
+WON, LOST = {"played": 3, "won": 1, "stars": 2, "score": 700}, {"played": 1, "won": 0, "stars": 0, "score": 90}
+ALL = set(" ".join(SECOND_ORDER).split())
+load_once = cache(load_main_campaign)
+
+
+def open_today(folder):
+    home = Campaign(find_level("sold-out"), Progress(folder), load_once).home()
+    return {station.id for station in home.stations if station.open}
+
+
+def win(folder, name):
+    Progress(folder).record(make_result(level={"id": name, "hash": "", "title": ""}, stars=1))
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_a_save_keeps_its_stars_and_open_levels_when_opened_imported_or_played_on(tmp_path, release):
+    (acts, stamp), rng = RELEASES[release], random.Random(release)
+    names = " ".join(acts).split()
+    careers = [{}, *({name: WON} for name in names)]
+    careers += [{name: rng.choice((WON, LOST)) for name in rng.sample(names, 6)} for _ in range(10)]
+    for index, levels in enumerate(careers):
+        save = {"capgame": 1, **stamp, "levels": levels}
+        (tmp_path / "progress.json").write_text(json.dumps(save))
+        Progress(tmp_path / str(index)).take_in(save)
+        for folder in (tmp_path, tmp_path / str(index)):
+            assert open_in_release(acts, save) <= open_today(folder)
+            win(folder, "first-cut")
+            assert open_in_release(acts, save) <= open_today(folder)
+            assert all(Progress(folder).best(name).stars == entry["stars"] for name, entry in levels.items())
+
+
+@pytest.mark.parametrize("folder", sorted(Path(__file__).parent.glob("*/save")), ids=lambda path: path.parent.name)
+def test_a_released_save_keeps_what_the_last_release_opened_for_it(folder):
+    save = {"levels": {}} | json.loads((folder / "progress.json").read_text())
+    assert open_in_release(SECOND_ORDER, save) & ALL <= open_today(folder)
+
+
+def test_a_win_that_an_older_release_adds_to_a_new_save_keeps_what_it_unlocked_there(tmp_path):
+    win(tmp_path, "sold-out")
+    save = json.loads((tmp_path / "progress.json").read_text())
+    save["levels"]["one-cart-two-phones"] = WON
+    (tmp_path / "progress.json").write_text(json.dumps(save))
+    assert open_in_release(SECOND_ORDER, save) <= open_today(tmp_path)
+
+
+def test_a_new_save_gets_nothing_from_the_earlier_orders(tmp_path):
+    assert open_today(tmp_path) == {"sold-out"}
+    for name in ("sold-out", "nothing-is-broken", "just-looking", "not-for-the-boss"):
+        win(tmp_path, name)
+    Progress(tmp_path / "copy").take_in(json.loads((tmp_path / "progress.json").read_text()))
+    expected = {"sold-out", "the-like-button", "nothing-is-broken", "just-looking", "not-for-the-boss", "overbooked"}
+    assert open_today(tmp_path) == open_today(tmp_path / "copy") == expected
+
+
+def test_new_wins_in_an_old_save_follow_todays_order(tmp_path):
+    (tmp_path / "progress.json").write_text(json.dumps(RELEASES["c9090b4c"][1]))
+    before = open_today(tmp_path)
+    win(tmp_path, "one-cart-two-phones")
+    assert open_today(tmp_path) == before

@@ -1,0 +1,35 @@
+"""The main campaign's acts in each release, as its level files had them, and the rule that all of them used."""
+
+FIRST_ORDER = (
+    (
+        "sold-out the-like-button nothing-is-broken just-looking two-out-of-three scan-now-ask-later keep-the-receipt "
+        "go-on-without-me one-cart-two-phones not-for-the-boss home-crowd opening-night"
+    ),
+    "overbooked payday anybody-home man-overboard mind-the-gap opening-bell read-the-room",
+)
+SECOND_ORDER = (
+    "sold-out the-like-button just-looking overbooked nothing-is-broken",
+    "two-out-of-three anybody-home scan-now-ask-later man-overboard keep-the-receipt mind-the-gap go-on-without-me",
+    "one-cart-two-phones opening-bell not-for-the-boss home-crowd payday opening-night read-the-room",
+    "two-box-offices cash-in-hand volunteers-wanted closing-night",
+    "rain-or-shine skeleton-crew any-port",
+)
+# The acts, and what the release wrote into a new save.
+RELEASES = {
+    "1cb4d8e6": (FIRST_ORDER[:1], {"opened": []}),
+    "0cbf77f6": (FIRST_ORDER, {"opened": []}),
+    "4264cd94": (SECOND_ORDER[:4], {"opened": [], "campaign-order": 2}),
+    "c9090b4c": (SECOND_ORDER, {"opened": [], "campaign-order": 2}),
+}
+
+
+def open_in_release(acts, save):
+    """A level was open if it was played, was listed as opened, began an act, or followed a win."""
+    is_open = {*save["levels"], *save.get("opened", ())}
+    for act in acts:
+        may_enter = True
+        for name in act.split():
+            if may_enter:
+                is_open.add(name)
+            may_enter = save["levels"].get(name, {}).get("stars", 0) > 0
+    return is_open
