@@ -93,6 +93,7 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
         self.moment = begin  # the requested moment; `view` may lag behind
         self.takeover: Takeover | None = None
         self._played_at: float | None = None  # real time of the last playback step; None when stopped
+        self.is_replay = False  # opened to be watched, so the play key is offered even while it is paused
         self.verified = False  # a replay whose claimed result was confirmed
         self._keeper_lost = False
         self._merge = MergeAnimation()
@@ -150,11 +151,13 @@ class LookBackScreen(DrawingScreen, inherit_bindings=False):
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         is_playing = self._played_at is not None and not self._keeper_lost
         if binding.action == "play":
-            return (binding.key, tr("site.key-pause")) if is_playing else None
+            label = tr("site.key-pause" if is_playing else "keys.play")
+            return (binding.key, label) if is_playing or self.is_replay else None
         if binding.action == "take_over":
             label = binding.description if self.is_wide or is_playing else tr("keys.resume")
             return ("↵", label) if self._can_resume else None
-        return None if is_playing and binding.id not in _HINTS_WHILE_PLAYING else super().key_hint(binding)
+        is_brief = is_playing or (self.is_replay and not self.is_wide)
+        return None if is_brief and binding.id not in _HINTS_WHILE_PLAYING else super().key_hint(binding)
 
     def paint(self, size: ScreenSize) -> Canvas:
         if self.view is None:

@@ -153,7 +153,7 @@ def open_replay(screen: CodeScreen, replay: Replay, view: CodeView, *, autoplay:
     """Open the look-back screen on a replay, playing it at once if `autoplay` is set."""
     played = _played_run(replay, screen.game.options, view.result)
     past = played.look_back_screen(screen.game, 0)
-    past.verified = view.state is CodeState.VERIFIED
+    past.is_replay, past.verified = True, view.state is CodeState.VERIFIED
 
     def resume(_: None) -> None:
         if past.takeover is not None:
