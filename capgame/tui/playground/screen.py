@@ -42,6 +42,7 @@ from capgame.tui.playground.sharing import share_playground
 from capgame.tui.playground.step_adder import StepAdder
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
+from capgame.tui.shift.markers import SELECTION_COMMANDS
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
@@ -221,6 +222,13 @@ class PlaygroundScreen(ShiftScreen):
         super().action_details()
         self.workshop.shows_everything = self._live_view.shows_everything
 
+    async def _edit_selection(self, key: str) -> bool:
+        is_idle = self.move_input.state.mode is InputMode.IDLE
+        if not is_idle or self.workshop.selected_fault is None or key not in SELECTION_COMMANDS:
+            return False
+        await self.action_marker(SELECTION_COMMANDS[key])
+        return True
+
     async def action_marker(self, command: str) -> None:
         await self.workshop.run_command(command)
 
@@ -300,10 +308,8 @@ class PlaygroundScreen(ShiftScreen):
         self.run_before_input(self.workshop.run_command("again"))
 
     async def action_clock(self, key: str) -> None:
-        """Apply pending edits before resuming. Enter edits the selected fault, or with traffic opens a node's menu."""
-        if key == "start" and self.workshop.selected_fault is not None:
-            await self.workshop.run_command("change")
-        elif key == "take_back" and self.view.is_experiment:
+        """Apply pending edits before resuming. With traffic, Enter opens a node's menu."""
+        if key == "take_back" and self.view.is_experiment:
             await self.action_undo()
         elif self.live.over:
             self.action_again()

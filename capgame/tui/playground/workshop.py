@@ -347,6 +347,8 @@ class Workshop:
             self._show_form(form, answers_for_fault(keys), lambda answers: self.apply_text(form.updated_text(answers)))
         elif command in NUDGES_US:
             await self._apply_fault_edit(*move_fault(self._text, self._level, index, NUDGES_US[command]))
+        elif command == "close":
+            self.select_fault(None)
         elif command == "drop":
             await self._apply_fault_edit(*remove_fault(self._text, self._level, index))
 

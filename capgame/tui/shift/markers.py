@@ -1,4 +1,7 @@
-"""The keys and the dragging that move a marker on the timeline: a planned move, or a playground's fault."""
+"""The keys and mouse actions for what is on a timeline: a planned move, or a fault of the playground or of a puzzle.
+
+A click selects a marker, a second click changes it, and a drag with the left button moves it.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +14,19 @@ from capgame.render.canvas import ClickTarget
 from capgame.values.units import SECOND_US
 from capgame.views.shift.view import KeySuggestion
 
-MARKER_KINDS = ("planned", "fault")  # of click targets
-NUDGES_US = {"earlier": -SECOND_US, "later": SECOND_US}
+LEFT_BUTTON = 1
+MARKER_KINDS = ("planned", "fault", "end")  # of click targets; "end" is the last cell of a fault that can be resized
+NUDGES_US = {"earlier": -SECOND_US, "later": SECOND_US, "much_earlier": -5 * SECOND_US, "much_later": 5 * SECOND_US}
+# While a marker is selected, these keys apply to it, whatever else the screen binds them to.
+SELECTION_COMMANDS = {
+    "left": "earlier",
+    "right": "later",
+    "shift+left": "much_earlier",
+    "shift+right": "much_later",
+    "enter": "change",
+    "backspace": "drop",
+    "escape": "close",
+}
 MARKER_BINDINGS = [
     Binding(key, f"marker('{command}')", name, tooltip=tooltip, id=f"shift.marker_{command}")
     for key, command, name, tooltip in (
@@ -25,8 +39,8 @@ MARKER_BINDINGS = [
 ]
 MARKER_SUGGESTIONS = (
     KeySuggestion("↵", tr_lazy("keys.change-it")),
-    KeySuggestion("<", tr_lazy("keys.earlier")),
-    KeySuggestion(">", tr_lazy("keys.later")),
+    KeySuggestion("←", tr_lazy("keys.earlier")),
+    KeySuggestion("→", tr_lazy("keys.later")),
     KeySuggestion("del", tr_lazy("keys.remove-it")),
     KeySuggestion("esc", tr_lazy("keys.close")),
 )
@@ -41,8 +55,8 @@ class MarkerDrag:
     by_us: int = 0
     _from_us: int = 0
 
-    def press(self, target: ClickTarget | None, at: int) -> None:
-        self.index = int(target[1]) if target is not None and target[0] in MARKER_KINDS else None
+    def press(self, target: ClickTarget | None, at: int, button: int = LEFT_BUTTON) -> None:
+        self.index = int(target[1]) if target and target[0] in MARKER_KINDS and button == LEFT_BUTTON else None
         self.has_moved, self.by_us, self._from_us = False, 0, at
 
     def move(self, at: int) -> bool:
