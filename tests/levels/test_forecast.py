@@ -13,9 +13,9 @@ from capgame.levels.forecast import BEFORE_SHIFT, forecast_at, reveals_night
 from capgame.levels.loader import load_text
 from capgame.levels.nights import NIGHT_SEEDS, draw_night, seeds_with_cause
 from capgame.nemesis.variation import TimeRange
-from capgame.render.charts.forecast import draw_forecast
 from capgame.render.shift.screen import draw_shift
 from capgame.render.state import RenderState
+from capgame.render.timeline.forecast import draw_forecast
 from capgame.sim.stepped import run_stepped
 from capgame.tui.briefing.screen import BriefingScreen
 from capgame.tui.engine.autopause import AutoPause
@@ -137,11 +137,11 @@ def test_an_announcement_without_effect_is_noted():
 
 def test_the_chart_marks_what_is_uncertain():
     level = level_with("{faults: range, until: 30s}, {crowds: range}")
-    canvas = RenderState().canvas(67, 5)  # a column for each second
+    canvas = RenderState().canvas(69, 5)  # a column for each second
     draw_forecast(canvas, forecast_view(level, BEFORE_SHIFT))
     heading, faults, _, eu, _ = canvas.text().splitlines()
     assert tr("forecast.for-seats", customers="150–350", seats=90) in heading
-    assert faults[7:] == "·" * 10 + "????" + "╱ US ╱╱╱" + "?" * 7 + "·" * 31
+    assert faults[7:] == "·" * 10 + "????" + "╱ US ╱╱╱" + "?" * 7 + "·" * 32
     assert eu[7:] == "3–5/s".ljust(20, "░") + "3–12/s".ljust(40, "░")
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from capgame.moves import Attention, parse_move
 from capgame.moves.plan import MovePlan, flags_after
-from capgame.render.charts.time_axis import marker_time, timeline_column
+from capgame.render.timeline.axis import marker_time, timeline_column
 from capgame.tui.shift.draft_time import DraftTime
 
 S = 1_000_000

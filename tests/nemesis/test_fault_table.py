@@ -17,8 +17,8 @@ from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FaultOption, FaultSpec, O
 from capgame.nemesis.parser import parse_fault
 from capgame.nemesis.partitions.topology import Topology
 from capgame.nemesis.swarm import fault_keyword, swarm_kinds
-from capgame.render.charts.time_axis import FAULT_GLYPHS
 from capgame.render.glyphs import ASCII_SUBSTITUTES
+from capgame.render.timeline.faults import FAULT_GLYPHS
 
 HARBOUR = (Path(__file__).parents[1] / "levels" / "harbour.yaml").read_text(encoding="utf-8")
 LEVEL = Topology({"us": ("n1", "n2"), "eu": ("n3", "n4")}, groups=("us", "eu"))

@@ -55,9 +55,9 @@ def test_traffic_and_request_counts_do_not_depend_on_the_cause():
 
 def test_variable_load_is_marked_without_colour():
     text = briefing_text(RUSH, "d", options=PlayerOptions(ink=RenderMode.LINE))
-    assert quote("screens.the-shift-asked") in QuotableText(text)
-    rows = {row.split()[0]: row[:60] for row in text.splitlines() if "▁" in row or "▂" in row}
-    assert ["?" in rows[group] for group in ("us", "eu", "ap")] == [False, True, True]
+    assert quote("screens.the-shift-varies") in QuotableText(text)
+    rows = {row.split()[0].lower(): row[:60] for row in text.splitlines() if "▁" in row or "▂" in row}
+    assert ["░" in rows[group] for group in ("us", "eu", "ap")] == [False, True, True]
     assert "2–16/s" in rows["eu"]
 
 

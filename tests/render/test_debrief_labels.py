@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from capgame.i18n import tr
 from capgame.render.canvas import Canvas
-from capgame.render.charts.overview import draw_shift_overview
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.state import RenderState
+from capgame.render.timeline.result import draw_shift_overview
 from capgame.views.shift.view import FaultSpan, MoveMark
 from tests.render.report_views import report as view_of
 from tests.render.report_views import won
@@ -22,7 +21,7 @@ def words(canvas: Canvas) -> str:
     return "\n".join("".join(run.text for run in line) for line in canvas.lines())
 
 
-def test_fault_and_move_labels_are_shown_in_full_or_counted() -> None:
+def test_fault_and_move_labels_are_shown_in_full() -> None:
     faults = (
         FaultSpan("pause holder", "pause", 12 * S, 22 * S, "pause"),
         FaultSpan("crash holder", "crash", 30 * S, None),
@@ -31,17 +30,17 @@ def test_fault_and_move_labels_are_shown_in_full_or_counted() -> None:
     canvas = LOOK.canvas(60, 8)
     draw_shift_overview(canvas, replace(view_of(won()), faults=faults, moves=moves), None)
     rows = words(canvas).splitlines()
-    assert " pause ╲" in rows[0]
+    assert "‖ pause ╱" in rows[0]
     assert " crash holder " in rows[0]
     assert "…" not in rows[0]
-    assert rows[-1].strip() == "tune replication semi10 · tune replication semi20 · " + tr("screens.more", count=2)
+    assert all(move.label in words(canvas) for move in moves)
 
 
 def test_moves_of_one_instant_are_all_named() -> None:
     moves = (MoveMark(10 * S, "promote n2", True), MoveMark(10 * S, "route eu n2", True))
     canvas = LOOK.canvas(60, 8)
     draw_shift_overview(canvas, replace(view_of(won()), moves=moves), None)
-    assert words(canvas).splitlines()[-1].partition("█")[0].strip() == "promote n2 · route eu n2"
+    assert words(canvas).splitlines()[-1].partition("█")[0].strip("─ ") == "▲▲promote n2 · route eu n2"
 
 
 def test_simultaneous_faults_share_a_label_that_omits_a_brief_one() -> None:

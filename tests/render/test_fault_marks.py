@@ -9,11 +9,12 @@ import pytest
 from capgame.i18n import tr_term
 from capgame.nemesis.kinds import FAULTS
 from capgame.render.canvas import Canvas
-from capgame.render.charts.time_axis import FAULT_GLYPHS
-from capgame.render.charts.timeline import _view_column, draw_timeline
 from capgame.render.glyphs import RenderMode
 from capgame.render.palette import DARK_PALETTE
 from capgame.render.shift.screen import draw_shift
+from capgame.render.timeline.axis import timeline_column
+from capgame.render.timeline.faults import FAULT_GLYPHS
+from capgame.render.timeline.shift import draw_timeline
 from capgame.views.shift.view import FaultSpan
 from tests.render.shift_views import S, first_cut, look
 
@@ -27,8 +28,8 @@ def test_each_fault_kind_has_its_glyph_and_label_on_the_timeline(word: str) -> N
         canvas = Canvas(120, 5, DARK_PALETTE, RenderMode.LINE)
         draw_timeline(canvas, view, look(RenderMode.LINE))
         lane = canvas.text().splitlines()[0]
-        begin = _view_column(view, 120, 4 * S)
-        assert lane[begin] == (FAULT_GLYPHS[kind] or ("╱" if ends else "▏"))
+        begin = timeline_column(view.duration, 120, 4 * S)
+        assert lane[begin] == (FAULT_GLYPHS[kind] or "╱")
         assert f"{word} n1" in lane
 
 
@@ -74,5 +75,5 @@ def test_cut_keeps_its_label_when_a_slow_link_follows_at_once(now: int, cut_ends
     draw_timeline(canvas, view, look(RenderMode.LINE))
     lane = canvas.text().splitlines()[0]
     assert " cut " in lane
-    assert "slow link" not in lane[: _view_column(view, 100, cut_ends) if cut_ends else None]
+    assert "slow link" not in lane[: timeline_column(view.duration, 100, cut_ends) if cut_ends else None]
     assert ("slow link" in lane) is bool(cut_ends)

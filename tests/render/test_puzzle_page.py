@@ -15,8 +15,8 @@ from players import playing
 from capgame.i18n import tr, tr_lazy
 from capgame.render.flow import Flow
 from capgame.render.glyphs import RenderMode
-from capgame.render.pages.puzzles import draw_tracks, puzzle_column, puzzle_time_at
 from capgame.render.state import RenderState
+from capgame.render.timeline.puzzle import draw_puzzle_timeline, puzzle_axis
 from capgame.tui.playground.survivors import describe_trials
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.tui.puzzles import screens
@@ -53,6 +53,7 @@ VIEW = PuzzleView(
     outcome=StatusMessage(tr_lazy("puzzles.tag-broken"), StatusMood.BROKEN, ("a3 read v1 from n1.", "3 ◆ is par.")),
     timeline=AttackTimeline(LANES, "n1"),
     wrong_at=4_900_000,
+    cursor=4_900_000,
 )
 
 
@@ -60,6 +61,7 @@ def screen_text(size, view, ink=RenderMode.FULL):
     async def look(folder):
         async with playing(folder, size=size, home=True, options=PlayerOptions(ink=ink)) as player:
             await player.app.push_screen(screens.PuzzleScreen(PUZZLE))
+            await player.until(lambda: player.app.screen.map.view)
             await player.look()
             return player.text
 
@@ -94,17 +96,18 @@ def test_claim_selected_fault_and_violation_are_visible_with_many_faults(
 def test_click_targets_match_where_a_fault_is_drawn(size: tuple[int, int]) -> None:
     """The last cell is the handle for its end."""
     canvas = RenderState().canvas(*size)
-    draw_tracks(canvas, VIEW)
-    y = next(y for y, line in enumerate(canvas.text().splitlines()) if "pause n1" in line and "▸" in line)
-    first, after = (puzzle_column(size[0], VIEW.duration, at * S) for at in (4, 5))
+    draw_puzzle_timeline(canvas, VIEW, tall=False)
+    y = next(y for y, line in enumerate(canvas.text().splitlines()) if "pause n1" in line)
+    first, after = (puzzle_axis(VIEW.duration, size[0]).column(at * S) for at in (4, 5))
     assert (canvas.click_target_at(first, y), canvas.click_target_at(after - 1, y)) == (("fault", "1"), ("end", "1"))
 
 
 @pytest.mark.parametrize("width", [80, 120, 200])
 def test_column_and_time_conversions_agree_within_one_column(width: int) -> None:
-    column = 14 * S // (width - 14)
+    axis = puzzle_axis(14 * S, width)
+    column = 14 * S // (width - 12) + 1
     for at in range(0, 14 * S, 100_000):
-        assert at - column <= puzzle_time_at(width, 14 * S, puzzle_column(width, 14 * S, at)) <= at
+        assert at - column <= axis.time_at(axis.column(at)) <= at
 
 
 def test_survivors_page_separates_surviving_and_broken_strategies() -> None:

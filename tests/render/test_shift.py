@@ -12,8 +12,6 @@ from rich.cells import cell_len
 
 from capgame.i18n import tr, tr_term
 from capgame.render.canvas import Canvas
-from capgame.render.charts.time_axis import second_at
-from capgame.render.charts.timeline import _view_column, draw_timeline
 from capgame.render.glyphs import RenderMode
 from capgame.render.indicators import allocate_cells
 from capgame.render.map.cluster_map import CachedMap, draw_map, map_layout
@@ -22,6 +20,8 @@ from capgame.render.map.walls import wall_segments
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.screen import draw_shift, shift_layout
 from capgame.render.state import CommandLineState, RoutePreview, TargetHint
+from capgame.render.timeline.axis import screen_axis, timeline_column
+from capgame.render.timeline.shift import draw_timeline
 from capgame.views.shift.view import CutView, Headline, KeySuggestion, MoveMark, NodeView, RegionView, ShiftView
 from tests.render.shift_views import VIEWS, first_cut, fork, look, one_region, picking, routed, three_regions
 
@@ -275,14 +275,21 @@ def test_nearby_moves_share_a_timeline_label() -> None:
 def test_timeline_click_maps_to_its_second() -> None:
     view = fork()
     assert all(
-        abs(second_at(view.duration, 120, _view_column(view, 120, second * 1_000_000 + 500_000)) - second) <= 1
+        abs(
+            screen_axis(view.duration, 120).second_at(timeline_column(view.duration, 120, second * 1_000_000 + 500_000))
+            - second
+        )
+        <= 1
         for second in range(90)
     )
     page = draw_shift((120, 40), view, look())
     parts = shift_layout(120, 40, view, look())
-    assert page.click_target_at(_view_column(view, 120, 24_500_000), parts.timeline.y + 1) == ("second", "24")
+    assert page.click_target_at(timeline_column(view.duration, 120, 24_500_000), parts.timeline.y + 1) == (
+        "second",
+        "24",
+    )
     axis = parts.timeline.y + 3
-    assert page.click_target_at(_view_column(view, 120, 60_000_000) + 1, axis) == ("second", "60")
+    assert page.click_target_at(timeline_column(view.duration, 120, 60_000_000) + 1, axis) == ("second", "60")
 
 
 def test_nodes_groups_cuts_verbs_and_keys_are_clickable() -> None:

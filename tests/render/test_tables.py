@@ -5,10 +5,11 @@ import pytest
 from capgame.checkers.explanation.diagram import OperationStatus
 from capgame.nemesis.kinds import FaultStyle
 from capgame.render import replica_pair
-from capgame.render.charts import history_slice, sequence, time_axis
+from capgame.render.charts import history_slice, sequence
 from capgame.render.map import chips
 from capgame.render.pages import puzzles
 from capgame.render.shift import inspector, side_panel
+from capgame.render.timeline import faults, puzzle
 from capgame.views.puzzles.runs import LaneState
 from capgame.views.puzzles.view import StatusMood
 from capgame.views.replica_pair import ExchangeOutcome
@@ -18,12 +19,12 @@ from capgame.views.shift.view import DiskState, NodeState, PagerKind
 TABLES = [
     (inspector, "DISK_FAULT_TEXTS", {*DiskState} - {DiskState.HEALTHY}),
     (chips, "STATE_GLYPHS", {*NodeState} - {NodeState.OK}),
-    (time_axis, "FAULT_GLYPHS", {*FaultStyle} - {FaultStyle.WARNING}),
+    (faults, "FAULT_GLYPHS", {*FaultStyle} - {FaultStyle.WARNING}),
     (side_panel, "_PAGER_GLYPHS", {*PagerKind}),
     (sequence, "_STEP_GLYPHS", {*StepKind}),
     (sequence, "_STEP_COLOURS", {*StepKind} - {StepKind.OK}),
     (puzzles, "_OUTCOME_COLOURS", {*StatusMood}),
-    (puzzles, "_STOPPED_GLYPHS", {*LaneState} - {LaneState.LEADS, LaneState.RUNS}),
+    (puzzle, "_STOPPED_GLYPHS", {*LaneState} - {LaneState.LEADS, LaneState.RUNS}),
     (history_slice, "STATUS_GLYPHS", {*OperationStatus}),
     (replica_pair, "OUTCOME_GLYPHS", {*ExchangeOutcome}),
 ]

@@ -10,7 +10,7 @@ from capgame.i18n import tr
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import resolve_play
-from capgame.render.charts.time_axis import timeline_column
+from capgame.render.timeline.axis import timeline_column
 from capgame.tui.messages import StartShift
 from capgame.tui.playground.screen import PARTITION_KEY
 from tests.random_input.events import click_events, drag_events
@@ -131,6 +131,17 @@ async def test_a_playgrounds_fault_is_dragged_and_one_undo_puts_it_back(tmp_path
         assert moved_us == level.duration_us // 3
         await player.press("ctrl+z")
         assert player.shift.workshop.stage.level.faults == level.faults
+
+
+async def test_a_playgrounds_fault_takes_the_keys_of_a_selection(tmp_path):
+    async with playing(tmp_path, won=True) as player:
+        await open_scene(player, "PlaygroundScreen", "b", "G", 8, PARTITION_KEY, 20, "space")
+        workshop = player.shift.workshop
+        at = workshop.stage.level.faults[0].at
+        await player.press("down", "shift+right", "right", "right", "left", "escape")
+        assert (workshop.stage.level.faults[0].at, workshop.selected_fault) == (at + 6 * S, None)
+        await player.press("up", "backspace")
+        assert not workshop.stage.level.faults
 
 
 async def test_a_plan_shows_what_it_cannot_pay_for(tmp_path):

@@ -22,6 +22,7 @@ from capgame.records.puzzle_progress import puzzle_stars, record_puzzle_stars
 from capgame.tui.app import launch
 from capgame.tui.app.application import CapgameApp
 from capgame.tui.briefing.screen import BriefingScreen
+from capgame.tui.debrief.case_screen import CaseScreen
 from capgame.tui.debrief.sequence_screen import SequenceScreen
 from capgame.tui.home.screen import HomeScreen
 from capgame.tui.messages import CodePasted, OpenLevel
@@ -45,7 +46,7 @@ def sit(folder: Path, then: Callable[[Player], Awaitable[None]], *, place: int =
     async def play() -> None:
         async with playing(folder, won=True, **how) as player:
             await player.press("o")
-            await player.until(lambda: quote("puzzles.introduction") in player.text or "It holds." in player.text)
+            await player.until(lambda: "It holds." in player.text)
             await player.press(*["down"] * place, "enter")
             await player.until(lambda: quote("puzzles.quiet") in player.text)
             await then(player)
@@ -84,8 +85,10 @@ def test_breaking_a_claim_at_par_by_keys_earns_three_stars_and_is_remembered(tmp
         assert "By its own watch." in player.text
         assert puzzle_stars(player.app.progress) == {"small": 3}
         await player.press("v")
+        await player.until(lambda: isinstance(player.app.screen, CaseScreen) and player.app.screen.steps)
+        await player.press("m")
         await player.until(lambda: isinstance(player.app.screen, SequenceScreen) and player.app.screen.view)
-        await player.press("escape", "escape")
+        await player.press("escape", "escape", "escape", "escape")
         await player.until(lambda: isinstance(player.app.screen, PuzzleListScreen) and "★★★" in player.text)
         await player.press("enter")
         await player.until(lambda: tr("puzzles.tag-broken") in player.text)
@@ -111,6 +114,38 @@ def test_fault_can_be_dragged_and_retargeted_by_mouse(tmp_path: Path) -> None:
         assert screen.attempt.script[0].at == 3_000_000
 
     sit(tmp_path, play)
+
+
+@pytest.mark.slow
+def test_the_map_follows_the_cursor_and_a_fault_is_added_there(tmp_path: Path) -> None:
+    async def play(player: Player) -> None:
+        screen = player.app.screen
+        await player.press("shift+right", "left", "2")
+        assert screen.attempt.script[0].at == 7_000_000
+        await player.until(lambda: screen.map.view and screen.map.view.cuts)
+        await player.press("escape", "left")
+        await player.until(lambda: not screen.map.view.cuts)
+        for target in ("n2 | *", "n3 | *"):  # the first click only selects
+            await player.click("cut n2")
+            assert screen.attempt.script[0].target == target
+        await player.press("enter", "shift+left")
+        assert (screen.attempt.script[0].target, screen.attempt.script[0].at) == ("n1 | *", 2_000_000)
+        await player.press("backspace")
+        assert not screen.attempt.script
+
+    sit(tmp_path, play, size=(80, 24))
+
+
+@pytest.mark.slow
+async def test_an_oversold_seat_is_explained_by_a_sale_behind_the_cut(tmp_path: Path) -> None:
+    async with playing(tmp_path, won=True, size=(80, 24)) as player:
+        player.app.post_message(OpenLevel(next(level for level in load_all_puzzles() if level.id == "sold-twice")))
+        await player.until(lambda: "seats left 20" in player.text)
+        await player.press("2", "shift+right", "full_stop", "full_stop")
+        await player.until(lambda: "A customer holds seat 21" in player.text and quote("puzzles.nights") in player.text)
+        await player.press("v")
+        await player.until(lambda: isinstance(player.app.screen, CaseScreen) and player.app.screen.steps)
+        assert "n2 for a seat" in player.app.screen.steps[1].sentence
 
 
 @pytest.mark.slow

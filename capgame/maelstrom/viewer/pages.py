@@ -23,6 +23,8 @@ from capgame.render.footer import draw_footer
 from capgame.render.screen import draw_too_small_notice, is_too_small
 from capgame.render.state import RenderState
 from capgame.render.text import clip, clip_middle, text_width, wrap
+from capgame.render.timeline.axis import screen_axis
+from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lane
 
 PAGES = ("map", "space-time", "messages", "stderr", "why", "verdict")
 ROWS_BELOW_PAGE = 3  # the timeline and the footer
@@ -130,7 +132,6 @@ def _draw_timeline(canvas: Canvas, y: int, view_state: MaelstromViewState) -> No
     answers = [view_state.playback.count_completions(edges[column], edges[column + 1]) for column in range(width)]
     peak = max(1, *map(sum, answers))
     canvas.fill(0, y, canvas.width, 2, canvas.background)
-    canvas.put(1, y + 1, "─" * width, palette.faint)
     for column, (ok, failed) in enumerate(answers):
         if ok or failed:
             canvas.put(
@@ -139,18 +140,14 @@ def _draw_timeline(canvas: Canvas, y: int, view_state: MaelstromViewState) -> No
                 _BAR_BLOCKS[(ok + failed) * 7 // peak],
                 palette.unanswered if 4 * failed > ok else palette.ok,
             )
-
-    def x_of(at: int) -> int:
-        return 1 + min(width - 1, at * width // end)
-
-    for fault, until in recording.fault_intervals():
-        marks = "╲╱" if fault.kind in ("cut", "ring") else {"pause": "‖", "slow": "≈"}.get(fault.kind, "✕")
-        length = x_of(until) - x_of(fault.at) + 1
-        canvas.put(x_of(fault.at), y + 1, (marks * length)[:length], palette.fault)
+    axis = screen_axis(end, canvas.width)
+    faults = recording.fault_intervals()
+    bars = [FaultBar((str(fault.kind),) * 3, bar_columns(axis, fault.at, until)) for fault, until in faults]
+    draw_fault_lane(canvas, y + 1, axis, bars, axis.column(view_state.at), "▲")
     if view_state.finding is not None:
         for index, op in reversed(list(enumerate(view_state.finding.ops[:4]))):
-            canvas.put(x_of(op.ended or op.at), y, "●" if index else "≠", palette.wrong, bold=True)
-    canvas.put(x_of(view_state.at), y + 1, "▲", palette.you, bold=True)
+            canvas.put(axis.column(op.ended or op.at), y, "●" if index else "≠", palette.wrong, bold=True)
+    canvas.put(axis.column(view_state.at), y + 1, "▲", palette.you, bold=True)
     for row in (y, y + 1):
         canvas.set_click_targets(
             1, row, [("second", str(at)) for at in edges[:-1]] if view_state.report or view_state.paused else []

@@ -8,13 +8,13 @@ from __future__ import annotations
 from math import ceil
 
 from capgame.i18n import tr, tr_term
-from capgame.render.briefing.load import format_rate_range
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.map.chips import node_colour, node_glyph
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import MapLayout, min_map_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_that_fits, text_width
+from capgame.render.timeline.load import format_rates
 from capgame.values.units import format_ms
 from capgame.views.briefing.details import BriefingView, RegionPlan
 from capgame.views.briefing.start import StartView
@@ -83,7 +83,8 @@ def _draw_replica(canvas: Canvas, rect: Rect, node: NodeView, start: StartView) 
 
 
 def _rate(canvas: Canvas, region: RegionPlan) -> Span:
-    return Span(f"⌂ {format_rate_range(region.load)}", canvas.palette.text, bold=True)
+    rates = format_rates(min(step.least for step in region.load), max(step.most for step in region.load))
+    return Span(f"⌂ {rates}", canvas.palette.text, bold=True)
 
 
 def _latency_spans(canvas: Canvas, region: RegionPlan, start: StartView, max_width: int) -> list[Span]:

@@ -19,14 +19,15 @@ from capgame.levels.level import Level
 from capgame.lint.findings import LintFinding, describe_ending
 from capgame.render.canvas import Canvas, ClickTarget, Span
 from capgame.render.charts.availability import draw_availability_bar
-from capgame.render.charts.forecast import draw_forecast, forecast_height
-from capgame.render.charts.script import draw_script, script_height
-from capgame.render.charts.timeline import draw_served_bars
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import min_map_height
 from capgame.render.state import RenderState
 from capgame.render.text import clip, text_width, wrap
+from capgame.render.timeline.axis import screen_axis, set_time_targets
+from capgame.render.timeline.forecast import draw_forecast, forecast_height
+from capgame.render.timeline.outcomes import draw_outcome_lane
+from capgame.render.timeline.script import draw_script, script_height
 from capgame.values.units import format_clock
 from capgame.views.debrief.view import AvailabilitySegment, availability_segments
 from capgame.views.forecast.builder import forecast_view
@@ -62,11 +63,11 @@ def draw_editor_panel(size: tuple[int, int], view: EditorPanelView, state: Rende
         lint = []  # stale findings give way to the map
     if free_rows >= min_map_rows or not lint:
         y = _draw_map_preview(canvas, y, min(MAX_MAP_HEIGHT, max(min_map_rows, free_rows)), view, state)
-    if view.final_view is not None:
-        part = state.canvas(width, 3)  # the script's last row overlaps its first row
-        draw_served_bars(part, view.final_view, 2)
-        canvas.paste(0, y + script_rows - 1, part)
-    y = draw_script(canvas, 0, y, width, view.level, view.at)
+    y = draw_script(canvas, y, view.level, view.at)
+    if final := view.final_view:
+        axis, rows = screen_axis(final.duration, width), range(y, y + 2)
+        set_time_targets(canvas, axis, rows)
+        draw_outcome_lane(canvas, rows, axis, final.seconds, final.now)
     chart = state.canvas(width, forecast_rows)
     draw_forecast(chart, forecast)
     canvas.paste(0, y + 2, chart)

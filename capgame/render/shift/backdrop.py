@@ -6,7 +6,6 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.charts.timeline import draw_timeline
 from capgame.render.map.cluster_map import draw_map
 from capgame.render.map.layout import min_map_height
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS
@@ -15,6 +14,7 @@ from capgame.render.shift.playground_top import draw_playground_title
 from capgame.render.shift.screen import shift_layout
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
+from capgame.render.timeline.shift import draw_timeline
 from capgame.views.shift.view import ShiftView
 
 MAP_ROWS_MIN = 9  # above a panel

@@ -12,7 +12,6 @@ from dataclasses import dataclass, replace
 from capgame.i18n import punctuate, tr
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.charts.timeline import draw_timeline
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import draw_map, map_layout
 from capgame.render.map.layout import min_map_height
@@ -23,6 +22,7 @@ from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_b
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.render.state import CommandLineState, RenderState
+from capgame.render.timeline.shift import draw_timeline
 from capgame.values.units import format_clock
 from capgame.views.shift.view import ShiftView
 

@@ -11,10 +11,10 @@ from capgame.i18n import join_names, tr
 from capgame.render.briefing.start_map import draw_start_map
 from capgame.render.budget import COUNTS_WIDTH, Gauge, draw_budgets
 from capgame.render.canvas import Canvas, Rect, Span
-from capgame.render.charts.forecast import draw_forecast, draw_forecast_lanes, forecast_height
 from capgame.render.flow import StyledText
 from capgame.render.state import RenderState
 from capgame.render.text import text_width, wrap, wrap_whole_sentences
+from capgame.render.timeline.forecast import draw_forecast, draw_forecast_lanes, forecast_height
 from capgame.tui.briefing.strategy_row import StrategyRow
 from capgame.tui.widgets.drawing import Draw, Drawing
 from capgame.tui.widgets.group import Group

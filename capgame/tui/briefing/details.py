@@ -15,11 +15,10 @@ from textual.app import ComposeResult
 
 from capgame.i18n import punctuate, tr
 from capgame.render.briefing.latency import draw_baseline_latency
-from capgame.render.briefing.load import draw_load
 from capgame.render.canvas import Span
-from capgame.render.charts.forecast import draw_forecast
 from capgame.render.flow import StyledText, join_styled
 from capgame.render.indicators import cap_label_text
+from capgame.render.timeline.forecast import draw_forecast, draw_load
 from capgame.strategies.cap import CapLabel
 from capgame.strategies.knob import FailureMode
 from capgame.tui.briefing.contract import describe_contract

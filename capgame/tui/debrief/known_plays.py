@@ -7,7 +7,7 @@ from functools import partial
 from textual.app import ComposeResult
 
 from capgame.render.debrief import trade_off
-from capgame.render.debrief.lanes import draw_lanes
+from capgame.render.timeline.result import draw_lanes
 from capgame.tui.widgets.drawing import Drawing
 from capgame.tui.widgets.group import Group
 from capgame.tui.widgets.text import Text

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from capgame.render.charts.overview import draw_shift_overview
+from capgame.render.timeline.result import draw_shift_overview
 from capgame.tui.widgets.drawing import Draw
 from capgame.views.debrief.causes import CauseView
 from capgame.views.debrief.view import DebriefView

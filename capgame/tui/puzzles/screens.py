@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Hashable, Sequence
-from dataclasses import dataclass
+from dataclasses import replace
 from typing import TypeVar
 
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding
 
+from capgame.checkers.anomaly import Anomaly
 from capgame.errors import BadInput, sanitize
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.campaign import levels_in_campaign
@@ -30,6 +31,7 @@ from capgame.puzzles.attempt import (
 )
 from capgame.puzzles.puzzle import FaultScript, Puzzle, build_puzzle, script_to_level_text
 from capgame.puzzles.runner import run_attack
+from capgame.puzzles.search import FIRST_FAULT_US
 from capgame.records.puzzle_progress import (
     BEST_SCRIPT_KEY,
     DRAFT_SCRIPT_KEY,
@@ -44,33 +46,37 @@ from capgame.render.canvas import ClickTarget, Span
 from capgame.render.flow import COLUMN, StyledText
 from capgame.render.pages import puzzles as parts
 from capgame.render.text import pad, text_width
+from capgame.render.timeline.puzzle import draw_puzzle_timeline, puzzle_axis
 from capgame.tui.engine.workers import AnalysisWorker
 from capgame.tui.messages import GoHome
 from capgame.tui.playground.survivors import survivors_screen
 from capgame.tui.preferences.keys import bind, bind_pair
+from capgame.tui.puzzles.map import PuzzleMap
+from capgame.tui.shift.markers import (
+    LEFT_BUTTON,
+    MARKER_BINDINGS,
+    MARKER_KINDS,
+    NUDGES_US,
+    SELECTION_COMMANDS,
+    MarkerDrag,
+)
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.drawing import Drawing
-from capgame.tui.widgets.text import Text, heading, stars
+from capgame.tui.widgets.text import Text, stars
 from capgame.tui.widgets.text_list import TextList
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.values.units import SECOND_US
-from capgame.views.puzzles.runs import record_attack_timeline, run_as_level, run_undefended
+from capgame.views.puzzles.runs import explain_attack, record_attack_timeline, run_as_level, run_undefended
 from capgame.views.puzzles.view import AttemptStatus, PuzzleListEntry, puzzle_list_entries, puzzle_view
 
 T = TypeVar("T")
 
-FINE_STEP_US, COARSE_STEP_US = 2 * TIME_GRID_US, SECOND_US
-# Keys that get a hint only before, and only after, the claim is broken.
-_HINTS_BEFORE = frozenset({"chair.drop", "chair.holds", "chair.hint"})
-_HINTS_AFTER = frozenset({"chair.show", "chair.survivors", "chair.share"})
-
-
-@dataclass(frozen=True, slots=True)
-class DraggedFault:
-    """A mouse drag. `kind` is "fault" or "end"; `offset_us` is the grab point's distance from the fault's start."""
-
-    kind: str
-    offset_us: int = 0
+FINE_STEP_US, LENGTH_STEP_US = 2 * TIME_GRID_US, SECOND_US // 2
+# Keys that get a hint only before, or only after, the claim is broken; and only with, or only without, a selection.
+_HINTS_BEFORE = frozenset({"shift.marker_drop", "chair.longer", "chair.node", "chair.holds", "chair.hint"})
+_HINTS_AFTER = frozenset({"chair.show", "chair.survivors", "chair.share", "chair.pass"})
+_HINTS_SELECTED = frozenset({"shift.marker_drop", "chair.longer", "chair.node", "chair.pass"})
+_HINTS_UNSELECTED = frozenset({"shift.marker_next", "chair.holds", "chair.next", "chair.share"})
 
 
 class PuzzleScreen(WidgetScreen):
@@ -90,25 +96,25 @@ class PuzzleScreen(WidgetScreen):
             )
             for n in range(1, 10)
         ),
-        *bind_pair("↑,k ↓,j", "select_fault", "chair.down", tr_lazy("keys.choose-a-fault")),
-        *bind_pair("← →", "move", "chair.later", tr_lazy("keys.earlier-later"), tr_lazy("keys.move"), by=FINE_STEP_US),
-        *bind_pair("< >", "move", "chair.second", tr_lazy("keyhelp.shift-fault"), by=COARSE_STEP_US),
+        *bind_pair(
+            "← →",
+            "move",
+            "chair.later",
+            tr_lazy("keys.earlier-later"),
+            tr_lazy("puzzles.key-time"),
+            by=NUDGES_US["later"],
+        ),
+        *bind_pair(", .", "move", "chair.fine", tr_lazy("keyhelp.shift-fault"), by=FINE_STEP_US),
         *bind_pair(
             "- +,=",
             "stretch",
             "chair.longer",
             tr_lazy("keys.shorter-longer"),
             tr_lazy("keys.length"),
-            by=COARSE_STEP_US // 2,
+            by=LENGTH_STEP_US,
         ),
         *bind_pair("shift+tab tab", "cycle_target", "chair.node", tr_lazy("keyhelp.target"), tr_lazy("keys.machine")),
-        Binding(
-            "delete,backspace",
-            "remove_fault",
-            tr_lazy("keys.unlist"),
-            tooltip=tr_lazy("keyhelp.remove-fault"),
-            id="chair.drop",
-        ),
+        *(replace(binding, show=binding.key in ("down", "delete")) for binding in MARKER_BINDINGS),
         Binding("ctrl+z", "undo", tr_lazy("keys.undo"), show=False, id="chair.undo"),
         Binding(
             "H",
@@ -124,7 +130,7 @@ class PuzzleScreen(WidgetScreen):
         Binding("ctrl+r", "load_best", tr_lazy("keys.your-best-script"), show=False, id="chair.best"),
         Binding("b", "open_playground", tr_lazy("keys.live-in-the-playground"), show=False, id="chair.live"),
         bind(GO_ON, "go_on", "chair.next", tooltip=tr_lazy("keys.next-puzzle")),
-        Binding("n", "next", tr_lazy("puzzles.next-anyway"), show=False, id="chair.pass"),
+        Binding("n", "next", tr_lazy("puzzles.next-anyway"), id="chair.pass"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="chair.help"),
         Binding("escape", "back", tr_lazy("keys.back"), id="chair.back"),
     ]
@@ -135,10 +141,14 @@ class PuzzleScreen(WidgetScreen):
         self.attempt = PuzzleAttempt(build_puzzle(level))  # replaced by the saved draft on mount
         self.evaluator = ScriptEvaluator(self)
         self._undo_stack: list[PuzzleAttempt] = []
-        self._drag: DraggedFault | None = None
-        self._dragged = False  # the click that ends a drag must be ignored
-        self._texts = {name: Text(id=name) for name in ("claim", "menu", "note", "night", "outcome")}
-        self._tracks = Drawing(lambda canvas: parts.draw_tracks(canvas, self.view), id="tracks")
+        self._has_selection = False  # the keys apply to the attempt's selected fault, and not to the cursor
+        self._cursor_us = min(FIRST_FAULT_US, level.duration_us)
+        self._shows_violation = True  # instead of the cursor's time, until the player moves the cursor
+        self._drag = MarkerDrag()
+        self._before_drag, self._drags_end = self.attempt, False
+        self._texts = {name: Text(id=name) for name in ("claim", "menu", "outcome")}
+        self.map = PuzzleMap(level)
+        self._timeline = Drawing(lambda canvas: draw_puzzle_timeline(canvas, self.view, tall=self.is_tall), id="tracks")
         self.view = puzzle_view(self.attempt, self.evaluator.results, 0)
 
     def on_mount(self) -> None:
@@ -147,6 +157,7 @@ class PuzzleScreen(WidgetScreen):
         )
         self.repaint()
         self.run_worker(self.evaluator.run(), exit_on_error=False)
+        self.run_worker(self.map.follow(self.game.analysis), exit_on_error=False)
 
     def on_unmount(self) -> None:
         if self._undo_stack:
@@ -159,66 +170,119 @@ class PuzzleScreen(WidgetScreen):
         return stars(self.view.stars)
 
     def compose_body(self) -> ComposeResult:
-        claim, menu, note, night, outcome = self._texts.values()
-        lanes = Drawing(lambda canvas: parts.draw_lanes(canvas, self.view, spaced=self.is_tall))
-        yield from (claim, menu, self._tracks, note, night, lanes, outcome)
+        yield from (self._texts["claim"], self.map)
+
+    def compose_pinned(self) -> ComposeResult:
+        yield from (self._texts["menu"], self._timeline, self._texts["outcome"])
 
     def update_body(self) -> None:
-        earned = puzzle_stars(self.game.progress).get(self._level.id, 0)
-        view = self.view = puzzle_view(self.attempt, self.evaluator.results, earned)
-        claim, menu, note, night, outcome = self._texts.values()
-        spent = tr("puzzles.purse", spent=view.spent, purse=view.fault_budget)
-        explanation = next((track.explanation for track in view.tracks if track.chosen), tr("puzzles.none-yet"))
-        claim.update(parts.claim_text(view, with_story=self.is_tall))
-        menu.update(parts.menu_text(view), "\n\n" if self.is_tall else "\n", heading(tr("puzzles.faults"), spent))
-        note.update(Span(explanation, "muted"))
-        night.update(heading(tr("puzzles.night"), tr("puzzles.legend")))
-        outcome.update(parts.outcome_text(view, with_story=not self.is_tall and view.wrong_at is None))
+        earned, status = puzzle_stars(self.game.progress).get(self._level.id, 0), self.evaluator.results
+        at = self._cursor_us
+        if status.violation and self._shows_violation and not status.waiting:
+            at = min(status.violation.at, self._level.duration_us)
+        view = self.view = puzzle_view(self.attempt, status, earned, at, selecting=self._has_selection)
+        claim, menu, outcome = self._texts.values()
+        claim.update(parts.claim_text(view, tall=self.is_tall))
+        menu.update(parts.menu_text(view))
+        outcome.update(parts.outcome_text(view, tall=self.is_tall))
+        self.map.go_to(self.attempt, at)
 
     def layout_changed(self) -> None:
         self.repaint()
 
     def key_hint(self, binding: Binding) -> tuple[str, str] | None:
         unlisted = _HINTS_AFTER if self.view.wrong_at is None else _HINTS_BEFORE
-        return None if binding.id in unlisted else super().key_hint(binding)
+        if binding.id in unlisted | (_HINTS_UNSELECTED if self._has_selection else _HINTS_SELECTED):
+            return None
+        match binding.id:
+            case "page.down":  # the arrows select faults
+                return None
+            case "page.page_down" if self.body.show_vertical_scrollbar:
+                return "pagedown", tr("keys.scroll")
+            case "chair.later" if self._has_selection:
+                return "←→", tr("keys.move")
+            case "chair.node":
+                return "↵", tr("keys.machine")
+            case "shift.marker_next":
+                return ("↑↓", tr("puzzles.key-select")) if self.attempt.placed else None
+            case "shift.marker_drop":
+                return "del", tr("keys.unlist")
+            case "chair.pass":
+                return "n", tr("keys.next-puzzle")
+            case "chair.back" if self._has_selection:
+                return "esc", tr("puzzles.key-deselect")
+        return super().key_hint(binding)
+
+    async def on_key(self, event: events.Key) -> None:
+        self._drag.release()  # a key may change the faults' indexes
+        command = SELECTION_COMMANDS.get(self.resolve_key(event.key))
+        if command and (self._has_selection or command in NUDGES_US):
+            event.stop().prevent_default()
+            self.action_marker(command)
 
     def _apply_edit(self, attempt: PuzzleAttempt, *, merge_undo: bool = False) -> None:
         """Switch to an edited attempt and evaluate it. With `merge_undo`, it shares an undo step with the last edit."""
-        before, self.attempt = self.attempt, attempt
-        if attempt.placed != before.placed:
-            if not merge_undo:
-                self._undo_stack.append(before)
+        if attempt.placed != self.attempt.placed and not merge_undo:
+            self._undo_stack.append(self.attempt)
+        self._show_attempt(attempt)
+
+    def _show_attempt(self, attempt: PuzzleAttempt) -> None:
+        if attempt.placed != self.attempt.placed:
             self.evaluator.request()
+        self.attempt, self._has_selection, self._shows_violation = attempt, bool(attempt.placed), True
+        if attempt.placed:
+            self._cursor_us = attempt.placed[attempt.selected].fault.at
         self.repaint()
 
-    def action_add_fault(self, number: int) -> None:
-        menu = self.attempt.puzzle.menu
-        if number <= len(menu) and menu[number - 1][1].price > self.attempt.budget_left:
-            self.notify(tr("puzzles.too-dear", left=self.attempt.budget_left), markup=False)
-        self._apply_edit(self.attempt.add_fault(number - 1))
+    def _put_cursor(self, at: int) -> None:
+        self._cursor_us = max(0, min(self._level.duration_us, at))
+        self._has_selection = self._shows_violation = False
+        self.repaint()
 
-    def action_select_fault(self, delta: int) -> None:
-        self._apply_edit(self.attempt.select(self.attempt.selected + delta))
+    def _require_selection(self) -> bool:
+        if not self._has_selection:
+            self.notify(tr("puzzles.select-first"), markup=False)
+        return self._has_selection
+
+    def action_add_fault(self, number: int) -> None:
+        extended = self.attempt.add_fault(number - 1)
+        if extended is not self.attempt:
+            self._apply_edit(extended.start_at(self.view.cursor))
+        elif number <= len(self.attempt.puzzle.menu):
+            self.notify(tr("puzzles.too-dear", left=self.attempt.budget_left), markup=False)
+
+    def action_marker(self, command: str) -> None:
+        if command in NUDGES_US:
+            self.action_move(NUDGES_US[command])
+        elif command in ("before", "next"):
+            step = 1 if command == "next" else -1
+            self._apply_edit(self.attempt.select(self.attempt.selected + (step if self._has_selection else 0)))
+        elif command == "change":
+            self.action_cycle_target(1)
+        elif command == "close":
+            self._has_selection = False
+            self.repaint()
+        elif self._require_selection():
+            self._apply_edit(self.attempt.remove_selected())
 
     def action_move(self, delta: int) -> None:
-        if self.attempt.placed:
+        """Move the selected fault, or else the cursor."""
+        if self._has_selection:
             self._apply_edit(self.attempt.start_at(self.attempt.placed[self.attempt.selected].fault.at + delta))
+        else:
+            self._put_cursor(self.view.cursor + delta)
 
     def action_stretch(self, delta: int) -> None:
-        if self.attempt.placed:
+        if self._require_selection():
             self._apply_edit(self.attempt.end_at(self.attempt.end_time(self.attempt.selected) + delta))
 
     def action_cycle_target(self, delta: int) -> None:
-        self._apply_edit(self.attempt.cycle_target(delta))
-
-    def action_remove_fault(self) -> None:
-        self._apply_edit(self.attempt.remove_selected())
+        if self._require_selection():
+            self._apply_edit(self.attempt.cycle_target(delta))
 
     def action_undo(self) -> None:
         if self._undo_stack:
-            self.attempt = self._undo_stack.pop()
-            self.evaluator.request()
-            self.repaint()
+            self._show_attempt(self._undo_stack.pop())
 
     def action_load_best(self) -> None:
         best = restore_attempt(
@@ -231,37 +295,42 @@ class PuzzleScreen(WidgetScreen):
 
     def handle_click(self, target: ClickTarget, clicks: int) -> None:  # noqa: ARG002 (one click is enough)
         kind, name = target
-        if kind == "machine" and not self._dragged:
+        if self._drag.has_moved:  # the release that ends a drag
+            return
+        if kind in MARKER_KINDS and self._has_selection and int(name) == self.attempt.selected:
+            self.action_marker("change")
+        elif kind in MARKER_KINDS:
+            self._apply_edit(self.attempt.select(int(name)))
+        elif kind == "node" and self._require_selection():
             self._apply_edit(self.attempt.aim_at(name))
+            if name not in self.attempt.placed[self.attempt.selected].fault.target.split():
+                self.notify(tr("puzzles.not-a-target", node=name), markup=False)
 
     def on_mouse_down(self, event: events.MouseDown) -> None:
-        """Select the fault under the pointer and start dragging it."""
-        target = click_target(event.style)
-        self._dragged = False
-        if target is None or target[0] not in ("fault", "end") or not self.attempt.placed:  # the canvas may be outdated
-            return
-        self._apply_edit(self.attempt.select(int(target[1])))
-        start_us = self.attempt.placed[self.attempt.selected].fault.at
-        self._drag = DraggedFault(target[0], self._time_under_pointer(event) - start_us)
+        target, at = click_target(event.style) or ("", ""), self._time_under_pointer(event)
+        self._drag.press(target if self.attempt.placed else None, at, event.button)  # the canvas may be outdated
+        self._before_drag, self._drags_end = self.attempt, target[0] == "end"
+        if target[0] == "time" and event.button == LEFT_BUTTON:
+            self._put_cursor(at)
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
-        if self._drag is None or not event.button or not self.attempt.placed:
-            self._drag = None
-            return
-        at = self._time_under_pointer(event)
-        dragged = (
-            self.attempt.end_at(at) if self._drag.kind == "end" else self.attempt.start_at(at - self._drag.offset_us)
-        )
-        if dragged != self.attempt:
-            self._apply_edit(dragged, merge_undo=self._dragged)
-            self._dragged = True
+        if not event.button:  # it may have been released outside the window
+            self._drag.release()
+        elif self._drag.index is not None and self._drag.move(self._time_under_pointer(event)):
+            held = self._before_drag.select(self._drag.index)
+            if self._drags_end:
+                dragged = held.end_at(held.end_time(held.selected) + self._drag.by_us)
+            else:
+                dragged = held.start_at(held.placed[held.selected].fault.at + self._drag.by_us)
+            self._apply_edit(dragged, merge_undo=any(last.placed == held.placed for last in self._undo_stack[-1:]))
 
     def on_mouse_up(self) -> None:
-        self._drag = None
+        self._drag.release()
 
     def _time_under_pointer(self, event: events.MouseEvent) -> int:
-        region = self._tracks.region
-        return parts.puzzle_time_at(region.width, self._level.duration_us, int(event.screen_x) - region.x)
+        region = self._timeline.region
+        at = puzzle_axis(self._level.duration_us, region.width).time_at(int(event.screen_x) - region.x)
+        return at + -at % TIME_GRID_US
 
     def action_declare_unbreakable(self) -> None:
         """Declare the claim unbreakable. This needs a second press, because a wrong guess costs a star."""
@@ -272,6 +341,7 @@ class PuzzleScreen(WidgetScreen):
             self.evaluator.update(status._replace(confirming_give_up=True, given_up=""))
         elif self.attempt.spec.holds:
             record_puzzle_stars(progress, self._level.id, 3, self.attempt.spec.holds)
+            self._has_selection = False  # so that Enter goes on
             self.evaluator.update(status._replace(confirming_give_up=False, given_up="right"))
         else:
             update_puzzle_entry(progress, self._level.id, {WRONG_GUESS_KEY: True})
@@ -290,10 +360,10 @@ class PuzzleScreen(WidgetScreen):
     def action_show(self) -> None:
         """Show how the first wrong answer came about."""
         violation = self.evaluator.results.violation
-        if violation is None:
+        if violation is None or violation.anomaly is None or self.evaluator.results.waiting:
             self.notify(tr("puzzles.nothing-to-show"), markup=False)
         else:
-            self.run_worker(show_violation(self, violation.kind), group="story", exclusive=True, exit_on_error=False)
+            self.run_worker(show_violation(self, violation.anomaly), group="story", exclusive=True, exit_on_error=False)
 
     def action_survivors(self) -> None:
         if self.attempt.placed:
@@ -330,21 +400,13 @@ class PuzzleScreen(WidgetScreen):
         self.app.switch_screen(PuzzleListScreen(self._level.id))
 
 
-async def show_violation(screen: PuzzleScreen, kind: str) -> None:
-    """Open the sequence diagram for the first wrong answer of this kind."""
-    from capgame.tui.debrief.analysis import DebriefAnalysis
-    from capgame.tui.debrief.sequence_screen import SequenceScreen
+async def show_violation(screen: PuzzleScreen, anomaly: Anomaly) -> None:
+    from capgame.tui.puzzles.violation import violation_screen
 
     worker, attempt = screen.game.analysis, screen.attempt
     night = await run_on_script(worker, run_as_level, attempt.puzzle, attempt.script)
-    if night is None or screen.app.screen is not screen:
-        return
-    level, result = night
-    analysis = DebriefAnalysis(worker, level, result, best=None, unlocked=[result.offer], watched=True)
-    causes = analysis.report.causes
-    index = next((index for index, cause in enumerate(causes) if cause.kind == kind), None)
-    if index is not None:
-        screen.app.push_screen(SequenceScreen(analysis.report, index, analysis.sequences))
+    if night is not None and screen.app.screen is screen:
+        screen.app.push_screen(violation_screen(worker, *night, anomaly))
 
 
 async def share_attack(screen: PuzzleScreen) -> None:
@@ -390,7 +452,7 @@ class ScriptEvaluator:
 
     async def _evaluate(self, attempt: PuzzleAttempt) -> None:
         worker, puzzle, script = self._screen.game.analysis, attempt.puzzle, attempt.script
-        outcome = await run_on_script(worker, run_attack, puzzle, script)
+        outcome = await run_on_script(worker, explain_attack, puzzle, script)
         if outcome is None:
             self._screen.notify(tr("puzzles.cannot"), severity="warning", markup=False)
             self.update(AttemptStatus(waiting=False, hints=self.results.hints))

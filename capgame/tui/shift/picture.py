@@ -13,7 +13,6 @@ from capgame.i18n import tr, tr_lazy
 from capgame.levels.sections.display import ScreenDetail
 from capgame.render.actions import HINT
 from capgame.render.canvas import Canvas, Rect
-from capgame.render.charts.timeline import draw_timeline
 from capgame.render.footer import draw_key_hints
 from capgame.render.map.cluster_map import CachedMap
 from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS, draw_too_small_notice, is_too_small
@@ -25,6 +24,7 @@ from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import CommandLineState, RenderState
 from capgame.render.text import pad
+from capgame.render.timeline.shift import draw_timeline
 from capgame.tui.compat.common import begin_direct_update
 from capgame.tui.engine.autopause import PauseReason
 from capgame.tui.engine.live_run import LiveRun

@@ -26,7 +26,7 @@ from capgame.levels.level import Level
 from capgame.moves import VERBS
 from capgame.render.actions import ADOPT, HINT, INSPECT, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
-from capgame.render.charts.time_axis import marker_time
+from capgame.render.timeline.axis import marker_time
 from capgame.rewind.past import Moment
 from capgame.rewind.race import Race
 from capgame.rewind.snapshots import TimedMoves

@@ -25,9 +25,9 @@ from capgame.records.progress import Progress
 from capgame.records.share_code import find_codes
 from capgame.render.actions import DETAILS, GO_ON, SHARE
 from capgame.render.canvas import Span
-from capgame.render.charts.timeline import draw_timeline
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.render.text import pad
+from capgame.render.timeline.shift import draw_timeline
 from capgame.render.week.top_bar import draw_night_top_bar
 from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.projector import Projector

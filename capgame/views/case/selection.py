@@ -69,6 +69,12 @@ class CaseFinder:
         is_wrong_worse = self._broken_kinds or self.result.truth.points < self.result.uptime.points
         return [*wrong, *unserved] if is_wrong_worse else [*unserved, *wrong]
 
+    def case_of(self, anomaly: Anomaly) -> Case | None:
+        """Return the case of an anomaly that another run of this night found, or None if it is another product's."""
+        own = (charge.anomaly for charge in self.service.judge.charges)
+        same = (other for other in own if (other.kind, other.operations[:1]) == (anomaly.kind, anomaly.operations[:1]))
+        return next(map(self._anomaly_case, same), None)
+
     def survives(self, op: Operation) -> bool:
         """Return whether some replica shows an update after the night."""
         return Holding.SHOWN in find_holdings(self.service, op).values()

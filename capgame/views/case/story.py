@@ -10,17 +10,19 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import pairwise
 
+from capgame.checkers.anomaly import Anomaly
 from capgame.game.config import find_offer
 from capgame.game.headless import HeadlessRun, RunChoices
 from capgame.game.results.schema import RunResult, worst_product_index
-from capgame.i18n import tr
+from capgame.i18n import tr, tr_prose
 from capgame.levels.level import Level
 from capgame.values.sequential import REMOVE
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.case.narration import CaseNarrator
-from capgame.views.case.selection import LIMIT_KINDS, Case, CaseFinder
+from capgame.views.case.selection import LIMIT_KINDS, Case, CaseFinder, is_overtaken_list
 from capgame.views.case.view import CaseOption, CaseSource, CaseStep
+from capgame.views.case.wording import wording_for
 from capgame.views.debrief.plays import best_known_play
 from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 
@@ -56,6 +58,26 @@ def build_case(level: Level, result: RunResult, source: CaseSource) -> tuple[Cas
         narrator = CaseNarrator(own, counterpart, _own_title(own))
         steps += narrator.steps(tr("case.same-requests"), tr("case.do-rewind"))
     return tuple(steps)
+
+
+def build_anomaly_case(level: Level, result: RunResult, anomaly: Anomaly) -> tuple[CaseStep, ...]:
+    """Return the steps that lead to one anomaly, or none if the run does not have it."""
+    for finder, case in _cases_of(rerun_night(level, result), anomaly):
+        return tuple(CaseNarrator(finder, case, tr_prose(level.title)).steps())
+    return ()
+
+
+def summarize_anomaly(run: HeadlessRun, anomaly: Anomaly) -> str:
+    """Return the conclusion of an anomaly's case, or "" if the run does not have it."""
+    for finder, case in _cases_of(run, anomaly):
+        alone = case if is_overtaken_list(case) else replace(case, ops=(case.focus,))  # not "another customer"
+        return wording_for(finder.service, alone).conclusion(anomaly)
+    return ""
+
+
+def _cases_of(run: HeadlessRun, anomaly: Anomaly) -> Iterator[tuple[CaseFinder, Case]]:
+    finders = (CaseFinder(run, product) for product in range(len(run.judged.services)))
+    return ((finder, case) for finder in finders if (case := finder.case_of(anomaly)))
 
 
 def _rivals(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> Iterator[CaseFinder]:

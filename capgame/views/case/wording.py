@@ -130,6 +130,7 @@ class PlainWording(CaseWording):
 
 class LockWording(CaseWording):
     subject = "lock"
+    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.DOUBLE_EXECUTION)
 
     def box(self, title: str, states: Sequence[State]) -> ReplicaBox:
         (state,) = states
@@ -198,7 +199,7 @@ class CounterWording(CaseWording):
 
 class BankWording(CaseWording):
     subject = "bank"
-    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.OVERDRAFT)
+    conclusions = (*PLAIN_CONCLUSIONS, AnomalyKind.OVERDRAFT, AnomalyKind.DOUBLE_CHARGE)
 
     def answer(self, op: Operation) -> str:
         if op.no:

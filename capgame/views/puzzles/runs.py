@@ -5,26 +5,35 @@ The timeline is recorded in a run of its own, so that the verdict on the claim n
 
 from __future__ import annotations
 
+from collections import Counter
+from contextlib import suppress
 from dataclasses import replace
 from enum import Enum, auto
+from functools import partial
 from typing import NamedTuple
 
-from capgame.errors import BadInput
+from capgame.errors import BadInput, CapgameError
 from capgame.game.config import configure_run
 from capgame.game.headless import run_level
 from capgame.game.results.schema import RunResult
 from capgame.game.session import Session
 from capgame.history.operation import OK
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.levels.level import Level
 from capgame.levels.loader import load_text
+from capgame.levels.sections.display import DisplaySpec
 from capgame.puzzles.defence import build_defence_level
 from capgame.puzzles.puzzle import ANY_CLAIM, FaultScript, Puzzle, build_puzzle, script_to_level_text
 from capgame.puzzles.runner import AttackOutcome, run_attack
 from capgame.runtime import gc
 from capgame.sim.stepped import run_headless
 from capgame.strategies import STRATEGIES
+from capgame.values.sequential import CANCEL, RESERVE
 from capgame.values.units import SECOND_US
+from capgame.views.case.story import summarize_anomaly
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.timeline import second_views
+from capgame.views.shift.view import SecondView, ShiftView
 
 LANE_SAMPLE_US = SECOND_US // 4  # interval between samples of the machines' states
 
@@ -55,14 +64,16 @@ class AttackTimeline(NamedTuple):
     # Requests whose deadline has passed. Counted only if there was no violation.
     asked: int = 0
     served: int = 0  # how many of those were served in time
+    seconds: tuple[SecondView, ...] = ()
+    seats_left: tuple[int, ...] = ()  # at the start of each second, if seats are sold
 
 
 @gc.gc_paused()
 def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackOutcome) -> AttackTimeline:
-    """Run the attack again, up to its violation if it has one, and sample every machine."""
+    """Run the attack again, and sample every machine."""
     session = Session(configure_run(replace(puzzle.level, faults=script)), traced=False)
     violation = outcome.violation
-    until = session.duration if violation is None else min(session.duration, violation.at + LANE_SAMPLE_US)
+    until = min(session.duration, violation.at - 1) if violation and violation.raised else session.duration
     states: dict[str, list[LaneState]] = {name: [] for name in session.cluster.machines}
 
     async def watch() -> None:
@@ -90,10 +101,51 @@ def record_attack_timeline(puzzle: Puzzle, script: FaultScript, outcome: AttackO
         if violation is not None and 0 < violation.operation <= len(operations)
         else None
     )
+    timeline = AttackTimeline(lanes, seconds=second_views(session, until), seats_left=_seats_left(session))
     if culprit is not None:
-        return AttackTimeline(lanes, culprit.node or "")
+        return timeline._replace(faulty_node=culprit.node or "")
     due = [op for op in operations if op.at + op.deadline_us <= until]
-    return AttackTimeline(lanes, asked=len(due), served=sum(op.in_time for op in due))
+    return timeline._replace(asked=len(due), served=sum(op.in_time for op in due))
+
+
+def _seats_left(session: Session) -> tuple[int, ...]:
+    """Count by what customers were told, for the event that has the fewest left."""
+    service = session.service
+    if RESERVE not in service.workload.operations:
+        return ()
+    confirmed = [op for op in service.judge.history.operations if op.completion is OK and not op.no]
+
+    def most_taken(at: int) -> int:
+        sold, returned = (
+            Counter(op.key for op in confirmed if op.f == f and (op.ended or 0) <= at) for f in (RESERVE, CANCEL)
+        )
+        return max((sold - returned).values(), default=0)
+
+    seats = service.workload.demand.parameters["seats"]
+    return tuple(seats - most_taken(at) for at in range(0, session.now, SECOND_US))
+
+
+@gc.gc_paused()
+def view_attack_at(puzzle: Puzzle, script: FaultScript, at: int) -> ShiftView:
+    """Return the view for the map. A puzzle without `show` gets the simple one, on which replicas show their data."""
+    level = replace(puzzle.level, faults=script, show=puzzle.level.show or DisplaySpec())
+    session = Session(configure_run(level), traced=False)
+    run_headless(session.timeline, partial(session.advance, min(at + 1, session.duration)))
+    return build_shift_view(session)
+
+
+def explain_attack(puzzle: Puzzle, script: FaultScript) -> AttackOutcome:
+    """Run an attack, and tell its violation as a customer met it instead of in the checker's notation."""
+    outcome = run_attack(puzzle, script)
+    if (violation := outcome.violation) is None:
+        return outcome
+    sentence = ""
+    if violation.anomaly is not None:
+        with suppress(CapgameError):  # a strategy may crash later in the night
+            sentence = summarize_anomaly(
+                run_level(replace(puzzle.level, faults=script), traced=False), violation.anomaly
+            )
+    return replace(outcome, violation=replace(violation, sentence=sentence or punctuate("{}.", violation.sentence)))
 
 
 def run_undefended(puzzle: Puzzle, script: FaultScript) -> tuple[Level, RunResult]:
@@ -130,7 +182,7 @@ def try_script_on(puzzle: Puzzle, script: FaultScript, name: str) -> StrategyTri
     except BadInput:
         return None
     other = replace(other, level=replace(other.level, duration_us=level.duration_us, seed=level.seed))
-    violation = run_attack(other, script).violation
+    violation = explain_attack(other, script).violation
     offer = other.level.offers[0]
     knobs = ", ".join(f"{knob}={value}" for knob, value in offer.presets)
     if violation is None:

@@ -71,6 +71,7 @@ class PuzzleView(NamedTuple):
     timeline: AttackTimeline
     wrong_at: int | None = None
     waiting: bool = False  # the displayed outcome still belongs to the previous script
+    cursor: int = 0  # the time that the map shows
 
 
 class AttemptStatus(NamedTuple):
@@ -92,11 +93,13 @@ class AttemptStatus(NamedTuple):
         return None if self.outcome is None else self.outcome.violation
 
 
-def puzzle_view(attempt: PuzzleAttempt, status: AttemptStatus, stars: int) -> PuzzleView:
+def puzzle_view(
+    attempt: PuzzleAttempt, status: AttemptStatus, stars: int, cursor: int = 0, *, selecting: bool = True
+) -> PuzzleView:
     puzzle = attempt.puzzle
     spec = attempt.spec
     choices = (FaultChoiceView(name, choice.price, choice.price <= attempt.budget_left) for name, choice in puzzle.menu)
-    tracks = (_placed_fault_view(attempt, index) for index in range(len(attempt.placed)))
+    tracks = (_placed_fault_view(attempt, index, selecting=selecting) for index in range(len(attempt.placed)))
     wrong = status.violation
     return PuzzleView(
         tr_prose(puzzle.level.title),
@@ -113,6 +116,7 @@ def puzzle_view(attempt: PuzzleAttempt, status: AttemptStatus, stars: int) -> Pu
         status.timeline or _empty_timeline(puzzle.level),
         wrong.at if wrong else None,
         status.waiting,
+        cursor,
     )
 
 
@@ -121,7 +125,7 @@ def _empty_timeline(level: Level) -> AttackTimeline:
     return AttackTimeline(tuple(MachineLane(name, (), ()) for name in level.cluster.nodes))
 
 
-def _placed_fault_view(attempt: PuzzleAttempt, index: int) -> PlacedFaultView:
+def _placed_fault_view(attempt: PuzzleAttempt, index: int, *, selecting: bool) -> PlacedFaultView:
     """Return the view of one placed fault, labelled with its menu name and its target."""
     placed = attempt.placed[index]
     name, choice = attempt.puzzle.menu[placed.menu_index]
@@ -138,7 +142,7 @@ def _placed_fault_view(attempt: PuzzleAttempt, index: int) -> PlacedFaultView:
         choice.price,
         placed.fault.at,
         attempt.end_time(index),
-        index == attempt.selected,
+        selecting and index == attempt.selected,
         _explain_fault(placed.fault),
     )
 
@@ -188,7 +192,7 @@ def _status_message(attempt: PuzzleAttempt, status: AttemptStatus) -> StatusMess
         return StatusMessage(
             tr("puzzles.tag-broken"),
             StatusMood.BROKEN,
-            (punctuate("{}.", wrong.sentence), *_describe_success(attempt, status)),
+            (wrong.sentence, *_describe_success(attempt, status)),
         )
     if status.confirming_give_up:
         return StatusMessage(tr("puzzles.tag-sure"), StatusMood.PROMPT, (tr("puzzles.sure"),))

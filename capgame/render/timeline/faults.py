@@ -1,0 +1,143 @@
+"""The lane of faults.
+
+    ···╱ cut east | west ╱╲╱▼╱╲╱····✕ n2 down ····???╱ NORTH ╱╱╱???···
+
+A fault that has begun is jagged, one to come is hatched, and `?` is where it is only possible. Where faults overlap,
+the later one is on top, and its label also names those that have no room for their own.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from itertools import groupby
+from typing import NamedTuple
+
+from capgame.i18n import tr
+from capgame.nemesis.kinds import FaultStyle
+from capgame.render.canvas import Canvas, ClickTarget
+from capgame.render.text import clip, text_width
+from capgame.render.timeline.axis import TimeAxis
+from capgame.views.shift.view import FaultSpan
+
+# The glyph at the start of a fault, by `drawn_as`. A cut needs none: the jagged pattern looks like a wall.
+FAULT_GLYPHS = {
+    FaultStyle.CUT: "",
+    FaultStyle.CRASH: "✕",
+    FaultStyle.PAUSE: "‖",
+    FaultStyle.SLOW: "≈",
+    FaultStyle.LOAD: "≈",
+    FaultStyle.LINK: "╳",
+    FaultStyle.CLOCK: "▏",
+    FaultStyle.DISK: "▏",
+    FaultStyle.ORDER: "▸",
+}
+
+
+class FaultBar(NamedTuple):
+    labels: tuple[str, str, str]  # longest first
+    columns: range
+    glyph: str = ""
+    is_coming: bool = False
+    certain: range | None = None  # if only some of the columns are
+    is_growing: bool = False  # it ends at the present, so its label goes ahead of it
+    selected: bool = False
+    target: ClickTarget | None = None
+
+
+def bar_columns(axis: TimeAxis, begins: int, ends: int | None) -> range:
+    """Return at least one column. Without an end, the bar lasts as long as the axis."""
+    x = axis.column(begins)
+    return range(x, max(x + 1, axis.column(axis.duration if ends is None else ends)))
+
+
+def span_bar(axis: TimeAxis, span: FaultSpan) -> FaultBar:
+    labels, columns = (span.label, span.label, span.tag or span.label), bar_columns(axis, span.begins, span.ends)
+    if span.kind == FaultStyle.WARNING:
+        return FaultBar(labels, columns, is_coming=True)
+    return FaultBar(labels, columns, FAULT_GLYPHS[span.kind])
+
+
+def draw_fault_lane(
+    canvas: Canvas, y: int, axis: TimeAxis, bars: Sequence[FaultBar], cursor_x: int = -1, cursor: str = "▼"
+) -> None:
+    """A label steps aside for the cursor if it can, and otherwise covers it."""
+    palette = canvas.palette
+    canvas.put(axis.left, y, "·" * (axis.columns + 1), palette.faint)
+    for bar in _bottom_first(bars):
+        colour, band = palette.fault, palette.panel if bar.is_coming else palette.fault_band
+        if bar.selected:
+            colour, band = palette.background, palette.you
+        canvas.put(bar.columns.start, y, _pattern(bar), colour, band, meta=bar.target)
+    canvas.put(cursor_x, y, cursor, palette.text, palette.background, bold=True)
+    for x, label, bar in _place_labels(axis, tuple(bars), cursor_x, tr("words.semicolon")):
+        if bar.selected and x in bar.columns:
+            canvas.put(x, y, label, palette.background, palette.you, bold=True, meta=bar.target)
+        elif bar.selected:
+            canvas.put(x, y, label, palette.you, palette.background, bold=True, meta=bar.target)
+        else:
+            colour = palette.text if x in bar.columns else palette.fault
+            canvas.put(x, y, label, colour, bold=bar.is_growing, meta=bar.target)
+
+
+def _bottom_first(bars: Sequence[FaultBar]) -> list[FaultBar]:
+    """Of faults with the same columns, the first is on top."""
+    return sorted(bars, key=lambda bar: (not bar.selected, -bar.columns.start, bar.columns.stop))[::-1]
+
+
+def _pattern(bar: FaultBar) -> str:
+    pattern = bar.glyph + (("╱" if bar.is_coming else "╱╲") * len(bar.columns))[len(bar.glyph) : len(bar.columns)]
+    if bar.certain is None:
+        return pattern
+    return "".join(glyph if x in bar.certain else "?" for x, glyph in zip(bar.columns, pattern, strict=True))
+
+
+@lru_cache(16)
+def _place_labels(
+    axis: TimeAxis, bars: tuple[FaultBar, ...], cursor_x: int, separator: str
+) -> tuple[tuple[int, str, FaultBar], ...]:
+    """Name each fault at most once, at the widest stretch of it that is in sight."""
+    on_top = {x: bar for bar in _bottom_first(bars) for x in bar.columns}
+    runs = [(bar, list(xs)) for bar, xs in groupby(range(axis.left, axis.right), on_top.get) if bar]
+    unnamed, placed = list(bars), []
+    for bar, xs in sorted(runs, key=lambda run: (run[0].selected, -len(run[1]))):
+        if bar not in unnamed and not bar.selected:
+            continue
+        run = range(xs[0], xs[-1] + 1)
+        after = range(run.stop, next((x for x in range(run.stop, axis.right) if x in on_top), axis.right))
+        if bar.selected:
+            placed.append((*_place_selected(axis, bar), bar))
+            continue
+        present = [other for other in unnamed if run[len(run) // 2] in other.columns]
+        for named in (present, [bar]):
+            names = [separator.join(dict.fromkeys(each)) for each in zip(*(b.labels for b in named), strict=True)]
+            if place := next(_places(bar, names, run, after, cursor_x), None):
+                placed.append((*place, bar))
+                unnamed = [other for other in unnamed if other not in named]
+                break
+    return tuple(placed)
+
+
+def _places(bar: FaultBar, names: Sequence[str], run: range, after: range, cursor_x: int) -> Iterator[tuple[int, str]]:
+    """Yield the column and text of each label that fits, the best first."""
+    inside, padded = run[1:-1], [f" {name} " for name in names]
+    if bar.is_growing:
+        options = [(room, label) for label in padded for room in (inside, after[1:])]
+    else:
+        certain = bar.certain or run  # leave the uncertain ends in sight
+        core = range(max(run.start, certain.start) + 1, min(run.stop, certain.stop) - 1)
+        options = [(room, label) for room in (core, inside) for label in padded]
+        options += [(run[1:], names[-1]), *((after[:-1], label) for label in padded)]
+    for room, label in options:
+        if (width := text_width(label)) <= len(room):
+            steps_aside = cursor_x in room[:width] and cursor_x + width < room.stop
+            yield cursor_x + 1 if steps_aside else room.start, label
+
+
+def _place_selected(axis: TimeAxis, bar: FaultBar) -> tuple[int, str]:
+    """The selected fault has its whole label, even if that covers its neighbours."""
+    label = clip(f" {bar.labels[0]} ", axis.columns)
+    width, columns = text_width(label), bar.columns
+    if width + 2 <= len(columns):
+        return columns.start + 1, label
+    return columns.stop if columns.stop + width <= axis.right else max(axis.left, columns.start - width), label

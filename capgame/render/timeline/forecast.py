@@ -1,0 +1,91 @@
+"""The timeline before a shift: the faults that are announced, and a lane for each crowd.
+
+faults   ····╱ NORTH ╱╱╱·····╱ all apart ╱╱╱???····
+NORTH    14/s▇▇▇▇▇▇▇▇▇▇▇▇1/s▁▁▁▁▁▁▁2–14/s░░░░░░░░░░
+         0:00────0:10───0:20──────0:40────────────
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from capgame.i18n import region_name, tr
+from capgame.render.canvas import Canvas
+from capgame.render.text import clip, first_that_fits, text_width
+from capgame.render.timeline.axis import TimeAxis, draw_axis
+from capgame.render.timeline.faults import FaultBar, bar_columns, draw_fault_lane
+from capgame.render.timeline.load import draw_load_lane, peak_of, steps_until, varies
+from capgame.values.units import format_clock
+from capgame.views.forecast.view import ComingFault, ForecastView
+
+if TYPE_CHECKING:
+    from capgame.views.briefing.details import BriefingView
+
+NAME_WIDTH_MAX = 12
+_OPEN_END_COLUMNS = 11  # room for the label of a fault whose end is not announced
+
+
+def forecast_height(forecast: ForecastView | None) -> int:
+    if forecast is None or not (forecast.faults or forecast.crowds):
+        return 0
+    return 2 + bool(forecast.faults) + len(forecast.crowds)
+
+
+def draw_forecast(canvas: Canvas, forecast: ForecastView | None) -> int:
+    """Draw the whole chart under a heading, and return its height."""
+    if forecast is None or not forecast_height(forecast):
+        return 0
+    title, note = tr("forecast.title"), " · ".join(filter(None, (forecast.legend, forecast.demand)))
+    canvas.heading(
+        0, 0, canvas.width, title, first_that_fits(canvas.width - text_width(title) - 3, note, forecast.demand)
+    )
+    return draw_forecast_lanes(canvas, forecast, top=1)
+
+
+def draw_load(canvas: Canvas, brief: BriefingView) -> int:
+    """Draw the crowds of a level without a forecast under a heading, and return the height."""
+    crowds = tuple((region.name, steps_until(brief.duration, region.load)) for region in brief.regions if region.load)
+    is_uncertain = any(varies(step, peak_of(crowds)) for _, steps in crowds for step in steps)
+    title = tr("screens.the-shift-varies" if is_uncertain else "screens.the-shift")
+    canvas.heading(0, 0, canvas.width, title, format_clock(brief.duration, tenths=False))
+    return draw_forecast_lanes(canvas, ForecastView(brief.duration, (), crowds, ""), 1, tr("screens.unknown-faults"))
+
+
+def draw_forecast_lanes(canvas: Canvas, forecast: ForecastView, top: int = 0, fault_note: str = "") -> int:
+    """Draw the lanes and their axis from row `top` on, and return the row below them."""
+    has_faults = bool(forecast.faults or fault_note)
+    names = [tr("screens.faults")] if has_faults else []
+    names += [clip(region_name(name), NAME_WIDTH_MAX) for name, _ in forecast.crowds]
+    axis = TimeAxis.between(max(map(text_width, names)) + 1, canvas.width - 1, forecast.duration)
+    for y, name in enumerate(names, top):
+        canvas.put(0, y, name, canvas.palette.muted)
+        canvas.put(axis.left, y, "·" * axis.columns, canvas.palette.faint)
+    if forecast.faults:
+        draw_fault_lane(canvas, top, axis, [coming_bar(axis, fault, axis.left) for fault in forecast.faults])
+    elif fault_note:
+        canvas.put(axis.left + 2, top, clip(f" {fault_note} ", axis.columns - 4), canvas.palette.muted)
+    for y, (_, steps) in enumerate(forecast.crowds, top + has_faults):
+        draw_load_lane(canvas, y, axis, steps, peak_of(forecast.crowds))
+    draw_axis(canvas, top + len(names), axis, forecast_times(forecast, 0))
+    return top + len(names) + 1
+
+
+def coming_bar(axis: TimeAxis, fault: ComingFault, first_x: int) -> FaultBar:
+    """Return the part of an announced fault from column `first_x` on, which may be empty."""
+    earliest = axis.column(fault.begins.low)
+    start = max(earliest, first_x)
+    if fault.ends is None:
+        stop, certain = min(axis.right, start + _OPEN_END_COLUMNS), range(earliest, earliest + 1)
+    else:
+        least, stop = (bar_columns(axis, fault.begins.low, at).stop for at in (fault.ends.low, fault.ends.high))
+        certain = range(axis.column(fault.begins.high), least) if fault.certain else range(0)
+    return FaultBar(fault.labels, range(start, stop), is_coming=True, certain=certain)
+
+
+def forecast_times(forecast: ForecastView, now: int) -> list[int]:
+    """Return the times still to come, the most important first: the end of a running fault, then starts and ends."""
+    ranges = [fault.ends for fault in forecast.faults if fault.ends and fault.begins.high <= now]
+    ranges += [*(fault.begins for fault in forecast.faults), *(fault.ends for fault in forecast.faults if fault.ends)]
+    times = [*(span.low for span in ranges), *(span.high for span in ranges)]
+    times += [step.begins for _, steps in forecast.crowds for step in steps]
+    return [at for at in times if now < at <= forecast.duration]

@@ -1,0 +1,91 @@
+"""The lanes of the timeline. In most tests a column is a second."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from capgame.nemesis.variation import TimeRange
+from capgame.render.state import RenderState
+from capgame.render.timeline.axis import TimeAxis, draw_axis
+from capgame.render.timeline.moves import Mark, draw_move_lane, split_into_lanes
+from capgame.render.timeline.shift import draw_timeline
+from capgame.tui.shift.markers import MarkerDrag
+from capgame.views.forecast.view import ComingFault, ForecastView
+from capgame.views.shift.view import FaultSpan
+from tests.render.shift_views import S, first_cut
+
+AXIS = TimeAxis(0, 60, 60 * S)
+TIMES = st.lists(st.integers(0, 60), min_size=1, max_size=9)
+
+
+def move_lane(marks, caption=""):
+    canvas = RenderState().canvas(61, 1)
+    draw_move_lane(canvas, 0, AXIS, marks, caption)
+    return canvas.text().ljust(61)
+
+
+def shift_rows(now, spans, begins=(10, 10), ends=(37, 37)):
+    told = ComingFault(("EU cut off", "EU", "cut"), *(TimeRange(a * S, b * S) for a, b in (begins, ends)), True)
+    forecast = ForecastView(60 * S, (told,), (), "")
+    view = replace(first_cut(), now=now * S, duration=60 * S, faults=spans, moves=(), forecast=forecast)
+    canvas = RenderState().canvas(63, 3)
+    draw_timeline(canvas, view, RenderState())
+    return [row[1:] for row in canvas.text().splitlines()]
+
+
+@pytest.mark.parametrize("seconds", [2, 7, 12, 25, 90, 600, 3600])
+def test_an_axis_of_any_length_names_its_ends_and_times_between_in_their_columns(seconds):
+    canvas = RenderState().canvas(61, 1)
+    draw_axis(canvas, 0, AXIS._replace(duration=seconds * S))
+    *times, last = [(m.start(), int(m[1]) * 60 + int(m[2])) for m in re.finditer(r"(\d+):(\d\d)", canvas.text())]
+    assert len(times) > 1
+    assert last[1] == seconds
+    assert all(x == at * 60 // seconds for x, at in times)
+
+
+@pytest.mark.parametrize("now", range(10, 37))
+def test_a_running_fault_with_an_announced_end_is_one_bar_with_one_label(now):
+    faults, _, axis = shift_rows(now, (FaultSpan("EU cut off", "cut", 10 * S, None, "cut"),))
+    assert re.fullmatch("·{10}[╱╲▼]+ EU cut off [╱╲▼]+·{24}", faults)
+    assert axis.index("0:37") == 37
+
+
+def test_another_fault_in_an_announced_range_does_not_take_its_end():
+    faults = shift_rows(22, (FaultSpan("n1 down", "crash", 10 * S, None, "crash"),), (5, 25), (50, 50))[0]
+    assert "n1 down" in faults[:22]
+    assert "EU cut off" in faults[22:]
+
+
+@given(st.integers(0, 59), st.integers(1, 60))
+def test_the_caption_covers_only_empty_cells(at, length):
+    marks = [Mark(at * S, "freeze n1", "", until=min(60, at + length) * S)]
+    plain, captioned = move_lane(marks), move_lane(marks, "plan needs 1")
+    assert all(before in (after, "─") for before, after in zip(plain, captioned, strict=True))
+    assert "plan needs 1" in captioned or at < 27
+
+
+@given(TIMES)
+def test_the_selected_move_is_always_named_in_full(times):
+    marks = [Mark(at * S, f"route europe n{n}", "", selected=not n) for n, at in enumerate(times)]
+    assert "route europe n0" in move_lane(marks, "plan needs 1")
+
+
+@given(TIMES)
+def test_enough_lanes_show_every_move_and_label(times):
+    marks = [Mark(at * S, f"route europe n{n}", "") for n, at in enumerate(times)]
+    text = "\n".join(map(move_lane, split_into_lanes(AXIS, marks, len(marks))))
+    assert text.count("▲") == len(marks)
+    assert all(mark.label in text for mark in marks)
+
+
+@pytest.mark.parametrize(("button", "dragged"), [(1, 4), (3, None)])
+def test_only_the_left_button_drags(button, dragged):
+    drag = MarkerDrag()
+    drag.press(("fault", "4"), 0, button)
+    drag.move(S)
+    assert drag.release() == dragged
