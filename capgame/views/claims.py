@@ -222,6 +222,55 @@ class AwaitingReplay(Claim):
 
 
 @dataclass(frozen=True, slots=True)
+class MoveMade(Claim):
+    """The operator's `move` took effect at `at`."""
+
+    move: str
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class ServedInARow(Claim):
+    """At `at`, `count` consecutive requests from the id `first` on are served, and no later one has failed."""
+
+    product: str
+    group: str
+    kind: str  # which of them count: "requests", "reads" or "writes"
+    first: int
+    count: int
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class ShareHeld(Claim):
+    """At `at` the node's escrow shares add up to `amount`."""
+
+    product: str
+    node: str
+    at: int
+    amount: int
+
+
+@dataclass(frozen=True, slots=True)
+class Replayed(Claim):
+    """By `at`, replays have redone at least `count` updates."""
+
+    product: str
+    at: int
+    count: int
+
+
+@dataclass(frozen=True, slots=True)
+class Refunded(Claim):
+    """Exactly `count` refunds that began at `since` or later are confirmed by `until`."""
+
+    product: str
+    since: int
+    until: int
+    count: int
+
+
+@dataclass(frozen=True, slots=True)
 class Routed(Claim):
     """At `at` the operator's route sends the group's requests to `node`."""
 

@@ -295,7 +295,42 @@ def _subjects(cause, truth):
     return {cause.node}
 
 
+def move_made(claim, truth):
+    if (claim.move, claim.at) not in [(own.move.text, own.due) for own in truth.session.operator.records if own.done]:
+        yield "it did not"
+
+
+def served_in_a_row(claim, truth):
+    outcomes = [
+        outcome
+        for op, outcome in truth.requests(claim.product, claim.at - 2 * RECENT_US, claim.at, (claim.group,))
+        if op.id >= claim.first and claim.kind in ("requests", "reads" if op.f in READ_OPERATIONS else "writes")
+    ]
+    if len(outcomes) < claim.count or {*outcomes} != {SERVED}:
+        yield f"the outcomes were {Counter(outcomes)}"
+
+
+def share_held(claim, truth):
+    yield from differs("the share", claim.amount, sum(truth.service(claim.product).inspector.shares(claim.node)))
+
+
+def replayed(claim, truth):
+    if (count := len(truth.service(claim.product).cluster.recovery.replayed)) < claim.count:
+        yield f"only {count} were replayed"
+
+
+def refunded(claim, truth):
+    judge = truth.service(claim.product).judge
+    refunds = [op for op in judge.history.operations if op.id in judge.ticket_refunds and op.at >= claim.since]
+    yield from differs("the count", claim.count, sum(op.completion == "ok" and not op.no for op in refunds))
+
+
 CHECKS = {
+    claims.MoveMade: move_made,
+    claims.ServedInARow: served_in_a_row,
+    claims.ShareHeld: share_held,
+    claims.Replayed: replayed,
+    claims.Refunded: refunded,
     claims.Healthy: healthy,
     claims.RequestsFailing: requests_failing,
     claims.ErrorReceived: error_received,

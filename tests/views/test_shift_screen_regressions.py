@@ -99,7 +99,7 @@ def test_a_few_failures_among_late_answers_do_not_change_the_headline():
 def test_a_headline_waits_until_the_last_has_been_read():
     hold = HeadlineHold()
     shown = [hold.show(headline, 4 * at, at) for headline, at in ((CUT, 0), (SLOW, S), (SLOW, MIN_READING_US))]
-    assert shown == [CUT, CUT._replace(age_us=4 * S), SLOW]
+    assert shown == [CUT, CUT._replace(mood="past", age_us=4 * S), SLOW]
 
 
 @pytest.mark.parametrize("sentence", ["{} of 20 requests failed: n{} is down.", "有{}个请求失败：n{}已宕机。"])

@@ -1,6 +1,7 @@
 """The headline: a tag and a sentence that say what is broken and who is affected, followed by suggested keys.
 
-A red tag means trouble; a blue one means calm, or a question to the player. The "you can" suggestions list options,
+A red tag means trouble, an amber one a fault that fails no request, and a green one a move that has worked. Blue means
+calm, or a question to the player. A superseded tag is plain grey text. The "you can" suggestions list options,
 never the solution. Text after a line break starts a new row under the tag. In a question, that row previews the
 selected answer, and the keys go beside the question itself.
 
@@ -18,6 +19,7 @@ from capgame.render.palette import DARK_PALETTE, Palette
 from capgame.render.state import RenderState
 from capgame.render.text import clip, first_sentences, last_cells, text_width, unwrap, wrap, wrap_document
 from capgame.values.units import SECOND_US, format_duration
+from capgame.views.claims import Healthy
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 MAX_TEXT_ROWS = 2
@@ -56,10 +58,9 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     headline = headline._replace(suggestions=_rebound(headline.suggestions, state))
     palette, width = canvas.palette, canvas.width
     tag = _tag_text(headline, width)
-    colour = palette.fault if headline.mood == "trouble" else palette.you
     tag_width = text_width(tag)
     visible_width = tag_width if state.reduced_motion else round(tag_width * min(1.0, max(0.0, state.tag_progress)))
-    canvas.put(1, 0, last_cells(tag, visible_width), palette.background, colour, bold=True)
+    canvas.put(1, 0, last_cells(tag, visible_width), *_tag_colours(palette, headline), bold=headline.mood != "past")
     text = headline_text(view, state, width)
     end = 0
     for row, line in enumerate(text.lines):
@@ -67,12 +68,24 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     if text.is_cut and state.offers_more:
         more = _suggestion_spans(palette, _rebound((MORE_SUGGESTION,), state))
         end = canvas.put_spans(end + bool(text.lines[-1]), len(text.lines) - 1, *more)
+    has_spare_row = len(text.lines) < canvas.height
+    if headline.note and has_spare_row and not (headline.suggestions and _must_show_keys(headline)):
+        canvas.put_right(width - 2, canvas.height - 1, Span(headline.note, palette.ok, bold=True))
     if headline.age_us:  # it is superseded, and so are its suggestions
         age = " " + tr("screens.ago", since=format_duration(ceil(headline.age_us / SECOND_US) * SECOND_US))
-        x = 0 if len(text.lines) < canvas.height else min(end, width - text_width(age))
+        x = 0 if has_spare_row else min(end, width - text_width(age))
         canvas.put(x, min(len(text.lines), canvas.height - 1), age, palette.muted)
     elif headline.suggestions:
         _draw_suggestions(canvas, headline, text, end)
+
+
+def _tag_colours(palette: Palette, headline: Headline) -> tuple[str, str | None]:
+    if headline.mood == "past":
+        return palette.muted, None
+    if headline.mood != "trouble":
+        return palette.background, palette.ok if headline.mood == "good" else palette.you
+    serves_all = any(isinstance(claim, Healthy) for claim in headline.claims)
+    return palette.background, palette.unanswered if serves_all else palette.fault
 
 
 def _draw_suggestions(canvas: Canvas, headline: Headline, text: HeadlineText, text_end: int) -> None:

@@ -39,13 +39,13 @@ def describe_aftermath(session: Session, visibility: VisibilityFilter) -> Statem
 
 def visible_ledger(session: Session, visibility: VisibilityFilter) -> LiveTotals | None:
     """Return the shown product's ledger, or None if it would reveal something that the player can't see."""
-    return None if _hides_ledger(session) or visibility.out_of_sight else session.service.live_ledger().totals
+    return None if can_hide_faults(session) or visibility.out_of_sight else session.service.live_ledger().totals
 
 
 def recovery_bar(session: Session, visibility: VisibilityFilter) -> LedgerBar | None:
     """Return the ledger's bar in a level with recovery, or None if the level has no row for it."""
     is_playground = session.level.moves.budget == UNLIMITED_ATTENTION
-    if is_playground or not offered_recovery(session) or _hides_ledger(session):
+    if is_playground or not offered_recovery(session) or can_hide_faults(session):
         return None
     totals = visible_ledger(session, visibility)
     return LedgerBar(tr("ledger.out-of-sight")) if totals is None else ledger_bar(totals, session.service.level)
@@ -104,7 +104,7 @@ def has_unseen_faults(session: Session) -> bool:
     return any(fault.unseen_us for fault in (session.level.written or session.level).faults)
 
 
-def _hides_ledger(session: Session) -> bool:
+def can_hide_faults(session: Session) -> bool:
     return session.level.cluster.fog or has_unseen_faults(session)
 
 

@@ -11,6 +11,7 @@ from dataclasses import replace
 from capgame.game.session import Session
 from capgame.i18n import current_language, tr, tr_prose
 from capgame.levels.campaign import position_label
+from capgame.views.claims import ServedInARow
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
 from capgame.views.shift.budgets import (
@@ -28,6 +29,7 @@ from capgame.views.shift.copies.sight import Sight
 from capgame.views.shift.customer import harmed_customer
 from capgame.views.shift.headline import choose_headline, qualify_calm
 from capgame.views.shift.losses import describe_projected_losses
+from capgame.views.shift.move_feedback import with_move_feedback
 from capgame.views.shift.observe import observe
 from capgame.views.shift.replica_data import with_replica_data
 from capgame.views.shift.replica_status import replica_statuses
@@ -50,6 +52,7 @@ def build_shift_view(
     uptime, truth = budget_views(session, status)
     stars, third_star = visibility.certain_stars(status.tallies)
     ledger = recovery_bar(session, visibility)
+    headline = choose_headline(state)
     view = ShiftView(
         level=level.id,
         title=tr_prose(level.title),
@@ -80,7 +83,7 @@ def build_shift_view(
         cuts=state.cuts,
         flights=state.flights,
         links=state.links,
-        headline=choose_headline(state),
+        headline=with_move_feedback(headline, session, state) if pictures else headline,
         log=state.pager,
         seconds=state.seconds,
         faults=state.fault_spans,
@@ -107,7 +110,12 @@ def build_shift_view(
 
 
 def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilter) -> ShiftView:
-    groups = [group.name for group in view.groups if not group.out_of_sight]
+    served = [
+        claim.group
+        for claim in view.headline.claims
+        if isinstance(claim, ServedInARow) and claim.product == view.product and view.headline.mood != "trouble"
+    ]
+    groups = [group.name for group in view.groups if not group.out_of_sight and group.name not in served]
     if not visibility.shows_protocol:
         return replace(
             view, copies=reported_pictures(view.nodes), customer=harmed_customer(session.service, groups, None)

@@ -7,6 +7,7 @@ its claims first and takes the sentence's names and numbers from them.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 
 from capgame.i18n import as_sentence, join_names, join_sentences, punctuate, region_name, tr, tr_term
 from capgame.values.units import SECOND_US, format_ms
@@ -57,6 +58,20 @@ def choose_headline(state: ObservedState) -> Headline:
     return next(headline for rule in RULES if (headline := rule(state)) is not None)
 
 
+def choose_alarm(state: ObservedState, present: tuple[Traffic, ...]) -> Headline | None:
+    """Return the worst trouble that goes on, if any. `present` is the traffic without the misses that are over."""
+    current = replace(state, traffic=present)
+    affected = replace(state, traffic=tuple(traffic for traffic in present if traffic.misses.total))
+    rules = (outage, wrong_answers, failing_requests, late_requests)
+    return two_leaders(state) or aftermath(affected) or next(filter(None, (rule(current) for rule in rules)), None)
+
+
+def group_label(traffic: Traffic) -> str:
+    """Return the group's name for a tag. A single letter gets a prefix, or `A REFUSED` would read as a sentence."""
+    name = region_name(traffic.group)
+    return tr("headline.tag-zone", group=name) if len(name) == 1 else name
+
+
 def qualify_calm(view: ShiftView) -> Headline:
     """Return the view's calm headline with a tag that its pictures don't contradict."""
     if view.differing_pairs:
@@ -98,6 +113,16 @@ def aftermath(state: ObservedState) -> Headline | None:
     effect = _describe_effect(state, state.own_traffic) if is_failing else _NOTHING
     sentence, claims = join_sentences(state.aftermath.text, effect.text), (*state.aftermath.claims, *effect.claims)
     return Headline(_product_tag(state, tr("aftermath.tag")), "trouble", sentence, claims=claims)
+
+
+def starting_up(state: ObservedState) -> Headline | None:
+    """Report, without alarm, requests that were refused before the replicas had first heard from each other."""
+    misses = [traffic.misses for traffic in state.own_traffic if traffic.misses.total]
+    if not misses or state.faults or state.loss or not all(own.predate_contact for own in misses):
+        return None
+    refused = _count(state, state.own_traffic, NOT_SERVED)
+    sentence = tr("headline.starting", number=refused.count, total=refused.total)
+    return Headline(_product_tag(state, tr("headline.tag-starting")), "you", sentence, claims=(refused,))
 
 
 def outage(state: ObservedState) -> Headline | None:
@@ -171,7 +196,7 @@ def rerouted_group(state: ObservedState) -> Headline | None:
     where = tr("headline.routed-to", node=route.node, region=region_name(state.nodes[route.node].region))
     effect = _describe_effect(state, [traffic])
     is_served = traffic.requests and not traffic.misses.total and not traffic.anomalies.costly
-    tag = tr("headline.tag-served" if is_served else "headline.tag-rerouted", group=_group_label(traffic))
+    tag = tr("headline.tag-served" if is_served else "headline.tag-rerouted", group=group_label(traffic))
     sentence = join_sentences(_because(where, state.routes[traffic.group].detour), effect.text)
     return Headline(_product_tag(state, tag), "you", sentence, claims=(route, *effect.claims))
 
@@ -291,6 +316,7 @@ def all_served(state: ObservedState) -> Headline:
 RULES: tuple[Rule, ...] = (
     two_leaders,
     aftermath,
+    starting_up,
     outage,
     wrong_answers,
     failing_requests,
@@ -459,7 +485,7 @@ def _seconds(claim: RequestsFailing | WrongAnswers | Healthy) -> int:
 def _group_headline(
     state: ObservedState, traffic: Traffic, tag_id: str, sentence: str, claims: tuple[Claim, ...]
 ) -> Headline:
-    tag = _product_tag(state, tr(tag_id, group=_group_label(traffic)))
+    tag = _product_tag(state, tr(tag_id, group=group_label(traffic)))
     return Headline(tag, "trouble", sentence, about=group_name(traffic.group, state.product), claims=claims)
 
 
@@ -470,12 +496,6 @@ def _fault_headline(state: ObservedState, tag: str, sentence: str, claims: Seque
 
 def _product_tag(state: ObservedState, tag: str) -> str:
     return punctuate("{}: {}", state.product.upper(), tag) if state.product else tag
-
-
-def _group_label(traffic: Traffic) -> str:
-    """Return the group's name for a tag. A single letter gets a prefix, or `A REFUSED` would read as a sentence."""
-    name = region_name(traffic.group)
-    return tr("headline.tag-zone", group=name) if len(name) == 1 else name
 
 
 def _because(symptom: str, cause: str) -> str:

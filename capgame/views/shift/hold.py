@@ -16,8 +16,9 @@ MIN_READING_US, MAX_READING_US = 2_500_000, 4_000_000
 class HeadlineHold:
     """Delays the next headline until the current one has been read.
 
-    Numbers are updated at once. A headline that has been superseded stays with its age, because it describes the past.
-    Nothing waits if it is urgent, or if the current headline says that requests are served and that is no longer true.
+    Numbers are updated at once. A headline that has been superseded stays with its age, and loses its colour.
+    Nothing waits if it is urgent or answers a move, or if the current headline says that requests are served and that
+    is no longer true.
     """
 
     _shown: Headline | None = None
@@ -29,7 +30,8 @@ class HeadlineHold:
         shown = self._shown
         if shown is None or _wording(shown) != _wording(latest):
             if shown is not None and not _may_replace(shown, latest, real_us - self._shown_real_us):
-                return shown._replace(age_us=now - self._true_at)
+                mood = shown.mood if shown.tag == latest.tag else "past"
+                return shown._replace(mood=mood, age_us=now - self._true_at, note=latest.note)
             self._shown_real_us = real_us
         self._shown, self._true_at = latest, now
         return latest
@@ -46,11 +48,15 @@ def reading_time_us(headline: Headline) -> int:
 
 def _wording(headline: Headline) -> tuple[str, str]:
     """Return what stays the same while only the numbers in a headline change."""
-    return headline.tag, mask_numbers(headline.sentence)
+    return mask_numbers(headline.tag), mask_numbers(headline.sentence)
 
 
 def _may_replace(shown: Headline, latest: Headline, shown_for_us: int) -> bool:
     if shown_for_us >= reading_time_us(shown) or (latest.urgent and not shown.urgent):
+        return True
+    if latest.mood in ("you", "good") and latest.tag != shown.tag:
+        return True
+    if latest.mood == "trouble" and (shown.mood in ("you", "good") or (latest.note and not shown.note)):
         return True
     return not _health(shown) <= _health(latest)
 

@@ -46,6 +46,7 @@ class Misses:
     failed_at: tuple[str, ...] = ()
     late_at: tuple[str, ...] = ()
     predate_route: bool = False  # all of them were sent before that route
+    predate_contact: bool = False  # all of them were refused while the first heartbeats were on their way
 
     @property
     def failed(self) -> int:

@@ -12,7 +12,7 @@ from capgame.game.scoring.refusals import IN_TIME, ResponseStatus, response_stat
 from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
-from capgame.i18n import reason_code
+from capgame.i18n import ReasonCode, reason_code
 from capgame.sim.group import SHED_REASON
 from capgame.views.claims import Failure
 from capgame.views.shift.state import Anomalies, Misses, Traffic
@@ -21,6 +21,7 @@ from capgame.views.wording.anomalies import ANOMALY_MESSAGES
 
 STALE_KINDS = (AnomalyKind.STALE_READ, AnomalyKind.NEW_OLD_INVERSION)
 FAILURE_BY_STATUS = {status: Failure(status.value) for status in ResponseStatus if status is not IN_TIME}
+NO_CONTACT_REASONS = (ReasonCode.UNSURE_TAIL, ReasonCode.UNSURE_COMMIT, ReasonCode.HEARS_NO_MAJORITY)
 MINOR_NODE_RATIO = 3  # a node with this many times fewer failures than another is not singled out
 
 
@@ -68,6 +69,7 @@ def _misses(service: Service, group: str, requests: Sequence[Operation], visibil
     current = [(op, failure) for op, failure in missed if op.at >= routed_at and op.why != SHED_REASON]
     failed = [op for op, failure in current if failure is not Failure.LATE]
     error = _usual_error(failed)
+    contact_at = max(service.cluster.geography.rtt_us.values())
     return Misses(
         counts=Counter(failure for _, failure in missed),
         shed=sum(op.why == SHED_REASON for op, _ in missed),
@@ -75,6 +77,7 @@ def _misses(service: Service, group: str, requests: Sequence[Operation], visibil
         failed_at=_usual_nodes(service, (op.asked for op in failed)),
         late_at=_usual_nodes(service, (op.asked for op, failure in current if failure is Failure.LATE)),
         predate_route=all(op.at < routed_at for op, _ in missed),
+        predate_contact=all(op.at <= contact_at and reason_code(op.why) in NO_CONTACT_REASONS for op, _ in missed),
     )
 
 

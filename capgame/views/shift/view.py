@@ -258,7 +258,7 @@ class Headline(NamedTuple):
     """The worst current problem as a tag and a sentence, with suggested keys if it calls for a response."""
 
     tag: str  # "EU IS REFUSED"
-    mood: str  # "trouble", "calm", "you"
+    mood: str  # "trouble", "calm", "you", "good" (a move has worked), "past" (superseded)
     sentence: str
     suggestions: tuple[KeySuggestion, ...] = ()
     urgent: bool = False  # it gets worse every second, so the clock should stop
@@ -268,6 +268,7 @@ class Headline(NamedTuple):
     offers_moves: bool = False  # the suggestions get a row of their own
     claims: tuple[Claim, ...] = ()  # what the tag and the sentence assert
     age_us: int = 0  # if it is kept up to be read, the time since it was last true
+    note: str = ""  # what a move has achieved, while other trouble takes the headline
 
 
 class PagerLine(NamedTuple):

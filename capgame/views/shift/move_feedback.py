@@ -1,0 +1,176 @@
+"""Says for a few seconds what has followed the player's latest moves.
+
+Feedback is measured, never predicted. A move gets the credit for served requests only if it bears on them and nothing
+else explains them. Where a level can hide a fault, no move does: withholding the credit would reveal the fault's end.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from capgame.checkers.events import took_effect
+from capgame.game.operator.console import MoveRecord
+from capgame.game.scoring.meters import GROUP_WINDOW_US
+from capgame.game.service import Service
+from capgame.game.session import Session
+from capgame.i18n import ReasonCode, join_sentences, punctuate, reason_code, tr
+from capgame.moves import Move, MoveKind
+from capgame.values.units import SECOND_US
+from capgame.views.claims import Condition, MoveMade, NodeImpaired, Refunded, Replayed, ServedInARow, ShareHeld
+from capgame.views.shift.aftermath import can_hide_faults, visible_ledger
+from capgame.views.shift.copies.counts import format_amount
+from capgame.views.shift.headline import choose_alarm, group_label
+from capgame.views.shift.relief import Relief, RequestKind, find_relief
+from capgame.views.shift.state import Misses, ObservedState, Traffic
+from capgame.views.shift.view import Headline, NodeState
+from capgame.views.shift.visibility import VisibilityFilter
+
+FEEDBACK_US = 5 * SECOND_US
+_LEADER_MOVES = (MoveKind.PROMOTE, MoveKind.TRANSFER, MoveKind.FORCE)
+_LOCAL_MOVES = (MoveKind.READS, MoveKind.THAW, MoveKind.RESTART, MoveKind.REBALANCE)  # help the node's own customers
+
+
+class Feedback(NamedTuple):
+    headline: Headline
+    covers: tuple[Traffic, ...] = ()  # the groups whose misses are over, or are what it reports
+
+
+def with_move_feedback(headline: Headline, session: Session, state: ObservedState) -> Headline:
+    """Replace the headline with feedback, if there is any. Beside trouble that goes on, the feedback is a note."""
+    records = [
+        record
+        for record in reversed(session.operator.records)
+        if record.done and state.now - record.due < FEEDBACK_US and record.move.verb != MoveKind.PROBE
+    ]
+    if not records or headline.hopeless:
+        return headline
+    reports = (_REPORTS[own.move.verb](session, state, own) for own in records if own.move.verb in _REPORTS)
+    feedback = [*filter(None, reports), *_served_groups(session, state, records)]
+    if not feedback:
+        return headline
+    covered = [traffic for item in feedback for traffic in item.covers]
+    present = tuple(replace(traffic, misses=Misses()) if traffic in covered else traffic for traffic in state.traffic)
+    answer = max((item.headline for item in feedback), key=lambda own: own.mood == "good")
+    alarm = choose_alarm(state, present)
+    if alarm is None and any(fault.claim.since > records[0].due for fault in state.faults):
+        alarm = headline
+    return answer if alarm is None else alarm._replace(note=answer.tag, claims=(*alarm.claims, *answer.claims))
+
+
+def _served_groups(session: Session, state: ObservedState, records: Sequence[MoveRecord]) -> Iterator[Feedback]:
+    """Yield the groups in sight that are served again, those of the shown product first."""
+    since = records[-1].due - GROUP_WINDOW_US
+    for service in sorted(session.services, key=lambda service: service.name != state.product):
+        judge = service.judge
+        for traffic in state.traffic:
+            if traffic.product != service.name or judge.meters.missed_at.get(traffic.group, since) <= since:
+                continue
+            operations = judge.history.operations
+            requests = [
+                op
+                for op in operations[bisect_left(operations, since, key=lambda op: op.at) :]
+                if op.group == traffic.group and not op.part_of and op.id not in judge.ticket_refunds
+            ]
+            reliefs = [(own, relief) for own in records if (relief := find_relief(requests, own.due, state.now))]
+            credited = next((pair for pair in reliefs if _deserves_credit(session, service, *pair)), None)
+            if credited:
+                yield _describe_relief(state, traffic, credited[1], credited[0])
+            elif reliefs and traffic.misses.total:
+                yield _describe_relief(state, traffic, reliefs[0][1], None)
+
+
+def _deserves_credit(session: Session, service: Service, record: MoveRecord, relief: Relief) -> bool:
+    move, first = record.move, relief.served[0]
+    if can_hide_faults(session) or not _bears_on(move, service, relief):
+        return False
+    earlier = (op for op in reversed(service.judge.history.operations) if op.at < record.due)
+    last = next((op for op in earlier if (op.group, op.f) == (first.group, first.f)), None)
+    if last is not None and last.in_time and last.asked == first.asked:
+        return False  # they were served already
+    changes = [active.ended for active in session.nemesis.begun if active.ended is not None]
+    changes += [
+        takeover.at
+        for takeover in service.cluster.takeovers[1:]
+        if not (move.verb in _LEADER_MOVES and takeover.node in move.args and takeover.at >= record.due)
+    ]
+    return not any(record.due - SECOND_US <= at <= (first.ended or first.at) for at in changes)
+
+
+def _bears_on(move: Move, service: Service, relief: Relief) -> bool:
+    if move.verb == MoveKind.ROUTE:
+        return move.args[0] == relief.served[0].group
+    if move.verb in _LEADER_MOVES:
+        return service.leader_name() in move.args
+    if move.verb == MoveKind.READS and relief.kind is RequestKind.WRITES:
+        return False
+    return move.verb in _LOCAL_MOVES and any(op.asked in move.args for op in relief.served)
+
+
+def _describe_relief(state: ObservedState, traffic: Traffic, relief: Relief, cause: MoveRecord | None) -> Feedback:
+    served = ServedInARow(
+        traffic.product, traffic.group, relief.kind, relief.served[0].id, len(relief.served), state.now
+    )
+    tag = tr(f"headline.tag-again-{relief.kind}", group=group_label(traffic))
+    if traffic.product:
+        tag = punctuate("{}: {}", traffic.product.upper(), tag)
+    sentence = tr(f"headline.again-{relief.kind}", number=served.count)
+    if relief.others_fail:
+        others = "headline.writes-still-fail" if relief.kind is RequestKind.READS else "headline.reads-still-fail"
+        sentence = join_sentences(sentence, tr(others))
+    if cause is None:
+        return Feedback(Headline(tag, "you", sentence, claims=(served,)), (traffic,))
+    made = MoveMade(cause.move.text, cause.due)
+    sentence = tr("headline.after-move", move=made.move, outcome=sentence)
+    return Feedback(Headline(f"✓ {tag}", "good", sentence, claims=(made, served)), (traffic,))
+
+
+def _report_freeze(_session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
+    node = state.nodes.get(record.move.args[0])
+    if node is None or node.state != NodeState.FROZEN:
+        return None
+    frozen = NodeImpaired(state.product, node.name, state.now, Condition.FROZEN)
+    refused = tuple(own for own in state.own_traffic if reason_code(own.misses.error) == ReasonCode.FROZEN)
+    tag, sentence = tr("headline.tag-frozen", node=node.name.upper()), tr("headline.frozen", node=node.name)
+    return Feedback(Headline(tag, "you", sentence, claims=(frozen,)), refused)
+
+
+def _report_share(session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
+    name, service = record.move.args[1], session.service
+    shares = service.inspector.shares(name) if name in VisibilityFilter(session).visible_statuses() else None
+    if shares is None:
+        return None
+    held = ShareHeld(state.product, name, state.now, sum(shares))
+    sentence = tr("headline.share", node=name, amount=format_amount(held.amount, money=service.workload.words.money))
+    return Feedback(Headline(tr("headline.tag-share", node=name.upper()), "you", sentence, claims=(held,)))
+
+
+def _report_replay(session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
+    totals = visible_ledger(session, VisibilityFilter(session)) if "replay" in record.move.args else None
+    if totals is None or not totals.replayed:
+        return None
+    replayed = Replayed(state.product, state.now, totals.replayed)
+    tag = tr("headline.tag-replayed", number=replayed.count)
+    return Feedback(Headline(tag, "you", tr("headline.replayed"), claims=(replayed,)))
+
+
+def _report_refund(session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
+    judge = session.judge
+    refunds = (judge.history.operations[op_id - 1] for op_id in judge.ticket_refunds)
+    count = sum(op.at >= record.due and took_effect(op) for op in refunds)
+    if not count:
+        return None
+    refunded = Refunded(state.product, record.due, state.now, count)
+    tag = tr("headline.tag-refunded", number=count)
+    return Feedback(Headline(tag, "you", tr("headline.refunded"), claims=(refunded,)))
+
+
+# Only the result can tell whether these moves were wise, so their feedback states the effect without praise.
+_REPORTS: dict[str, Callable[[Session, ObservedState, MoveRecord], Feedback | None]] = {
+    MoveKind.FREEZE: _report_freeze,
+    MoveKind.REBALANCE: _report_share,
+    MoveKind.RECONCILE: _report_replay,
+    MoveKind.REFUND: _report_refund,
+}
