@@ -70,7 +70,7 @@ def draw_headline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         end = canvas.put_spans(end + bool(text.lines[-1]), len(text.lines) - 1, *more)
     has_spare_row = len(text.lines) < canvas.height
     if headline.note and has_spare_row and not (headline.suggestions and _must_show_keys(headline)):
-        canvas.put_right(width - 2, canvas.height - 1, Span(headline.note, palette.ok, bold=True))
+        canvas.put_right(width - 2, canvas.height - 1, Span(headline.note, palette.you, bold=True))
     if headline.age_us:  # it is superseded, and so are its suggestions
         age = " " + tr("screens.ago", since=format_duration(ceil(headline.age_us / SECOND_US) * SECOND_US))
         x = 0 if has_spare_row else min(end, width - text_width(age))

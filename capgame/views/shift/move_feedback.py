@@ -16,10 +16,10 @@ from capgame.game.operator.console import MoveRecord
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.service import Service
 from capgame.game.session import Session
-from capgame.i18n import ReasonCode, join_sentences, punctuate, reason_code, tr
+from capgame.i18n import ReasonCode, as_reason, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.values.units import SECOND_US
-from capgame.views.claims import Condition, MoveMade, NodeImpaired, Refunded, Replayed, ServedInARow, ShareHeld
+from capgame.views.claims import Condition, Leader, MoveMade, NodeImpaired, Refunded, Replayed, ServedInARow, ShareHeld
 from capgame.views.shift.aftermath import can_hide_faults, visible_ledger
 from capgame.views.shift.copies.counts import format_amount
 from capgame.views.shift.headline import choose_alarm, group_label
@@ -53,11 +53,18 @@ def with_move_feedback(headline: Headline, session: Session, state: ObservedStat
         return headline
     covered = [traffic for item in feedback for traffic in item.covers]
     present = tuple(replace(traffic, misses=Misses()) if traffic in covered else traffic for traffic in state.traffic)
-    answer = max((item.headline for item in feedback), key=lambda own: own.mood == "good")
+    answer, *others = sorted((item.headline for item in feedback), key=lambda own: own.mood != "good")
     alarm = choose_alarm(state, present)
-    if alarm is None and any(fault.claim.since > records[0].due for fault in state.faults):
+    has_new_fault = any(fault.claim.since > records[0].due for fault in state.faults)
+    if alarm is None and (has_new_fault or state.loss in headline.claims):
         alarm = headline
-    return answer if alarm is None else alarm._replace(note=answer.tag, claims=(*alarm.claims, *answer.claims))
+    if alarm is not None:
+        return _with_note(alarm, answer)
+    return _with_note(answer, others[0]) if others and others[0].tag != answer.tag else answer
+
+
+def _with_note(headline: Headline, note: Headline) -> Headline:
+    return headline._replace(note=note.tag, claims=(*headline.claims, *note.claims))
 
 
 def _served_groups(session: Session, state: ObservedState, records: Sequence[MoveRecord]) -> Iterator[Feedback]:
@@ -132,9 +139,30 @@ def _report_freeze(_session: Session, state: ObservedState, record: MoveRecord) 
     if node is None or node.state != NodeState.FROZEN:
         return None
     frozen = NodeImpaired(state.product, node.name, state.now, Condition.FROZEN)
-    refused = tuple(own for own in state.own_traffic if reason_code(own.misses.error) == ReasonCode.FROZEN)
     tag, sentence = tr("headline.tag-frozen", node=node.name.upper()), tr("headline.frozen", node=node.name)
-    return Feedback(Headline(tag, "you", sentence, claims=(frozen,)), refused)
+    return Feedback(Headline(tag, "you", sentence, claims=(frozen,)), _refused_by_freeze(state, node.name))
+
+
+def _report_thaw(_session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
+    node = state.nodes.get(record.move.args[0])
+    if node is None or node.state != NodeState.OK or not (refused := _refused_by_freeze(state, node.name)):
+        return None
+    tag, sentence = tr("headline.tag-thawed", node=node.name.upper()), tr("headline.thawed", node=node.name)
+    return Feedback(Headline(tag, "you", sentence, claims=(MoveMade(record.move.text, record.due),)), refused)
+
+
+def _refused_by_freeze(state: ObservedState, node: str) -> tuple[Traffic, ...]:
+    reasons = ((traffic, as_reason(traffic.misses.error)) for traffic in state.own_traffic)
+    return tuple(own for own, why in reasons if why and why.code is ReasonCode.FROZEN and why.params["node"] == node)
+
+
+def _report_leader(_session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
+    node = state.nodes.get(record.move.args[0])
+    if node is None or not (node.leads and state.sees_every_role):
+        return None
+    tag = tr("headline.tag-leads", node=node.name.upper())
+    sentence = tr("headline.leads", node=node.name, role=tr_term(node.role))
+    return Feedback(Headline(tag, "you", sentence, claims=(Leader(state.product, node.name, state.now),)))
 
 
 def _report_share(session: Session, state: ObservedState, record: MoveRecord) -> Feedback | None:
@@ -170,6 +198,9 @@ def _report_refund(session: Session, state: ObservedState, record: MoveRecord) -
 # Only the result can tell whether these moves were wise, so their feedback states the effect without praise.
 _REPORTS: dict[str, Callable[[Session, ObservedState, MoveRecord], Feedback | None]] = {
     MoveKind.FREEZE: _report_freeze,
+    MoveKind.THAW: _report_thaw,
+    MoveKind.PROMOTE: _report_leader,
+    MoveKind.TRANSFER: _report_leader,
     MoveKind.REBALANCE: _report_share,
     MoveKind.RECONCILE: _report_replay,
     MoveKind.REFUND: _report_refund,
