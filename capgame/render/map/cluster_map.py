@@ -14,7 +14,7 @@ from capgame.render.map.chips import draw_chips
 from capgame.render.map.customers import draw_customers
 from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import MapLayout, compute_layout
-from capgame.render.map.links import draw_chain_arrows, draw_links, message_glyphs
+from capgame.render.map.links import draw_chain_arrows, draw_links, draw_round_trips, message_glyphs
 from capgame.render.map.message_labels import labelled_messages
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
@@ -103,6 +103,8 @@ def _draw_foreground(
     for region, rect in layout.customers.items():  # erase links under the clients' text, but not the region's edge
         height = min(rect.height, layout.regions[region].bottom - 1 - rect.y)
         canvas.fill(rect.x, rect.y, rect.width, height, canvas.palette.area)
+    if not state.actions:  # the playground has its own labels in the gutter
+        draw_round_trips(canvas, view, layout)
     draw_chain_arrows(canvas, view, layout)
     draw_routes(canvas, view, layout)
     customers(canvas, view, state, layout)

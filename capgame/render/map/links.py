@@ -9,8 +9,10 @@ from operator import attrgetter
 
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.layout import MapLayout
-from capgame.render.map.walls import isolated_node, ring_rect
+from capgame.render.map.walls import free_cell_on_link, isolated_node, ring_rect
 from capgame.render.state import MessageDot, RenderState
+from capgame.render.text import text_width
+from capgame.values.units import format_ms
 from capgame.views.shift.view import CutView, ShiftView
 
 _MESSAGE_GLYPHS = {"data": "●", "ack": "•", "vote": "◆", "hint": "■"}
@@ -44,6 +46,19 @@ def draw_links(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapL
             canvas.line(*ends, palette.data, 2)
         else:
             canvas.line(*ends, palette.link, 1)
+
+
+def draw_round_trips(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:
+    for a, b, time_us in view.round_trips:
+        if position := _label_position(layout, a, b):
+            text = f" {format_ms(time_us)} "
+            canvas.put(position[0] - text_width(text) // 2, position[1], text, canvas.palette.data)
+
+
+@lru_cache(64)
+def _label_position(layout: MapLayout, a: str, b: str) -> tuple[int, int] | None:
+    is_drawn = a in layout.chips and b in layout.chips
+    return free_cell_on_link(layout, a, b, list(layout.regions.values())) if is_drawn else None
 
 
 def draw_chain_arrows(canvas: Canvas, view: ShiftView, layout: MapLayout) -> None:

@@ -10,28 +10,30 @@ Rules:
    cut. While a flapping cut lets messages through, its wall is dashed.
 4. Degraded links get no wall: each that is not also cut gets `≈≈≈`, or, if there are many, they share the label LINK.
 5. A new wall grows from its middle.
+6. A cut that customers can cross is a straight, broken line without the band. A full wall is drawn over it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from itertools import combinations, product
 
 from capgame.i18n import tr
-from capgame.render.canvas import Canvas, ClickTarget, Rect
+from capgame.render.canvas import Canvas, Rect
 from capgame.render.map.layout import MapLayout
 from capgame.render.state import RenderState
 from capgame.render.text import text_width
 from capgame.views.shift.view import CutView, ShiftView
 
 Cell = tuple[int, int]
+CROSSABLE_WALL = "╏"
 _MAX_MARKED_LINKS = 3  # more degraded links than this share one label
 WallSegment = list[Cell]  # the cells of one straight wall, in order
 
 
 def draw_walls(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
     """Draw the walls of all active cuts. `draw_wall_labels` labels them later, on top of everything else."""
-    for cut in view.cuts:
+    for cut in sorted(view.cuts, key=lambda cut: not cut.spares_customers):
         progress = 1.0 if state.reduced_motion else state.wall_progress.get(cut.text, 1.0)
         for segment in wall_segments(layout, cut):
             _draw_segment(canvas, segment, cut, progress)
@@ -112,17 +114,21 @@ def segment_between(layout: MapLayout, a: str, b: str) -> WallSegment:
 
 
 def _draw_segment(canvas: Canvas, segment: WallSegment, cut: CutView, progress: float) -> None:
-    palette = canvas.palette
-    meta = ("cut", cut.text)
     vertical = len(segment) < 2 or segment[0][0] == segment[1][0]
     for index in _grown_indices(len(segment), progress):
         if cut.open and index % 4 >= 2:
             continue
         x, y = segment[index]
-        if vertical:
-            canvas.put(x - 1, y, f" {'╲╱'[y % 2]} ", palette.fault, palette.wall_band, bold=True, meta=meta)
-        else:
-            canvas.put(x, y, "╲╱"[x % 2], palette.fault, palette.wall_band, bold=True, meta=meta)
+        _draw_wall_cell(canvas, x, y, cut, vertical=vertical, margin=" " * vertical)
+
+
+def _draw_wall_cell(canvas: Canvas, x: int, y: int, cut: CutView, *, vertical: bool, margin: str = "") -> None:
+    if cut.spares_customers:
+        glyph, band = CROSSABLE_WALL if vertical else "╍", None
+    else:
+        glyph, band = "╲╱"[(y if vertical else x) % 2], canvas.palette.wall_band
+    text = margin + glyph + margin
+    canvas.put(x - len(margin), y, text, canvas.palette.fault, band, bold=True, meta=("cut", cut.text))
 
 
 def _grown_indices(length: int, progress: float) -> range:
@@ -135,9 +141,7 @@ def _draw_ring(canvas: Canvas, layout: MapLayout, cut: CutView, progress: float)
     node = isolated_node(layout, cut)
     if node is None:
         return
-    palette = canvas.palette
     ring = ring_rect(layout, node)
-    meta = ("cut", cut.text)
     left = ring.x
     right = ring.right - 1
     top = ring.y
@@ -149,17 +153,10 @@ def _draw_ring(canvas: Canvas, layout: MapLayout, cut: CutView, progress: float)
     for x in (left + index for index in _grown_indices(right - left + 1, progress)):
         for y in (top, bottom):
             if is_solid(x, y):
-                canvas.put(x, y, "╲╱"[x % 2], palette.fault, palette.wall_band, bold=True, meta=meta)
-    _draw_ring_sides(canvas, (left, right), (top + 1, bottom), is_solid, meta)
-
-
-def _draw_ring_sides(
-    canvas: Canvas, columns: Cell, rows: Cell, is_solid: Callable[[int, int], bool], meta: ClickTarget
-) -> None:  # fmt: skip
-    for y in range(*rows):
-        for x in columns:
-            if is_solid(x, y):
-                canvas.put(x, y, "╲╱"[y % 2], canvas.palette.fault, canvas.palette.wall_band, bold=True, meta=meta)
+                _draw_wall_cell(canvas, x, y, cut, vertical=False)
+    for x, y in product((left, right), range(top + 1, bottom)):
+        if is_solid(x, y):
+            _draw_wall_cell(canvas, x, y, cut, vertical=True)
 
 
 def isolated_node(layout: MapLayout, cut: CutView) -> str | None:
@@ -197,7 +194,7 @@ def _draw_link_marks(
         both = (b, a) in down
         if a not in layout.chips or b not in layout.chips or (both and b < a):
             continue
-        position = _free_cell_on_link(layout, a, b, labels)
+        position = free_cell_on_link(layout, a, b, labels)
         if position is None:
             continue
         x, y = position
@@ -212,7 +209,7 @@ def _draw_link_marks(
         canvas.put(x - 1, y, mark, colour, canvas.palette.wall_band, bold=True, meta=meta)
 
 
-def _free_cell_on_link(layout: MapLayout, a: str, b: str, labels: Sequence[Rect]) -> Cell | None:
+def free_cell_on_link(layout: MapLayout, a: str, b: str, labels: Sequence[Rect]) -> Cell | None:
     """Return the cell nearest to a link's middle where a mark covers no chip, clients or label, or None."""
     x0, y0 = layout.centre(a)
     x1, y1 = layout.centre(b)

@@ -54,6 +54,8 @@ LEGEND = (
         tr_lazy("help.between"),
         (
             HelpEntry("╱╲ ≈≈≈", tr_lazy("help.cut"), "fault"),
+            HelpEntry("╏ ╍", tr_lazy("help.crossable"), "fault"),
+            HelpEntry("80 ms", tr_lazy("help.round-trip"), "data"),
             HelpEntry("● • ◆ ■", tr_lazy("help.messages"), "data"),
             HelpEntry("◎", tr_lazy("help.seats"), "data"),
             HelpEntry("✕", tr_lazy("help.lost-message"), "fault"),

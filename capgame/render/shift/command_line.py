@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from capgame.i18n import join_names, tr
-from capgame.render.canvas import Canvas, Span
+from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.copies.drawing import legend_spans
+from capgame.render.map.walls import CROSSABLE_WALL
 from capgame.render.shift.move_bar import action_spans
 from capgame.render.state import RenderState
 from capgame.render.text import clip, last_cells, text_width
@@ -36,7 +37,7 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
         note = clip(line.short_note if line.short_note and text_width(line.note) > max_width else line.note, max_width)
         x = canvas.put_right(canvas.width - 2, 0, Span(note, palette.unanswered if line.refused else palette.muted))
         if not (line.text or line.completion or line.open):
-            canvas.put_spans(1, 0, *legend_spans(canvas, view, x - 4, state.merge))
+            canvas.put_spans(1, 0, *_map_legend(canvas, view, x - 4, state))
 
 
 def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -58,4 +59,13 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     elif requests is not None and requests.caption:
         canvas.put(1, 0, clip(requests.caption, right - 3), canvas.palette.you, bold=True)
     else:
-        canvas.put_spans(1, 0, *legend_spans(canvas, view, right - 3, state.merge))
+        canvas.put_spans(1, 0, *_map_legend(canvas, view, right - 3, state))
+
+
+def _map_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:
+    """Explain the marks of the copies and then, if there is room, a wall that customers can cross."""
+    spans = legend_spans(canvas, view, max_width, state.merge)
+    if view.is_experiment or not any(cut.spares_customers and cut.kind in ("regions", "ring") for cut in view.cuts):
+        return spans
+    wall = Span(CROSSABLE_WALL, canvas.palette.fault), Span(f" {tr('screens.wall-crossable')}  ", canvas.palette.muted)
+    return [*wall, *spans] if spans_width([*wall, *spans]) - 2 <= max_width else spans

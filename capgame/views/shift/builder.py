@@ -22,7 +22,7 @@ from capgame.views.shift.budgets import (
     no_projection,
     product_views,
 )
-from capgame.views.shift.cluster_map import flight_views
+from capgame.views.shift.cluster_map import flight_views, long_round_trips
 from capgame.views.shift.controls import changed_knob_views, knob_views, shown_knob_views, verb_views
 from capgame.views.shift.copies.pictures import copy_pictures, reported_pictures
 from capgame.views.shift.copies.sight import Sight
@@ -83,6 +83,7 @@ def build_shift_view(
         cuts=state.cuts,
         flights=state.flights,
         links=state.links,
+        round_trips=() if state.faults else long_round_trips(session, state.links),
         headline=with_move_feedback(headline, session, state) if pictures else headline,
         log=state.pager,
         seconds=state.seconds,

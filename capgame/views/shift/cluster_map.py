@@ -8,9 +8,11 @@ from itertools import chain, pairwise, permutations, product
 from capgame.game.session import Session
 from capgame.nemesis.kinds import TargetKind
 from capgame.nemesis.runner import ActiveFault
+from capgame.sim.cluster import client_endpoint
 from capgame.sim.monitor import SiteMonitor, console_monitor
 from capgame.sim.requests import MONITOR_PREFIX
 from capgame.views.claims import CutOff
+from capgame.views.shift.aftermath import can_hide_faults
 from capgame.views.shift.nodes import chain_order
 from capgame.views.shift.view import CutView, FlightView, MonitorSiteView, RegionView
 from capgame.views.shift.visibility import VisibilityFilter
@@ -87,16 +89,35 @@ def _leader_at(session: Session, at: int) -> str:
 
 
 def link_fault_views(session: Session, target: TargetKind, visibility: VisibilityFilter) -> tuple[CutView, ...]:
-    shown = filter(visibility.shows_fault, session.nemesis.active)
-    return tuple(_cut_view(session, active) for active in shown if active.fault.spec.target is target)
+    shown = list(filter(visibility.shows_fault, session.nemesis.active))
+    return tuple(_cut_view(session, active, shown) for active in shown if active.fault.spec.target is target)
 
 
-def _cut_view(session: Session, active: ActiveFault) -> CutView:
+def _cut_view(session: Session, active: ActiveFault, shown: Sequence[ActiveFault]) -> CutView:
     assert active.shape is not None, "what befalls links has a shape"
     links = tuple(pair for pair in active.pairs if _is_between_nodes(pair))
     flapping = active.fault.flap is not None
     age_us = session.now - active.began
-    return CutView(active.target, active.shape.kind, active.shape.sides, links, age_us, flapping, not active.closed)
+    spares_customers = bool(links) and active.fault.cuts_links and _spares_customers(session, active, shown)
+    return CutView(
+        active.target,
+        active.shape.kind,
+        active.shape.sides,
+        links,
+        age_us,
+        flapping,
+        not active.closed,
+        spares_customers,
+    )
+
+
+def _spares_customers(session: Session, cut: ActiveFault, shown: Sequence[ActiveFault]) -> bool:
+    """Another cut between regions doesn't count, because its own wall is drawn over this one."""
+    regions = session.cluster.geography.nodes
+    others = (active for active in shown if active.shape is not None and active.shape.kind != "regions")
+    blocked = {link for active in (cut, *others) for link in active.cut_links}
+    crossings = ((client_endpoint(regions[near]), far) for near, far in cut.cut_links if near in regions)
+    return not any(link in blocked or link[::-1] in blocked for link in crossings)
 
 
 def _is_between_nodes(pair: tuple[str, str]) -> bool:
@@ -108,6 +129,22 @@ def replica_links(session: Session) -> tuple[tuple[str, str], ...]:
     if session.service.config.strategy.in_line:
         return tuple(pairwise(chain_order(session)))
     return tuple(pair for pair in session.cluster.network.links if pair[0] < pair[1] and _is_between_nodes(pair))
+
+
+def long_round_trips(session: Session, links: Sequence[tuple[str, str]]) -> tuple[tuple[str, str, int], ...]:
+    """Return a link for each pair of regions whose round trip takes over half of a deadline.
+
+    These are the level's settings, so there are none where a hidden fault could make them false.
+    """
+    if can_hide_faults(session):
+        return ()
+    geography, deadline_us = session.cluster.geography, min(session.service.level.deadline_us.values())
+    by_regions: dict[frozenset[str], tuple[str, str, int]] = {}
+    for a, b in links:
+        here, there = geography.nodes[a], geography.nodes[b]
+        if here != there and 2 * geography.rtt_us[here, there] > deadline_us:
+            by_regions.setdefault(frozenset((here, there)), (a, b, geography.rtt_us[here, there]))
+    return tuple(by_regions.values())
 
 
 def flight_views(session: Session, visibility: VisibilityFilter) -> tuple[FlightView, ...]:

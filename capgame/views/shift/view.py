@@ -195,6 +195,7 @@ class CutView(NamedTuple):
     age_us: int
     flapping: bool = False
     open: bool = False  # a flapping cut that is currently letting messages through
+    spares_customers: bool = False  # they still reach the nodes on the other sides
 
 
 class FlightView(NamedTuple):
@@ -450,6 +451,7 @@ class ShiftView:
     shows_everything: bool = False  # the player has asked for all details
     requests: RequestsView | None = None  # in the playground
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
+    round_trips: tuple[tuple[str, str, int], ...] = ()  # the two nodes and the time of each link to label
 
     @property
     def is_experiment(self) -> bool:
