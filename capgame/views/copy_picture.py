@@ -20,6 +20,7 @@ class Mark(StrEnum):
     DIVERGED = "diverged"  # only after the shift
     WAITING = "waiting"  # for a replay
     MISSING = "missing"
+    OLDER = "older"  # another replica has a newer value, which is on its way or was never confirmed
     AHEAD = "ahead"  # held here, and missing elsewhere
     REPLAYED = "replayed"
     REFUNDED = "refunded"
@@ -78,7 +79,7 @@ class CopyPicture(NamedTuple):
         return any({a.mark, b.mark} in _DIFFERENCES for a, b in pairs if a.mark is not b.mark)
 
 
-_DIFFERENCES = ({Mark.AHEAD, Mark.MISSING}, {Mark.AMOUNT, Mark.FREE})
+_DIFFERENCES = ({Mark.AHEAD, Mark.MISSING}, {Mark.OLDER, Mark.MISSING}, {Mark.AMOUNT, Mark.FREE})
 
 
 class CustomerView(NamedTuple):

@@ -94,7 +94,7 @@ async def test_clicks_cut_and_heal_the_border_and_a_link_and_crash_a_node(tmp_pa
         await player.until(lambda: quote("playground.would-cut", first="n4", second="n5") in player.text)
         await player.pilot.click(offset=link)
         screen = await next_screen(player, screen)
-        await player.click("○ n2")
+        await player.click("♙ n2")
         await player.click(tr("playground.node-crash"))
         screen = await next_screen(player, screen)
         assert active_faults(screen) == ["cut n4 | n5", "crash n2"]

@@ -22,6 +22,7 @@ MARK_STYLES = {  # the glyph, and the name of a colour in the palette
     Mark.DIVERGED: ("?", "wrong"),
     Mark.WAITING: ("⊘", "unanswered"),
     Mark.MISSING: ("○", "unanswered"),
+    Mark.OLDER: ("▪", "muted"),
     Mark.AHEAD: ("●", "ok"),
     Mark.REPLAYED: ("◆", "you"),
     Mark.REFUNDED: ("↶", "you"),
@@ -62,6 +63,8 @@ def draw_picture(
 def count_spans(canvas: Canvas, counts: Sequence[Count], max_width: int) -> list[Span]:
     """Return the counts with as many of their words as fit, or else only the most important counts."""
     for shown in range(len(counts), 0, -1):
+        if [count.mark for count in counts[shown - 1 : shown + 1]] == [Mark.MISSING, Mark.AHEAD]:
+            continue  # alone, "behind" would read as the difference between two copies
         least = 1 if shown > 1 and counts[0].mark in HARM_MARKS else 0
         for worded in range(shown, least - 1, -1):
             if worded < shown and counts[shown - 1].mark is Mark.FREE:
@@ -88,13 +91,16 @@ def legend_spans(canvas: Canvas, view: ShiftView, max_width: int, merge: MergeFr
     if any(picture.beyond is not None for picture in pictures):
         present.add(Mark.OVER)
     spans: list[Span] = []
-    for mark in (mark for mark in Mark if mark in present):
+    for mark in (mark for mark in Mark if mark in present - {Mark.OLDER}):
         glyph, colour = MARK_STYLES[mark]
         entry = [Span(glyph, getattr(canvas.palette, "text" if mark is Mark.OVER else colour))]
         label = tr("copies.legend-in-sight" if mark is Mark.SHARED and not sees_all else f"copies.legend-{mark}")
         entry.append(Span(f" {label}  ", canvas.palette.muted))
         if spans_width([*entry, *spans]) - 2 <= max_width:
             spans = entry + spans
+    if Mark.OLDER in present:  # it comes and goes, so it must not move the others
+        older = Span(f"{MARK_STYLES[Mark.OLDER][0]} {tr('copies.legend-older')}  ", canvas.palette.muted)
+        spans += [older] * (spans_width([*spans, older]) - 2 <= max_width)
     removal = Span(f"{REMOVAL_SIGN} {tr('copies.legend-removal')}", canvas.palette.muted)
     if max_width >= _ROOM_FOR_NAMES and any(part.names and part.names[0][0] == REMOVAL_SIGN for part in parts):
         spans += [removal] * (spans_width([*spans, removal]) <= max_width)

@@ -27,7 +27,7 @@ from capgame.render.text import clip_middle, first_that_fits, text_width
 from capgame.views.shift.view import NodeState, NodeView, ReplicaStatus, ResyncProgress, ShiftView
 
 ROLE_GLYPHS = {
-    "primary": "♛", "leader": "♛", "backup": "○", "follower": "○", "middle": "○", "candidate": "◇", "witness": "△",
+    "primary": "♛", "leader": "♛", "backup": "♙", "follower": "♙", "middle": "♙", "candidate": "◇", "witness": "△",
     "holder": "◐", "head": "◂", "tail": "▸", "resource": "▣",
 }  # fmt: skip
 STATE_GLYPHS = {
@@ -63,9 +63,9 @@ def node_glyph(node: NodeView) -> str:
     if node.seen_us_ago:
         return "?"
     if node.leads and node.state in ("ok", "slow"):  # a slow or drained leader keeps its glyph
-        return ROLE_GLYPHS.get(node.role, "○")
+        return ROLE_GLYPHS.get(node.role, "♙")
     return STATE_GLYPHS.get(node.state) or (
-        DRAINED_GLYPH if "drained" in node.flags else ROLE_GLYPHS.get(node.role, "○")
+        DRAINED_GLYPH if "drained" in node.flags else ROLE_GLYPHS.get(node.role, "♙")
     )
 
 

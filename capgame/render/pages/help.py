@@ -27,7 +27,7 @@ LEGEND = (
         tr_lazy("help.nodes"),
         (
             HelpEntry("♛", tr_lazy("help.leads"), "ok"),
-            HelpEntry("○ ◐", tr_lazy("help.follows"), "muted"),
+            HelpEntry("♙ ◐", tr_lazy("help.follows"), "muted"),
             HelpEntry("◂ ▸ △ ▣", tr_lazy("help.chain"), "muted"),
             HelpEntry("◇", tr_lazy("help.candidate"), "unanswered"),
             HelpEntry("✕ ‖ ≈", tr_lazy("help.states"), "fault"),
@@ -43,7 +43,7 @@ LEGEND = (
         (
             HelpEntry("■", tr_lazy("copies.help-shared"), "muted"),
             HelpEntry("●", tr_lazy("copies.help-ahead"), "ok"),
-            HelpEntry("○", tr_lazy("copies.help-missing"), "unanswered"),
+            HelpEntry("○ ▪", tr_lazy("copies.help-missing"), "unanswered"),
             HelpEntry("⊘ ◆ ↶", tr_lazy("copies.help-recovery"), "you"),
             HelpEntry("✕ !", tr_lazy("copies.help-harm"), "wrong"),
             HelpEntry("· ░ ┃", tr_lazy("copies.help-stock"), "data"),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import takewhile
 
 from capgame.checkers.anomaly import AnomalyKind
@@ -52,7 +52,11 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
         standings = {key: standings.get(key) or _unacknowledged(sight, key, own) for key, own in copies.items()}
     leaks = _recent_leaks(sight)
     marks = [_marks(sight, own, standings.get(key, []), leaks.get(key, set())) for key, own in copies.items()]
-    differing = sorted({row for row in marks if not {*row} <= {Mark.SHARED, Mark.ABSENT}})
+    marks = [
+        _with_older_values(sight, key, own, row, shows_lag=len(copies) > 1) if len({*own.values.values()}) > 1 else row
+        for (key, own), row in zip(copies.items(), marks, strict=True)
+    ]
+    differing = sorted(row for row in {*marks} if not {*row} <= {Mark.SHARED, Mark.OLDER, Mark.ABSENT})
     groups = {row: number for number, row in enumerate(differing, 1)}
     scale = Scale.KEYS if service.workload.reader.stores_argument else Scale.NAMED_KEYS
     is_named = len(copies) <= NAMED_KEYS or scale is Scale.NAMED_KEYS
@@ -68,10 +72,10 @@ def key_pictures(sight: Sight) -> Iterator[CopyPicture]:
             values = tr("copies.keys", count=stored), str(stored)
         picture = CopyPicture(node, values, scale, parts, counts=count_parts(parts))
         if len(copies) == 1 and type(value := next(iter(copies.values())).values.get(node)) is int:
-            large = str(displayed_number(service, value)[1])
+            sign, number = displayed_number(service, value)
             picture = picture._replace(
-                values=(format_value(service, value), *parts[0].names),
-                large=large,
+                values=(format_value(service, value), f"{sign}{number}"),
+                large=str(number),
                 counts=tuple(map(_without_number, picture.counts)),
             )
         yield picture
@@ -116,17 +120,49 @@ def _marks(sight: Sight, copies: KeyCopies, standings: list[Standing], leakers: 
     return tuple([marks.get(node, Mark.ABSENT) for node in sight.nodes])
 
 
+def _with_older_values(
+    sight: Sight, key: str, copies: KeyCopies, row: tuple[Mark, ...], *, shows_lag: bool
+) -> tuple[Mark, ...]:
+    """Mark the replicas that have no gap, but not the newest value either. Without `shows_lag`, only across a cut."""
+    marks = dict(zip(sight.nodes, row, strict=True))
+    values = {node: copies.values[node] for node, mark in marks.items() if mark in (Mark.SHARED, Mark.AHEAD)}
+    if len({*values.values()}) < 2:
+        return row
+    newest = _newest_value(sight, key, values)
+    holders = {node for node, value in values.items() if value == newest}
+    older = [node for node in values if node not in holders]
+    if any(holders.isdisjoint(sight.nodes[node].hears) for node in older):
+        marks |= dict.fromkeys(values, Mark.AHEAD)
+    elif not shows_lag:
+        return row
+    return tuple((marks | dict.fromkeys(older, Mark.OLDER)).values())
+
+
+def _newest_value(sight: Sight, key: str, values: Mapping[str, State]) -> State:
+    """Return the value of the latest write. Of concurrent ones, that is the leader's."""
+    writes = {node: write for node, value in values.items() if (write := sight.tracker.indexes[key].writer(value))}
+    last_call = max((write.called for write in writes.values()), default=0)
+    latest = (sight.nodes[node] for node, write in writes.items() if (write.returned or last_call) >= last_call)
+    node = max(latest, key=lambda node: (node.leads, node.epoch, writes[node.name].id), default=None)
+    return values[node.name] if node else next(iter(values.values()))
+
+
 def _names(sight: Sight, key: str, copies: KeyCopies) -> dict[str, tuple[str, ...]]:
     names = {value: (_name(sight, key, value),) for value in dict.fromkeys(copies.values.values())}
     return {node: names[value] for node, value in copies.values.items()}
 
 
 def _name(sight: Sight, key: str, value: State) -> str:
-    """Return `$104` for a register, and `post 0:12` for a part of a feed."""
+    """Return `$104` or `hat #4` for a register, and `post 0:12` for a part of a feed."""
     if sight.service.workload.reader.stores_argument:
         if key == sight.named_key or not sight.has_traffic:
             return f"{key}={value}"
-        return "{}{}".format(*displayed_number(sight.service, value)) if type(value) is int else str(value)
+        if type(value) is not int:
+            return str(value)
+        sign, number = displayed_number(sight.service, value)
+        if sign != "#":
+            return f"{sign}{number}"
+        return format_value(sight.service, value) if value else "–"  # a serial number needs its noun
     write = sight.tracker.indexes[key].writer(value) if key in sight.tracker.indexes else None
     if write is None:
         return "–"
