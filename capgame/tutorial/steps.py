@@ -38,6 +38,15 @@ class TutorialAction(NamedTuple):
     offer: str = ""  # the offer that this action selects, if any
 
 
+class RunMeters(NamedTuple):
+    """What a run would put on a level's two meters."""
+
+    heading: str
+    requests: int
+    failed: int
+    wrong: int
+
+
 class ComparisonCell(NamedTuple):
     text: str
     outcome: ExchangeOutcome
@@ -53,13 +62,14 @@ class ComparisonTable:
 
 @dataclass(frozen=True, slots=True)
 class TutorialStep:
-    """The animation plays first; then the sentence and the actions appear. A comparison replaces the picture."""
+    """The animation plays first; then the sentence and the actions appear. A comparison or meters replace it."""
 
     animation: Animation
     sentence: str
     actions: tuple[TutorialAction, ...]
     heading: str = ""
     comparison: ComparisonTable | None = None
+    meters: tuple[RunMeters, ...] = ()
 
 
 class Tutorial:
@@ -169,8 +179,10 @@ class Tutorial:
             step("p", cut),
             step("theorem", cut, _compare_runs(self._runs, named=False)),
             step("cp-ap", cut, _compare_runs(self._runs, named=True)),
+            step("two", _with_cap_verdicts(frame_at(answered, cut_us - 1))),
             replace(
-                step("two", _with_cap_verdicts(frame_at(answered, cut_us - 1))),
+                step("meters", cut),
+                meters=tuple(_run_meters(offer, run) for offer, run in self._runs.items()),
                 actions=(TutorialAction(ENTER, tr("tutorial.do-play")),),
             ),
         ]
@@ -247,6 +259,12 @@ def _compare_runs(runs: Mapping[str, TutorialRun], *, named: bool) -> Comparison
         (tr("tutorial.row-available"), tuple(flag(run.available, ExchangeOutcome.REFUSED) for run in runs.values())),
     )
     return ComparisonTable(headings, rows)
+
+
+def _run_meters(offer: str, run: TutorialRun) -> RunMeters:
+    outcomes = [outcome_of(report) for report in run.reports]
+    failed, wrong = outcomes.count(ExchangeOutcome.REFUSED), outcomes.count(ExchangeOutcome.WRONG)
+    return RunMeters(_column_heading(offer, run, named=True), len(outcomes), failed, wrong)
 
 
 def _column_heading(offer: str, run: TutorialRun, *, named: bool) -> str:

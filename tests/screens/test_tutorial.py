@@ -49,6 +49,13 @@ def test_the_terms_are_named_only_after_the_experiment():
         assert any(term in text for text in texts[10:])
 
 
+def test_the_last_step_puts_both_runs_on_the_meters():
+    step = choose(0)[-1]
+    assert [(run.heading[:2], run.failed, run.wrong) for run in step.meters] == [("CP", 2, 0), ("AP", 0, 1)]
+    refusing, answering = (row.split() for row in page(step, step.animation.end).splitlines() if "UPTIME" in row)
+    assert [(row[1][0], row[3][0]) for row in (refusing, answering)] == [("█", "·"), ("·", "█")]
+
+
 def test_another_run_gives_other_sentences():
     reads_locally = choose(0, LEVEL_TEXT.replace("primary: n1}", "primary: n1, reads: nearest}"))
     assert "said $10" in reads_locally[6].sentence
@@ -84,7 +91,7 @@ def test_every_step_fits(size, language, ink):
         for step in (*choose(0), *choose(1)[6:8]):
             text = page(step, step.animation.end, size, ink)
             squeezed = "".join(text.split())
-            exchanges = () if step.comparison else step.animation.end.exchanges.values()
+            exchanges = () if step.comparison or step.meters else step.animation.end.exchanges.values()
             wanted = [step.heading, step.sentence, *(action.label for action in step.actions)]
             wanted += [
                 words for exchange in exchanges for words in (exchange.question, exchange.answer, exchange.verdict)
@@ -101,10 +108,10 @@ async def test_the_first_launch_leads_through_the_tutorial_to_the_first_level(tm
         await player.frames(4, real_us=1_000_000)
         assert "sent a copy" in player.text
         await player.press("r", "c", "w", "r", "enter", "enter", "enter")
-        assert "6/16" in player.text  # enter does not choose
+        assert "6/17" in player.text  # enter does not choose
         await player.press("2", "left", "1", "enter")
         assert "refused" in player.text
-        await player.press("2", "w", "h", *["enter"] * 8)
+        await player.press("2", "w", "h", *["enter"] * 9)
         await player.until(lambda: isinstance(player.app.screen, BriefingScreen))
         assert player.app.campaign.level.id == next(
             level.id for level in load_all_levels() if level.campaign == MAIN_CAMPAIGN

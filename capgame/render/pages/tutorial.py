@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from capgame.i18n import tr
+from capgame.render.budget import Gauge, draw_budgets, gauge_areas
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.replica_pair import (
     OUTCOME_GLYPHS,
@@ -19,7 +20,8 @@ from capgame.render.replica_pair import (
 )
 from capgame.render.screen import draw_page
 from capgame.render.state import RenderState
-from capgame.tutorial.steps import ComparisonTable, TutorialStep
+from capgame.tutorial.steps import ComparisonTable, RunMeters, TutorialStep
+from capgame.values.units import WHOLE_PPM
 from capgame.views.replica_pair import PairFrame
 
 
@@ -40,7 +42,9 @@ def draw_tutorial(size: tuple[int, int], view: TutorialView, state: RenderState)
         step = view.step
         layout = pair_layout(canvas.width, canvas.height)
         draw_progress(canvas, view.number, view.count)
-        if step.comparison is None:
+        if step.meters:
+            _draw_meters(canvas, layout, step.meters)
+        elif step.comparison is None:
             draw_pair(canvas, layout, view.picture)
         else:
             _draw_comparison(canvas, layout, step.comparison)
@@ -51,6 +55,30 @@ def draw_tutorial(size: tuple[int, int], view: TutorialView, state: RenderState)
             draw_caption(canvas, layout, step.heading, step.sentence, actions, view.marked)
 
     return draw_page(size, tr("tutorial.title"), state, draw)
+
+
+def _draw_meters(canvas: Canvas, layout: PairLayout, runs: tuple[RunMeters, ...]) -> None:
+    """Draw each run's meters as a shift does, under the properties that they measure."""
+    width, run_height = 72, 4
+    top = (layout.replicas[0].y + layout.clients[0].bottom - run_height * len(runs)) // 2 - 1
+    area = Rect((canvas.width - width) // 2, top, width, 2)
+    properties = tr("tutorial.becomes-uptime"), tr("tutorial.becomes-correctness")
+    for half, text in zip(gauge_areas(area, *_gauges(runs[0])), properties, strict=True):
+        canvas.put(half.x, top, text, canvas.palette.text, bold=True)
+    for index, run in enumerate(runs):
+        y = top + 2 + run_height * index
+        canvas.put(area.x, y, run.heading, canvas.palette.you, bold=True)
+        draw_budgets(canvas, area._replace(y=y + 1), *_gauges(run))
+
+
+def _gauges(run: RunMeters) -> tuple[Gauge, Gauge]:
+    def gauge(name: str, used: int, text: str) -> Gauge:
+        return Gauge(name.upper(), WHOLE_PPM - WHOLE_PPM * used // run.requests, (text,))
+
+    return (
+        gauge(tr("screens.uptime"), run.failed, tr("tutorial.meter-failed", number=run.failed)),
+        gauge(tr("screens.truth"), run.wrong, tr("tutorial.meter-wrong", number=run.wrong)),
+    )
 
 
 def _draw_comparison(canvas: Canvas, layout: PairLayout, comparison: ComparisonTable) -> None:
