@@ -6,6 +6,8 @@ a count has two bounds.
 
 from __future__ import annotations
 
+import re
+
 from capgame.render.copies.cells import fit_picture, name_width
 from capgame.values.sequential import Bank, Cart, Counter, Feed, Register, Tickets
 from capgame.views.copy_picture import Mark
@@ -26,10 +28,22 @@ def check_pictures(truth, view, report):
         return
     nodes = {picture.node: service.cluster.machines[picture.node].node for picture in view.copies}
     sees_all = not any(node.seen_us_ago for node in view.nodes)
+    report.add("picture: up to date", view.level, _current_but_different(service, view.copies, nodes))
     gaps = {name: _gaps(service, name, node) for name, node in nodes.items()}
     for picture in view.copies:
         report.add("picture: gaps", str(picture.counts), _miscounted(service, view.now, picture, gaps, sees_all))
         report.add("picture: stock", str(picture.counts), _wrong_stock(service, picture, nodes))
+
+
+def _current_but_different(service, pictures, nodes):
+    current = [own.node for own in pictures if re.fullmatch(r"(\d+) of \1 up to date", own.values[0])]
+    spec, history = service.workload.sequential, service.judge.history.operations
+    if len(current) < 2 or not isinstance(spec, Register):
+        return
+    for key in sorted({op.key for op in history}):
+        values = {nodes[name].copy_of(key) for name in current if service.inspector.stores(name, key) is not False}
+        if len(values) > 1:
+            yield f"{current} have {values} for {key}"
 
 
 def _acknowledged(service):
@@ -82,10 +96,37 @@ def _miscounted(service, now, picture, gaps, sees_all):
     overdue = {gap for gap in own if history[gap[1] - 1].ended <= now - ON_ITS_WAY_US and gap[1] not in pending}
     least = total(overdue - doubtful) - picture.number(Mark.LEAKED) if sees_all else 0
     most = total(own if sees_all or is_sharded else own.keys() - nowhere)
+    most += _unconfirmed_elsewhere(service, picture.node, gaps)
     if not least <= (drawn := sum(map(picture.number, NOT_HELD))) <= most:
         yield f"{picture.node} draws {drawn} gaps, and has {least} to {most}"
     if sum(map(picture.number, NOT_HELD[1:])) > total(nowhere):
         yield f"only {total(nowhere)} are on no replica"
+
+
+def _unconfirmed_elsewhere(service, name, names):
+    """Return the size of the unacknowledged updates of an amount that this replica lacks and an unheard one has."""
+    spec, cluster = service.workload.sequential, service.cluster
+    unheard = [other for other in names if other != name and cluster.network.links[other, name].down]
+    if not isinstance(spec, Bank | Counter | Tickets):
+        return 0
+
+    def has(node, op, key):
+        if isinstance(spec, Tickets):
+            return (op.value in (cluster.machines[node].node.copy_of(key) or ())) == (op.f == "reserve")
+        return op.id in (service.inspector.reported_updates(node, key) or ())
+
+    def size(op):
+        if isinstance(spec, Tickets):
+            return 1
+        return op.value[1] if op.f == "transfer" else op.value
+
+    return sum(
+        size(op)
+        for op in service.judge.history.operations
+        if op.completion != "ok" and op.f not in ("read", "list", "balance")
+        for key in spec.keys(op.f, op.key, op.value)
+        if any(has(other, op, key) for other in unheard) and not has(name, op, key)
+    )
 
 
 def _wrong_stock(service, picture, nodes):

@@ -23,19 +23,20 @@ class UpdateIndex:
         self.reader, self.key = reader, key
         self.updates: list[Operation] = []  # in order of invocation
         self.acknowledged: list[Operation] = []  # in order of completion
-        self.undecided = 0  # how many updates are pending or of unknown outcome
+        self.undecided: dict[int, Operation] = {}  # by id, the updates that are pending or of unknown outcome
         self.total = 0  # the sum of the acknowledged updates' amounts
         self.doubtful: set[int] = set()  # those of a set that an unacknowledged update may have undone
 
     def invoke(self, update: Operation) -> None:
         self.updates.append(update)
-        self.undecided += 1
+        self.undecided[update.id] = update
 
     def complete(self, update: Operation) -> None:
         if took_effect(update):
             self.acknowledged.append(update)
             self.total += self.reader.amount(update, self.key)
-        self.undecided -= took_effect(update) or had_no_effect(update)
+        if took_effect(update) or had_no_effect(update):
+            self.undecided.pop(update.id, None)
 
     def gaps(self, value: State, applied: Set[int] | None) -> Gaps | None:
         """Return what a copy lacks, or None if that can't be told. `applied` is the strategy's report, for a sum."""

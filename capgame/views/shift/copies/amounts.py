@@ -61,8 +61,13 @@ def amount_pictures(sight: Sight) -> Iterator[CopyPicture]:
         for picture in _value_pictures(sight, levels):
             yield picture._replace(parts=(), beyond=None) if is_sharded else picture
         return
-    totals = add_up(service, (_joint_level(service, own) for own in copies.values() if own.values))
+    filled = {key: _filled_levels(service, own) for key, own in copies.items() if own.values}
+    totals = add_up(service, (min(own.values()) for own in filled.values()))
     blocks = find_blocks(service, sight.groups)
+    if reader.picture is PictureKind.AMOUNT:
+        for key, own_filled in filled.items():
+            for block in _unconfirmed_blocks(sight, key, own_filled):
+                blocks = _with_block(blocks, block)
     names = _shared_names(sight, copies.values()) if reader.picture is PictureKind.ITEMS else ()
     shares = {node: sum(held) for node in levels if (held := sight.probe.inspector.shares(node)) is not None}
     for node, own_levels in levels.items():
@@ -140,8 +145,8 @@ def compose(
     return CopyPicture(node, (), Scale.WHOLE, parts, beyond, count_parts((*parts, *beyond), money=money))
 
 
-def _joint_level(service: Service, copies: KeyCopies) -> int:
-    """Return the level of a key that had the updates of all its copies."""
+def _filled_levels(service: Service, copies: KeyCopies) -> dict[str, int]:
+    """Return each copy's level with its gaps filled. They then differ only in updates that are not acknowledged."""
     reader, operations = service.workload.reader, service.judge.history.operations
     levels = {node: reader.level(value) for node, value in copies.values.items()}
     for key, ids, holders, lacking in copies.gaps:
@@ -150,7 +155,34 @@ def _joint_level(service: Service, copies: KeyCopies) -> int:
             rise = reader.direction * sum(reader.amount(operations[op_id - 1], key) for op_id in certain)
             for node in lacking:
                 levels[node] += rise
-    return min(levels.values())  # they now differ only in updates that are not acknowledged
+    return levels
+
+
+def _unconfirmed_blocks(sight: Sight, key: str, levels: Mapping[str, int]) -> Iterator[Block]:
+    """Yield what one side of a cut has applied without a confirmation, as when the cut swallowed the reply.
+
+    If such updates go both ways, the levels don't tell which side has them, and nothing is yielded.
+    """
+    steps = sorted({*levels.values()})
+    if len(steps) < 2:
+        return
+    reader, index = sight.service.workload.reader, sight.tracker.indexes[key]
+    falls = {reader.direction * reader.amount(op, key) < 0 for op in index.undecided.values()}
+    if len(falls) != 1 or index.doubtful:
+        return
+    (removes,) = falls
+    for low, high in pairwise(steps):
+        holders = {node for node, level in levels.items() if (level <= low) == removes}
+        lacking = frozenset(node for node in levels.keys() - holders if holders.isdisjoint(sight.nodes[node].hears))
+        if lacking:
+            yield Block(Standing(Mark.MISSING, frozenset(levels) - lacking, lacking), high - low, removes=removes)
+
+
+def _with_block(blocks: Sequence[Block], extra: Block) -> list[Block]:
+    for index, block in enumerate(blocks):
+        if (block.standing, block.removes) == (extra.standing, extra.removes):
+            return [*blocks[:index], block._replace(size=block.size + extra.size), *blocks[index + 1 :]]
+    return [*blocks, extra]
 
 
 def _with_names(service: Service, block: Block, ids: Sequence[int]) -> Block:

@@ -66,7 +66,7 @@ class Sight:
         self.gaps = [gap for key in self.tracker.unsettled for gap in self.tracker.copies[key].gaps]
         for name in self.nodes if self.gaps else ():
             if logged := self.probe.inspector.logged_updates(name):
-                self.gaps = list(_with_logged(self.gaps, name, logged))
+                self.gaps = list(_with_logged(self.gaps, self.nodes[name], logged))
         self.has_traffic = has_traffic(session.level)
         self._recent = self.tracker.acknowledged_since(session.now - GRACE_US * self.has_traffic)
         groups: dict[Standing, dict[str, Set[int]]] = {}
@@ -179,10 +179,15 @@ class Sight:
             yield from ((Standing(mark, self.everybody), key, own) for key, own in by_key.items())
 
 
-def _with_logged(gaps: Sequence[Gap], node: str, logged: Set[int]) -> Iterator[Gap]:
-    """A replica also holds what it has in its log and has yet to apply."""
+def _with_logged(gaps: Sequence[Gap], replica: NodeView, logged: Set[int]) -> Iterator[Gap]:
+    """A replica also holds what it has in its log and is about to apply.
+
+    Cut off from those that have applied it, it isn't about to, and its count must explain the value that it shows.
+    """
+    node = replica.name
     for gap in gaps:
-        if node not in gap.lacking or logged.isdisjoint(gap.ids):
+        is_cut_off = gap.holders and gap.holders.isdisjoint(replica.hears)
+        if node not in gap.lacking or is_cut_off or logged.isdisjoint(gap.ids):
             yield gap
             continue
         if rest := gap.ids - logged:
