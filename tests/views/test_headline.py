@@ -309,7 +309,7 @@ def test_headline_says_that_clients_still_use_a_removed_node():
 
 
 def test_a_routed_group_is_called_served_only_once_no_request_fails():
-    failing, served = heads("first-cut", "raft", 16.65, 20, moves=("16s route eu n1",))
+    failing, served = heads("first-cut", "raft", 16.65, 22, moves=("16s route eu n1",))
     assert (failing.tag, served.tag) == (tag("rerouted", "EU"), tag("served", "EU"))
     detour = tr("plan.detour", time="112 ms", operation=tr_term("read"), usual=84)
     assert served.sentence.startswith(f"{tr('headline.routed-to', node='n1', region='US')}: {detour}.")

@@ -67,7 +67,7 @@ def test_a_refused_region_is_the_headline_with_numbers() -> None:
 
 
 def test_rerouted_group_is_shown_as_served() -> None:
-    (served,) = seen(20 * S, moves=("15s route eu n1",))
+    (served,) = seen(21 * S, moves=("15s route eu n1",))
     assert served.headline.tag == tr("headline.tag-served", group="EU")
     assert served.headline.sentence == tr("headline.routed-to", node="n1", region="US") + ": " + tr(
         "plan.detour", time="112 ms", operation=tr_term("read"), usual=84

@@ -63,7 +63,10 @@ def choose_alarm(state: ObservedState, present: tuple[Traffic, ...]) -> Headline
     current = replace(state, traffic=present)
     affected = replace(state, traffic=tuple(traffic for traffic in present if traffic.misses.total))
     rules = (outage, wrong_answers, failing_requests, late_requests)
-    return two_leaders(state) or aftermath(affected) or next(filter(None, (rule(current) for rule in rules)), None)
+    alarm = two_leaders(state) or aftermath(affected) or next(filter(None, (rule(current) for rule in rules)), None)
+    if alarm is None and any(node.resync for node in state.nodes.values()):
+        return lagging_node(affected)
+    return alarm
 
 
 def group_label(traffic: Traffic) -> str:

@@ -16,6 +16,7 @@ from capgame.game.operator.console import MoveRecord
 from capgame.game.scoring.meters import GROUP_WINDOW_US
 from capgame.game.service import Service
 from capgame.game.session import Session
+from capgame.history.operation import Operation
 from capgame.i18n import ReasonCode, as_reason, join_sentences, punctuate, tr, tr_term
 from capgame.moves import Move, MoveKind
 from capgame.values.units import SECOND_US
@@ -93,17 +94,22 @@ def _deserves_credit(session: Session, service: Service, record: MoveRecord, rel
     move, first = record.move, relief.served[0]
     if can_hide_faults(session) or not _bears_on(move, service, relief):
         return False
-    earlier = (op for op in reversed(service.judge.history.operations) if op.at < record.due)
-    last = next((op for op in earlier if (op.group, op.f) == (first.group, first.f)), None)
-    if last is not None and last.in_time and last.asked == first.asked:
-        return False  # they were served already
+    # A move may fail requests itself while it is under way, and ending that is no help.
+    if any(_was_served(service, first, at) for at in (record.at, record.due)):
+        return False
     changes = [active.ended for active in session.nemesis.begun if active.ended is not None]
     changes += [
         takeover.at
         for takeover in service.cluster.takeovers[1:]
         if not (move.verb in _LEADER_MOVES and takeover.node in move.args and takeover.at >= record.due)
     ]
-    return not any(record.due - SECOND_US <= at <= (first.ended or first.at) for at in changes)
+    return not any(record.at - GROUP_WINDOW_US <= at <= (first.ended or first.at) for at in changes)
+
+
+def _was_served(service: Service, request: Operation, at: int) -> bool:
+    """Return whether the last such request before `at` was served."""
+    earlier = (op for op in reversed(service.judge.history.operations) if op.at < at)
+    return next((op.in_time for op in earlier if (op.group, op.f) == (request.group, request.f)), False)
 
 
 def _bears_on(move: Move, service: Service, relief: Relief) -> bool:
