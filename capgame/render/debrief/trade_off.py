@@ -17,7 +17,7 @@ from capgame.views.debrief.trade_off import TradeOffView, describe_hidden_loss, 
 from capgame.views.debrief.view import DebriefView
 
 UPTIME_WIDTH, SCORE_WIDTH = 8, 9
-OPPONENT_MARKER, EARLIER_MARKER, OTHER_NIGHT_MARKER, OTHER_MARKER = "◆", "○", "△", "●"
+OPPONENT_MARKER, EARLIER_MARKER, OTHER_NIGHT_MARKER, OTHER_MARKER = "◆", "×", "△", "●"
 
 
 def draw_plays(canvas: Canvas, report: DebriefView, view: TradeOffView, selected: PlayPoint | None) -> None:
