@@ -2,7 +2,7 @@
 
 1. The first level of every pack, and of every act of On Call, is unlocked.
 2. Every other level of the main line unlocks when the one before it is won.
-3. A side level unlocks when the level that it builds on is won, and itself unlocks nothing.
+3. A side level unlocks together with the level that it builds on, and itself unlocks nothing.
 4. A level that was played, or was unlocked in an earlier release, stays unlocked even if it has moved.
 5. A user's level outside any pack is always unlocked. So is every level of a pack that is not `sequential`.
 """
@@ -117,6 +117,8 @@ def required_level(level: Level, levels: Sequence[Level], past: CampaignRecord) 
     if not is_in_pack(level) or level_key(level) in past.stars or level_key(level) in past.opened:
         return None
     earlier = levels_leading_to(level, levels)
+    if level.branch and earlier:
+        return required_level(earlier[-1], levels, past)
     if has_acts(level.campaign):
         earlier = [other for other in earlier if other.act == level.act]
     return earlier[-1] if earlier and not past.stars.get(level_key(earlier[-1])) else None

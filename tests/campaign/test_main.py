@@ -79,9 +79,13 @@ def test_moves_come_early_and_often_and_each_balance_level_follows_its_lesson():
     assert all(ids.index(teacher) < ids.index(name) for name, teacher in TAUGHT_BY.items())
 
 
-def test_only_the_first_level_starts_unlocked():
+def test_only_the_first_level_and_its_side_levels_start_unlocked():
     levels = levels_in_campaign(load_all_levels(), MAIN_CAMPAIGN)
-    assert [level.id for level in levels if required_level(level, levels, CampaignRecord()) is None] == ["sold-out"]
+    assert [level.id for level in levels if required_level(level, levels, CampaignRecord()) is None] == [
+        "sold-out",
+        "the-like-button",
+        "nothing-is-broken",
+    ]
 
 
 @pytest.mark.slow

@@ -19,11 +19,11 @@ def load(folder, side):
     return [level for level in catalogue.levels if level.campaign == "my"], catalogue.problems
 
 
-def test_a_side_level_needs_its_parent_locks_nothing_and_leads_back(tmp_path):
+def test_a_side_level_opens_with_its_parent_locks_nothing_and_leads_back(tmp_path):
     levels, problems = load(tmp_path, '{one = ["extra"]}')
     one, two, extra = levels
     assert (problems, list(map(position_label, levels))) == ((), ["1", "2", "1a"])
-    assert [required_level(level, levels, CampaignRecord()) for level in levels] == [None, one, one]
+    assert [required_level(level, levels, CampaignRecord()) for level in levels] == [None, one, None]
     past = CampaignRecord({"my/one": 1}, last="my/extra")
     assert not any(required_level(level, levels, past) for level in levels)
     assert [next_level(levels, past, f"my/{level.id}") for level in levels] == [two, None, two]
