@@ -16,7 +16,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.checkers.events import NEVER
 from capgame.checkers.messages.operations import describe_operation, operation_label, short_operation_label
 from capgame.checkers.messages.phrases import session_name
@@ -32,6 +31,7 @@ from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr,
 from capgame.levels.level import Level
 from capgame.values.units import SECOND_US, format_seconds
 from capgame.views.analysis.rerun import rerun_night
+from capgame.views.case.selection import LIMIT_KINDS, UNDONE_UPDATE_KINDS, CaseFinder
 from capgame.views.sequence.layout import SequenceBuilder, SurroundingEvents, first_hops, next_invocation_us
 from capgame.views.sequence.tracing import SAMPLE_INTERVAL_US, OperationTrail, trace_operations
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView, StepKind
@@ -39,8 +39,6 @@ from capgame.views.wording.dirty_reads import describe_dirty_read
 from capgame.workloads.copies import CopyReader
 
 MAX_PROOF_OPERATIONS = 4  # an anomaly's further operations are not shown
-# updates that were acknowledged and later undone
-UNDONE_UPDATE_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.RESURRECTED_ITEM)
 
 
 def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> CauseDiagrams:
@@ -50,6 +48,10 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
     by_kind, dirty_reads = _anomalies_by_kind(run, judge, since), find_dirty_reads(run.service)
     dirty = {kind: dirty_reads.get(anomalies[0]) for kind, anomalies in by_kind.items()}
     wrong = {kind: _example_operations(judge, anomalies, dirty[kind]) for kind, anomalies in by_kind.items()}
+    for kind in (kind for kind in LIMIT_KINDS if kind in wrong and not dirty[kind]):
+        # The update just before is often on the same side of a cut, and explains nothing.
+        if case := CaseFinder(run, run.judged.services.index(run.service)).case_of(by_kind[kind][0]):
+            wrong[kind] = [case.focus, *(op for op in case.ops if op is not case.focus)]
     missed = [_first_operation_of(judge, cause) for cause in result.refusals]
     operations = [op for ops in wrong.values() for op in ops] + [op for op in missed if op is not None]
     follow_until = _follow_until(wrong, run.service.workload.reader)
