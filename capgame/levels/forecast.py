@@ -170,10 +170,12 @@ def _covered_faults(level: Level, made: Sequence[Announcement]) -> Iterator[_Cov
     for fault, begins in zip(faults, start_ranges(faults), strict=True):
         precisions = frozenset(entry.faults for entry in made if entry.faults and entry.covers(begins.low))
         if precisions and not fault.unseen_us:
-            yield _CoveredFault(fault, precisions, _outline(level, fault, begins, fault.chance or FaultVariation()))
+            yield _CoveredFault(
+                fault, precisions, outline_fault(level, fault, begins, fault.chance or FaultVariation())
+            )
 
 
-def _outline(level: Level, fault: Fault, begins: TimeRange, chance: FaultVariation) -> AnnouncedFault:
+def outline_fault(level: Level, fault: Fault, begins: TimeRange, chance: FaultVariation) -> AnnouncedFault:
     length_us = level.duration_us if fault.is_permanent else fault.for_us or 0
     length = chance.for_us or TimeRange(length_us, length_us)
     ends = TimeRange(min(begins.low + length.low, level.duration_us), min(begins.high + length.high, level.duration_us))
@@ -186,7 +188,7 @@ def _as_drawn(level: Level, covered: _CoveredFault) -> AnnouncedFault:
     """Return tonight's start and target, and as much of the end as is announced."""
     fault, is_exact = covered.drawn, Precision.EXACT in covered.precisions
     chance = FaultVariation(for_us=fault.chance.for_us if fault.chance and not is_exact else None)
-    announced = _outline(level, fault, TimeRange(fault.at, fault.at), chance)
+    announced = outline_fault(level, fault, TimeRange(fault.at, fault.at), chance)
     return announced if is_exact or Precision.RANGE in covered.precisions else replace(announced, ends=None)
 
 

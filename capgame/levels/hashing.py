@@ -35,7 +35,8 @@ def _hashed_fields(instance: Any) -> dict[str, Any]:
         _FAULT_PROSE_FIELD,
         *(stored[name] for name, declared in declared_keys(cls).items() if not declared.key.hashed),
     }
-    values = {field: getattr(instance, field.name) for field in fields(instance) if stored[field.name] not in prose}
+    hashed = (field for field in fields(instance) if field.name in stored and stored[field.name] not in prose)
+    values = {field: getattr(instance, field.name) for field in hashed}
     return {stored[field.name]: value for field, value in values.items() if value != field_default(field)}
 
 

@@ -161,7 +161,7 @@ _VERB_TABLE = (
         cost=0, takes_us=SECOND_US // 2, undoes=MoveKind.FREEZE, again=RepeatEffect.SETS,
     ),
     Verb(
-        MoveKind.READS, "v", (_NODE, MoveArgument.MANNER),
+        MoveKind.READS, "o", (_NODE, MoveArgument.MANNER),
         tr_lazy("moves.reads"),
         (tr_lazy("moves.whose-reads"), tr_lazy("moves.which-reads")),
         cost=1, takes_us=SECOND_US // 2,
@@ -251,7 +251,7 @@ _VERB_TABLE = (
         protocol=True, needs=tr_lazy("moves.rebalance-needs"), again=RepeatEffect.ADDS, duty=NodeDuty.KEEPS,
     ),
     Verb(
-        MoveKind.CLOCK, "o", (_NODE,), tr_lazy("moves.clock"), _WHICH_NODE,
+        MoveKind.CLOCK, "v", (_NODE,), tr_lazy("moves.clock"), _WHICH_NODE,
         cost=1, takes_us=SECOND_US // 2,
     ),
     Verb(

@@ -9,14 +9,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from capgame.nemesis.kinds import FAULTS, WIPE, FaultSpec, TargetKind
 from capgame.nemesis.partitions.parser import parse_cut, parse_machines
 from capgame.nemesis.partitions.syntax import WILDCARD, CutName, OneWayCut, SymmetricCut
 from capgame.nemesis.variation import FaultVariation, StartTime, TimeRange
 from capgame.sim.rng import RandomStreams, random_below
-from capgame.values.wire import wire
+from capgame.values.wire import UNSTORED, wire
 
 
 def draw_faults(faults: Iterable[Fault], streams: RandomStreams) -> tuple[Fault, ...]:
@@ -100,6 +100,9 @@ class Fault:
     say: str = ""  # the text of its page; empty for the default
     chance: FaultVariation | None = None
     causes: tuple[str, ...] = ()  # the root causes on whose nights it occurs; empty for all nights
+    # The number of the page whose text gives its start and end, or only its start; 0 for the story.
+    told: int | None = field(default=None, kw_only=True, compare=False, repr=False, metadata=UNSTORED)
+    told_start: int | None = field(default=None, kw_only=True, compare=False, repr=False, metadata=UNSTORED)
 
     def option(self, name: str, default: int | str) -> int | str:
         return dict(self.options).get(name, default)

@@ -115,8 +115,6 @@ class RenderState:
     picks_time: bool = False  # a click anywhere on the timeline gives the move being entered its time
     actions: tuple[tuple[str, str], ...] = ()  # the playground's common actions, as (key, label)
     scored: bool = True  # False once a run on real servers has lost its score
-    no_decision_left: bool = False  # the move bar says so, and offers to skip to the result
-    offers_skip: bool = False  # the move bar offers to skip ahead, beside the moves that remain
     playhead: int | None = None  # the requested time, while the view still shows another one
     latest_view: ShiftView | None = None  # the end of the run so far, if the view shows its past
     reduced_motion: bool = False  # show traffic as link brightness instead of moving dots

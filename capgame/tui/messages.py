@@ -34,6 +34,7 @@ class StartShift(Navigation):
     watch: bool = False
     seed: str = ""
     lesson: str = ""  # what the previous attempt's debrief taught
+    from_best: bool = False  # start from the moves of the level's best run, instead of the last attempt's
 
 
 @dataclass

@@ -61,18 +61,18 @@ faults:
   - {at: 49s, cut: b | c, unseen: 20s, page: 1s, if: machine or street, say: The backhoe cut a cable between two zones and is headed for one of them.}
   - {at: 49s, cut: a | c, unseen: 20s, page: 1s, if: zone, say: The backhoe cut a cable between two zones and is headed for one of them.}
   - {at: 49s, cut: a | b, unseen: 20s, page: 1s, if: across, say: The backhoe cut a cable between two zones and is headed for one of them.}
-  - {at: 48.5s, transfer: n3, unseen: 1m, if: machine or zone}  # whoever won the last election, the leader ends up by the backhoe
-  - {at: 48.5s, transfer: n2, unseen: 1m, if: street}
-  - {at: 48.5s, transfer: n1, unseen: 1m, if: across}
-  - {at: 40s, for: 500ms, crash: leader, page: 500ms, say: "The leader just rebooted for patches. Every election costs downtime. At 0:48, IT will pick a leader by hand."}
-  - {at: 44s, for: 500ms, crash: leader, page: never}  # the briefing has told of it
+  - {at: 48.5s, transfer: n3, unseen: 1m, told-start: page 2, if: machine or zone}  # whoever won the last election, the leader ends up by the backhoe
+  - {at: 48.5s, transfer: n2, unseen: 1m, told-start: page 2, if: street}
+  - {at: 48.5s, transfer: n1, unseen: 1m, told-start: page 2, if: across}
+  - {at: 40s, for: 500ms, crash: leader, page: 500ms, told-start: story, say: "The leader just rebooted for patches. Every election costs downtime. At 0:48, IT will pick a leader by hand."}
+  - {at: 44s, for: 500ms, crash: leader, page: never, told-start: story}  # the briefing has told of it
   # Lunch clogs the cables that are left. The default election timeout rides it out; one below the round trip elects forever.
   - {at: 52s, for: 5.5s, link: n1 <-> *, delay: 40ms, page: never, if: machine or street}
   - {at: 52s, for: 5.5s, link: n2 <-> *, delay: 40ms, page: never, if: zone}
   - {at: 52s, for: 5.5s, link: n3 <-> *, delay: 40ms, page: never, if: across}
-  - {at: 55s, for: 2.5s, link: n1 <-> *, delay: 140ms, page: never, if: machine or street}
-  - {at: 55s, for: 2.5s, link: n2 <-> *, delay: 140ms, page: never, if: zone}
-  - {at: 55s, for: 2.5s, link: n3 <-> *, delay: 140ms, page: never, if: across}
+  - {at: 55s, for: 2.5s, link: n1 <-> *, delay: 140ms, page: never, told-start: story, if: machine or street}
+  - {at: 55s, for: 2.5s, link: n2 <-> *, delay: 140ms, page: never, told-start: story, if: zone}
+  - {at: 55s, for: 2.5s, link: n3 <-> *, delay: 140ms, page: never, told-start: story, if: across}
 
 moves: {budget: 3, refill: 10s, allow: [probe, route, transfer, tune], knobs: [election-timeout, replication], from: page}
 

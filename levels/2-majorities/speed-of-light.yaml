@@ -67,8 +67,8 @@ faults:  # The cheap line goes the long way around. The second time, it moves ju
   - {at: 23s, for: 14s, link: "n3 <-> [n1 n4 n5]", delay: 400ms, unseen: 8s, if: launch}
   - {at: 23s, for: 14s, link: "n4 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: sun}
   - {at: 23s, for: 14s, link: "n5 <-> [n1 n2 n3]", delay: 400ms, unseen: 8s, if: holiday}
-  - {at: 46s, link: "[n4 n5] <-> [n1 n2 n3]", delay: 400ms, page: never, if: sun}
-  - {at: 46s, link: "[n2 n3] <-> [n1 n4 n5]", delay: 400ms, page: never, if: launch or holiday or overtime}
+  - {at: 46s, link: "[n4 n5] <-> [n1 n2 n3]", delay: 400ms, page: never, told-start: page 3, if: sun}
+  - {at: 46s, link: "[n2 n3] <-> [n1 n4 n5]", delay: 400ms, page: never, told-start: page 3, if: launch or holiday or overtime}
 
 moves: {budget: 4, refill: 5s, allow: [probe, transfer, reads, route, reconfigure, tune], knobs: [reads], from: page}
 

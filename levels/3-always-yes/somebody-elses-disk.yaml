@@ -43,7 +43,7 @@ causes:
     clients: {left: 11/s, right: {0s: 14/s, 44s: 2/s}}
 
 faults:
-  - {at: 1500ms..2500ms, for: 24500ms, cut: left | right, page: 1s, say: The cable between the two sides is cut. The crew says it'll be spliced by 0:27.}
+  - {at: 1500ms..2500ms, for: 24500ms, cut: left | right, page: 1s, told: page 1, say: The cable between the two sides is cut. The crew says it'll be spliced by 0:27.}
   - {at: 0s, lose-sync: n4, unseen: 2m, if: n4-wiped}
   - {at: 0s, lose-sync: n5, unseen: 2m, if: n5-wiped or window}
   - at: 5s
@@ -53,11 +53,11 @@ faults:
     page: 100ms
     say: "Electricians! n4 is off until 0:13, and n5 from 0:18 to 0:25. Then the whole rack loses power for a moment."
   # The pages tell of these ahead of time.
-  - {at: 18s, for: 7300ms, crash: n5, disk: lose, page: never}
-  - {at: 25s, for: 300ms, crash: n4, disk: lose, page: never}
-  - {at: 37s, for: 4s, cut: left | right, page: never, if: n4-wiped or n5-wiped or alone}
-  - {at: 37s, cut: left | right, page: never, if: window}
-  - {at: 46s, crash: [n4, n5], disk: wipe, page: 100ms, say: "The data center just took n4 and n5 back and wiped them, as agreed."}
+  - {at: 18s, for: 7300ms, crash: n5, disk: lose, page: never, told: page 2}
+  - {at: 25s, for: 300ms, crash: n4, disk: lose, page: never, told: page 2}
+  - {at: 37s, for: 4s, cut: left | right, page: never, told: page 4, if: n4-wiped or n5-wiped or alone}
+  - {at: 37s, cut: left | right, page: never, told: page 4, if: window}
+  - {at: 46s, crash: [n4, n5], disk: wipe, page: 100ms, told-start: story, say: "The data center just took n4 and n5 back and wiped them, as agreed."}
 pages:
   - {at: 13300ms, say: "n4 is back. At 0:18 it's n5's turn, and n4 will be on its own."}
   - {at: fault 1 + 25s, if: n4-wiped or n5-wiped or alone, say: "Spliced, but it'll be cut again from 0:37 to 0:41. Remember, the borrowed machines get wiped at 0:46."}

@@ -45,8 +45,8 @@ causes:
 
 faults:
   - {at: 3500ms, link: eu-web1 eu-web2 <-> eu-lists eu-posts, delay: 150ms, unseen: 2m}
-  - {at: 20s, for: 9s, slow: [eu-lists, eu-posts], factor: 5, unseen: 2m, if: movers or america}
-  - {at: 7s, for: 8s, slow: [eu-lists, eu-posts], factor: 5, unseen: 2m, if: backup or europe}
+  - {at: 20s, for: 9s, slow: [eu-lists, eu-posts], factor: 5, unseen: 2m, told-start: page 2, if: movers or america}
+  - {at: 7s, for: 8s, slow: [eu-lists, eu-posts], factor: 5, unseen: 2m, told-start: page 1, if: backup or europe}
   - {at: 30s, for: 10s, crash: eu-lists, if: movers, page: 500ms, say: "A mover tripped over a cord. eu-lists is down, and every feed in Europe needs it."}
   - {at: 30s, for: 10s, crash: us-posts, if: backup, page: 500ms, say: "The movers have reached America. us-posts is down, and every feed there needs it."}
   - {at: 30s, for: 10s, crash: us-lists, if: america, page: 500ms, say: "The movers have reached America. us-lists is down, and every feed there needs it."}

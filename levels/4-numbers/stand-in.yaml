@@ -55,7 +55,7 @@ faults:
   - {at: 27s, for: 16s, cut: "valley | town | upland", if: both, page: 1500ms, say: "There goes the hill, and both lines with it. The crew will have them back at 0:43."}
   - {at: 27s, cut: "upland | town valley", if: flicker, page: 1500ms, say: "There goes the hill, and both lines with it. The crew has gone to lunch for the day."}
   - {at: 27s, for: 7s, cut: "valley | town", if: flicker, page: never}
-  - {at: 44s, cut: "valley | town", if: flicker, page: never}
+  - {at: 44s, cut: "valley | town", told-start: page 4, if: flicker, page: never}
 pages:
   - {at: 3s, say: "The hill is sliding toward the valley's line, and a crowd is heading for the ATM."}
   - {at: fault 1 + 16s, say: "The crew spliced the line. The rest of the hill looks bad. The auction starts at 0:27, and nobody knows where."}

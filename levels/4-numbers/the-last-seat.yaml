@@ -53,14 +53,14 @@ pages:
 faults:
   - {at: 4s, for: 52s, cut: eu | ap, unseen: 14s, if: europe or pacific}
   - {at: 4s, for: 52s, cut: us | ap, unseen: 14s, if: asia or america}
-  - {at: 18s, for: 5s, cut: us | eu | ap, page: never}
-  - {at: 51s, for: 5s, cut: us | eu | ap, page: never}
-  - {at: 18s, for: 24s, cut: us | eu ap, page: never, if: asia}  # the quiet continent
-  - {at: 18s, for: 24s, cut: eu | us ap, page: never, if: pacific}
-  - {at: 18s, for: 24s, cut: ap | us eu, page: never, if: europe or america}
-  - {at: 37s, for: 19s, cut: us | eu ap, page: never, if: america}  # the one with the rush
-  - {at: 37s, for: 19s, cut: eu | us ap, page: never, if: europe}
-  - {at: 37s, for: 19s, cut: ap | us eu, page: never, if: asia or pacific}
+  - {at: 18s, for: 5s, cut: us | eu | ap, page: never, told: page 1}
+  - {at: 51s, for: 5s, cut: us | eu | ap, page: never, told: page 3}
+  - {at: 18s, for: 24s, cut: us | eu ap, page: never, told: page 2, if: asia}  # the quiet continent
+  - {at: 18s, for: 24s, cut: eu | us ap, page: never, told: page 2, if: pacific}
+  - {at: 18s, for: 24s, cut: ap | us eu, page: never, told: page 2, if: europe or america}
+  - {at: 37s, for: 19s, cut: us | eu ap, page: never, told-start: page 2, told: page 3, if: america}  # the one with the rush
+  - {at: 37s, for: 19s, cut: eu | us ap, page: never, told-start: page 2, told: page 3, if: europe}
+  - {at: 37s, for: 19s, cut: ap | us eu, page: never, told-start: page 2, told: page 3, if: asia or pacific}
   # Both are too slow to borrow over, so seats move only by hand.
   - {at: 4s, for: 52s, link: us <-> eu, delay: 4500ms, unseen: 24s, if: europe or pacific or america}
   - {at: 4s, for: 52s, link: eu <-> ap, delay: 4500ms, unseen: 24s, if: asia}

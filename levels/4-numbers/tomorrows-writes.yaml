@@ -45,22 +45,22 @@ faults:
   - {at: fault 1 + 0s, clock: n1, jump: 45s, unseen: 10s, if: early, page: 1s, say: 'Customer in Asia: "I changed my photo and the old one came back. Twice."'}
   - {at: fault 1 + 0s, clock: n3, jump: -30s, unseen: 10s, if: late, page: 1s, say: 'Customer in Asia: "I changed my photo and the old one came back. Twice."'}
   # The migration only ever puts clocks ahead, so whoever starts on the true one has every way open.
-  - {at: 22s, for: 31s, clock: n2, skew: 15s, unseen: 1m, if: ahead or behind}
-  - {at: 22s, for: 31s, clock: n1, skew: 15s, unseen: 1m, if: early}
-  - {at: 22s, for: 31s, clock: n3, skew: 15s, unseen: 1m, if: late}
-  - {at: 22s, for: 31s, clock: n3, skew: 40s, unseen: 1m, if: ahead or early}
-  - {at: 22s, for: 31s, clock: n1, skew: 40s, unseen: 1m, if: behind}
-  - {at: 22s, for: 31s, clock: n2, skew: 40s, unseen: 1m, if: late}
+  - {at: 22s, for: 31s, clock: n2, skew: 15s, unseen: 1m, told: page 2, if: ahead or behind}
+  - {at: 22s, for: 31s, clock: n1, skew: 15s, unseen: 1m, told: page 2, if: early}
+  - {at: 22s, for: 31s, clock: n3, skew: 15s, unseen: 1m, told: page 2, if: late}
+  - {at: 22s, for: 31s, clock: n3, skew: 40s, unseen: 1m, told: page 2, if: ahead or early}
+  - {at: 22s, for: 31s, clock: n1, skew: 40s, unseen: 1m, told: page 2, if: behind}
+  - {at: 22s, for: 31s, clock: n2, skew: 40s, unseen: 1m, told: page 2, if: late}
   # The pages tell of the reboots ahead of time.
-  - {at: 31s, for: 6s, crash: n1, page: never, if: ahead or late}
-  - {at: 31s, for: 6s, crash: n3, page: never, if: behind}
-  - {at: 31s, for: 6s, crash: n2, page: never, if: early}
-  - {at: 37s, for: 6s, crash: n2, page: never, if: ahead}
-  - {at: 37s, for: 6s, crash: n1, page: never, if: behind}
-  - {at: 37s, for: 6s, crash: n3, page: never, if: early or late}
-  - {at: 45s, for: 3s, crash: n3, page: never, if: ahead}
-  - {at: 45s, for: 3s, crash: n2, page: never, if: behind or late}
-  - {at: 45s, for: 3s, crash: n1, page: never, if: early}
+  - {at: 31s, for: 6s, crash: n1, page: never, told: page 3, if: ahead or late}
+  - {at: 31s, for: 6s, crash: n3, page: never, told: page 3, if: behind}
+  - {at: 31s, for: 6s, crash: n2, page: never, told: page 3, if: early}
+  - {at: 37s, for: 6s, crash: n2, page: never, told: page 3, if: ahead}
+  - {at: 37s, for: 6s, crash: n1, page: never, told: page 3, if: behind}
+  - {at: 37s, for: 6s, crash: n3, page: never, told: page 3, if: early or late}
+  - {at: 45s, for: 3s, crash: n3, page: never, told: page 3, if: ahead}
+  - {at: 45s, for: 3s, crash: n2, page: never, told: page 3, if: behind or late}
+  - {at: 45s, for: 3s, crash: n1, page: never, told: page 3, if: early}
 pages:
   - {at: 13s, if: ahead or late, say: "IT: New time servers! From 0:22 to 0:53, n2 and n3 will run fast, one by 15 s and one by 40 s. Only n1 will be right."}
   - {at: 13s, if: behind, say: "IT: New time servers! From 0:22 to 0:53, n1 and n2 will run fast, one by 15 s and one by 40 s. Only n3 will be right."}

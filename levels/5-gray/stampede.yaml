@@ -43,20 +43,20 @@ faults:
   - {at: 2s..3s, for: 1200ms, pause: n1, unseen: 10s, page: 700ms, if: blip or duds, say: "Everything is timing out, and customers are hammering the retry button."}
   - {at: fault 1 + 0s, pause: n1, unseen: 10s, page: 700ms, if: hung or cron, say: "Everything is timing out, and customers are hammering the retry button."}
   # The order in which they boot is the order in which they get a slot. The pages tell of the wipes.
-  - {at: 20s, for: 200ms, crash: n2, disk: wipe, page: never, if: blip}
-  - {at: 20s, for: 500ms, crash: [n3, n4, n5], disk: wipe, page: never, if: blip}
-  - {at: 20s, for: 200ms, crash: [n2, n3], disk: wipe, page: never, if: hung}
-  - {at: 20s, for: 500ms, crash: [n4, n5], disk: wipe, page: never, if: hung}
-  - {at: 20s, for: 200ms, crash: [n3, n4], disk: wipe, page: never, if: duds}
-  - {at: 20s, for: 500ms, crash: [n2, n5], disk: wipe, page: never, if: duds}
-  - {at: 20s, for: 200ms, crash: n5, disk: wipe, page: never, if: cron}
-  - {at: 20s, for: 500ms, crash: [n2, n3, n4], disk: wipe, page: never, if: cron}
+  - {at: 20s, for: 200ms, crash: n2, disk: wipe, page: never, told-start: page 2, if: blip}
+  - {at: 20s, for: 500ms, crash: [n3, n4, n5], disk: wipe, page: never, told-start: page 2, if: blip}
+  - {at: 20s, for: 200ms, crash: [n2, n3], disk: wipe, page: never, told-start: page 2, if: hung}
+  - {at: 20s, for: 500ms, crash: [n4, n5], disk: wipe, page: never, told-start: page 2, if: hung}
+  - {at: 20s, for: 200ms, crash: [n3, n4], disk: wipe, page: never, told-start: page 2, if: duds}
+  - {at: 20s, for: 500ms, crash: [n2, n5], disk: wipe, page: never, told-start: page 2, if: duds}
+  - {at: 20s, for: 200ms, crash: n5, disk: wipe, page: never, told-start: page 2, if: cron}
+  - {at: 20s, for: 500ms, crash: [n2, n3, n4], disk: wipe, page: never, told-start: page 2, if: cron}
   - {at: 20s, slow: n2, factor: 4, unseen: 1m, if: blip or hung}
   - {at: 20s, slow: n3, factor: 4, unseen: 1m, if: hung or duds}
   - {at: 20s, slow: n4, factor: 4, unseen: 1m, if: duds}
   - {at: 20s, slow: n5, factor: 4, unseen: 1m, if: cron}
   - {at: 12s, for: 30s, load: n1, rate: 14/s, unseen: 1m, if: cron}
-  - {at: 42s, for: 200ms, crash: n1, disk: wipe, page: never}
+  - {at: 42s, for: 200ms, crash: n1, disk: wipe, page: never, told-start: page 2}
 pages:
   - {at: 11s, say: "Robot: I'll wipe n2 through n5 at 0:20. I'll wipe n1 at 0:42, whether or not anyone has caught up by then."}
   - {at: 25s, say: "Robot: Four down, n1 to go. Marketing: It'll be quiet from 0:33. Then our coupon brings 140 requests a second at 0:44."}

@@ -6,8 +6,7 @@ act: 3
 number: 1
 story: >
   Replicas n1, n2, and n3 sit in rooms a, b, and c. A write is done as soon as one of them has it, and a read asks just
-  one. It's fast, it's always available, and the replicas sync constantly. Customers are named after their rooms: a3,
-  b1.
+  one. It's fast, it's always available, and the replicas sync constantly.
 
 cluster:
   regions: {a: {nodes: n1, clients: 2/s}, b: {nodes: n2, clients: 2/s}, c: {nodes: n3, clients: 2/s}}

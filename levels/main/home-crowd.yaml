@@ -27,7 +27,7 @@ duration: 32s
 seed: FANS
 
 faults:
-  - {at: 13s, for: 18s, cut: us | eu, page: never}  # announced by the page below
+  - {at: 13s, for: 18s, cut: us | eu, page: never, told-start: page 1}  # announced by the page below
 pages:
   - {at: 3s, say: "In ten seconds the cable goes down, and Europe's fans will ask n3 for some 250 seats."}
 

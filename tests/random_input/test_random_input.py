@@ -29,10 +29,10 @@ def test_copying_between_changes_of_page_crashes_nothing(tmp_path, seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(2))
-def test_planned_moves_happen_on_time_among_drags_removals_and_rewinds(tmp_path, monkeypatch, seed):
+@pytest.mark.parametrize(("start", "seed"), [("planning", 0), ("retry", 1)])
+def test_planned_moves_happen_on_time_among_drags_removals_and_rewinds(tmp_path, monkeypatch, start, seed):
     actions = {"take": MovePlan, "rewound": MovePlan, "move": MarkerDrag, "remove": Planner}
     for name, owner in actions.items():
         monkeypatch.setattr(owner, name, mock.create_autospec(getattr(owner, name), side_effect=getattr(owner, name)))
-    RandomGame("planning", seed, draw_planning).play(tmp_path, 250)
+    RandomGame(start, seed, draw_planning).play(tmp_path, 250)
     assert [name for name, owner in actions.items() if not getattr(owner, name).called] == []

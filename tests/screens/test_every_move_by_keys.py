@@ -214,7 +214,7 @@ async def test_list_and_number_arguments_and_product_switching_work_in_the_game(
         for keys, move in (
             (("c", "1", "2", "enter"), "reconfigure n1 n2"),
             (("s", "e", "3", "5", "enter"), "shed eu 35"),
-            (("v", "2", "s", "enter"), "reads n2 stale"),
+            (("o", "2", "s", "enter"), "reads n2 stale"),
         ):
             await player.press(*keys)
             assert shift.live.session.operator.records[-1].move.text == move, player.text

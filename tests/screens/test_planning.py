@@ -174,16 +174,6 @@ async def test_typing_replaces_a_planned_amount_and_backspace_undoes_that(tmp_pa
         assert planned(player) == [(8, "rebalance n2 n1 640")]
 
 
-async def test_a_retry_offers_a_refused_move_but_not_one_that_is_planned_again(tmp_path):
-    async with shift(tmp_path) as player:
-        await enter(player, "2s transfer n1", "6s route b n1")
-        await run_plan(player)
-        await open_scene(player, "ShiftScreen", StartShift("raft", seed=LEVEL.seed))
-        await enter(player, "5 route b n1")
-        await player.press("l")
-        assert planned(player) == [(2, "transfer n1"), (5, "route b n1")]
-
-
 async def test_planning_opens_with_the_console(tmp_path):
     async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
         await enter(player, "20s freeze n3")
@@ -202,21 +192,23 @@ async def test_a_rewind_and_single_steps_make_each_move_once(tmp_path):
         assert (await finish(player)).digest == run_level(LEVEL, moves=moves).result.digest
 
 
-async def test_a_retry_adopts_the_last_moves_and_shows_the_difference(tmp_path):
-    before, after = (run_level(LEVEL, moves=[f"{at}s route b n1"]).result.score for at in (6, 5))
-    async with shift(tmp_path) as player:
-        await enter(player, "6s route b n1")
+async def test_planning_is_explained_only_while_it_is_possible(tmp_path):
+    async with shift(tmp_path, find_level("overbooked"), "crdt") as player:
+        assert "plan" not in player.text
+        assert await run_plan(player) == 4
+        assert tr("planner.how") in player.text
+        assert player.text.count("0:35") == 2  # in the page and on the axis
+
+
+async def test_a_move_inside_an_announced_cut_is_marked_and_the_result_has_its_refusal(tmp_path):
+    async with shift(tmp_path, find_level("rain-or-shine"), "raft", "RINA6") as player:
+        await enter(player, "2s transfer n3", "36s transfer n1")
+        assert "? transfer n1" in player.text
+        assert "? transfer n3" not in player.text
         await finish(player)
+        assert "transfer n1 at 0:36: n1 is already the leader" in player.text
         await player.press("s")
-        assert "△(route b n1)" in player.text
-        assert not planned(player)
-        await player.press("l", "down", "left")
-        await finish(player)
-        assert after > before
-        assert f"+{after - before} vs last try" in player.text
-        for other in (StartShift("crdt", seed=LEVEL.seed), StartShift("raft", seed="OTHER")):
-            await open_scene(player, "ShiftScreen", other)
-            assert "△" not in player.text
+        assert await run_plan(player) == 62
 
 
 async def test_the_note_of_a_step_goes_when_the_clock_stops_early(tmp_path):

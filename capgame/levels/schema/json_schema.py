@@ -14,7 +14,7 @@ from typing import Any, TypeAlias
 
 from capgame.i18n import tr_lazy
 from capgame.levels.schema.patterns import decimal_pattern, duration_pattern, duration_range_pattern, integer_pattern
-from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, NEVER_PAGE, SWITCH_SPELLINGS
+from capgame.levels.schema.vocabulary import FAULT_SYNONYMS, NEVER_PAGE, SWITCH_SPELLINGS, TOLD_KEYS, TOLD_PATTERN
 from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultOption, FaultSpec, OptionKind, TargetKind
 from capgame.nemesis.parser import MAX_RATE_MILLI, MAX_SLOW_FACTOR
 from capgame.strategies.knob import OFF, SWITCH_VALUES, Choice, Count, Duration, Interval, Knob, Shares, Switch
@@ -142,6 +142,8 @@ FAULT_KEY_DESCRIPTIONS = {
     "unseen": tr_lazy("reference.unseen"),
     "say": tr_lazy("reference.what-the-pager-reads"),
     "if": tr_lazy("reference.with-which-of-the"),
+    "told": tr_lazy("forecast.told-key"),
+    "told-start": tr_lazy("forecast.told-start-key"),
 }
 
 
@@ -156,9 +158,10 @@ def fault_schema() -> JsonSchema:
         "say": ANY_SCALAR_SCHEMA,
     }
     assert tuple(schemas) == COMMON_KEYS, COMMON_KEYS
+    told = dict.fromkeys(TOLD_KEYS, pattern_schema(TOLD_PATTERN, tr_lazy("forecast.a-told")))
     common = {
         key: {**schema, "description": FAULT_KEY_DESCRIPTIONS[key]}
-        for key, schema in {**schemas, "if": or_list_schema(ANY_SCALAR_SCHEMA)}.items()
+        for key, schema in {**schemas, "if": or_list_schema(ANY_SCALAR_SCHEMA), **told}.items()
     }
     return _any_fault_schema(common)
 

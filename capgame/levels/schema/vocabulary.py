@@ -34,4 +34,5 @@ DURATION_DEFAULT_US = 60_000_000
 UNLOCK_CONDITIONS = ("first-win",)
 
 # The values of `moves.from`: when the console starts to accept moves.
+TOLD_KEYS, TOLD_PATTERN = ("told", "told-start"), r"^(?:story|page ([1-9][0-9]{0,3}))$"
 FROM_START, FROM_FIRST_PAGE = "start", "page"

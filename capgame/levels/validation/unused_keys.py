@@ -19,6 +19,7 @@ from capgame.levels.level import Level, Product
 from capgame.levels.nights import as_written, force_cause
 from capgame.levels.paging import page_times
 from capgame.levels.schema.diagnostics import KeyPath, format_key_path
+from capgame.levels.schema.vocabulary import TOLD_KEYS
 from capgame.levels.sections.display import WORKLOADS_BY_VALUE_LABEL
 from capgame.levels.yaml.tree import FilePosition, YamlMapping, YamlNode, YamlSequence, format_position
 from capgame.moves import VERBS, MoveKind
@@ -90,10 +91,19 @@ def _position_of(tree: YamlNode, path: KeyPath) -> FilePosition | None:
 
 
 def _unused_in_forecast(level: Level) -> Iterator[UnusedKey]:
-    if not level.forecast:
+    told = {
+        ("faults", index, key): page
+        for index, fault in enumerate(as_written(level).faults)
+        for key, page in zip(TOLD_KEYS, (fault.told, fault.told_start), strict=True)
+        if page
+    }
+    if not (level.forecast or told):
         return
     nights = [force_cause(level, cause.name) for cause in level.causes] or [level]
     page_count = max(len(page_times(night)) for night in nights)
+    for path, page in told.items():
+        if page > page_count:
+            yield UnusedKey(path, tr("forecast.no-such-page", page=page), Notice)
     for index, announcement in enumerate(level.forecast):
         if announcement.page > page_count:
             yield UnusedKey(("forecast", index, "from"), tr("forecast.no-such-page", page=announcement.page), Notice)

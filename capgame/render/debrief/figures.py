@@ -30,10 +30,13 @@ def title_text(report: DebriefView, *, with_offer: bool = False) -> StyledText:
 
 
 def gain_text(report: DebriefView, last_score: int | None) -> StyledText:
-    if last_score is None:
+    if last_score is not None:
+        message, gain = "planner.since-last", report.score - last_score
+    elif report.best is not None:
+        message, gain = "planner.since-best", report.score - report.best.score
+    else:
         return ""
-    gain = report.score - last_score
-    return Span(tr("planner.since-last", points=f"{gain:+}"), "unanswered" if gain < 0 else "ok")
+    return Span(tr(message, points=f"{gain:+}"), "unanswered" if gain < 0 else "ok")
 
 
 def outcome_label(outcome: str) -> str:

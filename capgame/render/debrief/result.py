@@ -8,7 +8,7 @@ from capgame.render.canvas import Span
 from capgame.render.debrief.figures import outcome_label, stars_text
 from capgame.render.flow import COLUMN, StyledText, join_styled
 from capgame.views.debrief.trade_off import TradeOffView
-from capgame.views.debrief.verdict import describe_third_star
+from capgame.views.debrief.verdict import describe_refusals, describe_third_star
 from capgame.views.debrief.view import DebriefView
 
 _OUTCOME_COLOURS = {"won": "ok", "lost": "fault"}
@@ -49,4 +49,5 @@ def remarks_text(report: DebriefView, view: TradeOffView) -> StyledText:
         tr("screens.new-best") if report.new_best and report.best else "",
         tr("tradeoff.deeds", deeds=achievements) if achievements else "",
     )
-    return join_styled("\n", (crown, " · ".join(filter(None, remarks))))
+    refused = describe_refusals(view.yours.result)
+    return join_styled("\n", (refused and Span(refused, "fault"), crown, " · ".join(filter(None, remarks))))

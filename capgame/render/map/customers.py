@@ -35,7 +35,7 @@ def draw_customers(canvas: Canvas, view: ShiftView, state: RenderState, layout: 
             continue
         canvas.set_click_target(rect, ("group", group.name))
         if layout.compact:
-            _draw_compact_group(canvas, rect, group, simple=view.is_simple, with_rate=view.forecast is not None)
+            _draw_compact_group(canvas, rect, group, simple=view.is_simple, with_rate=view.has_forecast)
         else:
             _draw_tall_group(canvas, rect, group, group.region in layout.left_regions, simple=view.is_simple)
         target = state.targets.get(group.name)

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 
 from capgame.i18n import tr
 from capgame.levels.sections.display import ScreenDetail
-from capgame.render.actions import SKIP
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.palette import DARK_PALETTE, Palette
 from capgame.render.state import RenderState
@@ -17,13 +16,6 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
     """Draw the attention and the verbs: on separate rows if they fit that way, otherwise in one flow."""
     palette = canvas.palette
     canvas.fill(0, 0, canvas.width, canvas.height, palette.surface)
-    skip_key = state.key_labels.get(SKIP.key, SKIP.key)
-    if state.no_decision_left:
-        title = Span(tr("display.no-decision") + "  ", palette.you, bold=True)
-        canvas.put_spans(
-            1, 0, title, *action_spans(palette, skip_key, tr("display.skip-to-result")), bg=palette.surface
-        )
-        return
     verb_layout = _layout_verbs(view, canvas.width, wide=canvas.width >= 100 and canvas.height >= 2)
     canvas.put_spans(1, 0, *_attention_spans(palette, view, labelled=not verb_layout.terse), bg=palette.surface)
     if view.attention.most and not view.verbs:
@@ -33,15 +25,11 @@ def draw_move_bar(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
             Span(tr("screens.no-verbs"), palette.muted),
             bg=palette.surface,
         )
-    end = 0
     for verb, (x, y) in zip(verb_layout.verbs, verb_layout.positions, strict=True):
         verb = verb._replace(key=state.key_labels.get(verb.key, verb.key))
         if y < canvas.height:
             spans = _verb_spans(palette, _simplify_verb(verb, view), with_help=verb_layout.with_help)
-            end = max(end, canvas.put_spans(x, y, *spans))
-    skip = action_spans(palette, skip_key, tr("display.skip-ahead"))
-    if state.offers_skip and not state.targets and end + spans_width(skip) < canvas.width:
-        canvas.put_right(canvas.width - 1, 0, *skip, bg=palette.surface)
+            canvas.put_spans(x, y, *spans)
 
 
 def move_bar_height(view: ShiftView, width: int, *, wide: bool) -> int:

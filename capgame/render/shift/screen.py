@@ -59,7 +59,7 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     if not view.is_playground:
         min_headline_rows += 1  # for an alert's keys, so that the map stays where it is
     has_side = has_side_panel(width, view)
-    full_move_rows = max(move_bar_height(view, width, wide=wide and tall), state.no_decision_left)
+    full_move_rows = move_bar_height(view, width, wide=wide and tall)
     command_rows = 0 if full_move_rows > 1 and not tall and not (state.command.open or state.command.note) else 1
     move_rows = 1 if full_move_rows > 1 and not tall and command_rows else full_move_rows
     headline_rows = max(min_headline_rows, headline_height(view, state, width))
@@ -80,7 +80,7 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
     spare_rows = max(0, timeline_rows - 1) if not tall and (state.selected or makes_room) else 0
     if makes_room:
         map_top = max(map_top, min(top_rows + headline_rows, map_bottom + spare_rows - needed))
-    if view.forecast:  # the player is planning from it, so it gives up only what the map can't do without
+    if view.has_forecast:  # the player is planning from it, so it gives up only what the map can't do without
         spare_rows = min(spare_rows, max(0, needed - (map_bottom - map_top)))
     if spare_rows:
         borrowed = min(spare_rows, map_top - top_rows - min_headline_rows)
@@ -110,7 +110,7 @@ def _timeline_height(view: ShiftView, state: RenderState, *, tall: bool) -> int:
     crowd_count = len(view.forecast.crowds) if view.forecast else 0  # each gets a row, as far as the map can spare it
     if tall:
         return 5 + min(2, max(0, crowd_count - 2))
-    if len(view.regions) > 2 and not (view.forecast or view.is_playground):  # stacked regions need the axis's row
+    if len(view.regions) > 2 and not (view.has_forecast or view.is_playground):  # stacked regions need the axis's row
         return 2
     return 3 + (crowd_count > 1)
 

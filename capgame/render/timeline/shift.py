@@ -32,6 +32,7 @@ from capgame.views.shift.plan import MarkerKind, MoveMarker
 from capgame.views.shift.view import FaultSpan, ShiftView, fit_faults_in_one_lane
 
 _WIDTH_MIN = 12
+_WARNING_SIGNS = {MarkerKind.FAILING: "✕ ", MarkerKind.DOUBTFUL: "? "}
 
 
 def draw_timeline(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -145,13 +146,14 @@ def _move_marks(palette: Palette, view: ShiftView, planned: Sequence[MoveMarker]
         MarkerKind.DONE: palette.you,
         MarkerKind.PENDING: palette.muted,
         MarkerKind.PLANNED: palette.you,
-        MarkerKind.UNAFFORDABLE: palette.fault,
+        MarkerKind.FAILING: palette.fault,
+        MarkerKind.DOUBTFUL: palette.unanswered,
     }
-    markers = sorted((marker for marker in (*made, *planned) if marker.kind in colours), key=lambda marker: marker.at)
-    working = [marker for marker in markers if marker.kind is not MarkerKind.UNAFFORDABLE]
+    markers = sorted((*made, *planned), key=lambda marker: marker.at)
+    working = [marker for marker in markers if marker.kind is not MarkerKind.FAILING]
     switches = switch_ends([marker.move for marker in working]).items()
     ends = {working[start]: view.duration if end is None else working[end].at for start, end in switches}
     for marker in markers:
-        label = f"✕ {marker.move.text}" if marker.kind is MarkerKind.UNAFFORDABLE else marker.move.text
+        label = _WARNING_SIGNS.get(marker.kind, "") + marker.move.text
         target = None if marker.index is None else ("planned", str(marker.index))
         yield Mark(marker.at, label, colours[marker.kind], "▲", ends.get(marker), marker.selected, target)

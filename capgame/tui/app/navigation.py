@@ -42,7 +42,7 @@ from capgame.tui.messages import (
 )
 from capgame.tui.progress.campaign import Campaign
 from capgame.tui.progress.first_launch import is_first_launch, keep_tutorial_pending, record_tutorial
-from capgame.tui.progress.last_attempts import LastAttempts
+from capgame.tui.progress.last_attempts import LastAttempts, Retry
 from capgame.tui.progress.way_on import find_way_on
 from capgame.tui.widgets.game_screen import BLOCKS_INPUT, GameContext
 
@@ -207,17 +207,20 @@ class Navigator:
         self.campaign, self._briefing = campaign, BriefingScreen(campaign)
         return self._briefing
 
-    def _make_shift(self, *, night: str = "", watch: bool = False, lesson: str = "") -> ShiftScreen:
+    def _make_shift(
+        self, *, night: str = "", watch: bool = False, lesson: str = "", from_best: bool = False
+    ) -> ShiftScreen:
         from capgame.tui.shift.screen import ShiftScreen
 
         campaign = self.campaign
         self._watching, self._borrowed = watch, False
         seed = campaign.next_night(night, watch=watch)
+        retry = self._attempts.retry(campaign.level, seed, campaign.offer, campaign.best_plan, from_best=from_best)
         return ShiftScreen(
             campaign.level, campaign.offer, knobs=campaign.knobs(campaign.offer),
             seed=seed, coach=not (self._progress.won_any or lesson or campaign.level.is_attack), watch=watch,
             race=None if watch else campaign.race(seed), lesson=lesson, autostart=True,
-            last_moves=self._attempts.moves(campaign.level, seed, campaign.offer),
+            retry=None if watch else retry,
         )  # fmt: skip
 
     async def follow_link(self, text: str) -> None:
@@ -338,7 +341,7 @@ class Navigator:
         """Save the plan and start a shift, on a new night unless the message names one."""
         if (shift := self.running_shift) is not None and not (self._watching or self._borrowed):
             config, abandoned = shift.config, shift.attempt.intended_moves
-            self._attempts.record(self.campaign.level, config.seed, config.offer.name, abandoned)
+            self._attempts.record(self.campaign.level, config.seed, config.offer.name, abandoned, shift.view.now)
         offer = message.offer or self.campaign.offer
         self.campaign.set_plan(offer, self.campaign.knobs(offer))
         self.campaign.save_plan()
@@ -347,7 +350,9 @@ class Navigator:
         elif self.campaign.backend:
             await self._start_on_servers(running=message.watch)
         else:
-            shift = self._make_shift(night=message.seed, watch=message.watch, lesson=message.lesson)
+            shift = self._make_shift(
+                night=message.seed, watch=message.watch, lesson=message.lesson, from_best=message.from_best
+            )
             await self._switch_to(shift)
             self._prepare_result(shift)
 
@@ -405,8 +410,8 @@ class Navigator:
         elif message.is_other_run:
             self.campaign.set_plan(past.config.offer.name, {name: value for name, value in past.choices.knobs if value})
         level, offer = self.campaign.level, past.config.offer.name
-        last_moves = self._attempts.moves(level, past.config.seed, offer)
-        shift = ShiftScreen(level, offer, race=race, start=start, last_moves=last_moves)
+        retry = Retry(seen_us=self._attempts.retry(level, past.config.seed, offer).seen_us)
+        shift = ShiftScreen(level, offer, race=race, start=start, retry=retry)
         previous_screen, points = self._app.screen, rewind.points
 
         def restore_earlier_run(_: None) -> None:
@@ -530,7 +535,8 @@ class Navigator:
         last_try = self._attempts.result(campaign.level, result.seed)
         if not (message.watched or self._borrowed):
             finished = None if message.left else result
-            self._attempts.record(campaign.level, result.seed, result.offer, message.moves, finished)
+            until_us = campaign.level.duration_us if result.stopped_us is None else result.stopped_us
+            self._attempts.record(campaign.level, result.seed, result.offer, message.moves, until_us, finished)
         abandoned = message.played.race.rival_run if message.played else None
         opponent = campaign.opponent
         analysis = DebriefAnalysis(

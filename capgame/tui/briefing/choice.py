@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 
 from textual.app import ComposeResult
@@ -68,11 +69,14 @@ class ChoicePage(Group):
 
 
 def _timeline(view: ChooserView, brief: BriefingView) -> Draw | None:
-    """Return how to draw the forecast or, without one, the crowds that will change. None if there is neither."""
-    if forecast_height(view.forecast):
-        return partial(draw_forecast, forecast=view.forecast)
-    changing = changing_crowds(brief)
-    return partial(draw_forecast_lanes, forecast=changing) if 0 < len(changing.crowds) <= CROWD_ROWS_MAX else None
+    """Return how to draw the forecast or, without one, the story's faults and the crowds that will change."""
+    forecast, changing = view.forecast, changing_crowds(brief)
+    if forecast and forecast_height(forecast) and not forecast.is_only_told:
+        return partial(draw_forecast, forecast=forecast)
+    faults = forecast.faults if forecast else ()
+    crowds = changing.crowds if len(changing.crowds) + bool(faults) <= CROWD_ROWS_MAX else ()
+    lanes = replace(changing, faults=faults, crowds=crowds)
+    return partial(draw_forecast_lanes, forecast=lanes) if faults or crowds else None
 
 
 def _draw_meters(canvas: Canvas, limits: LimitsView) -> int:

@@ -55,7 +55,7 @@ class ScenarioPage(Group):
         self._features.display = bool(brief.novelties or brief.lesson)
         self._cluster.update(heading(tr("screens.cluster")), "\n", " · ".join(_cluster_facts(brief)))
         forecast = chooser.forecast
-        is_announced = forecast is not None and bool(forecast.faults)  # the load's chart calls the faults unknown
+        is_announced = forecast and forecast.faults and not forecast.is_only_told
         self._load.update(
             partial(draw_forecast, forecast=forecast) if is_announced else partial(draw_load, brief=brief)
         )

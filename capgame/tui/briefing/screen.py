@@ -75,6 +75,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         Binding("tab", "page(1)", tr_lazy("chooser.next-page"), id="plan.page"),
         Binding("shift+tab", "page(-1)", tr_lazy("chooser.previous-page"), show=False, id="plan.page_back"),
         bind(HINT, "hint", "plan.hint", aliases="i"),
+        Binding("b", "best_plan", tr_lazy("planner.key-best"), tooltip=tr_lazy("planner.help-best"), id="plan.best"),
         Binding("s", "same_night", tr_lazy("keys.the-same-night-again"), id="plan.same"),
         bind(WATCH, "watch", "plan.watch", aliases="w", tooltip=tr_lazy("keyhelp.watch")),
         bind(SHARE, "share", "plan.share", tooltip=tr_lazy("keyhelp.share-best"), show=False),
@@ -89,6 +90,7 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
         self._campaign = campaign
         self.plan = PlanEditor(campaign)
         self.page = Page.CHOICE
+        self._best_plan = campaign.best_plan
         self._product_index = self.plan.undecided_product or 0
         self._hints_asked = 0
         self._is_hint_open = False
@@ -179,7 +181,8 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
             case "back":
                 return "esc", tr("keys.home" if on_choice else "keys.back")
         is_plain = binding.action in ("app.help", "details" if on_choice else "page(1)")
-        return super().key_hint(binding) if is_plain else None
+        offers_best = binding.action == "best_plan" and on_choice and self._best_plan is not None
+        return super().key_hint(binding) if is_plain or offers_best else None
 
     @property
     def _product(self) -> ProductChoice:
@@ -283,6 +286,14 @@ class BriefingScreen(WidgetScreen, inherit_bindings=False):
 
     def action_start(self) -> None:
         self._start_shift()
+
+    def action_best_plan(self) -> None:
+        if self._best_plan is None:
+            self.notify(tr("planner.no-best"), markup=False)
+            return
+        best = self._best_plan.choices
+        self._campaign.set_plan(best.offer, {name: value for name, value in best.knobs if value})
+        self.post_message(StartShift(best.offer, seed=best.seed, from_best=True))
 
     def action_same_night(self) -> None:
         """Start the shift on the same night as the last attempt, or first show its forecast if that differs."""

@@ -227,8 +227,11 @@ class DebriefScreen(WidgetScreen):
     @property
     def _second_step(self) -> str:
         if self._result.won and self._result.stars == 3:
-            return "share"
-        return "again" if self.report.cause and self.report.is_finished else "same_night"  # its cause is known now
+            return "same_night" if self._result.moves and not self._findings.trade_off.distinction else "share"
+        if self._returns_to_move:  # Enter tries again
+            return "plan"
+        is_spoiled = self.report.cause and self.report.is_finished and not self._findings.level.forecast
+        return "again" if is_spoiled else "same_night"
 
     @property
     def _selected_play(self) -> PlayPoint | None:
@@ -251,7 +254,7 @@ class DebriefScreen(WidgetScreen):
         if self._returns_to_choice:
             return tr("tradeoff.choose-again")
         if self._returns_to_move:
-            return tr("tradeoff.back-to-page")
+            return tr("tradeoff.retry-this-night")
         if not self._result.won:
             return tr("keys.play-it" if self._findings.watched else "tradeoff.another-night")
         return str(self._onward.label)
@@ -289,9 +292,8 @@ class DebriefScreen(WidgetScreen):
             self._play_with(offer)
         elif self._returns_to_choice:
             self._choose_again()
-        elif self._played is not None and self._returns_to_move:
-            first_moves = [Moment(at, 0) for at, _ in self._played.past.moves[:1]]
-            self._play_on(self._played, Takeover(min([self._played.first_page_since(0), *first_moves])))
+        elif self._returns_to_move:
+            self.action_again(same_night=True)
         elif not self._result.won:
             self.action_again()
         elif self._onward.ends_act:

@@ -63,6 +63,7 @@ class ShiftAttempt:
     """
 
     plan = MovePlan()
+    seen_us = 0  # how far an earlier attempt has shown the night
     _plan_edits: tuple[tuple[Moment, MovePlan], ...] = ()  # when each was made, and the plan before it
 
     def __init__(
@@ -103,7 +104,9 @@ class ShiftAttempt:
         live, was_running = self.live, self.live.running
         if was_running and not live.busy:
             await self._submit_planned()
-        await live.frame(real_us, min(filter(None, (limit_us, self.plan.next_time)), default=None))
+        live.repeats = live.session.now < self.seen_us and (live.runs_plan or bool(self.plan.moves))
+        limits = limit_us, self.plan.next_time, self.seen_us if live.repeats else None
+        await live.frame(real_us, min(filter(None, limits), default=None))
         if live.busy or live is not self.live:
             return
         if was_running and live.paused:

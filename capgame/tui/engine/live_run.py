@@ -58,6 +58,7 @@ class LiveRun:
         self.stop_at_us: int | None = None  # a moment that the player chose; any earlier pause cancels it
         self.skipping = False  # until the next pause
         self.runs_plan = False  # during this skip, only findings and moves that go wrong cause a pause
+        self.repeats = False  # a plan is running through pages that the player has seen, which cause no pause
         self._paused_us = MIN_READING_US  # real time since the last message appeared
         self._paused_unexpectedly = False  # paused automatically, with no pause key since
         self._absorbed_after: int | None = None  # how many moves had been made when the pause key was absorbed
@@ -234,10 +235,10 @@ class LiveRun:
         if self.skips_to_result:
             return
         reason = self.autopause.check_page(session) if session.now == page_us else None
-        if self.runs_plan:
-            reason = reason or self.autopause.check_failed_move(session, since)
-        else:
-            reason = self.autopause.check_outage(session) or reason or self.autopause.check_failed_move(session, since)
+        if not (self.runs_plan or self.repeats):
+            reason = self.autopause.check_outage(session) or reason
+        reason = reason or self.autopause.check_failed_move(session, since)
+        if not self.runs_plan:
             reason = reason or self.autopause.check_aftermath(session)
         if reason is not None:  # otherwise keep any manual pause made meanwhile
             self.pause_with(reason)
@@ -245,6 +246,8 @@ class LiveRun:
             self.set_running(False)
 
     def _next_page_time(self, until: int) -> int | None:
+        if self.repeats and not self.skipping:  # a skip is a request for the next page
+            return min(self.session.discovery.reports(self.session.now, until), default=None)
         if self.runs_plan:
             page = [until] if until == self.stop_at_us and until < self.session.duration else []
             return min(page + self.session.discovery.reports(self.session.now, until), default=None)

@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from capgame.levels.campaign import CampaignRecord
     from capgame.levels.features import LevelFeature
     from capgame.records.achievements import Achievement
+    from capgame.rewind.past import RewindableRun
     from capgame.rewind.race import Opponent, Race, ScoreSample
     from capgame.rewind.storage import SavedRun
     from capgame.views.briefing.chooser import ChooserView, LevelExperience
@@ -234,6 +235,23 @@ class Campaign:
     def best_run(self) -> SavedRun | None:
         """The level's best run, if enough of it was saved to replay it."""
         return _saved_best_run(self.progress, self.key)
+
+    @property
+    def best_plan(self) -> RewindableRun | None:
+        """The best run, if it can be played again here. Its level may have been edited since."""
+        from capgame.game.operator.rules import check_move
+        from capgame.rewind.past import RewindableRun
+
+        best = self.best_run
+        if best is None or self.backend or not self._nights.allows(best.choices.seed):
+            return None
+        try:
+            run = RewindableRun.of(self.level, best.choices)
+            for _, move in run.moves:
+                check_move(run.config, move)
+        except BadInput:
+            return None
+        return run if all(at < self.level.duration_us for at, _ in run.moves) else None
 
     def _saved_plan(self) -> tuple[str, KnobValues] | None:
         """Return the saved plan, or else the best run's offer; None if it is invalid or locked."""

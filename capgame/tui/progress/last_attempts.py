@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from capgame.values.seed import canonical_seed
@@ -9,27 +10,52 @@ from capgame.values.seed import canonical_seed
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
     from capgame.levels.level import Level
+    from capgame.rewind.past import RewindableRun
     from capgame.rewind.snapshots import TimedMoves
+
+
+@dataclass(frozen=True, slots=True)
+class Retry:
+    """What a new attempt takes over from earlier ones at its night."""
+
+    moves: TimedMoves = ()
+    seen_us: int = 0  # how far the player has been into the night, with any strategy
+    selected: int = 0  # the index of the move that they changed last
 
 
 class LastAttempts:
     def __init__(self) -> None:
-        self._moves: dict[tuple[str, str, str], TimedMoves] = {}
+        self._plans: dict[tuple[str, str, str], Retry] = {}
+        self._seen_us: dict[tuple[str, str], int] = {}
         self._results: dict[tuple[str, str], RunResult] = {}
 
-    def moves(self, level: Level, night: str, offer: str) -> TimedMoves:
-        return self._moves.get((*_key(level, night), offer), ())
+    def retry(
+        self, level: Level, night: str, offer: str, best: RewindableRun | None = None, *, from_best: bool = False
+    ) -> Retry:
+        """The level's `best` run comes from the save, and counts as the earliest attempt at its night."""
+        key = _key(level, night)
+        plan, seen_us = self._plans.get((*key, offer)), self._seen_us.get(key, 0)
+        if best is not None and _key(level, best.config.seed) == key:
+            seen_us = level.duration_us
+            if best.config.offer.name == offer and (from_best or plan is None):
+                plan = Retry(tuple((at, replace(move, at=None)) for at, move in best.moves))
+        return replace(plan or Retry(), seen_us=seen_us)
 
     def result(self, level: Level, night: str) -> RunResult | None:
         """Return the last attempt that was played to its end, with any strategy."""
         return self._results.get(_key(level, night))
 
-    def record(self, level: Level, night: str, offer: str, moves: TimedMoves, result: RunResult | None = None) -> None:
+    def record(
+        self, level: Level, night: str, offer: str, moves: TimedMoves, until_us: int, result: RunResult | None = None
+    ) -> None:
         """An abandoned attempt has no result. It keeps the earlier moves if it has none."""
+        key, before = _key(level, night), self.retry(level, night, offer)
+        self._seen_us[key] = max(before.seen_us, min(until_us, level.duration_us))
         if result is not None:
-            self._results[_key(level, night)] = result
+            self._results[key] = result
         if result is not None or moves:
-            self._moves[*_key(level, night), offer] = moves
+            changed = (index for index, move in enumerate(moves) if move not in before.moves)
+            self._plans[*key, offer] = Retry(moves, selected=next(changed, min(before.selected, len(moves) - 1)))
 
 
 def _key(level: Level, night: str) -> tuple[str, str]:

@@ -34,6 +34,9 @@ class NightPicker:
     def request(self, level: Level, night: str) -> None:
         self._requested[level_key(level)] = night
 
+    def allows(self, night: str) -> bool:  # noqa: ARG002 (any)
+        return True
+
     def requested(self, level: Level) -> str:
         """Return the requested or reserved night if it has not been played yet, else ""."""
         return self._requested.get(level_key(level)) or self._reserved.get(level_key(level), "")
@@ -92,6 +95,9 @@ class FixedNightPicker(NightPicker):
 
     def request(self, level: Level, night: str) -> None:
         """Do nothing; there is only one night."""
+
+    def allows(self, night: str) -> bool:
+        return night == self._seed
 
     def requested(self, level: Level) -> str:  # noqa: ARG002 (there is one)
         return self._seed

@@ -10,10 +10,11 @@ import re
 from dataclasses import dataclass, replace
 
 from capgame.moves.parser import split_time
+from capgame.tui.shift.markers import NUDGES_US, SELECTION_COMMANDS
 from capgame.values.units import SECOND_US, TENTH_US, format_duration
 
-STEPS_US = {"left": -SECOND_US, "right": SECOND_US, "less_than_sign": -SECOND_US, "greater_than_sign": SECOND_US}
-LONG_STEPS_US = {"down": -5 * SECOND_US, "up": 5 * SECOND_US}  # only with the focus; otherwise they pick a target
+STEPS_US = {key: NUDGES_US[command] for key, command in SELECTION_COMMANDS.items() if command in NUDGES_US}
+STEPS_US |= {"less_than_sign": NUDGES_US["earlier"], "greater_than_sign": NUDGES_US["later"]}
 _TYPED_TIME = re.compile(r"(?:(\d{1,3}):(?=[0-5]\d(?!\d)))?(\d{1,5})(?:\.(\d))?s?", re.ASCII)
 
 
@@ -30,7 +31,7 @@ class DraftTime:
 
     def press(self, key: str, character: str, now: int, allowed: range) -> DraftTime | None:
         """Return the time after a key, or None if the key is not about the time."""
-        if step := STEPS_US.get(key) or (LONG_STEPS_US.get(key) if self.has_focus else None):
+        if step := STEPS_US.get(key):
             return self.set((now if self.at is None else self.at) // SECOND_US * SECOND_US + step, now, allowed)
         if not self.has_focus:
             return None
@@ -42,13 +43,18 @@ class DraftTime:
 
     def set(self, at: int, now: int, allowed: range) -> DraftTime:
         """Return the allowed time that is nearest to `at`. A new move that goes back to the present is made at once."""
-        if self.replaces is None and at <= now:
+        if self.replaces is None and at <= now and allowed.start <= now:
             return DraftTime()
         return DraftTime(nearest_time(at, allowed), has_focus=True, replaces=self.replaces)
 
     def _with_text(self, text: str) -> DraftTime:
         at = _read_time(text)
         return replace(self, at=self.at if at is None else at, typed=text)
+
+
+def earliest_time(now: int, allowed: range) -> DraftTime | None:
+    """Return the first time for a move that is not allowed yet, or None if it is."""
+    return DraftTime(allowed.start) if allowed and allowed.start > now else None
 
 
 def as_script_line(text: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from capgame.i18n import tr_lazy
-from capgame.render.actions import ADOPT, HINT, INSPECT, RUN_PLAN, SKIP, STEP
+from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, RUN_PLAN, SKIP, STEP
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.move_draft import MoveDraft
 from capgame.views.shift.plan import PlanView
@@ -44,6 +44,12 @@ LOST_KEYS = (
     (":", tr_lazy("keys.type")),
     *TRAILING_KEYS,
 )
+DECIDED_KEYS = (
+    (SKIP.key, tr_lazy("display.skip-to-result")),
+    ("-+", tr_lazy("keys.speed")),
+    ("←", tr_lazy("keys.rewind")),
+    *TRAILING_KEYS,
+)
 PICKING_KEYS = (
     ("↵", tr_lazy("keys.confirm")),
     ("tab", tr_lazy("keys.next")),
@@ -54,7 +60,7 @@ LATER_KEY = ("→", tr_lazy("planner.key-later"))
 TIME_KEYS = (
     ("↵", tr_lazy("planner.key-plan")),
     ("←→", tr_lazy("planner.key-second")),
-    ("↑↓", tr_lazy("planner.key-five")),
+    ("shift+right", tr_lazy("planner.key-five")),
     ("0–9", tr_lazy("planner.key-type")),
     *PICKING_KEYS[2:],
 )
@@ -75,29 +81,26 @@ WATCHING_KEYS = (
 )
 
 
-def simple_keys(view: ShiftView, *, decided: bool, timing: bool, was_paged: bool, narrow: bool) -> KeyHints:
-    """Return the hints of a level with `show` that follow the pause key. Once `decided`, the move bar has `j`."""
-    keys: list[tuple[str, str]] = []
-    if decided or not narrow:
-        keys.append(("-+", tr_lazy("keys.speed")))
-    shows_both = timing and not decided and view.forecast is not None and bool(view.forecast.faults)
-    if shows_both:
-        keys.append(SKIP)
-    if not decided:
-        keys.append(STEP if timing else SKIP)
-    keys.append(("←", tr_lazy("keys.rewind")))
-    if was_paged and not decided:
-        keys.append(RECALL_KEY)
+def simple_keys(view: ShiftView, *, skips: bool, timing: bool, was_paged: bool, narrow: bool) -> KeyHints:
+    """Return the hints of a level with `show` that follow the pause key."""
     details = ("*", tr_lazy("display.show-all" if view.is_simple else "display.show-less"))
-    return (*keys, *(() if shows_both and narrow else (details,)), *TRAILING_KEYS)
+    is_shown = {
+        ("-+", tr_lazy("keys.speed")): not narrow,
+        SKIP: skips,
+        STEP: timing,
+        ("←", tr_lazy("keys.rewind")): True,
+        RECALL_KEY: was_paged,
+        details: not (narrow and skips and timing),
+    }
+    return *(key for key, shown in is_shown.items() if shown), *TRAILING_KEYS
 
 
-def with_plan_keys(keys: KeyHints, plan: PlanView, *, may_adopt: bool) -> KeyHints:
-    """Put the plan's keys after the first hint, in place of those for stepping through the night."""
-    own: list[tuple[str, str]] = [ADOPT] if plan.has_outlines and may_adopt else []
-    own += [RUN_PLAN, ("↑↓", tr_lazy("planner.key-edit"))] if plan.has_moves else []
-    replaced = (SKIP, STEP, RECALL_KEY) if own else ()
-    return (keys[0], *own, *(key for key in keys[1:] if key not in replaced))
+def with_plan_keys(keys: KeyHints, plan: PlanView) -> KeyHints:
+    """Put the plan's keys in place of those for stepping through the night."""
+    if not plan.has_moves:
+        return keys
+    own = RUN_PLAN, keys[0], ("↑↓", tr_lazy("planner.key-edit")), CLEAR_PLAN
+    return *own, *(key for key in keys if key in (HINT, *TRAILING_KEYS))
 
 
 def picking_keys(picking: MoveDraft | None) -> tuple[tuple[str, str], ...]:

@@ -14,7 +14,7 @@ from capgame.levels.paging import may_hide_fault
 from capgame.levels.sections.display import ScreenDetail
 from capgame.moves import VERBS, Move
 from capgame.moves.verbs import HOME, MoveArgument
-from capgame.render.actions import HINT
+from capgame.render.actions import HINT, RUN_PLAN
 from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.headline import suggestions_fit
 from capgame.render.shift.replica_logs import ROLES_WITHOUT_DATA
@@ -117,14 +117,15 @@ def plan_headline(plan: PlanView, input_state: InputState, problem: str) -> Head
             problem, suggestions = problem or question, (*suggestions, KeySuggestion("→", tr("planner.key-later")))
         return _planned_move_headline(at, move, plan, problem)._replace(suggestions=suggestions)
     if (marker := plan.selected) and input_state.mode is InputMode.IDLE:
-        return _planned_move_headline(marker.at, marker.move, plan, "")._replace(suggestions=MARKER_SUGGESTIONS)
+        keys = KeySuggestion(*RUN_PLAN), *(each for each in MARKER_SUGGESTIONS if each.key != "esc")
+        return _planned_move_headline(marker.at, marker.move, plan, "")._replace(suggestions=keys)
     return None
 
 
 def _planned_move_headline(at: int, move: Move, plan: PlanView, problem: str) -> Headline:
     sentence = join_sentences(
-        tr("planner.takes-effect", at=format_instant(at + move.row.takes_us)),
-        plan.shortage or (plan.attention and tr("planner.plan-needs", needs=plan.attention)),
+        plan.warning or tr("planner.takes-effect", at=format_instant(at + move.row.takes_us)),
+        tr("planner.plan-needs", needs=plan.attention) if plan.attention and len(plan.markers) > 1 else "",
         tr("preview.risk-general", updates=tr("preview.updates")) if move.row.irreversible else "",
     )
     return Headline(describe_timed_move(at, move).upper(), "you", problem or sentence)

@@ -45,6 +45,8 @@ def _is_detail_visible(view: ShiftView, detail: ScreenDetail, *, side_panel: boo
             return side_panel or view.display is not None
         case ScreenDetail.ATTENTION:
             return bool(view.verbs) and not (view.forecast and view.forecast.crowds)  # those need the row more
+        case ScreenDetail.CLOCK:  # planning is explained once it is possible
+            return False
         case ScreenDetail.PAGER:
             return side_panel
     return True

@@ -17,7 +17,7 @@ from capgame.tui.engine.extras import Extra, contain_errors
 from capgame.tui.engine.live_view import LiveView
 from capgame.tui.engine.trials import TrialRunner
 from capgame.tui.shift.command_line import MoveCommandLine
-from capgame.tui.shift.draft_time import DraftTime, as_script_line
+from capgame.tui.shift.draft_time import DraftTime, as_script_line, earliest_time
 from capgame.tui.shift.input_state import InputMode, InputState, NodeFlags, node_flags
 from capgame.tui.shift.planner import Planner
 from capgame.values.units import SECOND_US, format_seconds
@@ -99,7 +99,7 @@ class MoveInput:
         if view.now >= view.duration or live.over:
             return
         await live.wait_idle()
-        too_soon = live.session.operator.too_soon(view.now)
+        too_soon = self.planner.too_soon if self.planner else live.session.operator.too_soon(view.now)
         reason = too_soon or self._why_not_now(name)
         if too_soon or (reason and not (self.planner and self.planner.can_afford_later(VERBS[name]))):
             self.state.clear()
@@ -159,7 +159,9 @@ class MoveInput:
         else:
             planner.put(at, move, self.state.time.replaces)
             self.state.clear()
-            self.set_note(tr("planner.planned", move=describe_timed_move(at, move)), follows_clock=True)
+            plan = planner.view(self._live_view.view)
+            warning = plan.warning if plan else ""
+            self.set_note(warning or tr("planner.planned", move=describe_timed_move(at, move)), follows_clock=True)
         self.update_hold()
 
     async def press(self, key: str, character: str) -> bool:
@@ -220,6 +222,8 @@ class MoveInput:
 
     async def _continue_with(self, move: Move | None) -> None:
         self._prompt_us = 0
+        if self.state.time.at is None:
+            self._edit_time(earliest_time)
         if move is None:
             self.update_hold()
         else:

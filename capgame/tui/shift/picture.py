@@ -32,6 +32,7 @@ from capgame.tui.engine.live_view import LiveView, cannot_be_won, describe_loss
 from capgame.tui.preferences.keys import HELP_KEY, KeyHints
 from capgame.tui.shift.footer_keys import (
     DEBRIEF_KEY,
+    DECIDED_KEYS,
     IDLE_KEYS,
     LATER_KEY,
     LEAVING_KEYS,
@@ -61,7 +62,7 @@ from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.tui.widgets.appearance import Appearance
 from capgame.tui.widgets.canvas_widget import CanvasWidget
 from capgame.values.units import format_duration
-from capgame.views.shift.decisions import may_skip, no_decision_left, timing_matters
+from capgame.views.shift.decisions import is_only_watching, may_skip, timing_matters
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
 PART_NAMES = ("top", "map", "side", "headline", "timeline", "action_bar", "moves", "command", "keys", "small")
@@ -117,7 +118,7 @@ class ShiftPicture:
             return
         view = live_view.view
         render_state = with_risk_note(view, self._render_state(live_view, live, move_input, state, appearance))
-        render_state = _with_plan(render_state, move_input, state)
+        render_state = _with_plan(render_state, view, move_input, state)
         render_state = state.animator.frame(view, render_state, self.real_us / 1e6, live.speed if live.running else 0.0)
         if state.stepping or view.is_experiment:
             render_state = replace(render_state, dots=None)
@@ -198,8 +199,6 @@ class ShiftPicture:
             script=state.script,
             actions=state.actions,
             scored=state.scored,
-            no_decision_left=state.offers_help and no_decision_left(live.session),
-            offers_skip=state.offers_help and view.is_simple and bool(view.moves) and may_skip(live.session, view),
             targets=input_state.targets,
             selected=input_state.selected,
             route_preview=input_state.preview_link,
@@ -220,19 +219,13 @@ class ShiftPicture:
             return (*keys[:-1], RECALL_KEY, keys[-1])
         if input_state.mode is not InputMode.IDLE or not state.offers_help:
             return keys
-        if view.display is not None and not cannot_be_won(view):
-            keys = (
-                keys[0],
-                *simple_keys(
-                    view,
-                    decided=no_decision_left(session),
-                    timing=timing_matters(session),
-                    was_paged=was_paged,
-                    narrow=self.is_narrow,
-                ),
-            )
         if cannot_be_won(view):
             keys = (DEBRIEF_KEY, *keys)
+        elif session.now and is_only_watching(session):
+            keys = (keys[0], *DECIDED_KEYS)
+        elif view.display is not None:
+            skips, timing = (was_paged or bool(view.forecast)) and may_skip(session, view), timing_matters(session)
+            keys = (keys[0], *simple_keys(view, skips=skips, timing=timing, was_paged=was_paged, narrow=self.is_narrow))
         keys = tuple(key for key in keys if key != HINT and (view.verbs or key[0] != ":"))
         if not live.session.level.hints:
             return keys
@@ -260,18 +253,22 @@ class ShiftPicture:
         return keys if running else (("space", tr_lazy("keys.resume")), *keys[1:])
 
 
-def _with_plan(render_state: RenderState, move_input: MoveInput, state: ShiftScreenState) -> RenderState:
+def _with_plan(
+    render_state: RenderState, view: ShiftView, move_input: MoveInput, state: ShiftScreenState
+) -> RenderState:
     """Add the plan's lane, its keys, and the headline of the move that is being planned."""
     planner, input_state = move_input.planner, move_input.state
     if planner is None:
         return render_state
-    plan, keys = planner.view(input_state.timed_move, input_state.time.replaces), render_state.keys
+    plan, keys = planner.view(view, input_state.timed_move, input_state.time.replaces), render_state.keys
+    if view.is_simple and render_state.command == CommandLineState() and planner.needs_explaining:
+        render_state = replace(render_state, command=CommandLineState(note=tr("planner.how")))
     if move_input.picks_time:
         keys = TIME_KEYS if input_state.time.has_focus else (keys[0], LATER_KEY, *keys[1:])
     elif plan is None:
         return render_state
     elif input_state.mode is InputMode.IDLE:
-        keys = with_plan_keys(keys, plan, may_adopt=not planner.too_soon)
+        keys = with_plan_keys(keys, plan)
     render_state = replace(render_state, plan=plan, keys=keys, picks_time=move_input.picks_time)
     headline = (
         None if plan is None or state.recalled_page else plan_headline(plan, input_state, move_input.time_problem)

@@ -1,33 +1,33 @@
-"""Edits the plan of an attempt: adds, selects, nudges and removes moves, and adopts those of the last attempt.
+"""Edits the plan of an attempt: adds, selects, nudges and removes moves.
 
-A move is checked only against the level's rules. Whether it makes sense at its time is left to the console, because
-the answer could give the night away.
+A move is checked against the level's rules, and against the faults that the player knows of. The rest is left to the
+console, because a trial could give the night away.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
 from capgame.i18n import tr
-from capgame.levels.forecast import forecast_at
-from capgame.moves.plan import MovePlan, TimedMove, flags_after, unmatched_moves
+from capgame.levels.forecast import forecast_at, pages_rung
+from capgame.levels.paging import console_opens_at
+from capgame.levels.sections.display import ScreenDetail
+from capgame.levels.told import known_faults
+from capgame.moves.plan import MovePlan, TimedMove, flags_after
 from capgame.moves.verbs import Move, Verb
 from capgame.tui.engine.attempt import ShiftAttempt
 from capgame.tui.shift.draft_time import nearest_time
 from capgame.values.units import format_instant
-from capgame.views.shift.decisions import no_decision_left
+from capgame.views.forecast.obstacles import Obstacle, find_obstacle
+from capgame.views.shift.decisions import no_decision_left, timing_matters
 from capgame.views.shift.plan import PlanView, plan_view
 from capgame.views.shift.view import ShiftView
 
 
 class Planner:
-    """`earlier` are the moves of the last attempt at this night with this strategy."""
-
-    def __init__(self, attempt: ShiftAttempt, earlier: Sequence[TimedMove] = ()) -> None:
-        self._attempt, self._earlier = attempt, earlier
-        self._has_adopted = False
-        self._selected: int | None = None
+    def __init__(self, attempt: ShiftAttempt, selected: int | None = None) -> None:
+        self._attempt, self._selected = attempt, selected
         self.dragged_us = 0  # how far from its time the selected move is being held
 
     @property
@@ -40,18 +40,24 @@ class Planner:
 
     @property
     def too_soon(self) -> str:
-        """Why planning has not opened yet, or an empty string."""
-        session = self._attempt.live.session
-        return session.operator.too_soon(session.now)
+        """Why planning has not opened yet, or an empty string. It is open once the player has seen the first page."""
+        live = self._attempt.live
+        return live.session.operator.too_soon(max(live.session.now, self._attempt.seen_us))
 
     @property
     def has_something_to_plan(self) -> bool:
-        """Whether moves can be planned now, from a forecast or from the last attempt."""
+        """Whether there is a plan to change, or the level's forecast allows one now."""
         session = self._attempt.live.session
-        if self.too_soon or no_decision_left(session):
-            return False
+        if session.operator.too_soon(session.now) or no_decision_left(session):
+            return bool(self.plan.waiting)
         forecast = forecast_at(session.level, session.now)
-        return bool(forecast.faults or forecast.crowds or self.outlines)
+        return bool(forecast.faults or forecast.crowds or self.plan.waiting)
+
+    @property
+    def needs_explaining(self) -> bool:
+        """Whether the clock waits, a plan would help, and the player has not made one."""
+        live = self._attempt.live
+        return live.paused and not self.plan.moves and (timing_matters(live.session) or self.has_something_to_plan)
 
     def select(self, index: int | None) -> None:
         self._selected, self.dragged_us = index, 0
@@ -59,13 +65,13 @@ class Planner:
             self._attempt.set_running(False)
 
     def select_adjacent(self, delta: int) -> None:
-        """Go through the moves in time order, and then to none."""
-        order = [None, *self.plan.waiting]
-        self.select(order[(order.index(self.selected) + delta) % len(order)])
+        order = [*self.plan.waiting]
+        position = min(0, delta) if self.selected is None else order.index(self.selected) + delta
+        self.select(order[position % len(order)])
 
     def times_for(self, verb: Verb) -> range:
         session = self._attempt.live.session
-        return session.operator.times_for(verb, session.now)
+        return session.operator.times_for(verb, max(session.now, console_opens_at(session.level)))
 
     def can_afford_later(self, verb: Verb) -> bool:
         session, times = self._attempt.live.session, self.times_for(verb)
@@ -82,16 +88,25 @@ class Planner:
             return tr("planner.passed", at=format_instant(at), now=format_instant(session.now))
         if at >= session.duration:
             return tr("planner.after-end", at=format_instant(at), end=format_instant(session.duration))
-        return session.operator.outside_window(move.verb, at) or session.operator.too_late(move, at)
+        operator = session.operator
+        return operator.too_soon(at) or operator.outside_window(move.verb, at) or operator.too_late(move, at)
 
     def put(self, at: int, move: Move, replacing: int | None = None) -> int:
         plan, index = self.plan.put(at, replace(move, at=None), replacing)
         self._attempt.set_plan(plan)
         return index
 
-    def nudge(self, by_us: int) -> None:
-        if self.selected is not None:
-            self.select(self.put(*self._shifted(self.selected, by_us), self.selected))
+    def nudge(self, by_us: int) -> str:
+        """Shift the selected move. Return why it stays where it is, or an empty string."""
+        if self.selected is None:
+            return ""
+        at, move = self._shifted(self.selected, by_us)
+        self.dragged_us = 0
+        if at != self.plan.moves[self.selected][0]:
+            self.select(self.put(at, move, self.selected))
+        elif by_us:
+            return tr("planner.earliest" if by_us < 0 else "planner.latest", at=format_instant(at))
+        return ""
 
     def _shifted(self, index: int, by_us: int) -> TimedMove:
         at, move = self.plan.moves[index]
@@ -102,31 +117,9 @@ class Planner:
             self._attempt.set_plan(self.plan.without(self.selected))
             self.select(None)
 
-    @property
-    def outlines(self) -> list[TimedMove]:
-        """The last attempt's moves that can still be adopted."""
-        if self._has_adopted and self.plan.moves:
-            return []
-        return [entry for entry in self._not_repeated if entry[0] >= self._attempt.live.session.now]
-
-    @property
-    def _not_repeated(self) -> list[TimedMove]:
-        earlier, own = (
-            [replace(move, at=at) for at, move in moves] for moves in (self._earlier, self._attempt.intended_moves)
-        )
-        return [(move.at or 0, move) for move in unmatched_moves(earlier, own)]
-
-    def adopt(self) -> str:
-        """Plan the outlines, and say how many there were and how many have passed."""
-        outlines = self.outlines
-        passed = len(self._not_repeated) - len(outlines)
-        plan = self.plan
-        for at, move in outlines:
-            plan, _ = plan.put(at, replace(move, at=None))
-        self._attempt.set_plan(plan)
-        self._has_adopted = True
+    def clear(self) -> None:
+        self._attempt.set_plan(replace(self.plan, moves=self.plan.moves[: len(self.plan.submitted)]))
         self.select(None)
-        return tr("planner.adopted-some" if passed else "planner.adopted", moves=len(outlines), passed=passed)
 
     def flags_at(self, view: ShiftView, at: int | None, replacing: int | None = None) -> dict[str, tuple[str, ...]]:
         """Return the nodes' flags after the pending moves, and those that are planned up to `at`."""
@@ -135,13 +128,27 @@ class Planner:
             moves += [move for index, (due, move) in self.plan.waiting.items() if due <= at and index != replacing]
         return flags_after({node.name: node.flags for node in view.nodes}, moves)
 
-    def view(self, entered: TimedMove | None = None, replacing: int | None = None) -> PlanView | None:
+    def view(self, shift: ShiftView, entered: TimedMove | None = None, replacing: int | None = None) -> PlanView | None:
         """Return the plan as it would be with the move that is being entered or dragged; None if there is none."""
         plan, selected = self.plan, self.selected
         if entered is not None and not self.problem(*entered, replacing):
             plan, selected = plan.put(*entered, replacing)
         elif selected is not None and self.dragged_us:
             plan, selected = plan.put(*self._shifted(selected, self.dragged_us), selected)
-        if not (plan.moves or entered or self._earlier):
+        if not (plan.moves or entered):
             return None
-        return plan_view(plan, self._attempt.live.session.operator.attention, selected, self.outlines)
+        attention = self._attempt.live.session.operator.attention
+        view = plan_view(plan, attention, selected, dict(self._obstacles(plan, shift)))
+        return view if shift.shows(ScreenDetail.ATTENTION) else replace(view, attention="")
+
+    def _obstacles(self, plan: MovePlan, shift: ShiftView) -> Iterator[tuple[int, Obstacle]]:
+        session, seen_us = self._attempt.live.session, self._attempt.seen_us
+        rung = pages_rung(session.level, max(session.now, seen_us))
+        faults = known_faults(session.level, rung, seen_us).at(session.now)
+        made = [(record.at, record.move) for record in session.operator.records if record.accepted]
+        leader = next((node.name for node in shift.nodes if node.leads), "")
+        for index, (at, move) in plan.waiting.items():
+            if obstacle := find_obstacle((at, move), [*made, *plan.moves], faults, session.config.topology, leader):
+                yield index, obstacle
+            if move.row.appoints and not (obstacle and obstacle.is_certain):
+                leader = "" if move.row.sets_members else move.args[0]

@@ -20,7 +20,13 @@ from capgame.tui.engine.live_view import LiveView, cannot_be_won
 from capgame.tui.engine.stepping import describe_step
 from capgame.tui.shift.screen_state import ShiftScreenState
 from capgame.values.units import SECOND_US, format_clock
-from capgame.views.shift.decisions import may_skip, next_decision_time, next_unannounced_page, no_decision_left
+from capgame.views.shift.decisions import (
+    is_only_watching,
+    may_skip,
+    next_decision_time,
+    next_unannounced_page,
+    no_decision_left,
+)
 from capgame.views.shift.findings import has_active_probe
 from capgame.views.shift.quiet import DECISION_WINDOW_US, has_just_changed, is_quiet
 
@@ -105,9 +111,13 @@ class PlaybackControls:
         return ""
 
     async def run_plan(self) -> str:
-        """Run to the next unannounced page, or to the end."""
+        """Run to the next page that is news. A night that the player has seen to its end runs without any pause."""
         await self._attempt.live.wait_idle()
-        self._skip_to(next_unannounced_page(self._attempt.live.session), runs_plan=True)
+        session, seen_us = self._attempt.live.session, self._attempt.seen_us
+        if seen_us >= session.duration:
+            self._skip_to(None)
+        else:
+            self._skip_to(next_unannounced_page(session, seen_us), runs_plan=True)
         return ""
 
     def _skip_to(self, until_us: int | None, *, runs_plan: bool = False) -> None:
@@ -171,7 +181,7 @@ class PlaybackControls:
     def _update_fast_forward(self) -> None:
         """Fast-forward while the night is quiet, or no decision is left."""
         session = self._attempt.live.session
-        self._only_watching = self._state.offers_help and no_decision_left(session)
+        self._only_watching = self._state.offers_help and is_only_watching(session)
         calm = self._is_calm(session) and not self._has_something_to_see
         self._fast_forward_cancelled = self._fast_forward_cancelled and calm
         self._state.fast_forwarding = calm and not self._fast_forward_cancelled

@@ -14,6 +14,7 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable, Mapping
 from contextvars import Context
+from dataclasses import replace
 
 from textual import events
 from textual.app import ComposeResult
@@ -24,12 +25,12 @@ from capgame.game.config import RunConfig, configure_run
 from capgame.i18n import tr, tr_lazy
 from capgame.levels.level import Level
 from capgame.moves import VERBS
-from capgame.render.actions import ADOPT, HINT, INSPECT, RUN_PLAN, SKIP, STEP
+from capgame.moves.plan import MovePlan
+from capgame.render.actions import CLEAR_PLAN, HINT, INSPECT, RUN_PLAN, SKIP, STEP
 from capgame.render.canvas import ClickTarget
 from capgame.render.timeline.axis import marker_time
 from capgame.rewind.past import Moment
 from capgame.rewind.race import Race
-from capgame.rewind.snapshots import TimedMoves
 from capgame.tui.compat.common import free_closed_screens
 from capgame.tui.engine.abilities import RunAbility
 from capgame.tui.engine.attempt import ResumePoint, ShiftAttempt
@@ -43,9 +44,10 @@ from capgame.tui.lookback.played_run import PlayedRun
 from capgame.tui.messages import GoHome, OpenBriefing, ShiftOver, StartShift
 from capgame.tui.preferences.keys import bind, key_for_label
 from capgame.tui.preferences.options import PlayerOptions
+from capgame.tui.progress.last_attempts import Retry
 from capgame.tui.shift.headlines import HintSequence
 from capgame.tui.shift.input_state import HINT_KEY, InputMode
-from capgame.tui.shift.markers import MARKER_BINDINGS, NUDGES_US, MarkerDrag
+from capgame.tui.shift.markers import MARKER_BINDINGS, NUDGES_US, SELECTION_COMMANDS, MarkerDrag
 from capgame.tui.shift.move_input import MoveInput
 from capgame.tui.shift.picture import ShiftPicture
 from capgame.tui.shift.planner import Planner
@@ -56,6 +58,7 @@ from capgame.tui.terminal.keyboard_layouts import to_us_key
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.game_screen import GameScreen
 from capgame.values.units import SECOND_US
+from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.view import ShiftView
 
 WATCHING_NOTE = tr_lazy("game.only-watching")
@@ -85,8 +88,6 @@ _REQUIRED_ABILITIES: dict[object, RunAbility] = {  # by an action's parameter
     "take_back": RunAbility.REWIND,
     "past": RunAbility.REWIND,
 }
-# While a planned move is selected, these keys edit it. Some keyboards have no Delete.
-_SELECTION_COMMANDS = {"enter": "change", "left": "earlier", "right": "later", "backspace": "drop", "escape": "close"}
 _RECALL_KEY = "exclamation_mark"
 _NON_TARGET_KEYS = frozenset({"escape", "question_mark", _RECALL_KEY})
 _BOUND_VERBS = tuple(verb for verb in VERBS.values() if not verb.undoes)
@@ -165,7 +166,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             for n in range(1, 10)
         ),
         bind(RUN_PLAN, "clock('run_plan')", "shift.run_plan", tooltip=tr_lazy("planner.help-run")),
-        bind(ADOPT, "adopt", "shift.adopt", tooltip=tr_lazy("planner.help-adopt")),
+        bind(CLEAR_PLAN, "clear_plan", "shift.clear_plan", tooltip=tr_lazy("planner.help-clear")),
         *MARKER_BINDINGS,
         Binding("ctrl+r", "again", tr_lazy("keys.again-another-night"), id="shift.again"),
         bind(HINT, "hint", "shift.hint"),
@@ -176,13 +177,13 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
     def __init__(
         self, level: Level, offer: str = "", *, knobs: Mapping[str, str] | None = None, seed: str = "",
         coach: bool = False, watch: bool = False, running: bool = False, race: Race | None = None,
-        start: ResumePoint | None = None, lesson: str = "", last_moves: TimedMoves = (), autostart: bool = False,
+        start: ResumePoint | None = None, lesson: str = "", retry: Retry | None = None, autostart: bool = False,
     ) -> None:  # fmt: skip
         super().__init__()
         self.config = configure_run(level, offer=offer, knobs=knobs, seed=seed) if start is None else start.past.config
         self._start, self._race = start, race or Race()
         self._open_run: LiveRun | None = None  # a run that was opened elsewhere, to show instead of a new one
-        self._offer, self._last_moves = offer, last_moves
+        self._offer, self._retry = offer, retry or Retry()
         self._drag = MarkerDrag()
         self._watch, self._starts_running, self._autostart = watch, running or watch, autostart
         self._manual_clock = False  # no automatic pauses and no fast-forwarding
@@ -196,6 +197,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             options = options.without_autopause
         start = self._open_run or self._start
         self.attempt = ShiftAttempt(self.game.runs, self.config, options, watched=self._watch, start=start)
+        self.attempt.plan, self.attempt.seen_us = MovePlan(self._retry.moves), self._retry.seen_us
         self._state.offers_help = not (self._watch or self._manual_clock)
         new = () if self._manual_clock else self.game.campaign.new_moves
         if self._state.offers_help and self.config.level.show is None:
@@ -206,11 +208,21 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             projector.stop()
         self._live_view = LiveView(projector, self.live.session, watched=self._watch, new=new)
         self._live_view.race = self._race
+        if self._retry.seen_us:
+            self._live_view.decorate = self._with_seen_faults
         is_new_run = self._start is None or self._start.is_new_run
         self.playback = PlaybackControls(
             self.attempt, self._live_view, self._state, self.game.progress, is_new_run=is_new_run
         )
         yield from self._compose_picture(options, ShiftPicture())
+
+    def _with_seen_faults(self, view: ShiftView, is_new: bool) -> ShiftView:
+        if not is_new:
+            return view
+        session, seen_us = self.live.session, self._retry.seen_us
+        if session.operator.too_soon(view.now) and not session.operator.too_soon(seen_us):  # moves can be planned
+            view = replace(view, verbs=tuple(verb._replace(closed=False) for verb in view.verbs))
+        return replace(view, forecast=forecast_view(session.level, view.now, seen_us))
 
     def _compose_picture(self, options: PlayerOptions, picture: ShiftPicture) -> ComposeResult:
         self.move_input = MoveInput(
@@ -220,7 +232,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             holds_clock=lambda: options.stop_while_typing,
             focused_node=lambda: self._state.focused_node,
             on_change=self.repaint,
-            planner=Planner(self.attempt, self._last_moves) if self._state.offers_help else None,
+            planner=Planner(self.attempt, self._retry.selected) if self._state.offers_help else None,
         )
         self.renderer = ShiftRenderer(
             self.attempt, self._live_view, self.move_input, self._state, options, picture, lambda: self.game.appearance
@@ -353,8 +365,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         planner = self.move_input.planner
         if planner is None or planner.selected is None or key in (binding.key for binding in MARKER_BINDINGS):
             return False
-        await self.action_marker(_SELECTION_COMMANDS.get(key, "close"))
-        return key in _SELECTION_COMMANDS
+        await self.action_marker(SELECTION_COMMANDS.get(key, "close"))
+        return key in SELECTION_COMMANDS
 
     async def _answer_leave_prompt(self, key: str) -> None:
         await self.action_back()
@@ -395,8 +407,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             return self._state.can_read_more
         if parameters in (("skip",), ("run_plan",)) or action == "marker":
             return self._state.offers_help
-        if action == "adopt":
-            return bool(self.move_input.planner and self.move_input.planner.outlines)
+        if action == "clear_plan":
+            return bool(self.attempt.plan.waiting)
         if action == "product":
             return len(self.view.products) > 1
         return action != "move" or not parameters or self.move_input.has_verb(str(parameters[0]))
@@ -449,7 +461,8 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         elif command in ("before", "next") or planner.selected is None:
             planner.select_adjacent(-1 if command == "before" else 1)
         elif command in NUDGES_US:
-            planner.nudge(NUDGES_US[command])
+            problem = planner.nudge(NUDGES_US[command])
+            self.move_input.set_note(problem, refused=bool(problem))
         elif command == "drop":
             planner.remove()
         else:
@@ -468,10 +481,11 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
                 planner.nudge(by_us)
             self.repaint()
 
-    async def action_adopt(self) -> None:
+    async def action_clear_plan(self) -> None:
         await self.live.wait_idle()
         if planner := self.move_input.planner:
-            self.move_input.set_note(planner.too_soon or planner.adopt(), refused=bool(planner.too_soon))
+            planner.clear()
+            self.move_input.set_note(tr("planner.cleared"), follows_clock=True)
         self.repaint()
 
     async def action_product(self, number: int) -> None:
@@ -556,7 +570,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
 
     def on_mouse_down(self, event: events.MouseDown) -> None:
         is_idle = self.move_input.state.mode is InputMode.IDLE
-        self._drag.press(click_target(event.style) if is_idle else None, self._time_under(event))
+        self._drag.press(click_target(event.style) if is_idle else None, self._time_under(event), event.button)
 
     def on_mouse_up(self) -> None:
         if (index := self._drag.release()) is not None:

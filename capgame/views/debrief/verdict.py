@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from enum import Enum
 
-from capgame.i18n import tr
+from capgame.game.results.schema import RunResult
+from capgame.i18n import punctuate, tr
 from capgame.views.analysis.claims import RivalScore, Statement
 from capgame.views.debrief.plays import PlayPoint
 from capgame.views.debrief.trade_off import TradeOffView
+from capgame.views.shift.plan import describe_timed_move
 
 
 class Difference(Enum):
@@ -42,6 +44,15 @@ def describe_move_effect(view: TradeOffView) -> str:
     else:
         text = tr("result.moves-equal", count=count)
     return Statement(text, RivalScore(idle.choices, idle.score))
+
+
+def describe_refusals(result: RunResult) -> str:
+    """Name the first move that was refused or failed, with its reason, and count the others."""
+    if not (refused := [move for move in result.moves if move.refused]):
+        return ""
+    first = refused[0]
+    text = tr("result.refused", move=describe_timed_move(first.at_us, first.move), why=first.why)
+    return punctuate("{} ({})", text, tr("screens.and-more", count=len(refused) - 1)) if refused[1:] else text
 
 
 def describe_third_star(view: TradeOffView, needed: int) -> str:

@@ -8,6 +8,7 @@ from capgame.game.config import build_topology
 from capgame.i18n import current_language, join_names, punctuate, tr
 from capgame.levels.forecast import AnnouncedFault, FaultSchedule, Forecast, pages_rung, standing_forecast
 from capgame.levels.level import Level
+from capgame.levels.told import known_faults
 from capgame.nemesis.descriptions import fault_tag
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.partitions.parser import parse_cut
@@ -22,24 +23,34 @@ from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.wording.cuts import FaultStart, name_sides, timeline_labels
 
 
-def forecast_view(level: Level, now: int) -> ForecastView | None:
-    """Return what is announced at `now`, which may be nothing yet; None for a level without a forecast."""
-    if not level.forecast:
-        return None
-    view, schedule = _standing_view(level, pages_rung(level, now), current_language())
+def forecast_view(level: Level, now: int, seen_us: int = 0) -> ForecastView | None:
+    """Return what the player knows at `now`, after seeing the night up to `seen_us` in an earlier attempt.
+
+    None if that is nothing, and the level has no forecast.
+    """
+    rung = pages_rung(level, max(now, seen_us) if seen_us else now)
+    view, schedule = _standing_view(level, rung, seen_us, current_language())
     faults = schedule.at(now)
+    if not (faults or level.forecast):
+        return None
     legend = tr("forecast.replicas-legend") if any(fault.is_between_replicas for fault in faults) else ""
     return replace(view, faults=faults, legend=legend)
 
 
 @cached_by_identity
-def _standing_view(level: Level, rung: int, _language: str) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
-    (forecast, schedule), topology = standing_forecast(level, rung), build_topology(level)
-    view = ForecastView(level.duration_us, (), tuple(forecast.crowds.items()), _describe_demand(level, forecast))
-    return view, schedule.convert(lambda fault: _coming_fault(fault, topology))
+def _standing_view(
+    level: Level, rung: int, seen_us: int, _language: str
+) -> tuple[ForecastView, FaultSchedule[ComingFault]]:
+    (forecast, _), topology = standing_forecast(level, rung), build_topology(level)
+    crowds, demand = tuple(forecast.crowds.items()), _describe_demand(level, forecast)
+    view = ForecastView(level.duration_us, (), crowds, demand, is_only_told=not level.forecast)
+    return view, known_faults(level, rung, seen_us).convert(lambda fault: _coming_fault(fault, topology))
 
 
 def _coming_fault(fault: AnnouncedFault, topology: Topology) -> ComingFault:
+    if not fault.variants[0].target:
+        kind = fault_tag(fault.variants[0])
+        return ComingFault((kind, kind, kind), fault.begins, fault.ends, fault.certain)
     by_length = zip(*(_labels(variant, topology) for variant in fault.variants), strict=True)
     labels = (join_names(list(dict.fromkeys(names)), "or") for names in by_length)
     full, brief, tag = (label if fault.certain else punctuate("{}?", label) for label in labels)

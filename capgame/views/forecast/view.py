@@ -33,6 +33,7 @@ class ForecastView:
     crowds: tuple[tuple[str, tuple[CrowdStep, ...]], ...]  # by region
     demand: str  # "about 640 customers for 450 seats"; empty unless the whole shift's crowds are announced
     legend: str = ""  # explains a short label
+    is_only_told: bool = False  # the level has no `forecast`, so the screen makes no room for one
 
 
 def format_times(times: TimeRange) -> str:

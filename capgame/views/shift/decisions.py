@@ -25,6 +25,11 @@ def no_decision_left(session: Session) -> bool:
     return not any(_can_still_use(session, verb) for verb in session.legal_moves.verbs)
 
 
+def is_only_watching(session: Session) -> bool:
+    """Return whether no decision is left, and the first page has rung: until then the player is reading the map."""
+    return all(page.at <= session.now for page in session.pages[:1]) and no_decision_left(session)
+
+
 def timing_matters(session: Session) -> bool:
     """Return whether the level is about a move's timing, and the player could pay for one now."""
     show = session.level.show
@@ -41,7 +46,7 @@ def may_skip(session: Session, view: ShiftView) -> bool:
     A decision is open while the player can pay for a move, until they have made one and the trouble is over. A
     player who has a forecast knows what they skip.
     """
-    if view.forecast and view.forecast.faults:
+    if session.level.forecast and view.forecast and view.forecast.faults:
         return True
     has_moved = any(record.done or record.pending for record in session.operator.records)
     is_recovering = any(record.pending and record.move.row.recovers for record in session.operator.records)
@@ -72,9 +77,9 @@ def next_decision_time(session: Session) -> int:
     return min([*ahead, session.duration])
 
 
-def next_unannounced_page(session: Session) -> int:
-    """Return the time of the next page that the forecast has not foretold, or the end of the shift."""
-    ahead = ((number, page.at) for number, page in enumerate(session.pages, 1) if page.at > session.now)
+def next_unannounced_page(session: Session, seen_us: int = 0) -> int:
+    """Return the time of the next page that is neither foretold nor seen before, or the end of the shift."""
+    ahead = ((number, page.at) for number, page in enumerate(session.pages, 1) if page.at > max(session.now, seen_us))
     return next((at for number, at in ahead if not _is_announced(session, number)), session.duration)
 
 

@@ -1,24 +1,25 @@
-"""The markers in the timeline's lane of moves: those made, those planned, and the last attempt's."""
+"""The markers in the timeline's lane of moves: those made and those planned."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
 
 from capgame.i18n import tr
 from capgame.moves.attention import Attention
-from capgame.moves.plan import MovePlan, TimedMove
+from capgame.moves.plan import MovePlan
 from capgame.moves.verbs import Move
 from capgame.values.units import format_instant
+from capgame.views.forecast.obstacles import Obstacle
 
 
 class MarkerKind(Enum):
     DONE = "done"
     PENDING = "pending"
     PLANNED = "planned"
-    UNAFFORDABLE = "unaffordable"
-    OUTLINE = "outline"  # a move of the last attempt
+    FAILING = "failing"
+    DOUBTFUL = "doubtful"  # it may fail
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,40 +29,43 @@ class MoveMarker:
     kind: MarkerKind
     index: int | None = None  # in the plan
     selected: bool = False
+    warning: str = ""  # why it will or may fail
 
 
 @dataclass(frozen=True, slots=True)
 class PlanView:
     markers: tuple[MoveMarker, ...]
     attention: str  # "needs 2 of 3 ◆"; empty if no move is waiting
-    shortage: str  # a sentence on the first move that can't be paid for
+
+    @property
+    def warning(self) -> str:
+        """What is wrong with the selected move, or else with the first that has a warning."""
+        return next((marker.warning for marker in (self.selected, *self.markers) if marker and marker.warning), "")
 
     @property
     def has_moves(self) -> bool:
         return any(marker.index is not None for marker in self.markers)
 
     @property
-    def has_outlines(self) -> bool:
-        return any(marker.kind is MarkerKind.OUTLINE for marker in self.markers)
-
-    @property
     def selected(self) -> MoveMarker | None:
         return next((marker for marker in self.markers if marker.selected), None)
 
 
-def plan_view(plan: MovePlan, attention: Attention, selected: int | None, outlines: Sequence[TimedMove]) -> PlanView:
-    need = plan.attention_need(attention)
-    markers = [
-        MoveMarker(
-            *entry, MarkerKind.UNAFFORDABLE if index in need.short else MarkerKind.PLANNED, index, index == selected
-        )
-        for index, entry in plan.waiting.items()
-    ]
-    return PlanView(
-        (*markers, *(MoveMarker(*entry, MarkerKind.OUTLINE) for entry in outlines)),
-        tr("planner.needs", needed=need.needed, available=need.available) if need.needed else "",
-        tr("planner.short", move=describe_timed_move(*plan.moves[need.short[0]])) if need.short else "",
-    )
+def plan_view(
+    plan: MovePlan, attention: Attention, selected: int | None, obstacles: Mapping[int, Obstacle]
+) -> PlanView:
+    need, markers = plan.attention_need(attention), []
+    for index, entry in plan.waiting.items():
+        kind, warning = MarkerKind.PLANNED, ""
+        if index in need.short:
+            kind, warning = MarkerKind.FAILING, tr("planner.short", move=describe_timed_move(*entry))
+        elif obstacle := obstacles.get(index):
+            kind = MarkerKind.FAILING if obstacle.is_certain else MarkerKind.DOUBTFUL
+            message = "planner.will-fail" if obstacle.is_certain else "planner.may-fail"
+            warning = tr(message, move=describe_timed_move(*entry), why=obstacle.reason)
+        markers.append(MoveMarker(*entry, kind, index, index == selected, warning))
+    needs = tr("planner.needs", needed=need.needed, available=need.available) if need.needed else ""
+    return PlanView(tuple(markers), needs)
 
 
 def describe_timed_move(at: int, move: Move) -> str:

@@ -480,6 +480,11 @@ class ShiftView:
         return self.attention.most >= UNLIMITED_ATTENTION
 
     @property
+    def has_forecast(self) -> bool:
+        """Whether the level is one to be planned from its forecast."""
+        return self.forecast is not None and not self.forecast.is_only_told
+
+    @property
     def is_simple(self) -> bool:
         """Whether the screen shows only the details that the level lists."""
         return self.display is not None and not self.shows_everything

@@ -1,0 +1,66 @@
+"""The faults that the player knows of: from the forecast, from a story or page, or from an earlier attempt.
+
+This is only for the screens. The clock's stops, the previews and the search follow the forecast alone (`forecast.py`).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+
+from capgame.levels.forecast import BEFORE_SHIFT, AnnouncedFault, FaultSchedule, outline_fault, standing_forecast
+from capgame.levels.level import Level
+from capgame.levels.paging import fault_page_time, page_times
+from capgame.nemesis.faults import Fault
+from capgame.nemesis.variation import FaultVariation, TimeRange
+from capgame.runtime.identity_cache import cached_by_identity
+from capgame.values.units import format_clock
+
+_CLOCK_TIME = re.compile(r"(?<![\d:])\d+:\d\d(?!:?\d)")
+
+
+@cached_by_identity
+def known_faults(level: Level, rung: int, seen_us: int) -> FaultSchedule[AnnouncedFault]:
+    """Add to the forecast after page `rung`. An earlier attempt has shown the night up to `seen_us`.
+
+    A fault's target is empty if the player knows only its kind.
+    """
+    entries, pages = list(standing_forecast(level, rung)[1].entries), (BEFORE_SHIFT, *page_times(level))
+    for fault in level.faults:
+        for times, told in _tellings(level, fault, pages, seen_us):
+            if told.ends and told.variants[0].target:  # it replaces what was less precise
+                entries = [
+                    (range(shown.start, min(shown.stop, times.start)) if other.may_be(fault) else shown, other)
+                    for shown, other in entries
+                ]
+            if not any(times.start in shown and (other == told or other.may_be(fault)) for shown, other in entries):
+                entries.append((times, told))
+    return FaultSchedule(tuple(sorted((entry for entry in entries if entry[0]), key=lambda entry: entry[1].begins.low)))
+
+
+def _tellings(
+    level: Level, fault: Fault, pages: tuple[int, ...], seen_us: int
+) -> Iterator[tuple[range, AnnouncedFault]]:
+    """Yield the fault while only its start is known, and then with its end."""
+    whole = outline_fault(level, fault, TimeRange(fault.at, fault.at), FaultVariation())
+    assert whole.ends is not None
+    ends_at, never = whole.ends.high, level.duration_us + 1
+    start_from, end_from = (
+        never if page is None or page >= len(pages) else pages[page] for page in (fault.told_start, fault.told)
+    )
+    if format_clock(ends_at, tenths=False) in _CLOCK_TIME.findall(fault.say) and fault.warn_us is None:
+        end_from = min(end_from, fault_page_time(fault) or never)
+    is_visible = not (fault.unseen_us or level.cluster.fog)
+    if is_visible and seen_us:
+        start_from, end_from = min(start_from, fault.at), min(end_from, ends_at)
+    start_from, end_from = (BEFORE_SHIFT if at <= seen_us and seen_us else at for at in (start_from, end_from))
+
+    varies = fault.causes or (fault.chance and fault.chance.targets)
+    was_on_map = is_visible and fault.at <= max(seen_us, min(start_from, end_from))
+    if (varies or fault.unseen_us) and not was_on_map:  # the target would give the cause away
+        whole = replace(whole, variants=(replace(whole.variants[0], target=""),))
+    if times := range(start_from, min(end_from, fault.at)):
+        yield times, replace(whole, ends=None)
+    if times := range(end_from, ends_at):
+        yield times, whole
