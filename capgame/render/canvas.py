@@ -171,7 +171,11 @@ class Canvas:
 
     def _put_column(self, x: int, y: int, height: int, glyph: str, fg: str) -> None:
         for row in range(max(y, 0), min(y + height, self.height)) if 0 <= x < self.width else ():
-            _overwrite_cells(self._chars[row], x, glyph, 0, 1)
+            cells = self._chars[row]
+            if cells[x] and (x + 1 == self.width or cells[x + 1]):  # no wide character is split
+                cells[x] = glyph
+            else:
+                _overwrite_cells(cells, x, glyph, 0, 1)
             self._fg[row][x], self._attr[row][x] = fg, 0
 
     def box(self, x: int, y: int, width: int, height: int, fg: str) -> None:
@@ -243,12 +247,14 @@ class Canvas:
 
     def copy(self, rows: Collection[int] | None = None) -> Canvas:
         """Return a copy. If `rows` is given, only those rows are copied and writable; the others are shared."""
-        copied_rows = range(self.height) if rows is None else rows
+        copied_rows = range(self.height) if rows is None else [y for y in rows if 0 <= y < self.height]
         clone = self.blank(self.width, 0)
         clone.height = self.height
         for name in ("_chars", "_fg", "_bg", "_attr", "_meta"):
-            grid: list[list[Any]] = getattr(self, name)
-            setattr(clone, name, [row[:] if y in copied_rows else row for y, row in enumerate(grid)])
+            grid: list[list[Any]] = getattr(self, name)[:]
+            for y in copied_rows:
+                grid[y] = grid[y][:]
+            setattr(clone, name, grid)
         return clone
 
     def same_cell(self, x: int, y: int, other: Canvas) -> bool:

@@ -46,12 +46,12 @@ def test_flags_follow_the_moves():
     ("keys", "at"),
     [
         ("", 5),
-        ("up up left", 14),
+        ("shift+right shift+right left", 14),
         ("3 1", 31),
         ("1 : 0 5", 65),
         ("9 . 5 s", 9.5),
         ("3 1 backspace 2", 32),
-        ("up " * 30, 70),
+        ("shift+right " * 30, 70),
     ],
 )
 def test_keys_set_the_time(keys, at):

@@ -108,17 +108,17 @@ def test_a_skip_does_not_stop_for_a_hidden_fault():
 
 
 @pytest.mark.slow
-async def test_a_level_without_moves_takes_about_ten_seconds_and_stops_only_for_its_page(tmp_path):
+async def test_a_level_without_moves_takes_about_fifteen_seconds_and_stops_only_for_its_page(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "sold-out", "raft")
-        assert tr("display.no-decision") in player.text
         await player.press("space")
         real_us = await run_until_paused(player)
         assert shift.live.paused_for("page")
+        assert tr("display.skip-to-result") in player.text
         shift.live.set_running(True)
         real_us += await run_until_paused(player)
         assert shift.live.session.now == 30 * S
-        assert 8 * S < real_us < 12 * S
+        assert 14 * S < real_us < 17 * S
 
 
 async def test_the_slower_key_returns_to_normal_speed(tmp_path):
@@ -126,6 +126,10 @@ async def test_the_slower_key_returns_to_normal_speed(tmp_path):
         shift = await begin(player, "sold-out", "raft")
         await player.press("space")
         await player.frames(3)
+        assert (shift.live.speed, "skip" in player.text) == (1, False)
+        await player.until_it_stops()
+        await player.press("space")
+        await player.frames(8, 250_000)
         assert shift.live.speed == 4
         await player.press("minus")
         await player.frames(4)
@@ -157,7 +161,7 @@ async def test_skipping_is_refused_while_timing_is_the_decision_and_then_stops_w
         await player.press("j")
         await run_until_paused(player)  # and not at the refusals that freezing is meant to cause
         assert shift.live.session.now == 35 * S + CATCH_UP_US
-        assert tr("display.no-decision") not in player.text
+        assert tr("display.skip-to-result") not in player.text
 
 
 @pytest.mark.slow

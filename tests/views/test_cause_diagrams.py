@@ -14,7 +14,7 @@ from capgame.views.analysis.rerun import rerun_night
 from capgame.views.debrief.summary import summarize_run
 from capgame.views.sequence.story import build_cause_diagrams
 from capgame.views.sequence.tracing import trace_operations
-from capgame.views.sequence.view import CauseDiagrams, SequenceStep, format_step_times
+from capgame.views.sequence.view import CauseDiagrams, SequenceStep, StepKind, format_step_times
 
 pytestmark = pytest.mark.usefixtures("replayed_once")
 
@@ -116,3 +116,11 @@ def test_step_times_have_just_enough_decimals_to_differ() -> None:
     at = [SequenceStep(us, "ok", "") for us in (1_911_467, 1_930_787, 12_000_000, 12_000_000)]
     assert format_step_times(at) == ["1.91", "1.93", "12.00", "12.00"]
     assert format_step_times(at[1:]) == ["1.9", "12.0", "12.0"]
+
+
+@pytest.mark.parametrize("seed", ["A", "B", "C"])
+def test_an_oversold_seat_is_shown_with_a_sale_from_the_other_side_of_the_cut(seed):
+    level = find_level("overbooked")
+    diagram = build_cause_diagrams(level, run_level(level, strategy="crdt", seed=seed).result).wrong["oversold"]
+    sellers = [step.participants[1] for step in diagram.steps if step.kind in (StepKind.OK, StepKind.WRONG)]
+    assert sorted(seller == "n3" for seller in sellers) == [False, True]

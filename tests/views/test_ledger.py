@@ -107,7 +107,7 @@ def test_what_the_replicas_draw_as_lost_is_lost_in_the_ledger():
 
 def test_a_refund_is_no_wrong_answer():
     view = view_at(case_level("refund-uptime", uptime=("74%", "50%")), 18, "17s refund 100")
-    assert (view.headline.mood, sum(group.wrong for group in view.groups)) == ("calm", 0)
+    assert (view.headline.tag, sum(group.wrong for group in view.groups)) == ("100 REFUNDED", 0)
     assert "100 refunded" in view.ledger.text
 
 

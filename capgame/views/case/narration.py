@@ -19,7 +19,7 @@ from capgame.sim.cluster import client_endpoint
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import READ_OPERATIONS, RESERVE, WRITE
 from capgame.values.units import format_clock, format_ms
-from capgame.views.case.selection import UNDONE_UPDATE_KINDS, Case, CaseFinder, is_overtaken_list
+from capgame.views.case.selection import Case, CaseFinder, is_overtaken_list
 from capgame.views.case.sides import Side
 from capgame.views.case.view import CaseStep
 from capgame.views.case.wording import wording_for
@@ -34,6 +34,7 @@ from capgame.views.replica_pair import (
 )
 from capgame.views.sequence.layout import SurroundingEvents, next_invocation_us
 from capgame.views.sequence.recording import sample_service, trace_requests
+from capgame.views.sequence.story import UNDONE_UPDATE_KINDS
 from capgame.views.sequence.tracing import REPLICATION_GRACE_US
 from capgame.views.shift.workload_state import describe_key_share
 from capgame.views.wording.dirty_reads import summarize_dirty_reads

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.contracts import DATA_LOSS_KINDS, suspect_kinds
+from capgame.checkers.contracts import suspect_kinds
 from capgame.game.headless import HeadlessRun
 from capgame.game.results.dirty_reads import find_dirty_reads
 from capgame.game.results.schema import DirtyRead, ProductResult, RunResult
@@ -23,12 +23,11 @@ from capgame.history.operation import OK, Operation
 from capgame.values.sequential import FEED_READ, POST, READ_OPERATIONS, REMOVE, SET_ACL
 from capgame.values.units import SECOND_US
 from capgame.views.case.sides import ClusterLayout
+from capgame.views.sequence.story import LIMIT_KINDS, UNDONE_UPDATE_KINDS
 
 T = TypeVar("T")
 
 # The first seat or dollar too many is the telling one. Other anomalies are clearest in the middle of a fault.
-UNDONE_UPDATE_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.RESURRECTED_ITEM)  # acknowledged, and later undone
-LIMIT_KINDS = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT)
 MAX_CANDIDATES = 120  # bounds the search in a long night
 CONTEXT_WINDOW_US = 3 * SECOND_US  # how long before an unserved request an update on the other side may be
 

@@ -20,10 +20,11 @@ from capgame.values.sequential import REMOVE
 from capgame.views.analysis.rerun import rerun_night
 from capgame.views.briefing.cards import offer_names_by_product
 from capgame.views.case.narration import CaseNarrator
-from capgame.views.case.selection import LIMIT_KINDS, UNDONE_UPDATE_KINDS, Case, CaseFinder, is_overtaken_list
+from capgame.views.case.selection import Case, CaseFinder, is_overtaken_list
 from capgame.views.case.view import CaseOption, CaseSource, CaseStep
 from capgame.views.case.wording import wording_for
 from capgame.views.debrief.plays import best_known_play
+from capgame.views.sequence.story import LIMIT_KINDS, UNDONE_UPDATE_KINDS
 
 
 def list_cases(level: Level, result: RunResult, unlocked: tuple[str, ...]) -> tuple[CaseOption, ...]:

@@ -16,7 +16,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
-from capgame.checkers.events import NEVER
+from capgame.checkers.contracts import DATA_LOSS_KINDS
+from capgame.checkers.events import NEVER, took_effect
 from capgame.checkers.messages.operations import describe_operation, operation_label, short_operation_label
 from capgame.checkers.messages.phrases import session_name
 from capgame.checkers.messages.timed_text import without_timestamps
@@ -31,7 +32,6 @@ from capgame.i18n import join_names, join_sentences, punctuate, region_name, tr,
 from capgame.levels.level import Level
 from capgame.values.units import SECOND_US, format_seconds
 from capgame.views.analysis.rerun import rerun_night
-from capgame.views.case.selection import LIMIT_KINDS, UNDONE_UPDATE_KINDS, CaseFinder
 from capgame.views.sequence.layout import SequenceBuilder, SurroundingEvents, first_hops, next_invocation_us
 from capgame.views.sequence.tracing import SAMPLE_INTERVAL_US, OperationTrail, trace_operations
 from capgame.views.sequence.view import CauseDiagrams, SequenceStep, SequenceView, StepKind
@@ -39,6 +39,9 @@ from capgame.views.wording.dirty_reads import describe_dirty_read
 from capgame.workloads.copies import CopyReader
 
 MAX_PROOF_OPERATIONS = 4  # an anomaly's further operations are not shown
+LIMIT_KINDS = (AnomalyKind.OVERSOLD, AnomalyKind.OVERDRAFT)
+# updates that were acknowledged and later undone
+UNDONE_UPDATE_KINDS = (*DATA_LOSS_KINDS, AnomalyKind.RESURRECTED_ITEM)
 
 
 def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> CauseDiagrams:
@@ -48,10 +51,8 @@ def build_cause_diagrams(level: Level, result: RunResult, since: int = 0) -> Cau
     by_kind, dirty_reads = _anomalies_by_kind(run, judge, since), find_dirty_reads(run.service)
     dirty = {kind: dirty_reads.get(anomalies[0]) for kind, anomalies in by_kind.items()}
     wrong = {kind: _example_operations(judge, anomalies, dirty[kind]) for kind, anomalies in by_kind.items()}
-    for kind in (kind for kind in LIMIT_KINDS if kind in wrong and not dirty[kind]):
-        # The update just before is often on the same side of a cut, and explains nothing.
-        if case := CaseFinder(run, run.judged.services.index(run.service)).case_of(by_kind[kind][0]):
-            wrong[kind] = [case.focus, *(op for op in case.ops if op is not case.focus)]
+    for kind in (kind for kind in LIMIT_KINDS if wrong.get(kind) and not dirty[kind]):
+        wrong[kind][1:] = _update_across_a_cut(run, wrong[kind][0]) or wrong[kind][1:]
     missed = [_first_operation_of(judge, cause) for cause in result.refusals]
     operations = [op for ops in wrong.values() for op in ops] + [op for op in missed if op is not None]
     follow_until = _follow_until(wrong, run.service.workload.reader)
@@ -116,6 +117,16 @@ def _example_operations(judge: Judge, anomalies: Sequence[Anomaly], dirty: Dirty
             if later is not None:
                 return [operations[write - 1], operations[later.operations[0] - 1]]
     return [operations[number - 1] for number in anomaly.operations[:MAX_PROOF_OPERATIONS]]
+
+
+def _update_across_a_cut(run: HeadlessRun, op: Operation) -> list[Operation]:
+    """Return the last update like `op` that a cut kept from its replica. One on the same side explains nothing."""
+    for other in reversed(run.service.judge.history.operations[: op.id - 1]):
+        if (other.f, other.key) == (op.f, op.key) and took_effect(other):
+            network = next(change for change in reversed(run.judged.nemesis.changes) if change.at <= other.at)
+            if (other.node, op.node) in network.down:
+                return [other]
+    return []
 
 
 def _first_operation_of(judge: Judge, cause: RefusalCause) -> Operation | None:
