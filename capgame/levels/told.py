@@ -49,9 +49,9 @@ def _tellings(
     start_from, end_from = (
         never if page is None or page >= len(pages) else pages[page] for page in (fault.told_start, fault.told)
     )
-    if format_clock(ends_at, tenths=False) in _CLOCK_TIME.findall(fault.say) and fault.warn_us is None:
-        end_from = min(end_from, fault_page_time(fault) or never)
     is_visible = not (fault.unseen_us or level.cluster.fog)
+    if is_visible and fault.warn_us is None and format_clock(ends_at, tenths=False) in _CLOCK_TIME.findall(fault.say):
+        end_from = min(end_from, fault_page_time(fault) or never)  # levels from before `told` say it only in words
     if is_visible and seen_us:
         start_from, end_from = min(start_from, fault.at), min(end_from, ends_at)
     start_from, end_from = (BEFORE_SHIFT if at <= seen_us and seen_us else at for at in (start_from, end_from))

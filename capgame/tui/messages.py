@@ -71,6 +71,7 @@ class ShiftOver(Message):
     played: PlayedRun | None = None  # for the look-back screen
     went_back: bool = False  # the run was resumed from an earlier moment
     moves: TimedMoves = ()  # those that were accepted or planned
+    ran_plan: bool = False  # the player is waiting for the result, so their next key is meant for it
 
 
 @dataclass

@@ -52,7 +52,7 @@ causes:
 faults:
   - {at: 5s..6s, for: 14s, cut: "valley | town upland", page: never}  # the first page has told of it
   - {at: 27s, cut: "valley | town | upland", if: auction or payday, page: 1500ms, say: "There goes the hill, and both lines with it. The crew has gone to lunch for the day."}
-  - {at: 27s, for: 16s, cut: "valley | town | upland", if: both, page: 1500ms, say: "There goes the hill, and both lines with it. The crew will have them back at 0:43."}
+  - {at: 27s, for: 16s, cut: "valley | town | upland", if: both, page: 1500ms, told: page 3, say: "There goes the hill, and both lines with it. The crew will have them back at 0:43."}
   - {at: 27s, cut: "upland | town valley", if: flicker, page: 1500ms, say: "There goes the hill, and both lines with it. The crew has gone to lunch for the day."}
   - {at: 27s, for: 7s, cut: "valley | town", if: flicker, page: never}
   - {at: 44s, cut: "valley | town", told-start: page 4, if: flicker, page: never}

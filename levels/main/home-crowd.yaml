@@ -27,9 +27,9 @@ duration: 32s
 seed: FANS
 
 faults:
-  - {at: 13s, for: 18s, cut: us | eu, page: never, told-start: page 1}  # announced by the page below
+  - {at: 13s, for: 18s, cut: us | eu, page: never, told: page 1}  # announced by the page below
 pages:
-  - {at: 3s, say: "In ten seconds the cable goes down, and Europe's fans will ask n3 for some 250 seats."}
+  - {at: 3s, say: "The cable will be down from 0:13 to 0:31, and Europe's fans will ask n3 for some 250 seats."}
 
 moves: {budget: 2, refill: 1m, allow: [rebalance], from: page}
 

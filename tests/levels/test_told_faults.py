@@ -38,6 +38,7 @@ def shown(level, now, seen=0):
         ("say: n3 is down.", [], [], []),
         ("say: Back at 0:14.", [], [], [(5, 14)]),
         ("say: Back at 0:12 or 10:14.", [], [], []),
+        ("unseen: 1m, say: Back at 0:14.", [], [], []),
         ("told: story", [(5, 14)], [(5, 14)], [(5, 14)]),
         ("told: page 1", [], [(5, 14)], [(5, 14)]),
         ("told-start: page 1", [], [(5, None)], []),

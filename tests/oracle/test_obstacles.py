@@ -67,3 +67,9 @@ def test_a_transfer_from_a_leader_that_is_cut_off_is_only_doubtful():
     level = load_text(TEXT % ("", "cut: n1 | n2 n3"))
     assert not obstacle_of(level, "6s transfer n3").is_certain
     assert obstacle_of(level, "6s transfer n1").is_certain
+
+
+def test_a_fault_whose_end_is_unknown_makes_a_move_doubtful():
+    level = load_text((TEXT % ("", "cut: a | b")).replace("exact", "start"))
+    assert obstacle_of(level, "3s rebalance n1 n3 5") is None
+    assert not obstacle_of(level, "10s rebalance n1 n3 5").is_certain

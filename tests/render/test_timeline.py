@@ -70,9 +70,9 @@ def test_the_caption_covers_only_empty_cells(at, length):
 
 
 @given(TIMES)
-def test_the_selected_move_is_always_named_in_full(times):
+def test_no_label_covers_a_mark(times):
     marks = [Mark(at * S, f"route europe n{n}", "", selected=not n) for n, at in enumerate(times)]
-    assert "route europe n0" in move_lane(marks, "plan needs 1")
+    assert move_lane(marks, "plan needs 1").count("▲") == len(marks)
 
 
 @given(TIMES)

@@ -86,12 +86,12 @@ async def test_the_what_if_shows_earlier_attempts_and_a_selected_row_can_be_watc
         assert tr("tradeoff.this-night") in player.text
 
 
-async def test_home_does_not_point_back_to_act_one_from_the_start_of_act_two(tmp_path):
+async def test_home_points_from_a_locked_level_to_the_next_one(tmp_path):
     async with playing(tmp_path, size=(80, 24), home=True) as player:
         await open_briefing(player, "two-out-of-three")
         await player.press("escape")
         await player.until(lambda: "TWO OUT OF THREE" in player.text)
-        assert tr("verdict.next-elsewhere", level="") not in player.text
+        assert tr("verdict.next-elsewhere", level="Sold Out") in player.text
 
 
 async def test_the_tune_prompt_shows_the_current_value_and_the_whole_range(tmp_path):

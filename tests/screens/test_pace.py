@@ -108,7 +108,7 @@ def test_a_skip_does_not_stop_for_a_hidden_fault():
 
 
 @pytest.mark.slow
-async def test_a_level_without_moves_takes_about_fifteen_seconds_and_stops_only_for_its_page(tmp_path):
+async def test_a_level_without_moves_speeds_up_after_its_page(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "sold-out", "raft")
         await player.press("space")
@@ -118,7 +118,7 @@ async def test_a_level_without_moves_takes_about_fifteen_seconds_and_stops_only_
         shift.live.set_running(True)
         real_us += await run_until_paused(player)
         assert shift.live.session.now == 30 * S
-        assert 14 * S < real_us < 17 * S
+        assert 16 * S < real_us < 18 * S  # 8 s until the page, and the other 22 at 2× to 4×
 
 
 async def test_the_slower_key_returns_to_normal_speed(tmp_path):
@@ -149,14 +149,12 @@ async def test_one_key_skips_a_page_and_a_loss_to_the_same_result(tmp_path):
 
 
 @pytest.mark.slow
-async def test_skipping_is_refused_while_timing_is_the_decision_and_then_stops_when_the_cut_heals(tmp_path):
+async def test_skipping_stops_when_the_cut_heals(tmp_path):
     async with playing(tmp_path, size=(80, 24)) as player:
         shift = await begin(player, "overbooked", "crdt")
         await player.press("j")
         await run_until_paused(player)
-        await player.press("j")
-        assert (shift.live.session.now, shift.live.running) == (4 * S, False)
-        assert tr("display.no-skipping") in player.text
+        assert "j skip" in player.text  # the page has said how long the cut lasts
         await shift.move_input.submit(parse_move("freeze n3"))
         await player.press("j")
         await run_until_paused(player)  # and not at the refusals that freezing is meant to cause

@@ -149,7 +149,7 @@ async def test_a_plan_shows_what_it_cannot_pay_for(tmp_path):
         await enter(player, "1s route b n1", "1s route a n2", "10s freeze n3")
         assert "✕ freeze n3" in player.text
         assert "needs 3 of 2" in player.text
-        await player.press("up", "greater_than_sign")
+        await player.press("greater_than_sign")
         assert "✕ freeze n3" not in player.text
         assert "needs 3 of 3" in player.text
 
@@ -204,6 +204,7 @@ async def test_a_move_inside_an_announced_cut_is_marked_and_the_result_has_its_r
     async with shift(tmp_path, find_level("rain-or-shine"), "raft", "RINA6") as player:
         await enter(player, "2s transfer n3", "36s transfer n1")
         assert "? transfer n1" in player.text
+        assert "n3 will be cut off from n1" in player.text
         assert "? transfer n3" not in player.text
         await finish(player)
         assert "transfer n1 at 0:36: n1 is already the leader" in player.text
@@ -240,3 +241,20 @@ async def test_the_what_if_shows_the_decisive_move_and_the_debrief_then_rewinds_
         assert "▲promote n2" in player.text or "promote n2▲" in player.text
         await player.press("escape", "left")
         await player.until(lambda: "0:53.0" in player.text)
+
+
+async def test_a_finished_plan_stops_for_the_repair_and_the_freeze_key_then_thaws(tmp_path):
+    async with shift(tmp_path, find_level("two-box-offices"), "primary-backup") as player:
+        await run_plan(player)
+        await enter(player, "5s promote n2", "20s freeze n2")
+        assert await run_plan(player) == 12
+        assert 38 < await run_plan(player) < 41
+        await player.press("z")
+        assert "THAW N2" in player.text
+
+
+async def test_allowing_stale_reads_does_not_ask_which_reads(tmp_path):
+    async with shift(tmp_path, find_level("just-looking")) as player:
+        await run_plan(player)
+        await player.press("o", "3")
+        assert "READS N3 STALE" in player.text

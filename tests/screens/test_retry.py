@@ -115,3 +115,12 @@ async def test_random_edits_rewinds_and_resizes_keep_the_headless_digest(tmp_pat
             await open_scene(player, "ShiftScreen")
             await send(player, [resize_event(player.app, (80, 24))])
     assert len(digests) > 1
+
+
+async def test_the_result_offers_the_choice_when_three_stars_need_another_strategy(tmp_path):
+    async with shift(tmp_path, find_level("overbooked"), "escrow", "WOSO7") as player:
+        await finish(player)
+        await player.until(lambda: "another strategy" in player.text)
+        assert "p choose again" in player.text
+        await open_scene(player, "BriefingScreen", "p")
+        assert "WOSO7" in player.text

@@ -188,13 +188,13 @@ async def test_too_small_window_pauses_the_shift_until_it_grows(tmp_path: Path) 
 
 
 @pytest.mark.slow
-async def test_restart_key_starts_a_new_shift_with_a_new_seed(tmp_path: Path) -> None:
+async def test_restart_key_starts_the_same_night_again(tmp_path: Path) -> None:
     async with playing(tmp_path) as player:
         before = player.shift
         await until(player, 5 * S)
         await player.press("ctrl+r", "y")
         assert player.shift is not before
-        assert player.shift.config.seed != before.config.seed
+        assert player.shift.config.seed == before.config.seed
         player.shift.attempt.set_running(True)
         await player.frames(5)
         assert 0 < player.shift.live.session.now < 5 * S

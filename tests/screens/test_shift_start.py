@@ -24,15 +24,15 @@ async def test_the_clock_waits_only_if_a_forecast_can_be_acted_on(tmp_path, name
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("level", "waits"), [(CONSOLE_OPEN, True), (FIRST_CUT, False)])
-async def test_a_retry_waits_only_if_the_last_moves_can_be_adopted_at_once(tmp_path, level, waits):
+@pytest.mark.parametrize("level", [CONSOLE_OPEN, FIRST_CUT])
+async def test_a_retry_waits_with_the_last_move_selected(tmp_path, level):
     async with playing(tmp_path, level=level, skip_home=True) as player:
         await player.press("enter")
         assert await player.until_it_stops() > 0
         await player.burst(":route eu n1\r")
         await open_scene(player, "ShiftScreen", StartShift(seed=player.shift.config.seed))
-        assert player.shift.move_input.planner.outlines
-        assert player.shift.live.paused is waits
+        assert player.shift.move_input.planner.selected == 0
+        assert player.shift.live.paused
 
 
 async def test_details_are_introduced_while_the_clock_runs_until_there_is_trouble(tmp_path):

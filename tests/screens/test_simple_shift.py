@@ -48,7 +48,7 @@ async def test_the_first_alert_offers_moves_that_its_keys_make(tmp_path):
         await begin(player)
         await player.press("space")
         await player.until_it_stops()
-        assert "v  allow stale reads   z  stop writes   h  hint   space  resume" in player.text
+        assert "o  allow stale reads   z  stop writes   h  hint   space  resume" in player.text
         await player.press("o", "3", "s", "enter")
         assert [record.move.text for record in player.shift.live.session.operator.records] == ["reads n3 stale"]
 

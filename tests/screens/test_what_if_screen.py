@@ -70,7 +70,7 @@ async def test_playing_on_with_another_strategy_needs_no_point_and_wins_hollow_s
         assert player.app.progress.best_went_back("overbooked")
 
 
-async def test_enter_after_a_loss_returns_to_the_page_if_the_plan_can_win(tmp_path):
+async def test_enter_after_a_loss_tries_the_night_again_if_the_plan_can_win(tmp_path):
     async with playing(tmp_path, level=OVERBOOKED) as player:
         player.app.post_message(StartShift("crdt", seed="FARE"))
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
@@ -78,7 +78,7 @@ async def test_enter_after_a_loss_returns_to_the_page_if_the_plan_can_win(tmp_pa
         await player.until_it_is_over()
         await player.press("enter")
         await player.until(lambda: isinstance(player.app.screen, ShiftScreen))
-        assert (player.shift.config.seed, player.shift.live.session.now) == (seed, 4_000_000)
+        assert (player.shift.config.seed, player.shift.live.session.now) == (seed, 0)
 
 
 async def test_enter_after_a_loss_with_other_settings_returns_to_the_choice(tmp_path):

@@ -152,13 +152,14 @@ def test_refunds_are_closed_outside_their_window_and_then_leave_no_decision():
     assert decided == [False, False, True]
 
 
-def test_a_skip_does_not_pass_a_second_decision():
+def test_a_skip_does_not_pass_a_second_decision_unless_the_timeline_shows_what_is_ahead():
     session = at("opening-bell", 10, "3s reads n3 stale", offer="raft")
     view = build_shift_view(session)
-    assert not may_skip(session, view)
+    assert may_skip(session, view)
+    assert not may_skip(session, replace(view, forecast=None))
     assert [verb.brief for verb in moves_for_alert(view) if verb.verb == "reads"] == ["forbid stale reads"]
     spent = at("opening-bell", 24, "3s reads n3 stale", "23s reads n3 strong", offer="raft")
-    assert may_skip(spent, build_shift_view(spent))
+    assert may_skip(spent, replace(build_shift_view(spent), forecast=None))
 
 
 @pytest.mark.parametrize(("name", "seconds"), [("cash-in-hand", 10), ("closing-night", 10)])

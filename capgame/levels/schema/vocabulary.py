@@ -34,5 +34,7 @@ DURATION_DEFAULT_US = 60_000_000
 UNLOCK_CONDITIONS = ("first-win",)
 
 # The values of `moves.from`: when the console starts to accept moves.
-TOLD_KEYS, TOLD_PATTERN = ("told", "told-start"), r"^(?:story|page ([1-9][0-9]{0,3}))$"
 FROM_START, FROM_FIRST_PAGE = "start", "page"
+
+# A fault's keys that name the text which gives its times.
+TOLD_KEYS, TOLD_PATTERN = ("told", "told-start"), r"^(?:story|page ([1-9][0-9]{0,3}))$"

@@ -233,8 +233,8 @@ def _product_spans(
     name = Span(f" {product.name}", palette.text if product.shown else palette.muted, product.shown, meta=meta)
     if product.shown and not canvas.mode.coloured:
         name = name._replace(text=f" [{product.name}]")
-    offer = Span(f" {product.offer}" if verbosity > 1 else "", palette.muted)
-    score = Span(f"  {product.score}" if verbosity > 1 else "", palette.text, product.shown)
+    offer = Span(f" {product.offer}" if verbosity > 2 else "", palette.muted)
+    score = Span(f"  {product.score}" if verbosity > 2 else "", palette.text, product.shown)
     hurt = Span(" !" if product.hurt and not product.shown else "", palette.fault, bold=True)
     budgets = [
         span
@@ -243,14 +243,14 @@ def _product_spans(
             (tr("screens.truth"), tr("screens.truth-letter"), product.truth_left_ppm, palette.wrong),
         )
         for span in (
-            Span(f" {word if verbosity > 2 else letter} ", palette.muted),
+            Span(f" {word if verbosity > 1 else letter} ", palette.muted),
             Span(
                 f"{(WHOLE_PPM - left) // 10_000}%",
                 colour if left < 0 else palette.text,
             ),
         )
     ]
-    gap = " " if verbosity == 3 else "  "  # tighten the spacing before abbreviating the words
+    gap = " " if verbosity in (2, 3) else "  "  # tighten the spacing before abbreviating the words
     label = Span(" " + tr("screens.used") if verbosity else "", palette.muted)
     shown = (Span(gap[1:] if verbosity > 2 else ""), *budgets, label) if verbosity or product.shown else ()
     return [key, name, offer, hurt, score, *shown, Span(2 * gap if verbosity > 1 else gap)]

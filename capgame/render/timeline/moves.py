@@ -45,7 +45,7 @@ def draw_move_lane(canvas: Canvas, y: int, axis: TimeAxis, marks: Sequence[Mark]
         if mark.until is not None:
             canvas.put(x, y, "━" * (axis.column(mark.until) + 1 - x), mark.colour)
         canvas.put_spans(x, y, _span(palette, mark, mark.glyph))
-    for label in sorted(_place_labels(axis, cells), key=lambda label: any(mark.selected for mark in label.marks)):
+    for label in _place_labels(axis, cells):
         canvas.put_spans(label.columns.start, y, *_label_spans(palette, label))
     if caption:
         row = "".join(canvas.char(x, y)[:1] or " " for x in range(axis.right)) + "─"
@@ -87,7 +87,7 @@ def _place_labels(axis: TimeAxis, cells: dict[int, Mark]) -> Iterator[_Label]:
         last = len(columns) - 1
         sizes = [n for n in range(1, last + 1) if n == last or columns[n] - columns[n - 1] > _GROUP_GAP_MAX]
         options = (
-            (size, _place_group(axis, {x: cells[x] for x in columns[:size]}, range(free_x, columns[size] - 1)))
+            (size, _place_group({x: cells[x] for x in columns[:size]}, range(free_x, columns[size] - 1)))
             for size in sizes[:_GROUP_SIZE_MAX]
         )
         size, label = next(options)
@@ -97,18 +97,14 @@ def _place_labels(axis: TimeAxis, cells: dict[int, Mark]) -> Iterator[_Label]:
         columns, free_x = columns[size:], max(label.columns.stop, columns[size - 1] + 1) + 1
 
 
-def _place_group(axis: TimeAxis, cells: dict[int, Mark], room: range) -> _Label:
+def _place_group(cells: dict[int, Mark], room: range) -> _Label:
     marks = [mark for mark in cells.values() if mark.label]
     width = text_width(_SEPARATOR.join(mark.label for mark in marks))
     after = range(max(room.start, max(cells) + 1), room.stop)[:width]
     before = range(max(room.start, min(cells) - width), min(cells))
     columns = max(after, before, key=len)
-    for x, mark in cells.items():
-        if mark.selected and len(columns) < width:  # its label comes first, and covers its neighbours if it must
-            marks.sort(key=lambda other: not other.selected)
-            if (own := text_width(mark.label)) > len(columns):
-                start = x + 1 if x + own < axis.right else max(axis.left, x - own)
-                return _Label([mark], range(start, start + own), False)
+    if len(columns) < width:
+        marks.sort(key=lambda mark: not mark.selected)
     return _Label(marks, columns, len(columns) == width)
 
 

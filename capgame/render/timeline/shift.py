@@ -27,6 +27,7 @@ from capgame.render.timeline.forecast import NAME_WIDTH_MAX, coming_bar, forecas
 from capgame.render.timeline.load import draw_load_lane, peak_of
 from capgame.render.timeline.moves import Mark, draw_move_lane
 from capgame.render.timeline.outcomes import draw_outcome_lane
+from capgame.views.claims import FaultActive
 from capgame.views.forecast.view import ComingFault, ForecastView
 from capgame.views.shift.plan import MarkerKind, MoveMarker
 from capgame.views.shift.view import FaultSpan, ShiftView, fit_faults_in_one_lane
@@ -98,7 +99,7 @@ def _span_of(fault: ComingFault, spans: Sequence[FaultSpan], now: int) -> FaultS
     earliest, latest = fault.begins.low, fault.begins.high
     timely = [span for span in spans if earliest <= span.begins <= latest and (span.ends is None or span.ends > now)]
     named = [span for span in timely if span.label in fault.labels[0]]
-    named += [span for span in timely if span.tag and span.tag in "".join(fault.labels)]
+    named += [span for span in timely if fault.word in (c.word for c in span.claims if isinstance(c, FaultActive))]
     return next(iter(named + timely if earliest == latest else named), None)
 
 

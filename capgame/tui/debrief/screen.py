@@ -35,9 +35,10 @@ from capgame.tui.widgets.text import Text
 from capgame.tui.widgets.widget_screen import WidgetScreen
 from capgame.views.briefing.plan import plan_knobs
 from capgame.views.debrief.plays import PlayPoint
+from capgame.views.debrief.verdict import needs_another_choice
 from capgame.views.debrief.view import DebriefView
 
-LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "details", "hint", "look_back", "share", "what_if"})
+LEVEL_ONLY_ACTIONS = frozenset({"again", "brief", "choose_again", "details", "hint", "look_back", "share", "what_if"})
 SIDE_LEVEL_KEYS = "x", "z"  # any further side levels are offered once these are won
 
 
@@ -61,7 +62,7 @@ class DebriefScreen(WidgetScreen):
         bind(WATCH, "watch", "debrief.watch", tooltip=tr_lazy("keyhelp.watch-play")),
         bind(WATCH, "case", "debrief.case", aliases="o", tooltip=tr_lazy("case.key")),
         Binding("left", "look_back", tr_lazy("keys.go-back-into-it"), id="debrief.look_back"),
-        Binding("p", "brief(False)", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
+        Binding("p", "choose_again", tr_lazy("tradeoff.choose-again"), id="debrief.plan"),
         Binding("n", "brief(True)", tr_lazy("keys.next-level-anyway"), id="debrief.next"),
         *(
             Binding(key, f"side_level({index})", tr_lazy("result.key-side"), show=False, id=f"debrief.side{index + 1}")
@@ -228,10 +229,16 @@ class DebriefScreen(WidgetScreen):
     def _second_step(self) -> str:
         if self._result.won and self._result.stars == 3:
             return "same_night" if self._result.moves and not self._findings.trade_off.distinction else "share"
-        if self._returns_to_move:  # Enter tries again
-            return "plan"
-        is_spoiled = self.report.cause and self.report.is_finished and not self._findings.level.forecast
-        return "again" if is_spoiled else "same_night"
+        if self._is_spoiled:
+            return "again"
+        if self._returns_to_choice:  # Enter leads there
+            return "same_night"
+        return "plan" if self._returns_to_move or needs_another_choice(self._findings.trade_off) else "same_night"
+
+    @property
+    def _is_spoiled(self) -> bool:
+        """Whether the result has revealed a cause that the player was meant to find."""
+        return bool(self.report.cause) and self.report.is_finished and not self._findings.level.forecast
 
     @property
     def _selected_play(self) -> PlayPoint | None:
@@ -254,7 +261,7 @@ class DebriefScreen(WidgetScreen):
         if self._returns_to_choice:
             return tr("tradeoff.choose-again")
         if self._returns_to_move:
-            return tr("tradeoff.retry-this-night")
+            return tr("tradeoff.back-to-page" if self._is_spoiled else "tradeoff.retry-this-night")
         if not self._result.won:
             return tr("keys.play-it" if self._findings.watched else "tradeoff.another-night")
         return str(self._onward.label)
@@ -291,7 +298,10 @@ class DebriefScreen(WidgetScreen):
         elif offer := self._selected_offer:
             self._play_with(offer)
         elif self._returns_to_choice:
-            self._choose_again()
+            self.action_choose_again()
+        elif self._played is not None and self._returns_to_move and self._is_spoiled:
+            first_moves = [Moment(at, 0) for at, _ in self._played.past.moves[:1]]
+            self._play_on(self._played, Takeover(min([self._played.first_page_since(0), *first_moves])))
         elif self._returns_to_move:
             self.action_again(same_night=True)
         elif not self._result.won:
@@ -303,9 +313,9 @@ class DebriefScreen(WidgetScreen):
         else:
             self.post_message(GoHome())
 
-    def _choose_again(self) -> None:
+    def action_choose_again(self) -> None:
         """Stay on the night that the rows are about, unless the result has revealed its cause."""
-        if not self.report.cause:
+        if not self._is_spoiled and not self._findings.watched:
             self.game.campaign.request_level(self._findings.level, "", self._result.seed)
         self.action_brief(following=False)
 

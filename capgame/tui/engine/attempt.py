@@ -28,6 +28,7 @@ from capgame.tui.engine.rewind_history import RewindHistory, RewindPoint, curren
 from capgame.tui.engine.run_host import RunHost
 from capgame.tui.preferences.options import PlayerOptions
 from capgame.values.units import format_clock
+from capgame.views.shift.decisions import next_decision_time
 
 if TYPE_CHECKING:
     from capgame.game.results.schema import RunResult
@@ -105,7 +106,9 @@ class ShiftAttempt:
         if was_running and not live.busy:
             await self._submit_planned()
         live.repeats = live.session.now < self.seen_us and (live.runs_plan or bool(self.plan.moves))
-        limits = limit_us, self.plan.next_time, self.seen_us if live.repeats else None
+        live.has_moves_ahead = self.plan.next_time is not None
+        next_event = next_decision_time(live.session) if live.runs_plan else None  # a fast frame would overshoot it
+        limits = limit_us, next_event, self.plan.next_time, self.seen_us if live.repeats else None
         await live.frame(real_us, min(filter(None, limits), default=None))
         if live.busy or live is not self.live:
             return

@@ -57,7 +57,8 @@ class LiveRun:
         self.holds: set[str] = set()
         self.stop_at_us: int | None = None  # a moment that the player chose; any earlier pause cancels it
         self.skipping = False  # until the next pause
-        self.runs_plan = False  # during this skip, only findings and moves that go wrong cause a pause
+        self.runs_plan = False  # during this skip, only findings, failed moves and an aftermath cause a pause
+        self.has_moves_ahead = False  # so the plan may yet put right what a fault has left
         self.repeats = False  # a plan is running through pages that the player has seen, which cause no pause
         self._paused_us = MIN_READING_US  # real time since the last message appeared
         self._paused_unexpectedly = False  # paused automatically, with no pause key since
@@ -238,7 +239,7 @@ class LiveRun:
         if not (self.runs_plan or self.repeats):
             reason = self.autopause.check_outage(session) or reason
         reason = reason or self.autopause.check_failed_move(session, since)
-        if not self.runs_plan:
+        if not (self.runs_plan and self.has_moves_ahead):
             reason = reason or self.autopause.check_aftermath(session)
         if reason is not None:  # otherwise keep any manual pause made meanwhile
             self.pause_with(reason)
@@ -246,12 +247,14 @@ class LiveRun:
             self.set_running(False)
 
     def _next_page_time(self, until: int) -> int | None:
+        if self.skips_to_result:
+            return None
         if self.repeats and not self.skipping:  # a skip is a request for the next page
             return min(self.session.discovery.reports(self.session.now, until), default=None)
         if self.runs_plan:
             page = [until] if until == self.stop_at_us and until < self.session.duration else []
             return min(page + self.session.discovery.reports(self.session.now, until), default=None)
-        return None if self.skips_to_result else self.autopause.next_page_time(self.session, until)
+        return self.autopause.next_page_time(self.session, until)
 
     async def _settle(self, deadline: float) -> None:
         """Go on settling until the real-time `deadline` passes."""

@@ -126,6 +126,7 @@ def _planned_move_headline(at: int, move: Move, plan: PlanView, problem: str) ->
     sentence = join_sentences(
         plan.warning or tr("planner.takes-effect", at=format_instant(at + move.row.takes_us)),
         tr("planner.plan-needs", needs=plan.attention) if plan.attention and len(plan.markers) > 1 else "",
+        tr("planner.undo-later", verb=move.verb, undo=undo.name) if (undo := move.row.undone_by) else "",
         tr("preview.risk-general", updates=tr("preview.updates")) if move.row.irreversible else "",
     )
     return Headline(describe_timed_move(at, move).upper(), "you", problem or sentence)

@@ -158,6 +158,9 @@ class InputState:
     def begin_move(self, name: str, view: ShiftView, focused_node: str = "", flags: NodeFlags | None = None) -> None:
         """Start picking a verb's arguments, if there are any to pick from."""
         draft = begin_draft(name, self.legal_moves, flags or node_flags(view))
+        switched = [node for node, own in draft.flags.items() if draft.verb.sets in own]
+        if len(switched) == 1 and view.is_simple:  # the key is then offered as the way to undo that
+            draft = draft.mark(switched[0])
         draft = replace(draft, focused_node=focused_node).mark_focused_node()
         # Don't ask which knob if there is one, nor for a key on a screen that never names any.
         is_settled = draft.argument is MoveArgument.KNOB or (draft.argument is MoveArgument.KEY and view.is_simple)
@@ -232,6 +235,10 @@ class InputState:
     def _set_draft(self, draft: MoveDraft) -> None:
         if draft.argument is MoveArgument.COUNT:
             draft = replace(draft, legal_moves=self.legal_moves_for(draft.verb.name, draft.args))
+        if draft.argument is MoveArgument.MANNER and draft.marked is None:  # of the two, only one is a change
+            previews = {name: self._preview_or_none(draft.verb.name, (*draft.args, name)) for name in draft.candidates}
+            changes = [name for name, preview in previews.items() if preview and not preview.is_noop]
+            draft = draft.mark(changes[0]) if len(changes) == 1 else draft
         self.mode, self.draft = InputMode.PICKING, draft
         self.set_note("")
         self.refresh_previews()

@@ -157,11 +157,12 @@ class MoveInput:
         if problem := self.time_problem or planner.problem(at, move):
             self.set_note(problem, refused=True)
         else:
-            planner.put(at, move, self.state.time.replaces)
+            index = planner.put(at, move, self.state.time.replaces)
             self.state.clear()
             plan = planner.view(self._live_view.view)
-            warning = plan.warning if plan else ""
-            self.set_note(warning or tr("planner.planned", move=describe_timed_move(at, move)), follows_clock=True)
+            if plan and any(marker.warning for marker in plan.markers if marker.index == index):
+                planner.select(index)  # so that the headline says why
+            self.set_note(tr("planner.planned", move=describe_timed_move(at, move)), follows_clock=True)
         self.update_hold()
 
     async def press(self, key: str, character: str) -> bool:
@@ -364,7 +365,8 @@ class MoveInput:
         if self.state.report_failures(session.operator.records):
             self._note_us, self._note_clock = 0, None
             # Pause so that the failure is noticed. An automatic pause keeps its own reason.
-            if self._holds_clock() and not self._attempt.watched and self._attempt.live.pause_reason is None:
+            live = self._attempt.live
+            if self._holds_clock() and not (self._attempt.watched or live.pause_reason or live.skips_to_result):
                 self._attempt.set_running(False)
             self._on_change()
         elif self.state.report_knob_changes(session.operator.records):

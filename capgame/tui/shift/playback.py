@@ -114,10 +114,7 @@ class PlaybackControls:
         """Run to the next page that is news. A night that the player has seen to its end runs without any pause."""
         await self._attempt.live.wait_idle()
         session, seen_us = self._attempt.live.session, self._attempt.seen_us
-        if seen_us >= session.duration:
-            self._skip_to(None)
-        else:
-            self._skip_to(next_unannounced_page(session, seen_us), runs_plan=True)
+        self._skip_to(None if seen_us >= session.duration else next_unannounced_page(session, seen_us), runs_plan=True)
         return ""
 
     def _skip_to(self, until_us: int | None, *, runs_plan: bool = False) -> None:

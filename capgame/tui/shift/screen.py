@@ -168,7 +168,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         bind(RUN_PLAN, "clock('run_plan')", "shift.run_plan", tooltip=tr_lazy("planner.help-run")),
         bind(CLEAR_PLAN, "clear_plan", "shift.clear_plan", tooltip=tr_lazy("planner.help-clear")),
         *MARKER_BINDINGS,
-        Binding("ctrl+r", "again", tr_lazy("keys.again-another-night"), id="shift.again"),
+        Binding("ctrl+r", "again", tr_lazy("keys.again-from-0-00"), id="shift.again"),
         bind(HINT, "hint", "shift.hint"),
         Binding("question_mark", "app.help", tr_lazy("keys.help"), id="shift.help"),
         Binding("escape", "back", tr_lazy("keys.leave"), id="shift.back"),
@@ -284,7 +284,11 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             if result is not None:
                 played = PlayedRun.from_attempt(self.game, self.attempt, self._live_view)
                 went_back = self._start is not None or self._live_view.race is not self._race
-                self._end(ShiftOver(result, self._watch, left, played, went_back, self.attempt.intended_moves))
+                self._end(
+                    ShiftOver(
+                        result, self._watch, left, played, went_back, self.attempt.intended_moves, self.live.runs_plan
+                    )
+                )
             elif self.live.error is not None:
                 self._state.settling = False
                 self.repaint()
@@ -502,8 +506,9 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
             self.restart()
 
     def restart(self) -> None:
-        """Start the shift again, on another night."""
-        self._end(StartShift(self._offer))
+        """Try the night again with the same plan, or another night if its cause is for the player to find."""
+        level = self.config.level
+        self._end(StartShift(self._offer, seed="" if level.causes and not level.forecast else self.config.seed))
 
     def action_details(self) -> None:
         """Switch between showing every detail and only those that the level lists."""

@@ -67,6 +67,12 @@ def describe_third_star(view: TradeOffView, needed: int) -> str:
     return Statement(text, RivalScore(nearest.choices, nearest.score))
 
 
+def needs_another_choice(view: TradeOffView) -> bool:
+    """Return whether every known play with three stars has another strategy or setting than the player's."""
+    own, plays = view.yours.choices, [play.choices for play in (view.yours, *view.compared) if play.stars == 3]
+    return bool(plays) and all((play.offer, play.knobs) != (own.offer, own.knobs) for play in plays)
+
+
 def find_difference(own: PlayPoint, other: PlayPoint) -> Difference:
     own_moves, other_moves = _deciding_moves(own), _deciding_moves(other)
     if own.choices.offer != other.choices.offer:

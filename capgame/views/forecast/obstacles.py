@@ -20,7 +20,7 @@ from capgame.values.move_kind import MoveKind
 @dataclass(frozen=True, slots=True)
 class Obstacle:
     reason: str
-    is_certain: bool = True  # False if it depends on who leads by then
+    is_certain: bool = True  # False if it depends on who leads by then, or on how long a fault lasts
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,11 +33,22 @@ class _Damage:
 
 
 def find_obstacle(
-    planned: TimedMove, others: Sequence[TimedMove], faults: Iterable[AnnouncedFault], topology: Topology, leader: str
+    planned: TimedMove, others: Sequence[TimedMove], faults: Sequence[AnnouncedFault], topology: Topology, leader: str
 ) -> Obstacle | None:
     """`others` are the moves that were made or planned, and `leader` is the node that should lead by then, if any."""
     at, move = planned
-    damage = _damage_at(at + move.row.takes_us, others, faults, topology)
+    due = at + move.row.takes_us
+    begun = [fault for fault in faults if fault.begins.low <= due]
+    sure = [fault for fault in begun if fault.certain and fault.ends and fault.begins.high <= due < fault.ends.low]
+    if obstacle := _obstacle(move, _damage_at(due, others, sure, topology), topology, leader):
+        return obstacle
+    # A fault without a known end counts until the next one begins.
+    possible = (fault for fault in begun if (due < fault.ends.high if fault.ends else fault.begins == begun[-1].begins))
+    obstacle = _obstacle(move, _damage_at(due, others, possible, topology), topology, leader)
+    return obstacle and Obstacle(obstacle.reason, is_certain=False)
+
+
+def _obstacle(move: Move, damage: _Damage, topology: Topology, leader: str) -> Obstacle | None:
     nodes = [name for name in move.args if name in topology.nodes]
     for node in nodes:
         if move.row.reach is RequiredReach.NAMED and damage.separates(CONSOLE_ENDPOINT, node):
@@ -67,13 +78,12 @@ def _between_nodes(node: str, leader: str, damage: _Damage, topology: Topology) 
 
 
 def _damage_at(due: int, moves: Sequence[TimedMove], faults: Iterable[AnnouncedFault], topology: Topology) -> _Damage:
-    """Leave out each fault that may be over by then, or that a move may have ended."""
+    """Leave out each fault whose target is unknown, or that a move may have ended."""
     cut: set[DirectedLink] = set()
     stopped: set[str] = set()
     for announced in faults:
         fault = announced.variants[0]
-        is_definite = announced.certain and len(announced.variants) == 1 and fault.target and not fault.flap
-        if not (is_definite and announced.ends and announced.begins.high <= due < announced.ends.low):
+        if len(announced.variants) > 1 or not fault.target or fault.flap:
             continue
         since = [move for at, move in moves if announced.begins.low <= at + move.row.takes_us <= due]
         if fault.cuts_links and all(move.verb != MoveKind.MEND for move in since):

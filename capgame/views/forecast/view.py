@@ -17,6 +17,7 @@ class ComingFault:
     ends: TimeRange | None  # None if the end is not announced
     certain: bool
     is_between_replicas: bool = False
+    word: str = ""  # its kind
 
     @property
     def sentence(self) -> str:

@@ -46,7 +46,7 @@ def may_skip(session: Session, view: ShiftView) -> bool:
     A decision is open while the player can pay for a move, until they have made one and the trouble is over. A
     player who has a forecast knows what they skip.
     """
-    if session.level.forecast and view.forecast and view.forecast.faults:
+    if view.forecast and view.forecast.faults:
         return True
     has_moved = any(record.done or record.pending for record in session.operator.records)
     is_recovering = any(record.pending and record.move.row.recovers for record in session.operator.records)

@@ -30,7 +30,7 @@ class HeadlineHold:
         shown = self._shown
         if shown is None or _wording(shown) != _wording(latest):
             if shown is not None and not _may_replace(shown, latest, real_us - self._shown_real_us):
-                mood = shown.mood if shown.tag == latest.tag else "past"
+                mood = shown.mood if _topic(shown) == _topic(latest) else "past"
                 return shown._replace(mood=mood, age_us=now - self._true_at, note=latest.note)
             self._shown_real_us = real_us
         self._shown, self._true_at = latest, now
@@ -48,13 +48,17 @@ def reading_time_us(headline: Headline) -> int:
 
 def _wording(headline: Headline) -> tuple[str, str]:
     """Return what stays the same while only the numbers in a headline change."""
-    return mask_numbers(headline.tag), mask_numbers(headline.sentence)
+    return _topic(headline), mask_numbers(headline.sentence)
+
+
+def _topic(headline: Headline) -> str:
+    return mask_numbers(headline.tag)
 
 
 def _may_replace(shown: Headline, latest: Headline, shown_for_us: int) -> bool:
     if shown_for_us >= reading_time_us(shown) or (latest.urgent and not shown.urgent):
         return True
-    if latest.mood in ("you", "good") and latest.tag != shown.tag:
+    if latest.mood in ("you", "good") and _topic(latest) != _topic(shown):
         return True
     if latest.mood == "trouble" and (shown.mood in ("you", "good") or (latest.note and not shown.note)):
         return True

@@ -61,7 +61,7 @@ def with_move_feedback(headline: Headline, session: Session, state: ObservedStat
         alarm = headline
     if alarm is not None:
         return _with_note(alarm, answer)
-    return _with_note(answer, others[0]) if others and others[0].tag != answer.tag else answer
+    return _with_note(answer, others[0]) if others and others[0] != answer else answer
 
 
 def _with_note(headline: Headline, note: Headline) -> Headline:

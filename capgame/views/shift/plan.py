@@ -36,11 +36,12 @@ class MoveMarker:
 class PlanView:
     markers: tuple[MoveMarker, ...]
     attention: str  # "needs 2 of 3 ◆"; empty if no move is waiting
+    shortage: str = ""  # a sentence on the first move that can't be paid for
 
     @property
     def warning(self) -> str:
-        """What is wrong with the selected move, or else with the first that has a warning."""
-        return next((marker.warning for marker in (self.selected, *self.markers) if marker and marker.warning), "")
+        """What is wrong with the selected move, or else the plan's shortage of attention."""
+        return (self.selected.warning if self.selected else "") or self.shortage
 
     @property
     def has_moves(self) -> bool:
@@ -62,10 +63,11 @@ def plan_view(
         elif obstacle := obstacles.get(index):
             kind = MarkerKind.FAILING if obstacle.is_certain else MarkerKind.DOUBTFUL
             message = "planner.will-fail" if obstacle.is_certain else "planner.may-fail"
-            warning = tr(message, move=describe_timed_move(*entry), why=obstacle.reason)
+            warning = tr(message, why=obstacle.reason)
         markers.append(MoveMarker(*entry, kind, index, index == selected, warning))
     needs = tr("planner.needs", needed=need.needed, available=need.available) if need.needed else ""
-    return PlanView(tuple(markers), needs)
+    shortage = next((marker.warning for marker in markers if marker.index in need.short), "")
+    return PlanView(tuple(markers), needs, shortage)
 
 
 def describe_timed_move(at: int, move: Move) -> str:
