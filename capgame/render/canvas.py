@@ -28,6 +28,8 @@ ClickTarget = tuple[str, str]  # kind and value: ("node", "n1"), ("verb", "route
 
 BOLD = 1
 UNDERLINE = 2
+STRIKE = 4
+_LINED = UNDERLINE | STRIKE  # these show on a space too
 _BRAILLE_BITS = ((0x01, 0x08), (0x02, 0x10), (0x04, 0x20), (0x40, 0x80))  # indexed by dot row, then dot column
 
 
@@ -71,6 +73,7 @@ class StyledRun(NamedTuple):
     underline: bool = False
     meta: ClickTarget | None = None
     reverse: bool = False
+    strike: bool = False
 
 
 class Canvas:
@@ -139,6 +142,12 @@ class Canvas:
         start = x + 1 - spans_width(parts)
         self.put_spans(start, y, *parts, bg=bg)
         return start
+
+    def strike(self, x: int, y: int, width: int) -> None:
+        """Strike out text that has been written."""
+        if 0 <= y < self.height:
+            for column in range(max(x, 0), min(x + width, self.width)):
+                self._attr[y][column] |= STRIKE
 
     def fill(self, x: int, y: int, width: int, height: int, bg: str, char: str | None = " ") -> None:
         """Fill a rectangle with `char` on `bg`. With `char=None`, change only the background."""
@@ -314,7 +323,7 @@ class Canvas:
             if style == run_style or not text[x]:  # a wide character takes the style of its first cell
                 continue
             # A space shows only its background, so it can join either neighbour that has the same one.
-            if style[1] == run_style[1] and style[3] == run_style[3] and not (style[2] | run_style[2]) & UNDERLINE:
+            if style[1] == run_style[1] and style[3] == run_style[3] and not (style[2] | run_style[2]) & _LINED:
                 if text[x] == " ":
                     continue
                 if "".join(text[start:x]).isspace():
@@ -348,8 +357,10 @@ class Canvas:
         bold = bool(attr & BOLD)
         underline = bool(attr & UNDERLINE)
         if self._coloured:
-            return StyledRun(text, len(cells), fg, bg, bold, underline, meta)
-        return StyledRun(text, len(cells), None, None, bold, underline, meta, bg != self.palette.background)
+            return StyledRun(text, len(cells), fg, bg, bold, underline, meta, False, attr >= STRIKE)
+        return StyledRun(
+            text, len(cells), None, None, bold, underline, meta, bg != self.palette.background, attr >= STRIKE
+        )
 
 
 def diff_runs(line: Sequence[StyledRun], before: Sequence[StyledRun]) -> tuple[int, Sequence[StyledRun]]:

@@ -18,6 +18,7 @@ from capgame.sim.stream import StreamAck, StreamSegment
 from capgame.strategies.latency import round_trip_us
 from capgame.strategies.progress import MessageKind, MessageKinds, Tally, Timer
 from capgame.strategies.state_machine import StateMachine
+from capgame.strategies.stored import Stored
 from capgame.values.log import LogEntry
 from capgame.values.sequential import Bank, Counter
 
@@ -86,6 +87,10 @@ class ReplicaInspector:
             body = body.body
         kind = self.message_kinds.get(type(body)) or _COMMON_KINDS.get(type(body), MessageKind.OTHER)
         return kind if isinstance(kind, MessageKind) else kind(body)
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Return what to draw under a running node's value. `keys` are the few whose versions are of interest."""
+        return ()
 
     def timer(self, name: str) -> Timer | None:
         """Return a running node's election or failover timer, if it has one."""

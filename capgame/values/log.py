@@ -59,11 +59,12 @@ class TermLog:
     `start` and `start_term` are the index and term of the last compacted entry.
     """
 
-    __slots__ = ("_storage", "last", "last_term", "start", "start_term")
+    __slots__ = ("_storage", "discarded", "last", "last_term", "start", "start_term")
 
     def __init__(self, storage: LogStorage, start: int = 0, start_term: int = 0) -> None:
         self._storage = storage
         self.start, self.start_term = start, start_term
+        self.discarded: tuple[tuple[int, LogEntry], ...] = ()  # by the latest `cut`, with indexes; only for display
         # Cached because they are read constantly. Nothing else writes to the storage.
         self.last = start + len(storage)
         self.last_term: int = storage[-1].term if storage else start_term
@@ -136,6 +137,7 @@ class TermLog:
     def cut(self, index: int) -> None:
         """Delete the entry at `index` and all later ones."""
         if index <= self.last:
+            self.discarded = tuple(enumerate(self.after(index - 1, self.last), index))
             self._storage.cut(index - self.start - 1)
             self.last, self.last_term = index - 1, self.term(index - 1)
 

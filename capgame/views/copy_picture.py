@@ -69,6 +69,7 @@ class CopyPicture(NamedTuple):
     counts: tuple[Count, ...] = ()  # in the order of `Mark`
     large: str = ""  # a single key's number
     name: str = ""  # that key's, if the player chose it
+    foreign_key: str = ""  # the key that the player chose, if it belongs on other nodes
 
     def number(self, mark: Mark) -> int:
         return next((count.number for count in self.counts if count.mark is mark), 0)

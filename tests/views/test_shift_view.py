@@ -16,7 +16,6 @@ from capgame.i18n import tr, tr_term
 from capgame.levels.catalogue import find_level
 from capgame.levels.loader import load_text
 from capgame.levels.nights import force_cause
-from capgame.render.shift.replica_logs import find_fork, log_end
 from capgame.sim.stepped import run_stepped
 from capgame.views.shift.builder import build_shift_view
 from capgame.views.shift.losses import describe_projected_losses
@@ -136,11 +135,10 @@ def test_forked_log_is_measured_from_the_fork() -> None:
     views: list[ShiftView] = []
     hooks = [(28 * S, lambda session: views.append(build_shift_view(session)))]
     run_until(find_level("two-rooms"), 28 * S, offer="pb-async", moves=["19s promote n2"], hooks=hooks)
-    old, _ = views[0].nodes
-    fork = find_fork(views[0].nodes)
-    assert fork is not None
-    assert old.newest == fork.position
-    assert old.newest + old.lag == log_end(old)
+    old, new = views[0].nodes
+    fork = next(index for index, term in enumerate(old.tail) if term != new.tail[index])
+    assert old.newest == fork
+    assert old.newest + old.lag == len(old.tail)
 
 
 def test_a_cut_is_drawn_as_a_wall_between_regions_and_has_an_age() -> None:

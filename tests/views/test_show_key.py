@@ -21,6 +21,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.views.copy_picture import Mark
 from capgame.views.shift.alert_moves import moves_for_alert
 from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.shift.view import ReplicaStatus
 
 PRICES = Path(__file__).with_name("prices.yaml").read_text(encoding="utf-8")
@@ -100,9 +101,10 @@ def test_a_level_without_the_key_shows_all_but_terms_and_logs_until_asked():
     session = run(prices(SHOW, ""), "strong", 1.5)
     text = screen(session)
     assert all(word in text for word in ("ATTENTION", "PAGER", "KNOBS", "KIWI", "so far"))
-    assert not any(word in text for word in ("$", "t1", "#", "COPIES"))
-    detailed = draw_shift((120, 40), replace(build_shift_view(session), shows_everything=True), RenderState()).text()
-    assert all(word in detailed for word in ("t1", "#", "COPIES"))
+    assert not any(word in text for word in ("$", "t1", "#", "¹"))
+    view = with_stores(replace(build_shift_view(session), shows_everything=True), session)
+    detailed = draw_shift((120, 40), view, RenderState()).text()
+    assert all(word in detailed for word in ("t1", "#", "¹"))
 
 
 def test_attention_appears_once_a_move_is_unaffordable():

@@ -17,6 +17,8 @@ from capgame.render.text import text_width
 from capgame.views.copy_picture import HARM_MARKS, CopyPicture, Mark, Part, Scale
 
 MIN_NAMED_ITEMS = 6  # fewer names than this say less than a bar
+_FEW_SEATS = 5  # each unit of such a stock gets a box
+_MIN_SEAT_WIDTH, _MAX_SEAT_WIDTH = 3, 16
 
 
 class Cell(NamedTuple):
@@ -76,7 +78,8 @@ def _fit_stock(parts: Sequence[Part], beyond: Sequence[Part], width: int, rows: 
     spilt = max(len(beyond), ceil(spill * len(inside) / size)) if size else spill
     padding = (Cell(Mark.ABSENT),) * (columns * rows - len(inside))
     cells = (*inside, *padding, *_spread(beyond, min(spilt, (width - 1 - columns) * rows)))
-    return Grid(cells, rows, limit_column=columns)
+    cell_width = min(_MAX_SEAT_WIDTH, (width - 1 - spill_columns) // size) if 0 < size <= _FEW_SEATS else 1
+    return Grid(cells, rows, cell_width if cell_width >= _MIN_SEAT_WIDTH else 1, columns)
 
 
 def _fit_keys(parts: Sequence[Part], width: int, rows: int, named_columns: int) -> Grid:

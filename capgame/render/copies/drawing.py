@@ -11,6 +11,7 @@ from capgame.render.copies.cells import Cell, Grid, fit_picture
 from capgame.render.copies.merge import MergeFrame
 from capgame.render.digits import DIGIT_ROWS, large_digits
 from capgame.render.glyphs import RenderMode
+from capgame.render.text import first_that_fits, pad
 from capgame.views.copy_picture import HARM_MARKS, REMOVAL_SIGN, CopyPicture, Count, Mark
 from capgame.views.shift.view import ShiftView
 
@@ -52,9 +53,10 @@ def draw_picture(
     grid = fit_picture(picture, rect.width, rect.height, names)
     if before is not None and before.parts:
         grid = _blend(fit_picture(before, rect.width, rect.height, names), grid, progress)
+    draw = _draw_seats if grid.limit_column is not None and grid.cell_width > 1 else _draw_cells
     for row in range(grid.rows):
         cells, y = grid.cells[row :: grid.rows], rect.y + row
-        x = _draw_cells(canvas, rect.x, y, cells[: grid.limit_column], grid.cell_width)
+        x = draw(canvas, rect.x, y, cells[: grid.limit_column], grid.cell_width)
         if grid.limit_column is not None:
             x = canvas.put(x, y, MARK_STYLES[Mark.OVER][0], canvas.palette.text)
             _draw_cells(canvas, x, y, cells[grid.limit_column :], 1)
@@ -151,6 +153,19 @@ def draw_large(canvas: Canvas, rect: Rect, picture: CopyPicture) -> Rect | None:
     for y, row in enumerate(rows, area.y):
         canvas.put(area.x, y, row, colour)
     return area
+
+
+def _draw_seats(canvas: Canvas, x: int, y: int, cells: Sequence[Cell], cell_width: int) -> int:
+    """Draw each unit of a small stock as a box, with its mark's meaning if that fits."""
+    for cell in cells:
+        if cell.mark is not Mark.ABSENT:
+            glyph, colour = MARK_STYLES[cell.mark]
+            label = tr(f"copies.legend-{cell.mark}")
+            text = first_that_fits(cell_width - 2, f"{glyph} {label}", f" {glyph}", glyph)
+            fg = getattr(canvas.palette, "text" if cell.mark is Mark.FREE else colour)
+            canvas.put(x, y, f"[{pad(text, cell_width - 2)}]", fg)
+        x += cell_width
+    return x
 
 
 def _blend(old: Grid, new: Grid, progress: float) -> Grid:

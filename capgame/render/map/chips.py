@@ -7,6 +7,7 @@ outline.
 from __future__ import annotations
 
 from capgame.i18n import tr, tr_term
+from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
 from capgame.render.copies.cells import name_width
 from capgame.render.copies.drawing import count_spans
@@ -20,10 +21,13 @@ from capgame.render.map.chip_data import (
     urgent_details,
     value_span,
 )
+from capgame.render.map.chip_rows import divide_rows
 from capgame.render.map.layout import FRAMED_CHIP_HEIGHT, MapLayout, chip_inside
 from capgame.render.map.request_rows import draw_request_rows, request_row_count
+from capgame.render.map.store_rows import draw_store_rows, lay_out_logs
 from capgame.render.state import RenderState, TargetHint
 from capgame.render.text import clip_middle, first_that_fits, text_width
+from capgame.values.units import SECOND_US
 from capgame.views.shift.view import NodeState, NodeView, ReplicaStatus, ResyncProgress, ShiftView
 
 ROLE_GLYPHS = {
@@ -44,15 +48,15 @@ UNLABELLED_ROLES = frozenset({"follower", "backup", "middle", "holder", "replica
 NOTABLE_SKEW_US = 50_000  # clock skew from which the chip says "clock"
 HEALTHY_STATUSES = (ReplicaStatus.IDLE, ReplicaStatus.ANSWERING)
 SPARKLINE_BLOCKS = "▁▂▃▄▅▆▇█"
+_ROLE_WIDTH, _VALUE_WIDTH = 9, 6  # "candidate", and "x = 7" with a gap
 _SHORT_STATUS_WORDS = {"catching-up": "syncing", "stale-ok": "stale", "disk-full": "disk"}
 
 
 def draw_chips(canvas: Canvas, view: ShiftView, state: RenderState, layout: MapLayout) -> None:
     """Draw every node's chip, with target keys and the focus marker."""
     width = min((chip_inside(rect).width for rect in layout.chips.values()), default=0)
-    options = PictureOptions(
-        width, name_width([*view.copies, *(state.merge.before if state.merge else ())]), state.merge
-    )
+    names = name_width([*view.copies, *(state.merge.before if state.merge else ())])
+    options = PictureOptions(width, names, state.merge, lay_out_logs(view.stores.values(), width, canvas.mode))
     for node in view.nodes:
         rect = layout.chips.get(node.name)
         if rect is not None:
@@ -109,30 +113,45 @@ def _draw_chip(
         canvas.fill(inside.x - 1, inside.y + 1, inside.width + 2, inside.height - 1, canvas.palette.chip)
     canvas.set_click_target(rect, ("node", node.name))
     request_rows = 0 if state.targets else request_row_count(view.requests, inside.height)
+    data_rows, store_rows, request_rows = divide_rows(view, node.name, inside.height - 1, request_rows)
     if view.requests is not None and request_rows:
         draw_request_rows(
             canvas, inside._replace(y=inside.bottom - request_rows, height=request_rows), node.name, view.requests
         )
-    below, picture = inside._replace(y=inside.y + 1, height=inside.height - 1 - request_rows), view.copy_at(node.name)
+    below, picture = inside._replace(y=inside.y + 1, height=data_rows), view.copy_at(node.name)
     x = _draw_name(canvas, inside, node, background) + 1
-    room = inside.right - x
+    term = _term_span(canvas, node, view, inside.right - x, has_value=not data_rows)
+    room = inside.right - x - text_width(term.text)
     if is_value_beside_name(below, picture, view) and not node.quorum:
         status = _draw_value_beside_name(canvas, Rect(x, inside.y, room, 1), node, view, has_picture=below.height > 0)
     else:
         status = _status_spans(canvas, node, room, with_role=True)
-    canvas.put_right(inside.right - 1, inside.y, *status)
+    canvas.put_right(inside.right - 1, inside.y, *status, term)
     if below.height and node.state != "down":
         draw_data_rows(canvas, below, node, view, options)
+    if store_rows:
+        draw_store_rows(canvas, below._replace(y=below.bottom, height=store_rows), view.stores[node.name], options.logs)
     target = state.targets.get(node.name)
     if target is not None:
         _draw_target_key(canvas, rect, inside, target)
-    if target is not None and target.consequence and below.height:
-        if below.height >= ROWS_WITH_COUNTS:
+    if target is not None and target.consequence and data_rows + store_rows:
+        if data_rows + store_rows >= ROWS_WITH_COUNTS:
             _draw_consequence_row(canvas, rect, inside, target, background)
         else:
             _draw_consequence_beside_name(canvas, inside, node, target, background)
     if node.name in (state.selected or {state.focus or (view.requests.target if view.requests else "")}):
         _draw_focus(canvas, rect)
+
+
+def _term_span(canvas: Canvas, node: NodeView, view: ShiftView, room: int, *, has_value: bool) -> Span:
+    """Return the term that goes with a log in an experiment, unless the details have it."""
+    store = view.stores.get(node.name)
+    if not (store and store.log and node.epoch_letter and view.is_experiment) or view.shows(ScreenDetail.TERMS):
+        return Span("")
+    word = tr_term("term" if node.epoch_letter == "t" else "epoch")
+    room -= _ROLE_WIDTH + has_value * _VALUE_WIDTH
+    text = first_that_fits(room, f" {word} {node.epoch}") or f" {node.epoch_letter}{node.epoch}"
+    return Span(text, canvas.palette.muted)
 
 
 def _draw_value_beside_name(
@@ -144,7 +163,8 @@ def _draw_value_beside_name(
     details = spans_that_fit(urgent_details(canvas, node, view), room - least)
     is_well = _status_word(node) == node.role  # otherwise its condition matters more than the details
     reserved = (0 if has_picture else least) + is_well * spans_width(details)
-    status = _status_spans(canvas, node, room - reserved, with_role=False)
+    with_role = view.is_experiment and node.name in view.stores and room >= _ROLE_WIDTH + _VALUE_WIDTH
+    status = _status_spans(canvas, node, room - reserved, with_role=with_role)
     status += spans_that_fit(details, room - spans_width(status))
     if picture and view.is_experiment and not has_picture:
         spare = room - spans_width(status) - text_width(picture.values[0]) - 2
@@ -187,6 +207,9 @@ def _status_spans(canvas: Canvas, node: NodeView, max_width: int, *, with_role: 
     wordings = [tr_term(word), tr_term(_SHORT_STATUS_WORDS.get(word, word))]
     if node.resync and word == _resync_label(node.resync):
         wordings.append(f"{node.resync.percent}%")
+    if word == "clock" and node.clock_known:
+        seconds = round(node.clock_us / SECOND_US, 1 if abs(node.clock_us) >= SECOND_US else 2)
+        wordings.insert(0, f"{tr_term(word)} {seconds:+g} s")
     if word == NodeState.SLOW and _operator_flag(node):
         wordings.insert(0, f"{STATE_GLYPHS[NodeState.SLOW]} {tr_term(_operator_flag(node))}")
     text = "" if word in UNLABELLED_ROLES or (is_role and not with_role) else first_that_fits(max_width, *wordings)

@@ -15,6 +15,7 @@ from capgame.strategies.progress import Tally, Timer
 from capgame.views.requests import NodeActivity, RequestsView
 
 MIN_TIMER_CELLS, MAX_TIMER_CELLS = 4, 16
+_BRIEF_WAIT_WIDTH = 10  # a quorum's letter and five dots
 
 
 def request_row_count(requests: RequestsView | None, height: int) -> int:
@@ -39,6 +40,9 @@ def draw_request_rows(canvas: Canvas, rect: Rect, name: str, requests: RequestsV
         buttons = _button_spans(canvas, name, requests, 0)
         room = rect.width - spans_width(buttons)
         buttons += [_answer_span(canvas, node, room)] if status is answer else _wait_spans(canvas, node, room)
+    elif rect.height == 2 and requests.is_experiment and is_waiting and status is answer:
+        buttons = _button_spans(canvas, name, requests, rect.width - _BRIEF_WAIT_WIDTH)
+        buttons += _wait_spans(canvas, node, rect.width - spans_width(buttons))
     last = [buttons] if requests.buttons else []
     rows = [wait, answer, *last] if rect.height == 2 + len(last) else [status, *last][-rect.height :]
     for y, spans in enumerate(rows, rect.y):

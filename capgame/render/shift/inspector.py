@@ -5,8 +5,8 @@ from __future__ import annotations
 from capgame.i18n import join_names, tr, tr_lazy, tr_term
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.chips import node_colour, node_glyph, sparkline
-from capgame.render.shift.replica_logs import first_difference, log_end
 from capgame.render.text import clip_middle, text_width, wrap
+from capgame.values.log import first_divergence
 from capgame.values.units import MILLISECOND_US, format_seconds
 from capgame.views.shift.view import DiskState, NodeView, ResyncProgress, ShiftView
 
@@ -26,7 +26,7 @@ def draw_inspector(canvas: Canvas, rect: Rect, view: ShiftView, name: str) -> No
     canvas.heading(x, y, width, " ".join(filter(None, (node.name, node.region, view.product))), tr("screens.tab-next"))
     for label, parts in _property_rows(canvas, view, node):
         y = _draw_property(canvas, x, y + 1, width, label, parts)
-    y = _draw_log_comparison(canvas, x, y + 2, width, view, node) if node.tail else y + 1
+    y = _draw_log_comparison(canvas, x, y + 2, width, view, node) if node.tail and not view.is_experiment else y + 1
     spare_rows = rect.bottom - y - 2
     if node.notes and spare_rows > 0:
         canvas.heading(x, y + 1, width, tr("screens.notes"))
@@ -128,7 +128,7 @@ def _draw_log_comparison(canvas: Canvas, x: int, y: int, width: int, view: Shift
     canvas.heading(x, y, width, tr("screens.log"), tr("screens.newest-right"))
     leaders = [other for other in view.nodes if other.leads and other.name != node.name]
     leader = max(leaders, key=lambda other: (not other.forked, other.epoch), default=None)
-    diverges_at = None if leader is None else first_difference(node, leader)
+    diverges_at = None if leader is None else first_divergence(node.tail, node.tail_from, leader.tail, leader.tail_from)
     rows = [(node, canvas.palette.wrong if node.forked else canvas.palette.ok)]
     if leader is not None:
         rows.append((leader, canvas.palette.wrong if leader.forked else canvas.palette.ok))
@@ -153,7 +153,7 @@ def _entry_number_spans(
 ) -> list[Span]:
     """Return the end of a log as `417 418 419 420 421 … 427`. Entries are numbered from 1, positions from 0."""
     palette = canvas.palette
-    end = log_end(node)
+    end = node.tail_from + len(node.tail)
     first = max(node.tail_from, (diverges_at if diverges_at is not None else end - 5) - 2)
     held = range(first, end)
     if not held:

@@ -1,4 +1,4 @@
-"""The side panel: the pager, the workload's state, the replicas' logs and the knobs.
+"""The side panel: the pager, the workload's state and the knobs.
 
 When a node is focused, its inspector replaces everything but the pager.
 """
@@ -6,11 +6,9 @@ When a node is focused, its inspector replaces everything but the pager.
 from __future__ import annotations
 
 from capgame.i18n import tr
-from capgame.levels.sections.display import ScreenDetail
 from capgame.render.canvas import Canvas, Rect, Span
 from capgame.render.map.workload_panel import draw_workload_panel, workload_panel_height
 from capgame.render.shift.inspector import INSPECTOR_ROWS, draw_inspector
-from capgame.render.shift.replica_logs import draw_replica_logs, replica_logs_height
 from capgame.render.state import RenderState
 from capgame.render.text import pad, text_width, wrap, wrap_whole_sentences
 from capgame.values.units import format_clock
@@ -53,25 +51,13 @@ def draw_drawer(canvas: Canvas, view: ShiftView, state: RenderState, *, edge_rig
 
 
 def _draw_lower_sections(canvas: Canvas, x: int, width: int, view: ShiftView) -> int:
-    """Draw the workload, the logs and the knobs at the bottom. Return their first row.
-
-    The logs are dropped if the response to the player's last move would otherwise be cut off.
-    """
+    """Draw the workload and the knobs at the bottom. Return their first row."""
     knobs = _visible_knobs(view.shown_knobs)
-    log_rows = replica_logs_height(view.nodes) if view.shows(ScreenDetail.LOG) else 0
-    rows = log_rows + workload_panel_height(view.things) + bool(knobs) + bool(log_rows and view.things)
+    rows = workload_panel_height(view.things) + bool(knobs)
     while len(knobs) > 1 and not knobs[-1].live and canvas.height - rows - len(knobs) < 8:  # keep 8 rows for the pager
         knobs = knobs[:-1]
-    response_rows = _move_response_height(view.log, width)
-    if (
-        response_rows and canvas.height - rows - len(knobs) - bool(knobs) < response_rows + 2
-    ):  # plus a heading and a gap
-        rows = rows - log_rows - bool(log_rows and view.things)
-        log_rows = 0
     top = max(0, canvas.height - rows - len(knobs) - bool(knobs))
     y = draw_workload_panel(canvas, x, top, width, view.things)
-    if log_rows:
-        y = draw_replica_logs(canvas, x, y + bool(view.things), width, view.nodes)
     if knobs:
         hidden = len(view.shown_knobs) - len(knobs)
         title = tr("screens.knobs-of", product=view.product.upper()) if view.product else tr("screens.knobs")
@@ -85,13 +71,6 @@ def _draw_lower_sections(canvas: Canvas, x: int, width: int, view: ShiftView) ->
             canvas.put_spans(x, y + 2 + index, mark, name, Span(knob.value, fg, bold=knob.live), new)
             canvas.set_click_target(Rect(x, y + 2 + index, width, 1), ("knob", knob.name))
     return top
-
-
-def _move_response_height(log: tuple[PagerLine, ...], width: int) -> int:
-    """Return the height of the newest pager line if it answers a move, else 0. That line must always fit."""
-    if not log or log[0].kind != "you":
-        return 0
-    return len(wrap(log[0].text, max(1, width - len(format_clock(log[0].at)) - _PAGER_GLYPH_WIDTH)))
 
 
 def _visible_knobs(knobs: tuple[KnobView, ...]) -> tuple[KnobView, ...]:

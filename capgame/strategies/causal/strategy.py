@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from capgame.i18n import tr, tr_lazy
@@ -35,13 +35,30 @@ from capgame.strategies.knob import FailureMode
 from capgame.strategies.latency import BaselineLatency, round_trip_us
 from capgame.strategies.mechanisms import LOST_DISK, OVERWRITTEN, OWN_COPY, REPEATED_RETRY, SKEWED_TIMESTAMPS
 from capgame.strategies.progress import MessageKinds
+from capgame.strategies.stored import Stamped, Stored, Waiting
 from capgame.strategies.strategy import FuzzScenario, NodeStatus
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import Feed, Lock, Register, SequentialSpec, State
+from capgame.values.version import HybridTimestamp
 
 
 class CausalInspector(GossipInspector):
     message_kinds: ClassVar[MessageKinds] = {**GossipInspector.message_kinds, **MESSAGE_KINDS}
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        if (node := self.component(name, Causal)) is None:
+            return
+        for key, update in node.gossip.pending:
+            missing = (cause for cause, version in update.needs if not self._is_visible(node, cause, version))
+            yield Waiting(key, update.value, next(missing, update.needs[-1][0]))  # or else the check is under way
+        for key in keys:
+            version, value, _ = node.store.stored(key)
+            if version.node:
+                yield Stamped(key, value, version.node, version.at, version.tie)
+
+    def _is_visible(self, node: Causal, key: str, version: HybridTimestamp) -> bool:
+        owner = self.component(node.placement.here(key), Causal)
+        return owner is not None and owner.store.has_shown(key, version)
 
     def stores(self, name: str, key: str) -> bool | None:
         node = self.component(name, Causal)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from capgame.history.operation import Operation
@@ -50,6 +50,7 @@ from capgame.strategies.mechanisms import (
 )
 from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.state_machine import StateMachine
+from capgame.strategies.stored import Stored, stored_log
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
@@ -89,6 +90,10 @@ class ChainInspector(LogInspector):
                 return None  # the chain that the write waited for is gone
             nodes = head.register.configuration.chain
         return exchange.tally(ask, "copies", nodes, holders[1:], len(nodes))
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        if (node := self.component(name, Chain)) is not None:
+            yield stored_log(node.log.entries, node.log.commit, tr("stores.the-tail"))
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Chain)) is None:

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Sequence
 from functools import reduce
 from typing import ClassVar
 
+from capgame.i18n import tr
 from capgame.strategies.escrow.cancellations import CancelSale, CancelSaleReply
 from capgame.strategies.escrow.holdings import RightsGrant, RightsHolder, RightsRequest
 from capgame.strategies.gossip.inspector import GossipInspector
 from capgame.strategies.gossip.log import first_actor
 from capgame.strategies.progress import MessageKind, MessageKinds
+from capgame.strategies.stored import Amounts, Stored, actor_node
 
 
 class EscrowInspector(GossipInspector):
@@ -26,6 +28,16 @@ class EscrowInspector(GossipInspector):
     def sum_versions(self, name: str, key: str) -> Iterable[Hashable] | None:
         holder = self.component(name, RightsHolder)
         return None if holder is None else holder.stocks.stock(key).rights.totals()
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        if (holder := self.component(name, RightsHolder)) is None:
+            return
+        for key in keys:
+            rights, shares = holder.stocks.stock(key).rights, {}
+            for node, initial in holder.stocks.began.items():
+                actors = (to for (_, to), _ in rights.granted if actor_node(to) == node)
+                shares[node] = initial + sum(rights.held(own, 0) for own in dict.fromkeys((first_actor(node), *actors)))
+            yield Amounts(tr("stores.shares", key=key), shares | {name: holder.held(key)})
 
     def shares(self, name: str) -> list[int] | None:
         holder = self.component(name, RightsHolder)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from capgame.compat.members import aliased
@@ -41,6 +41,7 @@ from capgame.strategies.mechanisms import (
     sight,
 )
 from capgame.strategies.progress import Tally
+from capgame.strategies.stored import Stamped, Stored, actor_node
 from capgame.strategies.strategy import NodeStatus, Strategy
 from capgame.values.move_kind import MoveKind
 from capgame.values.sequential import CAS, READ_OPERATIONS, Lock, Register, SequentialSpec, State
@@ -84,6 +85,14 @@ class MajorityInspector(ReplicaInspector):
         repliers = exchange.repliers(ask, lambda reply: reply.call in phase, VersionedValue, StoreAck)
         name = "acks" if type(ask.body) is StoreRegister else "replies"
         return exchange.tally(ask, name, nodes, repliers, len(nodes) // 2 + 1)
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        if (node := self.component(name, Majority)) is None:
+            return
+        for key in keys:
+            version, value = node.registers.stored(key)
+            if version.number:
+                yield Stamped(key, value, actor_node(version.node), number=version.number)
 
     def sum_versions(self, name: str, key: str) -> list[Version] | None:
         node = self.component(name, Majority)

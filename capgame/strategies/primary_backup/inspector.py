@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from capgame.history.operation import Operation
+from capgame.i18n import tr
 from capgame.sim.causality import SentMessage
 from capgame.sim.monitor import PING_INTERVAL_US
 from capgame.strategies.exchange import Exchange
@@ -23,6 +24,7 @@ from capgame.strategies.primary_backup.messages import (
 from capgame.strategies.primary_backup.replica import ReplicaState
 from capgame.strategies.progress import Tally, Timer
 from capgame.strategies.state_machine import StateMachine
+from capgame.strategies.stored import Stored, stored_log
 from capgame.values.log import LogEntry
 
 
@@ -39,6 +41,12 @@ class PrimaryBackupInspector(LogInspector):
 
     def may_show_uncommitted(self, *, is_leader: bool) -> bool:
         return not is_leader and required_acks(self.cluster.knobs, len(self.cluster.copies) - 1) > 0
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        """Only a primary that waits for backups has a commit point. A backup applies whatever arrives."""
+        if (replica := self.component(name, ReplicaState)) is not None:
+            waits = replica.primary == name and required_acks(self.cluster.knobs, len(replica.others)) > 0
+            yield stored_log(replica.log.entries, replica.log.applied if waits else None, tr("stores.backups"))
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         replica = self.component(name, ReplicaState)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence, Set
+from collections.abc import Iterable, Sequence, Set
 from functools import cached_property
 
 from capgame.history.operation import Operation
@@ -10,7 +10,8 @@ from capgame.sim.causality import SentMessage
 from capgame.strategies.exchange import Exchange
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import Tally
-from capgame.strategies.quorum.conflict import visible_dot
+from capgame.strategies.quorum.conflict import visible_dot, visible_state
+from capgame.strategies.quorum.handoff import HintedHandoff
 from capgame.strategies.quorum.knobs import ANTI_ENTROPY_EVERY, READ_REPAIR, N, R, W
 from capgame.strategies.quorum.messages import (
     MESSAGE_KINDS,
@@ -22,6 +23,7 @@ from capgame.strategies.quorum.messages import (
 )
 from capgame.strategies.quorum.placement import RingPlacement
 from capgame.strategies.quorum.store import VersionStore
+from capgame.strategies.stored import Hint, Stamped, Stored, actor_node
 from capgame.values.sequential import Feed, Register
 from capgame.values.vector import Dot, covers_dot
 
@@ -59,6 +61,16 @@ class QuorumInspector(ReplicaInspector):
     def stores(self, name: str, key: str) -> bool | None:
         placement = getattr(self.cluster.machines[name].node, "placement", None)
         return name in placement.homes(key) if isinstance(placement, RingPlacement) and placement.is_partial else None
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        store, handoff = self.component(name, VersionStore), self.component(name, HintedHandoff)
+        if store is None or handoff is None:
+            return
+        for (home, key), cell in handoff.hints.items():
+            yield Hint(key, visible_state(cell, self.cluster.sequential), home)
+        for key in keys:
+            for at_us, dot, value in store.cell(key).versions:
+                yield Stamped(key, value, actor_node(dot.actor), at_us if store.by_clock else None)
 
     def sibling_count(self, name: str) -> int:
         store = self.component(name, VersionStore)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from capgame.history.operation import Operation
@@ -44,6 +44,7 @@ from capgame.strategies.raft.messages import (
 )
 from capgame.strategies.raft.server import RaftServer, RoleFactories
 from capgame.strategies.state_machine import StateMachine
+from capgame.strategies.stored import Stored, stored_log
 from capgame.strategies.strategy import FuzzScenario, NodeStatus, Strategy
 from capgame.values.log import LogEntry
 from capgame.values.move_kind import MoveKind
@@ -94,6 +95,11 @@ class RaftInspector(LogInspector):
         leader = self.component(ask.source, Raft)
         voters = leader.members if leader is not None and leader.members else self.cluster.members
         return exchange.tally(ask, "acks", voters, repliers, majority(len(voters)))
+
+    def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
+        if (node := self.component(name, Raft)) is not None:
+            confirmer = tr("stores.a-majority") if isinstance(node.role, Leader) else ""
+            yield stored_log(node.log.entries, node.log.commit, confirmer)
 
     def log_of(self, name: str) -> tuple[StateMachine, Sequence[LogEntry]] | None:
         if (node := self.component(name, Raft)) is None:

@@ -17,6 +17,7 @@ from capgame.tui.engine.live_run import LiveRun
 from capgame.tui.engine.projector import Projector
 from capgame.views.shift.builder import ShiftViewCache, advance_frame
 from capgame.views.shift.hold import HeadlineHold
+from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.shift.view import AttentionView, ShiftView
 
 
@@ -125,7 +126,7 @@ class LiveView:
     def _build_view(self, session: Session) -> ShiftView:
         view = self._view_with_forecast(session)
         if self.shows_everything:
-            view = replace(view, shows_everything=True)
+            view = with_stores(replace(view, shows_everything=True), session)
         if not self._watched:
             verbs = tuple(verb._replace(new=verb.verb in self._new) for verb in view.verbs)
             tunable = [knob.name for knob in view.knobs if knob.live]

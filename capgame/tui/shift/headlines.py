@@ -17,7 +17,6 @@ from capgame.moves.verbs import HOME, MoveArgument
 from capgame.render.actions import HINT, RUN_PLAN
 from capgame.render.screen import MIN_WIDTH
 from capgame.render.shift.headline import suggestions_fit
-from capgame.render.shift.replica_logs import ROLES_WITHOUT_DATA
 from capgame.render.shift.screen import has_side_panel
 from capgame.render.text import first_sentences, text_width
 from capgame.tui.engine.extras import Extra, contain_errors
@@ -193,7 +192,7 @@ def _leave_headline(view: ShiftView) -> Headline:
 
 def _coach_headline(view: ShiftView, *, waits: bool) -> Headline:
     """Return the introduction shown to a player who has not won a shift yet."""
-    copies = sum(node.role not in ROLES_WITHOUT_DATA for node in view.nodes)
+    copies = sum(node.role not in ("witness", "resource") for node in view.nodes)
     sentence = tr("game.coach", copies=copies) if view.verbs else tr("display.task-watch")
     suggestions = [KeySuggestion("space", tr("game.coach-start"))] if waits else []
     suggestions += [KeySuggestion(verb.key, tr("game.coach-move")) for verb in view.verbs[:1]]

@@ -105,12 +105,14 @@ def to_strip(runs: Sequence[StyledRun]) -> Strip:
 
 
 def _run_style(run: StyledRun) -> Style:
-    return _cached_style(run.fg, run.bg, run.bold, run.underline, run.reverse, run.meta)
+    return _cached_style(run.fg, run.bg, run.bold, run.underline, run.reverse, run.strike, run.meta)
 
 
 @lru_cache(4096)
 def _cached_style(
-    fg: str | None, bg: str | None, bold: bool, underline: bool, reverse: bool, target: ClickTarget | None
+    fg: str | None, bg: str | None, bold: bool, underline: bool, reverse: bool, strike: bool, target: ClickTarget | None
 ) -> Style:  # fmt: skip
     meta = {"hit": target} if target is not None else None
-    return Style(color=fg, bgcolor=bg, bold=bold, underline=underline, reverse=reverse, meta=meta)
+    return Style(
+        color=fg, bgcolor=bg, bold=bold, underline=underline, reverse=reverse, strike=strike or None, meta=meta
+    )

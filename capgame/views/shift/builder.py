@@ -11,6 +11,7 @@ from dataclasses import replace
 from capgame.game.session import Session
 from capgame.i18n import current_language, tr, tr_prose
 from capgame.levels.campaign import position_label
+from capgame.levels.sections.display import ScreenDetail
 from capgame.views.claims import ServedInARow
 from capgame.views.forecast.builder import forecast_view
 from capgame.views.shift.aftermath import describe_assumed_recovery, recovery_bar
@@ -33,6 +34,7 @@ from capgame.views.shift.move_feedback import with_move_feedback
 from capgame.views.shift.observe import observe
 from capgame.views.shift.replica_data import with_replica_data
 from capgame.views.shift.replica_status import replica_statuses
+from capgame.views.shift.stores.pictures import with_stores
 from capgame.views.shift.view import AttentionView, DisplayOptions, MoveMark, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.shift.workload_state import describe_stranded_stock
@@ -131,6 +133,9 @@ def _with_pictures(view: ShiftView, session: Session, visibility: VisibilityFilt
         copies=copy_pictures(sight),
         customer=harmed_customer(session.service, groups, sight),
     )
+    has_begun = session.judge.history.operations or session.nemesis.begun
+    if (view.is_playground and has_begun) or view.shows(ScreenDetail.LOG):
+        view = with_stores(view, session)
     return replace(view, headline=qualify_calm(view)) if view.headline.mood == "calm" else view
 
 

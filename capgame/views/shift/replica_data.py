@@ -25,7 +25,7 @@ def with_replica_data(session: Session, nodes: tuple[NodeView, ...]) -> tuple[No
     service = session.service
     if not value_subject(service) or not VisibilityFilter(session).shows_protocol:
         return nodes
-    key = _watched_key(session)
+    key = watched_key(session)
     replicas = {
         node.name: replica
         for node in nodes
@@ -73,7 +73,7 @@ def _key_count(service: Service) -> int | None:
     return count
 
 
-def _watched_key(session: Session) -> str:
+def watched_key(session: Session) -> str:
     """Return the key to display; an empty string where every write has a key of its own.
 
     Among many keys a fixed one might not be written during a partition, so it is the first one that was updated after

@@ -6,8 +6,8 @@ timeline. Times and durations are virtual microseconds, and shares are ppm.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from enum import StrEnum
 from itertools import combinations
 from typing import NamedTuple
@@ -24,6 +24,7 @@ from capgame.views.copy_picture import CopyPicture, CustomerView
 from capgame.views.forecast.view import ForecastView
 from capgame.views.ledger import LedgerBar
 from capgame.views.requests import RequestsView
+from capgame.views.store_picture import StorePicture
 
 
 class NodeState(Keyword):
@@ -452,6 +453,7 @@ class ShiftView:
     requests: RequestsView | None = None  # in the playground
     most_stars: int = 0  # those beyond `stars` are open: later traffic or the hidden cause decides
     round_trips: tuple[tuple[str, str, int], ...] = ()  # the two nodes and the time of each link to label
+    stores: Mapping[str, StorePicture] = field(default_factory=dict)  # by node; empty unless they are to be drawn
 
     @property
     def is_experiment(self) -> bool:

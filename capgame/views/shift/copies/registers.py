@@ -86,7 +86,8 @@ def with_named_value(sight: Sight, picture: CopyPicture, key: str) -> CopyPictur
     value = (sight.tracker.copies.get(key) or _untouched(sight, key)).values.get(picture.node)
     if value is None:
         is_elsewhere = not (sight.has_traffic or sight.probe.stores(picture.node, key))
-        return picture._replace(values=(tr("experiment.not-stored", key=key), "–")) if is_elsewhere else picture
+        values = tr("experiment.not-stored", key=key), "–"
+        return picture._replace(values=values, foreign_key=key) if is_elsewhere else picture
     large = str(value) if picture.large and sight.keys == [key] else ""
     return picture._replace(values=(f"{key} = {value}", str(value)), large=large, name=key)
 

@@ -1,0 +1,1 @@
+"""Builds the pictures of what each node stores, from the shapes in `strategies/stored.py`."""

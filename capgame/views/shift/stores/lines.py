@@ -1,0 +1,75 @@
+"""Words everything that a node stores apart from its log."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from capgame.i18n import tr
+from capgame.strategies.stored import Amounts, Hint, Stamped, Stored, Waiting
+from capgame.values.units import SECOND_US
+from capgame.views.store_picture import StoreLine
+
+LISTED_UPDATES = 2  # of a node's hints, and of its waiting updates; the rest are counted
+LISTED_ELEMENTS = 4
+
+
+def store_lines(items: Sequence[Stored], named_key: str) -> Iterator[StoreLine]:
+    """The value of `named_key` is on the chip already, so its stamp doesn't repeat it."""
+    for kind in (Hint, Waiting):
+        held = [item for item in items if isinstance(item, Hint | Waiting) and isinstance(item, kind)]
+        held.sort(key=lambda item: item.key != named_key)
+        listed = held if len(held) <= LISTED_UPDATES else held[:1]
+        rest = f" +{len(held) - 1}" if len(listed) < len(held) else ""
+        for update in listed:
+            yield StoreLine(tuple(text + rest for text in _describe_held(update)), is_unsettled=True)
+    versions: dict[str, list[Stamped]] = {}
+    for item in items:
+        if isinstance(item, Stamped):
+            versions.setdefault(item.key, []).append(item)
+        elif isinstance(item, Amounts) and item.by_node:
+            yield _amounts_line(item)
+    for key, own in versions.items():
+        yield _siblings_line(own, key == named_key) if len(own) > 1 else _stamp_line(own[0], key == named_key)
+
+
+def _describe_held(item: Hint | Waiting) -> tuple[str, ...]:
+    update = f"{item.key}={_format_value(item.value)}"
+    if isinstance(item, Hint):
+        return tr("stores.hint", node=item.home, update=update), f"{update} → {item.home}", f"→ {item.home}"
+    return tuple(tr("stores.waits", update=text, cause=item.cause).strip() for text in (update, item.key, ""))
+
+
+def _amounts_line(amounts: Amounts) -> StoreLine:
+    named = " ".join(f"{node}:{amount}" for node, amount in amounts.by_node.items())
+    bare = "/".join(map(str, amounts.by_node.values()))
+    return StoreLine((f"{amounts.label}  {named}", f"{amounts.label} {bare}", bare))
+
+
+def _stamp_line(version: Stamped, is_named: bool) -> StoreLine:
+    if version.at_us is not None:
+        stamp = f"{version.at_us / SECOND_US:.3f} s" + (f" +{version.number}" if version.number else "")
+        full, brief = tr("stores.stamped", time=stamp, node=version.writer), f"@{stamp}"
+    elif version.number is not None:
+        full, brief = tr("stores.version", number=version.number, node=version.writer), f"v{version.number}"
+    else:
+        full = brief = tr("stores.written", node=version.writer)
+    if is_named:
+        return StoreLine((full, brief))
+    update = f"{version.key}={_format_value(version.value)}"
+    return StoreLine((f"{update} {full}", f"{update} {brief}", f"{version.key} {brief}"))
+
+
+def _siblings_line(versions: Sequence[Stamped], is_named: bool) -> StoreLine:
+    key = "" if is_named else f"{versions[0].key} "
+    versions = sorted(versions, key=lambda own: own.writer)
+    signed = " | ".join(f"{_format_value(own.value)} ({own.writer})" for own in versions)
+    bare = " | ".join(_format_value(own.value) for own in versions)
+    texts = (key + tr("stores.siblings", values=values) for values in (signed, bare, f"×{len(versions)}"))
+    return StoreLine(tuple(texts), is_unsettled=True)
+
+
+def _format_value(value: object) -> str:
+    if not isinstance(value, tuple):
+        return str(value)
+    rest = "…" if len(value) > LISTED_ELEMENTS else ""
+    return f"[{rest}{' '.join(map(str, value[-LISTED_ELEMENTS:]))}]"

@@ -1,0 +1,92 @@
+"""Chooses the indexes at which all logs are drawn, and words their entries."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Collection, Iterator, Mapping
+from itertools import combinations
+
+from capgame.i18n import tr
+from capgame.sim.requests import Write
+from capgame.strategies.stored import Log
+from capgame.values.log import LogEntry
+from capgame.values.quorum import Membership
+from capgame.values.sequential import WRITE
+from capgame.views.store_picture import EntryView, LogView
+from capgame.views.wording.operation_labels import operation_label
+
+RECENT_ENTRIES = 12  # more than the widest chip has room for
+DISCARDED_ENTRIES = 4  # this many are drawn, until the log has grown past them by as many
+
+
+def log_views(logs: Mapping[str, Log], *, captions: bool) -> dict[str, LogView]:
+    indexes = tuple(dict.fromkeys(int(index) for index in _indexes_by_importance(logs.values()) if index > 0))
+    return {
+        name: LogView(
+            indexes,
+            {index: _entry_view(entry) for index in indexes if (entry := _entry_at(log, index))},
+            {index: _entry_view(entry) for index, entry in _recently_discarded(log).items()},
+            log.last,
+            log.committed,
+            _captions(log) if captions else (),
+        )
+        for name, log in logs.items()
+    }
+
+
+def _indexes_by_importance(logs: Collection[Log]) -> Iterator[int]:
+    ends = sorted((log.last for log in logs), reverse=True)
+    yield from ends
+    for log in logs:
+        yield from _recently_discarded(log)
+    for log, other in combinations(logs, 2):
+        yield _fork_index(log, other)
+    yield from (log.committed or 0 for log in logs)
+    for distance in range(1, RECENT_ENTRIES):
+        yield from (end - distance for end in ends)
+
+
+def _fork_index(log: Log, other: Log) -> int:
+    """Return the first index at which the terms differ, or 0. All later ones differ too (Log Matching)."""
+    common = range(max(log.first, other.first), min(log.last, other.last) + 1)
+    position = bisect_left(
+        common, True, key=lambda index: log.entries[index - log.first][0] != other.entries[index - other.first][0]
+    )
+    return common[position] if position < len(common) else 0
+
+
+def _entry_at(log: Log, index: int) -> LogEntry | None:
+    return log.entries[index - log.first] if log.first <= index <= log.last else None
+
+
+def _recently_discarded(log: Log) -> dict[int, LogEntry]:
+    """An entry that has since come back is left out."""
+    if not log.discarded or log.last > log.discarded[-1][0] + DISCARDED_ENTRIES:
+        return {}
+    return {index: entry for index, entry in log.discarded[:DISCARDED_ENTRIES] if entry != _entry_at(log, index)}
+
+
+def _entry_view(entry: LogEntry) -> EntryView:
+    term, command = entry
+    return EntryView(int(term), _describe_command(command))
+
+
+def _describe_command(command: object) -> str:
+    if command is None:
+        return "·"
+    if isinstance(command, Membership):
+        return tr("stores.members", number=len(command.voters))
+    if not isinstance(command, Write):
+        return str(command)
+    if command.f == WRITE:
+        return f"{command.key}={command.value}"
+    return operation_label(command.f, command.value)
+
+
+def _captions(log: Log) -> tuple[str, ...]:
+    if log.committed is None or not log.last:
+        return ()
+    if (waiting := log.last - log.committed) <= 0:
+        return (tr("stores.committed-here"),)
+    brief = tr("stores.unconfirmed", number=waiting)
+    return (tr("stores.waiting-for", number=waiting, whom=log.confirmer), brief) if log.confirmer else (brief,)

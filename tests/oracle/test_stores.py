@@ -1,0 +1,166 @@
+"""The logs, stamps and hints on the screen are those on the nodes' disks."""
+
+import random
+import re
+from dataclasses import replace
+
+import pytest
+from experiments import Experiment
+
+from capgame.game.headless import run_level
+from capgame.levels.loader import load_text
+from capgame.render.glyphs import RenderMode
+from capgame.render.map.cluster_map import map_layout
+from capgame.render.map.layout import chip_inside
+from capgame.render.shift.screen import draw_shift, shift_layout
+from capgame.render.state import RenderState
+from capgame.strategies.raft.strategy import RaftInspector
+from capgame.strategies.stored import Amounts, Log, Stamped
+from capgame.views.shift.builder import build_shift_view
+from capgame.views.shift.stores.pictures import with_stores
+
+CUT = "cut eu | us"
+SMALL, LARGE = (80, 24), (200, 60)
+STUBBORN_RAFT = "raft: {leader: n1, check-quorum: off, pre-vote: off}"
+FORK = CUT, "write n1", "write n1", "write n3"
+
+
+def level_text(strategy, workload="register", cluster="", more=""):
+    return f"""
+capgame: 1
+id: stores
+cluster:
+  regions:
+    us: {{nodes: n1 n2, clients: 0/s}}
+    eu: {{nodes: n3 n4 n5, clients: 0/s}}
+  {cluster}
+strategies:
+  {strategy}
+workload: {{kind: {workload}}}
+deadline: 400ms
+duration: 90s
+score: {{uptime: 90%}}
+{more}
+"""
+
+
+def chips(experiment, size=SMALL):
+    """Return the text inside each chip, in ASCII."""
+    view, state = experiment.view, RenderState(mode=RenderMode.ASCII, actions=(("A", "more"),))
+    area = shift_layout(*size, view, state).map
+    rows = draw_shift(size, view, state).text().splitlines()[area.y :]
+    rects = {name: chip_inside(rect) for name, rect in map_layout(area.width, area.height, view).chips.items()}
+    return {name: "\n".join(row[own.x : own.right] for row in rows[own.y : own.bottom]) for name, own in rects.items()}
+
+
+def random_steps(strategy, seed):
+    rng, experiment = random.Random(seed), Experiment(level_text(strategy))
+    for action in ("write", CUT, "write", "write", "heal"):
+        yield experiment.do(f"write n{rng.randint(1, 5)}" if action == "write" else action)
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("strategy", [STUBBORN_RAFT, "chain: {}", "primary-backup: {}"])
+def test_drawn_logs_equal_the_disks_and_share_their_columns(strategy, seed):
+    for experiment in random_steps(strategy, seed):
+        columns = {}
+        for name, text in chips(experiment, LARGE).items():
+            machine = experiment.session.cluster.machines[name]
+            row = re.search("^log.*", text, re.MULTILINE)[0]
+            drawn = list(re.finditer(r"\d+:[^ |]+", row))
+            stored = machine.disk.log("log").slice(0, 99)
+            assert [own[0] for own in drawn] == [f"{t}:x={w.value}" if w else f"{t}:." for t, w in stored]
+            start = machine.disk.get("start", (0, 0))[0]
+            assert all(columns.setdefault(at, own.start()) == own.start() for at, own in enumerate(drawn, start))
+            if stored and "primary" not in strategy:
+                assert start + row[: row.index("|")].count(":") == machine.node.log.commit
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_drawn_stamps_and_hints_equal_the_disks(seed):
+    for experiment in random_steps("quorum: {sloppy: on}", seed):
+        machines = experiment.session.cluster.machines
+        for name, text in chips(experiment).items():
+            disk = machines[name].disk
+            hints = {(home, str(cell.versions[0].value)) for home in machines if (cell := disk.get((home, "x")))}
+            assert set(re.findall(r"hint for (\w+): x=(\d+)", text)) == hints
+            assert not (hints and "doesn't store" in text)
+            versions = disk["x"].versions if "x" in disk else ()
+            stamps = [(float(at), node) for at, node in re.findall(r"stamped (\S+) s by (\w+)", text)]
+            assert stamps == [(pytest.approx(own.at / 1e6, abs=6e-4), own.dot.actor[:2]) for own in versions]
+
+
+def test_overwritten_entries_are_struck_out_where_they_stood_and_again_in_a_replay():
+    experiment = Experiment(level_text(STUBBORN_RAFT)).do(*FORK)
+    before = chips(experiment)
+    assert "leader t1" in before["n1"]
+    after = chips(experiment.do("heal"))
+    for name in ("n1", "n2"):
+        assert before[name].splitlines()[1].index("|1:x=1 1:x=2") == after[name].splitlines()[2].index("~1:x=1~1:x=2~")
+    assert "~" not in after["n3"]
+    replayed = run_level(load_text(experiment.level.source, "replay"), until_us=experiment.session.now).session
+    assert with_stores(build_shift_view(replayed), replayed).stores == experiment.view.stores
+
+
+def test_the_end_of_a_short_log_stays_in_sight_beside_a_long_one():
+    drawn = chips(Experiment(level_text(STUBBORN_RAFT)).do(*FORK, *["write n3"] * 6))
+    assert re.search(r"\|.*1:x=2", drawn["n1"])
+    assert re.search(r"\.\. \d:x=9\|", drawn["n3"])
+
+
+@pytest.mark.parametrize(
+    ("strategy", "workload", "actions", "node", "pattern"),
+    [
+        ("majority: {}", "register", ["write n1", "write n3"], "n2", "version 2 by n3 "),
+        ("crdt: {register: mv}", "register", [*FORK, "heal"], "n5", r"siblings 2 \(n1\) \| 3 \(n3\)"),
+        ("quorum: {n: 5, conflict: siblings}", "register", [*FORK, "heal"], "n5", r"siblings 2 \(n1\) \| 3 \(n3\)"),
+        ("quorum: {sloppy: on}", "register", [CUT, "write n1"], "n2", r"hint for n\d: x=1"),
+        ("crdt: {}", "counter, add: 70%", ["add n1", CUT, "add n3"], "n2", r"totals  n1:1 *\n"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 70%", [CUT, "reserve n3"], "n4", "shares 2/2/1/2/2"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 70%", [CUT, "reserve n3"], "n1", "shares 2/2/2/2/2"),
+    ],
+)
+def test_a_node_shows_what_it_has_heard(strategy, workload, actions, node, pattern):
+    assert re.search(pattern, chips(Experiment(level_text(strategy, workload)).do(*actions))[node])
+
+
+def test_a_stamp_is_the_time_on_the_writers_clock():
+    more = "faults: [{at: 1s, clock: n3, skew: +18s}]\nrequests: [{at: 7s, to: n3, op: write, key: x, value: 1}]"
+    drawn = chips(Experiment(level_text("crdt: {}", more=more)).do("next", "next"))
+    assert "clock +18 s" in drawn["n3"]
+    assert all(re.search(r"stamped (25\.0|24\.9)\d+ s by n3", text) for text in drawn.values())
+
+
+def test_an_update_waits_while_the_owner_of_its_cause_is_down():
+    placement = Experiment(level_text("causal: {}")).session.cluster.machines["n3"].node.placement
+    key = next(key for key in "abcdefgh" if placement.here(key) != placement.here("x"))
+    more = f"""faults: [{{at: 1s, for: 20s, crash: {placement.here("x")}}}]
+requests: [{{at: 7s, to: n1, op: write, key: x, value: 1}}, {{at: 9s, to: n1, op: write, key: {key}, value: 2}}]"""
+    experiment = Experiment(level_text("causal: {}", more=more)).do("next", "next", "next")
+    assert f"{key}=2 waits for x" in chips(experiment)[placement.here(key)]
+    assert "waits" not in chips(experiment.do("next"))[placement.here(key)]
+
+
+def test_nothing_is_drawn_before_the_first_step():
+    assert not Experiment().view.stores
+
+
+@pytest.mark.parametrize("fog", ["on", "off"])
+def test_a_level_reads_stores_only_on_request_and_never_in_fog(fog):
+    text = level_text("raft: {}", cluster=f"fog: {fog}\n  monitor: {{sites: [cloud]}}").replace("0/s", "5/s")
+    session = run_level(load_text(text, "level"), until_us=2_000_000).session
+    view = build_shift_view(session)
+    assert not view.stores
+    assert bool(with_stores(replace(view, shows_everything=True), session).stores) == (fog == "off")
+
+
+@pytest.mark.parametrize(
+    "result",
+    [None, 7, ["x"], [Log([1])], [Log([(1, "a")], "b")], [Stamped("x", 1, "n1", "noon")], [Amounts("a", 3)]],
+)
+def test_a_bad_result_gives_a_notice_and_no_drawing(monkeypatch, result):
+    notices = []
+    monkeypatch.setattr(RaftInspector, "stored", lambda *_: result)
+    monkeypatch.setattr("capgame.views.shift.stores.pictures.print_notice", notices.append)
+    assert "log" not in Experiment().do("write n1").screen()
+    assert "RaftInspector.stored" in notices[0]
