@@ -115,9 +115,9 @@ def test_the_end_of_a_short_log_stays_in_sight_beside_a_long_one():
         ("crdt: {register: mv}", "register", [*FORK, "heal"], "n5", r"siblings 2 \(n1\) \| 3 \(n3\)"),
         ("quorum: {n: 5, conflict: siblings}", "register", [*FORK, "heal"], "n5", r"siblings 2 \(n1\) \| 3 \(n3\)"),
         ("quorum: {sloppy: on}", "register", [CUT, "write n1"], "n2", r"hint for n\d: x=1"),
-        ("crdt: {}", "counter, add: 70%", ["add n1", CUT, "add n3"], "n2", r"totals  n1:1 *\n"),
-        ("escrow: {}", "tickets, seats: 10, reserve: 70%", [CUT, "reserve n3"], "n4", "shares 2/2/1/2/2"),
-        ("escrow: {}", "tickets, seats: 10, reserve: 70%", [CUT, "reserve n3"], "n1", "shares 2/2/2/2/2"),
+        ("crdt: {}", "counter, add: 100%", ["add n1", CUT, "add n3"], "n2", r"totals  n1:1 *\n"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n4", "shares 2/2/1/2/2"),
+        ("escrow: {}", "tickets, seats: 10, reserve: 100%", [CUT, "reserve n3"], "n1", "shares 2/2/2/2/2"),
     ],
 )
 def test_a_node_shows_what_it_has_heard(strategy, workload, actions, node, pattern):

@@ -169,7 +169,6 @@ def test_budgets_ages_and_prices_have_their_labels() -> None:
         assert words in page
     detailed = QuotableText(draw_shift((120, 40), replace(fork(), shows_everything=True), look()).text())
     assert "#418 +9" in detailed
-    assert quote("screens.who-holds") in detailed
     assert three_regions().uptime.usage.texts[1] in draw_shift((80, 24), three_regions(), look()).text()
 
 

@@ -30,7 +30,7 @@ class EscrowInspector(GossipInspector):
         return None if holder is None else holder.stocks.stock(key).rights.totals()
 
     def stored(self, name: str, keys: Sequence[str]) -> Iterable[Stored]:
-        if (holder := self.component(name, RightsHolder)) is None:
+        if (holder := self.component(name, RightsHolder)) is None or not self.cluster.stocks:
             return
         for key in keys:
             rights, shares = holder.stocks.stock(key).rights, {}

@@ -15,20 +15,22 @@ from capgame.values.sequential import WRITE
 from capgame.views.store_picture import EntryView, LogView
 from capgame.views.wording.operation_labels import operation_label
 
-RECENT_ENTRIES = 12  # more than the widest chip has room for
+UNNAMED_ENTRY = "■"
+RECENT_ENTRIES = 20  # more than the widest chip has room for
 DISCARDED_ENTRIES = 4  # this many are drawn, until the log has grown past them by as many
 
 
-def log_views(logs: Mapping[str, Log], *, captions: bool) -> dict[str, LogView]:
+def log_views(logs: Mapping[str, Log], *, is_busy: bool) -> dict[str, LogView]:
+    """Under traffic, words change too fast to read and would crowd out a fork, so an entry shows only its term."""
     indexes = tuple(dict.fromkeys(int(index) for index in _indexes_by_importance(logs.values()) if index > 0))
     return {
         name: LogView(
             indexes,
-            {index: _entry_view(entry) for index in indexes if (entry := _entry_at(log, index))},
-            {index: _entry_view(entry) for index, entry in _recently_discarded(log).items()},
+            {index: _entry_view(entry, is_busy) for index in indexes if (entry := _entry_at(log, index))},
+            {index: _entry_view(entry, is_busy) for index, entry in _recently_discarded(log).items()},
             log.last,
             log.committed,
-            _captions(log) if captions else (),
+            () if is_busy else _captions(log),
         )
         for name, log in logs.items()
     }
@@ -66,9 +68,9 @@ def _recently_discarded(log: Log) -> dict[int, LogEntry]:
     return {index: entry for index, entry in log.discarded[:DISCARDED_ENTRIES] if entry != _entry_at(log, index)}
 
 
-def _entry_view(entry: LogEntry) -> EntryView:
+def _entry_view(entry: LogEntry, is_busy: bool) -> EntryView:
     term, command = entry
-    return EntryView(int(term), _describe_command(command))
+    return EntryView(int(term), UNNAMED_ENTRY if is_busy else _describe_command(command))
 
 
 def _describe_command(command: object) -> str:
@@ -80,7 +82,8 @@ def _describe_command(command: object) -> str:
         return str(command)
     if command.f == WRITE:
         return f"{command.key}={command.value}"
-    return operation_label(command.f, command.value)
+    is_brief = not isinstance(command.value, tuple) or len(command.value) <= 2  # the terms of a lease are not
+    return operation_label(command.f, command.value if is_brief else None)
 
 
 def _captions(log: Log) -> tuple[str, ...]:

@@ -15,7 +15,7 @@ from capgame.values.log import LogEntry
 from capgame.views.copy_picture import CopyPicture
 from capgame.views.shift.replica_data import watched_key
 from capgame.views.shift.stores.lines import store_lines
-from capgame.views.shift.stores.logs import log_views
+from capgame.views.shift.stores.logs import UNNAMED_ENTRY, log_views
 from capgame.views.shift.view import NodeState, NodeView, ShiftView
 from capgame.views.shift.visibility import VisibilityFilter
 from capgame.views.store_picture import StorePicture
@@ -39,7 +39,7 @@ def with_stores(view: ShiftView, session: Session) -> ShiftView:
     named_key = next((copy.name for copy in view.copies if copy.name), "")
     try:
         stored = {node.name: _read_node(inspector, node, keys, hides_times=hides_times) for node in nodes}
-        stores = _pictures(stored, named_key, captions=not has_traffic(session.level))  # traffic makes them flicker
+        stores = _pictures(stored, named_key, is_busy=has_traffic(session.level))
     except Exception as error:
         print_notice(tr("stores.failed", name=type(inspector).__name__, why=repr(error)))
         return view
@@ -62,16 +62,16 @@ def _read_node(inspector: ReplicaInspector, node: NodeView, keys: Sequence[str],
         if not isinstance(item, Stored):
             raise TypeError(tr("stores.not-a-shape", item=repr(item)))
     if not items and node.tail:  # its `NodeStatus` has the terms, at least
-        entries = {term: LogEntry(term, "■") for term in dict.fromkeys(node.tail)}
+        entries = {term: LogEntry(term, UNNAMED_ENTRY) for term in dict.fromkeys(node.tail)}
         return [Log([entries[term] for term in node.tail], node.committed or None, node.tail_from + 1)]
     if hides_times:
         return [item._replace(at_us=None, number=None) if isinstance(item, Stamped) else item for item in items]
     return items
 
 
-def _pictures(stored: Mapping[str, Sequence[Stored]], named_key: str, *, captions: bool) -> dict[str, StorePicture]:
+def _pictures(stored: Mapping[str, Sequence[Stored]], named_key: str, *, is_busy: bool) -> dict[str, StorePicture]:
     logs = log_views(
-        {name: item for name, items in stored.items() for item in items if isinstance(item, Log)}, captions=captions
+        {name: item for name, items in stored.items() for item in items if isinstance(item, Log)}, is_busy=is_busy
     )
     return {
         name: StorePicture(logs.get(name), tuple(store_lines(items, named_key)))
