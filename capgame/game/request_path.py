@@ -27,9 +27,12 @@ from capgame.strategies.inspector import ReplicaInspector
 from capgame.strategies.progress import MessageKind
 from capgame.strategies.strategy import Strategy
 from capgame.values.sequential import READ_OPERATIONS
+from capgame.values.units import SECOND_US
 from capgame.values.wire import wire_name
 from capgame.workloads.copies import reader_for
 
+REPAIR_WINDOW_US = 5 * SECOND_US  # a read's repair follows its last reply, or the timeout of a lost one
+REPAIR_KINDS = MessageKind.REPAIR, MessageKind.READ_REPAIR
 MAX_LOSSES = 20  # of one type on one link; a partition repeats large batches, which are slow to search
 
 
@@ -59,6 +62,8 @@ class RequestPath:
         self._cluster, self._operations, self._operation_id = cluster, operations, operation_id
         self._stores_argument = reader_for(cluster.sequential).stores_argument
         self._attempts: set[SentMessage] = set()  # membership tests only
+        self._repairs: set[SentMessage] = set()  # the same; with the late replies that led to them
+        self._late_replies: list[SentMessage] = []  # they join the path only if a repair follows
         self._deliveries: dict[str, list[SentMessage]] = {}  # by node: the messages that bring it the update
         self._losses: Counter[tuple[str, str, type]] = Counter()
         self._inspector: ReplicaInspector | None = None  # the strategy's, once one of its nodes is seen running
@@ -76,7 +81,12 @@ class RequestPath:
         spreads = op.f not in READ_OPERATIONS and op.completion is not FAIL and not op.no
         if spreads and not all(self._has_update(name, now) for name in self._cluster.copies):
             return False
-        to_nodes = (message for message in self.messages if message.target in self._cluster.machines)
+        to_nodes = [message for message in self.messages if message.target in self._cluster.machines]
+        awaits_replies = any(
+            not message.received or message.received[0] == now for message in (*to_nodes, *self._late_replies)
+        )
+        if op.f in READ_OPERATIONS and awaits_replies and now < op.ended + REPAIR_WINDOW_US:
+            return False
         return all(message.received or (message.arrives_us < now and self._is_lost(message)) for message in to_nodes)
 
     @property
@@ -91,9 +101,11 @@ class RequestPath:
         return hops
 
     def is_advanced_by(self, message: SentMessage) -> bool:
-        """Return whether an observed message works towards the answer, or brings the update to one more replica."""
+        """Return whether an observed message works towards the answer, or updates or repairs one more replica."""
         if message not in self.messages or message.source == message.target:
             return False
+        if message in self._repairs:
+            return True
         return self._is_open(message) or (
             self.messages[message] and not self._has_update(message.target, message.sent_us)
         )
@@ -111,11 +123,17 @@ class RequestPath:
         carries = (is_own or self._may_replicate(message)) and self._carries(message)
         is_caused = is_own and (self._is_open(message) or names_key(message.body, op.key))
         if not (carries or is_caused or self._answers_path(message)):
+            if is_own and message.trigger in self.messages:
+                self._late_replies.append(message)
             return
         if is_own and message.call is not None and type(message.call.body) in (Read, Write):
             self._add_awaited_round(message.trigger)
         self.messages[message] = carries
         self._inspector = self._inspector or _find_inspector(self._cluster)
+        if is_own and self._inspector and message_kind(self._inspector, message.payload) in REPAIR_KINDS:
+            stale = [reply for reply in self._late_replies if reply.source == message.target]
+            self.messages |= dict.fromkeys(stale, False)
+            self._repairs.update((message, *stale))
         self._losses[route] += message.dropped
         if carries and not message.dropped:
             self._deliveries.setdefault(message.target, []).append(message)

@@ -19,6 +19,8 @@ class MessageKind(StrEnum):
     CATCH_UP = "catch-up"  # asks for missed updates
     COMPARE = "compare"  # narrows down where two copies differ
     REPAIR = "repair"
+    READ_REPAIR = "read-repair"  # a read found the target stale
+    ANTI_ENTROPY = "anti-entropy"  # two replicas exchange what differs; the sender may be the stale one
     QUERY = "query"
     VALUE = "value"
     CONFIRM = "confirm"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from capgame.game.request_path import RequestHop
+from capgame.game.request_path import REPAIR_KINDS, RequestHop
 
 
 def shorten_path(path: Sequence[RequestHop], limit: int) -> list[RequestHop]:
@@ -12,7 +12,7 @@ def shorten_path(path: Sequence[RequestHop], limit: int) -> list[RequestHop]:
     hops = list(path)
     while len(hops) > limit:
         spare = _not_awaited(hops) or [hops[len(hops) // 2]]
-        hops.remove(min(spare, key=lambda hop: hop.carries_request or hop.lost))
+        hops.remove(min(spare, key=lambda hop: hop.carries_request or hop.lost or hop.kind in REPAIR_KINDS))
     return hops
 
 
