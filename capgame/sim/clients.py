@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from collections import defaultdict, deque
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from capgame.history.operation import FAIL, INFO, OK, Completion, Operation
@@ -56,14 +56,29 @@ class ClientSession:
     context: Any = None  # opaque context from the last reply
 
 
+@dataclass(slots=True)
+class ManualClient:
+    """Sends manual requests. A process has one open operation at most, so overlapping ones need further sessions."""
+
+    sessions: list[ClientSession] = field(default_factory=list)
+    idle: list[ClientSession] = field(default_factory=list)  # the last one is used next
+
+    def prefer_first_session(self) -> None:
+        self.idle.sort(key=self.sessions.index, reverse=True)
+
+
 class PendingOperation:
     """An operation in progress and the state of its attempts."""
 
-    __slots__ = ("attempts", "doubt", "left", "node", "operation", "over", "owner", "retries", "session", "soon", "why")
+    __slots__ = (
+        "attempts", "client", "doubt", "left", "node", "operation", "over", "owner", "retries", "session", "soon",
+        "why",
+    )  # fmt: skip
 
     def __init__(self, operation: Operation, session: ClientSession, owner: RequestClients, retries: int) -> None:
         self.operation, self.session = operation, session
         self.node: str | None = None  # for a manual request, the node of its first attempt
+        self.client: ManualClient | None = None  # only for a manual request
         self.retries = retries
         self.left = retries  # retries remaining
         self.owner = owner  # the group that owns the session
@@ -105,7 +120,7 @@ class RequestClients(ClientGroup):
         self._retry_draw, self._roam_draw = streams.draw(f"retry/{stream_name}"), streams.draw(f"roam/{stream_name}")
         self._source, self._behavior, self._recorder = asker, habits, recorder
         self._idle: defaultdict[str, deque[ClientSession]] = defaultdict(deque)  # by the group that they are visiting
-        self._manual_sessions: list[ClientSession] = []  # idle sessions of manual requests
+        self.resident = ManualClient()  # sends the manual requests that name no client
         self._sessions_opened = 0
         self._evidence = cluster.evidence
         self._calls: dict[int, PendingOperation] = {}
@@ -123,24 +138,31 @@ class RequestClients(ClientGroup):
         )
 
     def send(self, node: str, f: str, key: str, value: Any, *, retry: bool = False) -> Operation:
-        pending = self._invoke_manual(node, f, key, value, self._behavior.retry if retry else 0)
+        return self.send_as(self.resident, node, f, key, value, retry=retry)
+
+    def send_as(self, client: ManualClient, node: str, f: str, key: str, value: Any, *, retry: bool) -> Operation:
+        """Send a manual request from this region, for a client that may have been elsewhere."""
+        pending = self._invoke_manual(client, node, f, key, value, self._behavior.retry if retry else 0)
         self._timeouts.add(self._behavior.timeout_us[f], pending)
         self._attempt(pending)
         return pending.operation
 
     def record_done(self, node: str, f: str, key: str, value: Any) -> None:
         """Enter an update in the history that the operator has carried out at `node`, without a request."""
-        self._complete(self._invoke_manual(node, f, key, value, 0), OK, Ok(value, node))
+        self._complete(self._invoke_manual(self.resident, node, f, key, value, 0), OK, Ok(value, node))
 
-    def _invoke_manual(self, node: str, f: str, key: str, value: Any, retries: int) -> PendingOperation:
-        session = (
-            self._manual_sessions.pop()
-            if self._manual_sessions
-            else ClientSession(self.counters.new_process(), 0, self)
-        )
+    def _invoke_manual(
+        self, client: ManualClient, node: str, f: str, key: str, value: Any, retries: int
+    ) -> PendingOperation:
+        if client.idle:
+            session = client.idle.pop()
+            session.place = self
+        else:
+            session = ClientSession(self.counters.new_process(), 0, self)
+            client.sessions.append(session)
         session.turn = self.home.index(node) if node in self.home else 0
         pending = PendingOperation(self._invoke(session, f, key, value), session, self, retries)
-        pending.node = node
+        pending.node, pending.client = node, client
         return pending
 
     def _invoke(self, session: ClientSession, f: str, key: str, value: Any) -> Operation:
@@ -274,7 +296,7 @@ class RequestClients(ClientGroup):
         self._record(op, completion, traced_value)
         if completion is INFO:
             pending.session.process = self.counters.new_process()
-        idle = self._manual_sessions if pending.node else pending.owner._idle[pending.session.place.group]
+        idle = pending.client.idle if pending.client else pending.owner._idle[pending.session.place.group]
         idle.append(pending.session)
         pending.owner.open -= 1
         self._recorder.complete(op, completion, answer, why)
