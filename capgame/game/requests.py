@@ -12,7 +12,8 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
@@ -27,6 +28,7 @@ from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
 from capgame.sim.causality import MessageTracer, SentMessage
+from capgame.sim.clients import ManualClient, RequestClients
 from capgame.sim.cluster import Cluster
 from capgame.sim.group import ClientGroup
 from capgame.sim.timeline import RANK_ARRIVAL
@@ -38,6 +40,16 @@ from capgame.values.sequential import CAS
 REQUEST_RANK = RANK_ARRIVAL + 1
 PRUNING_INTERVAL_US = 100_000  # asking at every message whether a path is finished costs more than following it
 MAX_TRACED_REQUESTS = 16  # requests whose replication is still followed; an update may never reach some replicas
+RESIDENT_NAMES = "ann", "bob", "cara", "dan", "eve", "finn", "gus", "hana", "ivy"  # level files refer to them
+
+
+class Fate(StrEnum):
+    """Of an update that ended as `info`; see `request_fates.py`."""
+
+    UNKNOWN = "unknown"
+    TOOK_EFFECT = "took-effect"  # most of its replicas have applied it
+    DISCARDED = "discarded"
+    SUPERSEDED = "superseded"  # no copy shows it, but one may have before a later update
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +71,8 @@ class RequestReport:
     model: str  # the consistency model that it is checked against
     anomaly: Anomaly | None  # a lost write is found only when the session is settled
     replicas: tuple[ReplicaValue, ...]
+    sender: str = ""  # "Ann"
+    fate: Fate = field(default=Fate.UNKNOWN, compare=False)  # only the playground looks for it
 
 
 class SentRequest(NamedTuple):
@@ -82,6 +96,9 @@ class RequestSender:
         self._clients = clients
         self._weights = parse_amounts(level.score.weights)
         self.sent: dict[int, SentRequest] = {}  # in the order of sending
+        self.senders: dict[int, str] = {}  # "Ann", or "Ann2" for a second session while the first was waiting
+        self._named_clients: dict[str, ManualClient] = {}
+        self._workers: dict[str, list[int]] = {}  # by client: the processes that took its jobs under a lock
         self.recent: deque[SentRequest] = deque(maxlen=MAX_TRACED_REQUESTS)
         self._listener: MessageListener | None = None
         self._open_paths: list[RequestPath] = []
@@ -114,18 +131,47 @@ class RequestSender:
 
     def _send(self, scheduled: tuple[int, ManualRequest]) -> None:
         index, request = scheduled
-        region = request.group or self._cluster.geography.nodes[request.node]
-        clients = self._clients.get(region) or next(iter(self._clients.values()))
-        if clients.gone:  # the session was settled early
+        if self._group_for(request).gone:  # the session was settled early
             return
         operations = self._judge.history.operations
         path = RequestPath(self._cluster, operations, len(operations) + 1)
         if self.traces_paths:
             self._open_paths = [*self._open_paths[1 - MAX_TRACED_REQUESTS :], path]
             self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
-        operation = clients.send(request.node, request.operation, request.key, request.value, retry=request.retry)
+        operation, processes = self._invoke(request)
+        number = processes.index(operation.process) + 1
+        self.senders[index] = f"{self.client_for(request).capitalize()}{number if number > 1 else ''}"
         self.sent[index] = SentRequest(request, operation, path)
         self.recent.append(self.sent[index])
+
+    def _invoke(self, request: ManualRequest) -> tuple[Operation, list[int]]:
+        """Return the operation, and the process of each of its client's sessions."""
+        group, name = self._group_for(request), self.client_for(request)
+        call = request.node, request.operation, request.key, request.value
+        if not isinstance(group, RequestClients):
+            operation = group.send(*call, retry=request.retry)
+            self._workers[name] = list(dict.fromkeys((*self._workers.get(name, ()), operation.process)))
+            return operation, self._workers[name]
+        home = next((self._clients[region] for region, own in self.residents.items() if own == name), None)
+        client = self._named_clients.setdefault(
+            name, home.resident if isinstance(home, RequestClients) else ManualClient()
+        )
+        if request.client:
+            client.prefer_first_session()
+        return group.send_as(client, *call, retry=request.retry), [session.process for session in client.sessions]
+
+    def _group_for(self, request: ManualRequest) -> ClientGroup:
+        region = request.group or self._cluster.geography.nodes[request.node]
+        return self._clients.get(region) or next(iter(self._clients.values()))
+
+    @property
+    def residents(self) -> dict[str, str]:
+        """The name of each region's own client."""
+        names = iter(RESIDENT_NAMES)
+        return {region: next(names, f"{region}-client") for region in self._clients}
+
+    def client_for(self, request: ManualRequest) -> str:
+        return request.client or self.residents[self._group_for(request).group]
 
     def listen(self, listener: MessageListener) -> None:
         """Pass on the messages of the requests that are still traced, and every message from now on."""
@@ -158,7 +204,9 @@ class RequestSender:
             return None
         request, operation, path = self.sent[index]
         anomaly, replicas = self.anomaly_of(operation), self.replicas(request.key)
-        return RequestReport(request, replace(operation), tuple(path.hops), self._judge.model, anomaly, replicas)
+        return RequestReport(
+            request, replace(operation), tuple(path.hops), self._judge.model, anomaly, replicas, self.senders[index]
+        )
 
     def anomaly_of(self, operation: Operation) -> Anomaly | None:
         anomalies = (charge.anomaly for charge in self._judge.charges)

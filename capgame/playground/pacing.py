@@ -23,6 +23,7 @@ FIRST_STEP_US = SECOND_US  # the cluster has started by then
 MESSAGE_REAL_US, BALLOT_REAL_US, TIMER_REAL_US = 800_000, 1_300_000, 3_000_000  # how long each takes on screen
 PATIENCE_US = 10 * SECOND_US  # of real time; a longer action speeds up
 SPEED_UP_PER_S = 5
+INSTANT_US = 1_000
 QUIET_SPEED = 40.0
 
 
@@ -36,6 +37,22 @@ class Pacer:
         step = self.activity.last_step
         if step is not None and (self._is_busy or step.at == session.now):  # a replay has ended in the middle of it
             self._play_until(step.at + time_after(step), self.activity.steps[self.activity.steps_taken :])
+        at = self.last_action_us
+        self._held_at = session.now if at is not None and session.now == max(1, at) else None
+        if self.is_held and not self.is_playing:
+            self.begin_move()
+
+    @property
+    def last_action_us(self) -> int | None:
+        """When the last step or move took effect, or will."""
+        if move := self.activity.last_move:
+            return move.due
+        return step.at if (step := self.activity.last_step) else None
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the run was taken back to its last action and is still there. The next step then follows at once."""
+        return self._held_at == self._session.now
 
     @property
     def is_playing(self) -> bool:
@@ -49,6 +66,8 @@ class Pacer:
         """Return when a step that is added now takes place: at once in a race, and otherwise at a round time."""
         now, step = self._session.now, self.activity.next_step
         at = now + 1 if self._is_busy else max(FIRST_STEP_US, (now // TENTH_US + 1) * TENTH_US)
+        if self.is_held:
+            at = now + INSTANT_US
         return at if step is None or at < step.at else (now + step.at + 1) // 2
 
     async def begin_step(self) -> None:
@@ -79,6 +98,8 @@ class Pacer:
 
     async def skip_quiet(self) -> None:
         """Skip as much of the action as has nothing to show."""
+        if self.is_held:
+            return
         while self.is_playing and not self._stop_if_ended() and self._speed() == QUIET_SPEED:
             await self._advance_one_event(inf)
 

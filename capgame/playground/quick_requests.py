@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from capgame.checkers.events import took_effect
 from capgame.errors import BadInput, Problem
+from capgame.game.requests import RESIDENT_NAMES
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest, RequestValue
 from capgame.views.experiment.steps import operation_verb
 from capgame.views.wording.values import followed_key
 from capgame.workloads.base import ArgumentKind
+
+SESSION_MODELS = "sessions", "causal", "sequential"  # they judge each client by what it has seen
 
 
 def button_request(service: Service, node: str, operation: str) -> ManualRequest:
@@ -19,6 +22,26 @@ def button_request(service: Service, node: str, operation: str) -> ManualRequest
     if value is None and operation in service.workload.arguments:
         raise BadInput(Problem(operation_verb(operation), "", tr("experiment.nothing-to-undo"), missing=True))
     return ManualRequest(0, node, operation, key, value, product=service.name)
+
+
+def following_client(service: Service, choice: str | None) -> str:
+    """Return the client that goes from node to node with the player, or "" if each region's own client asks.
+
+    Without the player's `choice`, one does if the last request named it, or if the model is about sessions.
+    """
+    if service.level.cluster.resource:
+        return ""
+    if choice is not None:
+        return choice
+    recent = service.requests.recent
+    return (
+        last_client(service) if (recent and recent[-1].request.client) or service.judge.model in SESSION_MODELS else ""
+    )
+
+
+def last_client(service: Service) -> str:
+    sender = service.requests
+    return sender.client_for(sender.recent[-1].request) if sender.recent else RESIDENT_NAMES[0]
 
 
 def default_value(service: Service, operation: str, key: str) -> RequestValue:

@@ -31,6 +31,24 @@ def with_step(text: str, step: NewStep, at: int) -> str:
     return make_room(text, at) if is_experiment else text
 
 
+def without_steps(text: str) -> str:
+    """Remove every request and fault, and whatever tells of them or waits for them."""
+    names = (
+        "requests",
+        "faults",
+        "story",
+        "teaches",
+        "pages",
+        "forecast",
+        "plays",
+        "moves",
+        "lesson",
+        "hints",
+        "debrief",
+    )
+    return replace_keys(text, dict.fromkeys(names))
+
+
 def insert_step(text: str, step: NewStep, at: int) -> str:
     if isinstance(step, ManualRequest):
         return with_request(text, replace(step, at=at).as_keys())

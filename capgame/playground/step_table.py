@@ -12,12 +12,15 @@ from typing import NamedTuple
 
 from capgame.game.config import configure_run
 from capgame.game.headless import ScriptRunner, build_move_script
+from capgame.game.request_fates import find_fate
 from capgame.game.requests import RequestReport
+from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import OK
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.comparison import Candidate, NotMeasured, run_candidate
+from capgame.playground.quick_requests import SESSION_MODELS
 from capgame.sim.stepped import run_headless
 from capgame.values.sequential import READ_OPERATIONS
 from capgame.values.units import SECOND_US
@@ -55,6 +58,14 @@ def list_columns(level: Level) -> list[StepColumn]:
     return columns
 
 
+def list_clients(service: Service, level: Level, columns: list[StepColumn]) -> list[str]:
+    """Return who asks in each column, or nothing unless the model judges by that: the table is short of rows."""
+    if service.judge.model not in SESSION_MODELS:
+        return []
+    sender, indexes = service.requests, (column.step.position for column in columns)
+    return [sender.senders.get(index) or sender.client_for(level.requests[index]) for index in indexes]
+
+
 def list_closing_steps(level: Level) -> list[Step]:
     """Return the faults and heals after the last request. They have no column, but can lose a write."""
     return list(takewhile(lambda step: not isinstance(step.event, ManualRequest), reversed(list_steps(level))))[::-1]
@@ -79,12 +90,17 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
     async def main() -> StepReports:
         await runner.advance(last_us + recovery_us + AFTERMATH_US)
         early = reports()  # the final check heals every fault, which would add messages that no step caused
+        fates = {
+            index: find_fate(session, own, sent)
+            for own in session.services
+            for index, sent in own.requests.sent.items()
+        }
         if moves or any(_may_change(report, session) for report in early):
             await runner.advance(session.duration)
         await session.settle()
         return tuple(
-            replace(final, path=report.path) if report.operation.completion else final
-            for report, final in zip(early, reports(), strict=True)
+            replace(final, path=report.path, fate=fates[index]) if report.operation.completion else final
+            for index, report, final in zip(positions, early, reports(), strict=True)
         )
 
     return run_headless(session.timeline, main)

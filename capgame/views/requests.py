@@ -64,6 +64,22 @@ class LabelledMessage(NamedTuple):
     lost: bool
 
 
+class StripCell(NamedTuple):
+    position: int  # among all steps and moves
+    label: str
+    answer: Answer | None  # None unless it is a request
+    is_taken: bool
+    races: bool  # it comes an instant after the one before
+
+
+@dataclass(frozen=True, slots=True)
+class StripView:
+    cells: tuple[StripCell, ...]  # those around `current`
+    count: int
+    current: int  # the position of the selected step, or else of the latest
+    is_selected: bool
+
+
 @dataclass(frozen=True, slots=True)
 class RequestsView:
     buttons: tuple[Button, ...]
@@ -72,5 +88,8 @@ class RequestsView:
     caption: str = ""  # of the newest message in flight or, with traffic, of a recent answer
     # Only without traffic:
     is_experiment: bool = False
+    strip: StripView | None = None
+    keys: tuple[tuple[str, str], ...] = ()  # the strip's, with their labels
+    is_held: bool = False  # the next step will come an instant after the last
     messages: tuple[LabelledMessage, ...] = ()
     next_step: str = ""  # the label of the level's next step, if it has one

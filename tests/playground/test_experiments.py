@@ -23,6 +23,7 @@ from capgame.sim.stepped import run_stepped
 from capgame.strategies.crdt import Crdt
 from capgame.strategies.inspector import ReplicaInspector
 from capgame.views.experiment.steps import list_steps
+from capgame.views.experiment.strip import StepStrip
 
 STRATEGIES = ("raft", "majority", "primary-backup", "quorum", "crdt", "causal", "chain")
 CUT = "cut eu | us"
@@ -36,7 +37,10 @@ def routes(views):
 
 
 def answer(experiment, node):
-    return experiment.view.requests.nodes[node].answer.marked
+    """The node's last answer, which only the strip has once it is old and not wrong."""
+    cells = [cell for cell in StepStrip(experiment.pacer.activity).view(0).cells if f"@{node} " in cell.label]
+    earlier = [cell.answer.marked for cell in cells if cell.is_taken]
+    return experiment.view.requests.nodes[node].answer.marked or "".join(earlier[-1:])
 
 
 @settings(max_examples=30)

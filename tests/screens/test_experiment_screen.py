@@ -142,7 +142,7 @@ async def test_looking_back_stops_at_requests_and_shows_no_budgets_or_buttons(tm
         await player.until(lambda: "0.000 s" in player.text)
         await player.press("right_square_bracket")
         await player.until(lambda: "n1: write 1 …" in player.text)
-        assert not any(word in player.text for word in ("UPTIME", "⌂", " read ", "next:"))
+        assert not any(word in player.text for word in ("UPTIME", "⌂", "  read ", "next:"))
         assert all(word in player.text for word in ("looking back", "election timer", "0:30"))
 
 
@@ -152,8 +152,10 @@ async def test_the_panel_agrees_with_the_node_about_a_lost_write(tmp_path):
         assert "write 2 → ok ✕ lost" in player.text
         await act(player, *["left_square_bracket"] * 2)
         assert "✕ n1 acknowledged" in player.text
-        await act(player, "left_square_bracket")
+        await act(player, *["left_square_bracket"] * 2)
         assert "✓ ok" in player.text
+        await act(player, "escape", *"2ww", "ctrl+z")
+        assert player.shift.view.requests.strip.cells[2].answer.marked == "ok ✕ lost"
 
 
 async def test_escape_closes_a_notice_before_it_leaves(tmp_path):
@@ -215,3 +217,52 @@ async def test_the_panel_leaves_the_map_in_sight_where_there_is_a_side_panel(tmp
         await player.until(lambda: "PAGER" in player.text)
         await player.press("right_square_bracket")
         assert ("REQUEST 1/1" in player.text, "♛ n1" in player.text, "PAGER" in player.text) == (True, True, False)
+
+
+@SIZES
+@pytest.mark.parametrize(("by", "just_after"), [("press", "comma"), ("click", "act just after")])
+async def test_after_a_long_pause_a_write_can_still_reach_a_leader_that_was_just_cut_off(
+    tmp_path, size, by, just_after
+):
+    async with playground(tmp_path, size) as player:
+        await act(player, "1", "C", "w")
+        assert "refused" in player.text
+        await act(player, "ctrl+z")
+        await act(player, just_after, by=by)
+        await player.frames(60, 1_000_000)
+        await act(player, "w")
+        cut, write = list_steps(player.shift.workshop.stage.level)
+        assert write.at - cut.at == 1_000
+        await act(player, "h", "left_square_bracket")
+        assert "unknown → discarded" in player.text
+        assert "may still" not in player.text
+        await act(player, "left_square_bracket")
+        assert "vote" in player.text
+
+
+async def test_a_click_selects_a_step_and_undo_restores_cleared_steps(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, *"wc3r")
+        await act(player, "Ann@n1 write 1", by="click")
+        assert "REQUEST 1/2" in player.text
+        stage = player.shift.workshop.stage
+        await act(player, "0")
+        assert (labels(player), player.shift.view.now, "Ann" in player.text) == ([], 0, False)
+        await act(player, "ctrl+z")
+        assert player.shift.workshop.stage == stage
+
+
+@pytest.mark.parametrize(("keys", "reader"), [("w3r", "Bob"), ("wU3r", "Ann"), ("M4w3r", "Ann"), ("M4wU3r", "Bob")])
+async def test_a_client_follows_on_request_or_under_a_session_model(tmp_path, keys, reader):
+    async with playground(tmp_path) as player:
+        await act(player, *keys)
+        assert f"{reader}@n3 read" in player.text
+
+
+async def test_a_forms_help_has_no_moves_and_uptime_is_that_of_the_moment(tmp_path):
+    async with playground(tmp_path) as player:
+        await act(player, "c", "F", "f1")
+        assert "MOVES" not in player.text
+        await player.press("escape", "escape", "G")
+        await player.frames(30, 100_000)
+        assert 30 < int(player.text.partition("UPTIME")[2].partition("% now")[0]) < 70

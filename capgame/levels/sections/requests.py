@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import partial
 from typing import Annotated, TypeAlias
 
 from capgame.errors import BadInput, Problem
@@ -40,9 +41,9 @@ def _read_group(text: str, names: DeclaredNames) -> str:
     return read_choice(text, names.groups, tr("loader.a-group-here"))
 
 
-def _read_key(text: str) -> str:
+def _read_name(text: str, example: str = "price") -> str:
     if not _KEY.fullmatch(text):
-        raise BadInput(Problem("", text, tr("requests.a-key"), tr("loader.example", example="price")))
+        raise BadInput(Problem("", text, tr("requests.a-key"), tr("loader.example", example=example)))
     return text
 
 
@@ -65,7 +66,7 @@ def format_request_value(value: RequestValue) -> str:
     return " ".join(map(str, value)) if isinstance(value, tuple) else str(value)
 
 
-@wire("ManualRequest", "at node operation key value group product retry")
+@wire("ManualRequest", "at node operation key value group product retry client")
 @dataclass(frozen=True, slots=True)
 class ManualRequest:
     """One operation, sent to `node` at the instant `at`, in microseconds."""
@@ -87,7 +88,7 @@ class ManualRequest:
     ]
     key: Annotated[
         str,
-        scalar_type(_read_key, pattern_schema(f"^{_KEY.pattern}$", tr_lazy("requests.a-key")), "`k0`, `price`"),
+        scalar_type(_read_name, pattern_schema(f"^{_KEY.pattern}$", tr_lazy("requests.a-key")), "`k0`, `price`"),
         FileKey("key", tr_lazy("requests.key-key"), example="k0"),
     ]
     value: Annotated[
@@ -102,6 +103,15 @@ class ManualRequest:
     ] = ""
     product: Annotated[SlugField, FileKey("product", tr_lazy("requests.product-key"))] = ""
     retry: Annotated[SwitchField, FileKey("retry", tr_lazy("requests.retry-key"))] = False
+    client: Annotated[
+        str,
+        scalar_type(
+            partial(_read_name, example="ann"),
+            pattern_schema(f"^{_KEY.pattern}$", tr_lazy("requests.a-key")),
+            "`ann`, `bob`",
+        ),
+        FileKey("client", tr_lazy("requests.client-key"), unset=tr_lazy("requests.client-default")),
+    ] = ""
 
     def as_keys(self) -> dict[str, str]:
         """Return the request's keys as they are written in a level file."""
@@ -114,5 +124,6 @@ class ManualRequest:
             "from": self.group,
             "product": self.product,
             "retry": "on" if self.retry else "",
+            "client": self.client,
         }
         return {name: text for name, text in keys.items() if text}

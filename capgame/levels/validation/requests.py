@@ -58,6 +58,8 @@ def _request_problems(level: Level, request: ManualRequest, before: Sequence[Man
     if request.operation not in workload.operations:
         expected = tr("requests.an-operation", workload=workload.id)
         yield Problem("op", request.operation, expected, suggest_name(request.operation, workload.operations))
+    if request.client and not workload.final:  # only a lock has no read
+        yield Problem("client", "", tr("requests.no-named-workers"), tr("requests.remove", key="client"), missing=True)
     yield from _check_key_exists("key", request.key, workload)
     yield from _value_problems(request, workload)
     yield from _conflict_problems(request, workload, level.requests, before)

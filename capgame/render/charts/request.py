@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from capgame.game.request_path import RequestHop
-from capgame.game.requests import RequestReport
+from capgame.game.requests import Fate, RequestReport
 from capgame.history.operation import FAIL, OK
 from capgame.i18n import join_sentences, tr, tr_reason
 from capgame.render.briefing.demo import LANE_WIDTH_MAX, draw_message
@@ -38,16 +40,15 @@ def explain_answer(report: RequestReport, verdict: str) -> Span:
         reason = tr(message_id, took=took, why=tr_reason(operation.why))
     else:
         reason = tr("demo.no-answer", took=took)
+    if report.fate is not Fate.UNKNOWN:
+        return Span(join_sentences(reason, tr(f"experiment.since-{report.fate}")), "unanswered")
     may_apply = operation.completion is not FAIL and operation.f not in READ_OPERATIONS
     return Span(join_sentences(reason, tr("demo.may-apply") if may_apply else ""), "unanswered")
 
 
 def draw_lane_names(report: RequestReport | None, canvas: Canvas) -> int:
     if report is not None:
-        lanes, width = _lanes(report, canvas)
-        for node, x in lanes.items():
-            name = clip(node or tr("compare.you"), width - 1)
-            canvas.put(x - (text_width(name) - 1) // 2, 0, name, canvas.palette.text, bold=True)
+        _draw_names(canvas, _lane_names(report), report.sender)
     return 1
 
 
@@ -55,9 +56,32 @@ def draw_messages(report: RequestReport | None, canvas: Canvas) -> int:
     """Draw a sequence diagram, with the time from the request to the sending of each message. Return its height."""
     if report is None:
         return 0
-    lanes, width = _lanes(report, canvas)
-    for y, hop in enumerate(report.path):
-        canvas.put_right(TIME_WIDTH - 1, y, Span(_format_time(hop.sent_us - report.operation.at), canvas.palette.muted))
+    _draw_hops(
+        canvas, 0, _lane_names(report), [(hop, _hop_label(report, hop)) for hop in report.path], report.operation.at
+    )
+    return len(report.path)
+
+
+def draw_node_messages(canvas: Canvas, nodes: Sequence[str], hops: Sequence[RequestHop], since_us: int) -> None:
+    """Draw the names and the diagram of messages in which no client takes part."""
+    names = _nodes_with_lanes(nodes, hops)
+    _draw_names(canvas, names, "")
+    _draw_hops(canvas, 1, names, [(hop, message_label(hop.kind, hop.class_name)) for hop in hops], since_us)
+
+
+def _draw_names(canvas: Canvas, names: Sequence[str | None], client: str) -> None:
+    lanes, width = _lanes(names, canvas)
+    for node, x in lanes.items():
+        name = clip(node or client, width - 1)
+        canvas.put(x - (text_width(name) - 1) // 2, 0, name, canvas.palette.text, bold=True)
+
+
+def _draw_hops(
+    canvas: Canvas, top: int, names: Sequence[str | None], hops: Sequence[tuple[RequestHop, str]], since_us: int
+) -> None:
+    lanes, width = _lanes(names, canvas)
+    for y, (hop, label) in enumerate(hops, top):
+        canvas.put_right(TIME_WIDTH - 1, y, Span(_format_time(hop.sent_us - since_us), canvas.palette.muted))
         for x in lanes.values():
             canvas.put(x, y, "│", canvas.palette.dim)
         start, end = lanes[hop.source], lanes[hop.target]
@@ -65,18 +89,25 @@ def draw_messages(report: RequestReport | None, canvas: Canvas) -> int:
             end += width // 6 * (1 if end < start else -1)
         behind = start - TIME_WIDTH if start < end else canvas.width - start - 1
         ahead = canvas.width - end - 1 if start < end else end - TIME_WIDTH
-        room, label = max(abs(end - start) - 3, behind), _hop_label(report, hop)
+        room = max(abs(end - start) - 3, behind)
         is_ahead = text_width(label) + 2 > room and ahead > room
         draw_message(canvas, y, start, end, clip(label, max(room, ahead) - 2), lost=hop.lost, label_ahead=is_ahead)
-    return len(report.path)
 
 
-def _lanes(report: RequestReport, canvas: Canvas) -> tuple[dict[str | None, int], int]:
-    """Return the column of the client (None) and of each node, and the distance between columns."""
-    ends = [end for hop in report.path for end in (hop.source, hop.target)]
-    nodes = [copy.node for copy in report.replicas if copy.node in ends or len(report.replicas) <= IDLE_LANES_MAX]
-    names: list[str | None] = [*dict.fromkeys(filter(None, (*nodes, *ends)))]
+def _nodes_with_lanes(nodes: Sequence[str], hops: Sequence[RequestHop]) -> list[str | None]:
+    ends = [end for hop in hops for end in (hop.source, hop.target)]
+    shown = [node for node in nodes if node in ends or len(nodes) <= IDLE_LANES_MAX]
+    return [*dict.fromkeys(filter(None, (*shown, *ends)))]
+
+
+def _lane_names(report: RequestReport) -> list[str | None]:
+    names = _nodes_with_lanes([copy.node for copy in report.replicas], report.path)
     names.insert(len(names) if report.request.node in names[(len(names) + 1) // 2 :] else 0, None)
+    return names
+
+
+def _lanes(names: Sequence[str | None], canvas: Canvas) -> tuple[dict[str | None, int], int]:
+    """Return the column of the client (None) and of each node, and the distance between columns."""
     width = min(LANE_WIDTH_MAX, (canvas.width - TIME_WIDTH) // len(names))
     return {name: TIME_WIDTH + index * width + width // 2 for index, name in enumerate(names)}, width
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import zip_longest
 
 from capgame.game.requests import RequestReport
 from capgame.i18n import tr
@@ -29,15 +30,17 @@ def fault_labels(steps: Sequence[Step]) -> list[str]:
     return labels
 
 
-def step_headings(columns: Sequence[StepColumn]) -> list[StyledText]:
+def step_headings(columns: Sequence[StepColumn], clients: Sequence[str]) -> list[StyledText]:
     headings: list[StyledText] = [tr("compare.head-strategy")]
-    for column in columns:
+    for column, client in zip_longest(columns, clients):
         lines = [
             *(Span(fault, "fault") for fault in fault_labels(column.before)),
             Span(column.label, "text", bold=True),
         ]
         if column.race_us is not None:
             lines.insert(-1, Span(tr("experiment.races", time=format_ms(column.race_us)), "unanswered"))
+        if client:
+            lines.append(Span(tr("experiment.asked-by", client=client.capitalize()), "muted"))
         headings.append(join_styled("\n", lines))
     return headings
 

@@ -12,6 +12,7 @@ from capgame.render.screen import TALL_ROWS, WIDE_COLUMNS
 from capgame.render.shift.headline import draw_headline
 from capgame.render.shift.playground_top import draw_playground_title
 from capgame.render.shift.screen import shift_layout
+from capgame.render.shift.step_strip import draw_step_strip
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import RenderState
 from capgame.render.timeline.shift import draw_timeline
@@ -50,6 +51,7 @@ def draw_backdrop(size: tuple[int, int], view: ShiftView, state: RenderState, pa
             (layout.top, draw_top_bar),
             (layout.headline, draw_headline),
             (layout.map._replace(width=panel.x), draw_map),
+            (layout.strip, draw_step_strip),
             (layout.timeline, draw_timeline),
         ]
     else:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from capgame.i18n import join_names, tr
 from capgame.render.canvas import Canvas, Span, spans_width
 from capgame.render.copies.drawing import legend_spans
+from capgame.render.footer import key_hint_spans
 from capgame.render.map.walls import CROSSABLE_WALL
 from capgame.render.shift.move_bar import action_spans
 from capgame.render.state import RenderState
@@ -37,7 +38,7 @@ def draw_command_line(canvas: Canvas, view: ShiftView, state: RenderState) -> No
         note = clip(line.short_note if line.short_note and text_width(line.note) > max_width else line.note, max_width)
         x = canvas.put_right(canvas.width - 2, 0, Span(note, palette.unanswered if line.refused else palette.muted))
         if not (line.text or line.completion or line.open):
-            canvas.put_spans(1, 0, *_map_legend(canvas, view, x - 4, state))
+            canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, x - 4, state))
 
 
 def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
@@ -56,10 +57,22 @@ def _draw_legend(canvas: Canvas, view: ShiftView, state: RenderState) -> None:
         canvas.put(
             1, 0, clip(note, right - 3), canvas.palette.unanswered if state.command.refused else canvas.palette.muted
         )
-    elif requests is not None and requests.caption:
-        canvas.put(1, 0, clip(requests.caption, right - 3), canvas.palette.you, bold=True)
+    elif requests is not None and (requests.is_held or requests.caption):
+        caption = tr("experiment.held") if requests.is_held else requests.caption
+        canvas.put(1, 0, clip(caption, right - 3), canvas.palette.you, bold=True)
     else:
-        canvas.put_spans(1, 0, *_map_legend(canvas, view, right - 3, state))
+        canvas.put_spans(1, 0, *_keys_and_legend(canvas, view, right - 3, state))
+
+
+def _keys_and_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:
+    """The first of an experiment's keys matters more than the legend, and the others less."""
+    spans: list[Span] = []
+    for key, label in view.requests.keys if view.requests is not None and state.paused else ():
+        hint = [*key_hint_spans(canvas, key, label), Span("  ")]
+        legend = _map_legend(canvas, view, max_width, state) if spans else []
+        if spans_width([*spans, *hint, *legend]) <= max_width:
+            spans += hint
+    return [*spans, *_map_legend(canvas, view, max_width - spans_width(spans), state)]
 
 
 def _map_legend(canvas: Canvas, view: ShiftView, max_width: int, state: RenderState) -> list[Span]:

@@ -1,18 +1,20 @@
-"""The playground's panel for one manual request: its verdict, its messages and the replicas' values."""
+"""The playground's panel for one step: its messages and, for a request, its verdict and the replicas' values."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from capgame.game.request_path import RequestHop
 from capgame.game.requests import ReplicaValue, RequestReport
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest
 from capgame.render.canvas import Canvas, Rect, Span, spans_width
-from capgame.render.charts.request import TIME_WIDTH, draw_lane_names, draw_messages, explain_answer
+from capgame.render.charts.request import TIME_WIDTH, draw_lane_names, draw_messages, draw_node_messages, explain_answer
 from capgame.render.footer import key_hint_spans
 from capgame.render.palette import Palette
 from capgame.render.text import clip, text_width, wrap
+from capgame.strategies.progress import MessageKind
 from capgame.values.units import format_clock
 from capgame.views.experiment.answers import format_state
 from capgame.views.experiment.short_path import shorten_path
@@ -35,6 +37,18 @@ class RequestView:
     editable: bool = True  # whether the run can be replayed without this request, or without traffic
 
 
+@dataclass(frozen=True, slots=True)
+class ChangeView:
+    """A fault, a heal or a move."""
+
+    position: int  # in the strip
+    label: str
+    at: int
+    as_of: int
+    nodes: tuple[str, ...]
+    hops: tuple[RequestHop, ...] | None  # None until the clock reaches it
+
+
 def min_panel_width(node_count: int) -> int:
     return 4 + TIME_WIDTH + MIN_LANE_WIDTH * (node_count + 1)
 
@@ -50,6 +64,26 @@ def draw_request_panel(canvas: Canvas, view: RequestView) -> None:
     below = area._replace(y=area.y + len(lines), height=area.height - len(lines))
     if view.report is not None and view.report.path and below.height >= MIN_DIAGRAM_ROWS:
         _draw_diagram(canvas, below, view.report)
+
+
+def draw_change_panel(canvas: Canvas, view: ChangeView) -> None:
+    palette, width = canvas.palette, canvas.width - 4
+    canvas.box(0, 0, canvas.width, canvas.height, palette.you)
+    canvas.put(2, 0, f" {clip(view.label, width - 2)} ", palette.background, palette.you, bold=True)
+    others, close = (
+        key_hint_spans(canvas, "[]", tr("requests.key-others")),
+        key_hint_spans(canvas, "esc", tr("keys.close")),
+    )
+    canvas.put_spans(1, canvas.height - 1, " ", *others, "  ", *close, " ")
+    if not view.hops:
+        text = tr("experiment.not-taken" if view.hops is None else "experiment.no-messages")
+        _draw_lines(canvas, 2, 1, [[Span(line, palette.muted)] for line in wrap(text, width)])
+        return
+    part = Canvas(width, canvas.height - 2, palette, canvas.mode)
+    kept = sorted(view.hops, key=lambda hop: hop.lost or hop.kind is MessageKind.COMPARE)[: part.height - 1]
+    draw_node_messages(part, view.nodes, [hop for hop in view.hops if hop in kept], view.at)
+    canvas.paste(2, 1, part)
+    _draw_hidden_count(canvas, len(view.hops) - len(kept))
 
 
 def _draw_keys(canvas: Canvas, view: RequestView) -> int:
@@ -106,8 +140,14 @@ def _draw_diagram(canvas: Canvas, area: Rect, report: RequestReport) -> None:
         part = Canvas(area.width, height, canvas.palette, canvas.mode)
         draw(shown, part)
         canvas.paste(area.x, y, part)
-    if hidden := len(report.path) - len(hops):
-        canvas.put_right(area.right - 1, 0, Span(f" {tr('requests.path-hidden', count=hidden)} ", canvas.palette.muted))
+    _draw_hidden_count(canvas, len(report.path) - len(hops))
+
+
+def _draw_hidden_count(canvas: Canvas, hidden: int) -> None:
+    if hidden:
+        canvas.put_right(
+            canvas.width - 3, 0, Span(f" {tr('requests.path-hidden', count=hidden)} ", canvas.palette.muted)
+        )
 
 
 def _draw_lines(canvas: Canvas, x: int, y: int, lines: Sequence[_SpanRow]) -> None:

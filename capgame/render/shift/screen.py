@@ -20,6 +20,7 @@ from capgame.render.shift.command_line import draw_command_line
 from capgame.render.shift.headline import MAX_TEXT_ROWS, draw_headline, headline_height
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar, move_bar_height
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
+from capgame.render.shift.step_strip import draw_step_strip
 from capgame.render.shift.top_bar import draw_top_bar, top_bar_height
 from capgame.render.state import CommandLineState, RenderState
 from capgame.render.timeline.shift import draw_timeline
@@ -44,6 +45,7 @@ class ShiftLayout:
     moves: Rect | None
     command: Rect | None
     keys: Rect
+    strip: Rect | None = None  # only in an experiment that has steps
 
 
 def has_side_panel(width: int, view: ShiftView) -> bool:
@@ -87,6 +89,8 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         timeline_rows, map_bottom = timeline_rows - borrowed, map_bottom + borrowed
     rows = max(0, map_bottom - map_top)
     y = map_top + rows
+    strip_rows = _strip_height(view, rows - needed, tall=tall)
+    rows -= strip_rows
     map_width = width - SIDE_WIDTH if has_side else width
     area = Rect(0, map_top, map_width, rows)
     return ShiftLayout(
@@ -100,7 +104,14 @@ def shift_layout(width: int, height: int, view: ShiftView, state: RenderState) -
         moves=Rect(0, y + timeline_rows + action_rows, width, move_rows) if move_rows else None,
         command=Rect(0, y + timeline_rows + action_rows + move_rows, width, 1) if command_rows else None,
         keys=Rect(0, height - 1, width, 1),
+        strip=Rect(0, area.bottom, width, strip_rows) if strip_rows else None,
     )
+
+
+def _strip_height(view: ShiftView, spare_rows: int, *, tall: bool) -> int:
+    if view.requests is None or view.requests.strip is None:
+        return 0
+    return max(0, min(spare_rows, 2 if tall else 1))
 
 
 def _timeline_height(view: ShiftView, state: RenderState, *, tall: bool) -> int:
@@ -139,6 +150,7 @@ def draw_shift(size: tuple[int, int], view: ShiftView, state: RenderState) -> Ca
         (parts.map, draw_map),
         (parts.side, draw_side_panel),
         (parts.headline, draw_headline),
+        (parts.strip, draw_step_strip),
         (parts.timeline, draw_timeline),
         (parts.action_bar, draw_action_bar),
         (parts.moves, draw_move_bar),

@@ -74,9 +74,20 @@ def _gauge(view: ShiftView, state: RenderState, index: int) -> Gauge:
         gauge = gauge._replace(rival_ppm=sample.truth_left_ppm if index else sample.uptime_left_ppm)
     if view.is_playground:
         share = "" if budget.usage.harm else f"{format_percent(budget.value_ppm):<5}"  # the harm is beside the model
+        if not index:
+            share = _current_uptime(view) or share
         return gauge._replace(figure=Span(share, palette.text, bold=True))
     warning = (risk_text(budget) if view.display is None else "") or _countdown_text(budget)
     return gauge._replace(texts=_annotated_counts(budget, warning), is_urgent=bool(warning))
+
+
+def _current_uptime(view: ShiftView) -> str:
+    """Return the share of the requests on the map that were answered in time; "" without any, or after the night."""
+    answered = sum(group.ok + group.wrong for group in view.groups)
+    total = answered + sum(group.late + group.refused + group.unanswered for group in view.groups)
+    if not total or view.now >= view.duration:
+        return ""
+    return tr("experiment.share-now", share=f"{100 * answered // total:>3}%")
 
 
 def _annotated_counts(budget: BudgetView, warning: str) -> tuple[str, ...]:

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from capgame.errors import BadInput
+from capgame.game.requests import RESIDENT_NAMES
 from capgame.game.session import Session
 from capgame.i18n import as_sentence, tr, tr_lazy
 from capgame.levels.loader import load_text
 from capgame.levels.sections.requests import format_request_value
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
-from capgame.playground.quick_requests import default_value
+from capgame.playground.quick_requests import default_value, following_client
 from capgame.playground.request_list import with_request
 from capgame.render.canvas import ClickTarget
 from capgame.tui.playground.form import FormRow
@@ -29,7 +30,10 @@ class RequestForm:
 
     title, submit_label = tr_lazy("requests.form-title"), tr_lazy("requests.form-send")
 
-    def __init__(self, text: str, session: Session, focus: str, at: int | None = None) -> None:
+    def __init__(
+        self, text: str, session: Session, focus: str, at: int | None = None, client: str | None = None
+    ) -> None:
+        self._follower = following_client(session.service, client)
         self._text, self._session, self._focus = text, session, focus
         self._at = at or (session.now // TENTH_US + 1) * TENTH_US
 
@@ -72,6 +76,11 @@ class RequestForm:
             rows.append(
                 FormRow("from", tr("requests.from-help"), region if region in groups else groups[0], groups, True)
             )
+        if groups and not session.level.cluster.resource:
+            residents = service.requests.residents
+            names = tuple(dict.fromkeys((*residents.values(), *(own.client for own in earlier if own.client))))
+            default_client = self._follower or residents.get(answers.get("from", region), names[0])
+            rows.append(FormRow("client", tr("requests.client-help"), default_client, names))
         if len(products) > 1:
             rows.append(
                 FormRow("product", tr("requests.product-help"), session.service.name, products, choices_only=True)
@@ -98,6 +107,9 @@ class RequestForm:
     def updated_text(self, answers: Mapping[str, str]) -> str:
         """Return the level's text with this request."""
         keys = {row: text.strip() for row, text in {"at": answers["at"], **answers}.items()}
+        residents = self._session.service.requests.residents
+        if not self._follower and keys.get("client") == residents.get(keys.get("from", ""), RESIDENT_NAMES[0]):
+            del keys["client"]
         if keys.get("from") == self._session.cluster.geography.nodes[keys["to"]]:
             del keys["from"]  # the default, which stays right if the node moves to another region
         return with_request(self._text, keys)

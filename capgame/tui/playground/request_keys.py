@@ -11,6 +11,7 @@ from capgame.views.requests import OTHER_UPDATE_KEY, READ_KEY, TRY_KEY, WRITE_KE
 from capgame.views.shift.view import ShiftView
 
 CUT_KEY, HEAL_KEY, SHARE_KEY = "c", "h", "y"
+JUST_AFTER_KEY, FOLLOW_KEY, CLEAR_KEY = ",", "U", "0"
 TAKEN_KEYS = (WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY, CUT_KEY, HEAL_KEY, TRY_KEY, SHARE_KEY)
 
 REQUEST_BINDINGS = (

@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 
 from textual.geometry import Region
 
+from capgame.game.request_fates import find_fate
+from capgame.game.requests import Fate
 from capgame.game.session import Session
 from capgame.i18n import tr
 from capgame.levels.level import has_traffic
-from capgame.render.shift.request_panel import RequestView, draw_request_panel, min_panel_width
+from capgame.render.shift.request_panel import (
+    ChangeView,
+    RequestView,
+    draw_change_panel,
+    draw_request_panel,
+    min_panel_width,
+)
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.shift.screen_state import ShiftScreenState
@@ -46,14 +55,20 @@ class RequestSelection:
         elif order:
             self.index = order[0] if self._sent is None else self._sent
 
-    def view(self, session: Session, shift: ShiftView) -> RequestView | None:
+    def view(
+        self, session: Session, shift: ShiftView, fate_of: Callable[[int], Fate] | None = None
+    ) -> RequestView | None:
+        """`fate_of` is the strip's, which remembers what it has seen."""
         if self.index is None:
             return None
         level = session.level
         number, report = _indexes_by_time(session).index(self.index) + 1, session.request_report(self.index)
         service = next(own for own in session.services if own.name == level.requests[self.index].product)
         verdict = describe_verdict(report, service.judge.history.operations) if report else ""
-        own_view = shift if service is session.service else None
+        own_view = shift if service is session.service and not shift.is_experiment else None
+        if report:
+            fate = fate_of(self.index) if fate_of else find_fate(session, service, service.requests.sent[self.index])
+            report = replace(report, fate=fate)
         if report and not verdict and is_seen_lost(own_view, service, report.operation):
             verdict = tr("experiment.lost-update", node=report.operation.node)
         return RequestView(level.requests[self.index], report, number, len(level.requests), has_traffic(level), verdict)
@@ -63,9 +78,9 @@ class RequestPanel(CanvasWidget):
     def __init__(self) -> None:
         super().__init__("request")
         self.display = False
-        self._painted: tuple[RequestView, Region, Appearance] | None = None
+        self._painted: tuple[RequestView | ChangeView, Region, Appearance] | None = None
 
-    def show_over(self, shift: ShiftScreen, view: RequestView | None, state: ShiftScreenState) -> None:
+    def show_over(self, shift: ShiftScreen, view: RequestView | ChangeView | None, state: ShiftScreenState) -> None:
         """Show a request over the side panel, or over the map if that is too narrow, unless the area is in use."""
         parts = shift.renderer.picture.parts
         fits_side = parts["side"].display and parts["side"].region.width >= min_panel_width(len(shift.view.nodes))
@@ -73,7 +88,7 @@ class RequestPanel(CanvasWidget):
         in_use = state.drawer or (not fits_side and shift.move_input.state.mode is not InputMode.IDLE)
         self.update(None if in_use or not covered.display else view, covered.region, shift.game.appearance)
 
-    def update(self, view: RequestView | None, region: Region, appearance: Appearance) -> None:
+    def update(self, view: RequestView | ChangeView | None, region: Region, appearance: Appearance) -> None:
         """Paint it over `region` if anything has changed; without a view, hide it."""
         painted = (view, region, appearance) if view is not None and region.area else None
         if painted == self._painted:
@@ -84,7 +99,10 @@ class RequestPanel(CanvasWidget):
         if view is not None and painted is not None:
             canvas = appearance.canvas(region.width, region.height)
             canvas.key_labels = appearance.key_labels
-            draw_request_panel(canvas, view)
+            if isinstance(view, ChangeView):
+                draw_change_panel(canvas, view)
+            else:
+                draw_request_panel(canvas, view)
             self.show(canvas)
 
 

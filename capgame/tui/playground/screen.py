@@ -27,6 +27,7 @@ from capgame.playground.fault_list import reduce_to_one_cause
 from capgame.playground.state import PlaygroundState
 from capgame.render.canvas import ClickTarget
 from capgame.render.shift.playground_top import MODEL_KEY, STRATEGY_KEY
+from capgame.render.shift.step_strip import STEP_TARGET
 from capgame.rewind.past import Moment
 from capgame.rewind.space_time import WINDOW_US
 from capgame.tui.engine.attempt import ResumePoint
@@ -36,10 +37,19 @@ from capgame.tui.playground.experiment_clock import ExperimentClock
 from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
 from capgame.tui.playground.menus import drafts_menu, try_menu
 from capgame.tui.playground.replaying import new_run_at, replay_draft
-from capgame.tui.playground.request_keys import REQUEST_BINDINGS, SHARE_KEY, footer_keys, own_actions
+from capgame.tui.playground.request_keys import (
+    CLEAR_KEY,
+    FOLLOW_KEY,
+    JUST_AFTER_KEY,
+    REQUEST_BINDINGS,
+    SHARE_KEY,
+    footer_keys,
+    own_actions,
+)
 from capgame.tui.playground.request_panel import RequestPanel
 from capgame.tui.playground.sharing import share_playground
 from capgame.tui.playground.step_adder import StepAdder
+from capgame.tui.playground.strip_actions import StripActions
 from capgame.tui.playground.workshop import Workshop
 from capgame.tui.shift.input_state import InputMode
 from capgame.tui.shift.markers import SELECTION_COMMANDS
@@ -56,6 +66,9 @@ OWN_ACTIONS = (
     (TRY_KEY, tr_lazy("experiment.key-try")),
     (SHARE_KEY, tr_lazy("experiment.key-share")),
     ("]", tr_lazy("experiment.key-details")),
+    (JUST_AFTER_KEY, tr_lazy("experiment.key-just-after")),
+    (FOLLOW_KEY, tr_lazy("experiment.key-follow")),
+    (CLEAR_KEY, tr_lazy("experiment.key-clear")),
     ("W", tr_lazy("playground.key-cluster")),
     (MODEL_KEY, tr_lazy("playground.key-model")),
     ("R", tr_lazy("requests.key-send")),
@@ -86,6 +99,9 @@ class PlaygroundScreen(ShiftScreen):
         *REQUEST_BINDINGS,
         Binding(TRY_KEY, "try", tr_lazy("experiment.key-try"), id="build.try"),
         Binding(SHARE_KEY, "share", tr_lazy("experiment.key-share"), id="build.share"),
+        Binding("comma", "just_after", tr_lazy("experiment.key-just-after"), id="build.just_after"),
+        Binding(FOLLOW_KEY, "follow", tr_lazy("experiment.key-follow"), id="build.follow"),
+        Binding(CLEAR_KEY, "clear_steps", tr_lazy("experiment.key-clear"), id="build.clear_steps"),
         Binding(PARTITION_KEY, "partition", tr_lazy("playground.key-partition"), id="build.partition"),
         Binding(STRATEGY_KEY, "build('strategy')", tr_lazy("playground.key-strategy"), id="build.strategy"),
         Binding(MODEL_KEY, "model", tr_lazy("playground.key-model"), id="build.model"),
@@ -108,9 +124,9 @@ class PlaygroundScreen(ShiftScreen):
         Binding("R", "build('request')", tr_lazy("requests.key-send"), id="build.request"),
         Binding("G", "build('traffic')", tr_lazy("requests.key-traffic"), id="build.traffic"),
         Binding(
-            "left_square_bracket", "show_request(-1)", tr_lazy("requests.key-previous"), id="build.previous_request"
+            "left_square_bracket", "show_request(-1)", tr_lazy("experiment.key-previous"), id="build.previous_request"
         ),
-        Binding("right_square_bracket", "show_request(1)", tr_lazy("requests.key-next"), id="build.next_request"),
+        Binding("right_square_bracket", "show_request(1)", tr_lazy("experiment.key-next"), id="build.next_request"),
         Binding(
             "W", "build('setup')", tr_lazy("keys.the-cluster"), tooltip=tr_lazy("keyhelp.cluster"), id="build.setup"
         ),
@@ -141,6 +157,9 @@ class PlaygroundScreen(ShiftScreen):
         self.action_send, self.action_next_node = actions.send_by_key, actions.choose_next_node
         self.action_cut, self.action_heal, self.action_partition = actions.cut, actions.heal, actions.toggle_partition
         self._clock = ExperimentClock(self, workshop)
+        self._steps = steps = StripActions(self, workshop)
+        self.action_show_request, self.action_just_after = steps.select_next, steps.go_just_after
+        self.action_follow, self.action_clear_steps = steps.toggle_following, steps.clear
         self._offers_drafts = start.is_new_run and any(workshop.other_drafts)
 
     def compose(self) -> ComposeResult:
@@ -151,6 +170,8 @@ class PlaygroundScreen(ShiftScreen):
     def _decorate(self, view: ShiftView, is_new: bool) -> ShiftView:
         pacer = self._clock.attach()
         view = self._map.decorate(view, is_new, pacer.activity if pacer else None)
+        if is_new:
+            view = self._steps.decorate(view, pacer)
         self._state.actions = self._map.common_actions(*own_actions(view))
         self._state.idle_keys = footer_keys(
             view,
@@ -179,7 +200,7 @@ class PlaygroundScreen(ShiftScreen):
             return
         selection = self.workshop.requests
         selection.follow(self.live.session)
-        view = selection.view(self.live.session, self.view)
+        view = self._steps.panel_view()
         sent = None if selection.awaited is None else self.live.session.service.requests.sent.get(selection.awaited)
         if sent is not None and sent.operation.completion:
             selection.awaited = None
@@ -187,13 +208,10 @@ class PlaygroundScreen(ShiftScreen):
             super().repaint()
         self._request_panel.show_over(self, view, self._state)
 
-    async def action_show_request(self, delta: int) -> None:
-        await self.live.wait_idle()
-        if not self.live.session.level.requests:
-            self.move_input.set_note(tr("requests.none-yet"), refused=True)
-        self.workshop.requests.cycle(self.live.session, delta)
-        self._state.drawer = ""
-        self.repaint()
+    @property
+    def run_config(self) -> None:
+        """The help of a form or a menu lists no moves, because their keys and prices are those of a level."""
+        return None
 
     async def on_mount(self) -> None:
         await super().on_mount()
@@ -327,6 +345,8 @@ class PlaygroundScreen(ShiftScreen):
             return
         if kind == "knob" and self.move_input.state.mode is InputMode.IDLE:
             self.run_before_input(self.workshop.run_command("strategy", row=name))
+        elif kind == STEP_TARGET and self.move_input.state.mode is InputMode.IDLE:
+            self.run_before_input(self._steps.click(int(name)))
         elif kind == "fault":
             self.run_before_input(self.workshop.click_fault(int(name)))
         elif kind == "second" and int(name) * SECOND_US >= self.view.now:
@@ -337,7 +357,7 @@ class PlaygroundScreen(ShiftScreen):
     async def action_back(self) -> None:
         """Close one thing at a time, then go home."""
         if self._request_panel.display and self.move_input.state.mode is InputMode.IDLE:
-            self.workshop.requests.index = None
+            self._steps.deselect()
             self.repaint()
         elif self.workshop.close_banner():
             self.repaint()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from capgame.errors import BadInput
 from capgame.game.config import configure_run
 from capgame.i18n import tr
@@ -11,6 +13,7 @@ from capgame.levels.schema.value_types import DURATION_MAX_US
 from capgame.levels.sections.requests import ManualRequest
 from capgame.playground.cleanup import UNNAMED_LEVEL_ID, describe_first_problem
 from capgame.playground.extension import extend_session, extended_level
+from capgame.playground.quick_requests import following_client
 from capgame.playground.state import with_unlimited_moves
 from capgame.playground.step_edits import NewStep, with_step
 from capgame.tui.engine.rewind_history import RewindHistory
@@ -29,6 +32,8 @@ class StepAdder:
         was_running = await workshop.pause()
         if live.pacer is not None:
             await live.run(live.pacer.skip_quiet)
+        if isinstance(step, ManualRequest):
+            step = replace(step, client=following_client(live.session.service, workshop.state.request_client))
         at, workshop.selected_fault = workshop.time_for_step, None
         if at >= DURATION_MAX_US:
             workshop.set_note(tr("experiment.out-of-time"), refused=True)

@@ -11,7 +11,7 @@ from capgame.playground.comparison import (
     NotMeasured,
 )
 from capgame.playground.state import PlaygroundState
-from capgame.playground.step_table import StepReports, list_closing_steps, list_columns, run_steps
+from capgame.playground.step_table import StepReports, list_clients, list_closing_steps, list_columns, run_steps
 from capgame.render.canvas import Span
 from capgame.render.charts.request import draw_lane_names, draw_messages, explain_answer
 from capgame.render.pages.step_table import fault_labels, step_headings, step_row
@@ -35,6 +35,7 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
     def __init__(self, state: PlaygroundState, actions: ComparisonActions, backdrop: Backdrop) -> None:
         super().__init__(state, actions, backdrop)
         self._columns = list_columns(state.config.level)
+        self._clients = list_clients(backdrop.shift.live.session.service, state.config.level, self._columns)
         self.rows, self._verdict = CellTable(), Text(id="verdict")
         self._lanes = Drawing(lambda canvas: draw_lane_names(self.report, canvas))
         self._messages = Drawing(lambda canvas: draw_messages(self.report, canvas))
@@ -77,7 +78,7 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
             step_row(candidate, self._results.get((candidate, None)), len(self._columns), brief=not self.is_wide)
             for candidate in self._candidates
         )
-        self.rows.show([step_headings(self._columns), *rows])
+        self.rows.show([step_headings(self._columns, self._clients), *rows])
         self._update_verdict()
         self._start_runs()
 

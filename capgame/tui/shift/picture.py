@@ -21,6 +21,7 @@ from capgame.render.shift.headline import draw_headline, headline_text, suggesti
 from capgame.render.shift.move_bar import draw_action_bar, draw_move_bar
 from capgame.render.shift.screen import ShiftLayout, has_side_panel, shift_layout, with_risk_note
 from capgame.render.shift.side_panel import draw_drawer, draw_side_panel
+from capgame.render.shift.step_strip import draw_step_strip
 from capgame.render.shift.top_bar import draw_top_bar
 from capgame.render.state import CommandLineState, RenderState
 from capgame.render.text import pad
@@ -65,10 +66,10 @@ from capgame.values.units import format_duration
 from capgame.views.shift.decisions import is_only_watching, may_skip, timing_matters
 from capgame.views.shift.view import Headline, KeySuggestion, ShiftView
 
-PART_NAMES = ("top", "map", "side", "headline", "timeline", "action_bar", "moves", "command", "keys", "small")
+PART_NAMES = ("top", "map", "side", "headline", "strip", "timeline", "action_bar", "moves", "command", "keys", "small")
 _PAINTERS: dict[str, Callable[[Canvas, ShiftView, RenderState], None]] = {
     "top": draw_top_bar, "headline": draw_headline, "side": draw_side_panel, "timeline": draw_timeline,
-    "action_bar": draw_action_bar, "moves": draw_move_bar, "command": draw_command_line,
+    "action_bar": draw_action_bar, "moves": draw_move_bar, "command": draw_command_line, "strip": draw_step_strip,
 }  # fmt: skip
 MIN_INPUT_WIDTH = 24  # in cells
 

@@ -245,7 +245,7 @@ class ShiftScreen(GameScreen, inherit_bindings=False):
         return self.attempt.live
 
     @property
-    def run_config(self) -> RunConfig:
+    def run_config(self) -> RunConfig | None:
         return self.config
 
     @property

@@ -22,6 +22,7 @@ class ShiftScreenState:
     lesson: str = ""  # from the previous attempt's debrief
     script: tuple[PlannedFault, ...] | None = None  # the timeline's faults; set only in the playground
     actions: KeyHints = ()  # the playground's common actions
+    request_client: str | None = None  # see `following_client`
     request_node: str = ""  # where the playground's keys send a request
     tip: str = ""  # what a click would do where the pointer is
     scored: bool = True  # False once a run on real servers has lost its score

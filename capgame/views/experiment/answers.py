@@ -8,16 +8,20 @@ from typing import Any
 from capgame.checkers.anomaly import Anomaly, AnomalyKind
 from capgame.checkers.contracts import DATA_LOSS_KINDS
 from capgame.game.ledger.entries import UpdateState
+from capgame.game.replica_reports import ReplicaProbe, may_hold_more
 from capgame.game.requests import RequestReport
 from capgame.game.service import Service
+from capgame.game.update_holders import find_holdings
 from capgame.history.operation import FAIL, OK, Operation
 from capgame.i18n import tr
+from capgame.strategies.inspector import LogInspector
 from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ, READ_OPERATIONS, WRITE, LockState
 from capgame.views.copy_picture import Mark
 from capgame.views.requests import Answer
 from capgame.views.shift.view import ShiftView
 from capgame.views.wording.anomalies import anomaly_name
+from capgame.workloads.base import SESSION_ANOMALIES
 
 
 def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:
@@ -40,6 +44,13 @@ def describe_answer(op: Operation, anomaly: Anomaly | None) -> Answer:
     return Answer(text, took_us=took_us)
 
 
+def current_answer(view: ShiftView | None, service: Service, op: Operation) -> Answer:
+    answer = describe_answer(op, service.requests.anomaly_of(op))
+    if is_seen_lost(view, service, op):
+        return answer._replace(harm=FailureMode.WRONG, verdict=tr("requests.lost"))
+    return answer
+
+
 def describe_verdict(report: RequestReport, operations: Iterable[Operation]) -> str:
     """Return why an answer is wrong. A checker speaks of versions, so a register's usual anomalies are reworded."""
     op, anomaly = report.operation, report.anomaly
@@ -47,6 +58,9 @@ def describe_verdict(report: RequestReport, operations: Iterable[Operation]) -> 
         return ""
     if anomaly.kind is AnomalyKind.LOST_WRITE and op.f == WRITE:
         return tr("experiment.lost-write", node=op.node, key=op.key, value=op.value)
+    if anomaly.kind in SESSION_ANOMALIES and op.f in READ_OPERATIONS:  # a checker knows clients only by number
+        message_id = "experiment.went-back" if anomaly.kind is AnomalyKind.WENT_BACK else "experiment.missed-own"
+        return tr(message_id, client=report.sender, node=op.node, key=op.key, seen=format_state(op.value))
     for write in operations if anomaly.kind is AnomalyKind.STALE_READ and op.f == READ else ():
         is_earlier = write.f == WRITE and write.completion is OK and (write.returned or 0) < op.called
         if is_earlier and write.id in anomaly.operations and write.value != op.value:
@@ -61,9 +75,26 @@ def is_seen_lost(view: ShiftView | None, service: Service, op: Operation) -> boo
 
     That is slow, so it is skipped if there is a `view` of this product and its replicas show no loss.
     """
+    if op.completion is not OK or op.f in READ_OPERATIONS:
+        return False
     if view and not any(picture.number(Mark.LOST) or picture.number(Mark.WAITING) for picture in view.copies):
         return False
-    return service.live_ledger().states.get(op.id) in (UpdateState.LOST, UpdateState.WAITING)
+    state = service.live_ledger().states.get(op.id)
+    if state is UpdateState.SAFE and op.f == WRITE:  # the ledger forgives a loss once a later write replaces it
+        return _is_in_no_log(service, op)
+    return state in (UpdateState.LOST, UpdateState.WAITING)
+
+
+def _is_in_no_log(service: Service, op: Operation) -> bool:
+    probe = ReplicaProbe(service)
+    if not isinstance(probe.inspector, LogInspector) or not probe.nodes:
+        return False
+    reports = (probe.report(name, op.key) for name in probe.nodes)
+    return all(report is not None and not report.includes(op.id) for report in reports) and not may_hold_more(service)
+
+
+def is_applied_anywhere(service: Service, op: Operation) -> bool:
+    return any(holding.is_applied for holding in find_holdings(service, op).values())
 
 
 def format_state(value: Any) -> str:

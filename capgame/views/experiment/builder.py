@@ -5,23 +5,20 @@ from __future__ import annotations
 from dataclasses import replace
 
 from capgame.game.inspection import ask
-from capgame.game.requests import SentRequest
-from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.i18n import tr
-from capgame.strategies.knob import FailureMode
 from capgame.values.sequential import READ_OPERATIONS, WITHDRAW
 from capgame.values.units import SECOND_US
 from capgame.views.experiment.activity import Activity
-from capgame.views.experiment.answers import describe_answer, is_seen_lost
+from capgame.views.experiment.answers import current_answer
 from capgame.views.experiment.headline import experiment_headline
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
 from capgame.views.experiment.steps import describe_request, operation_verb
+from capgame.views.experiment.strip import StepStrip
 from capgame.views.requests import (
     OTHER_UPDATE_KEY,
     READ_KEY,
     WRITE_KEY,
-    Answer,
     Button,
     LabelledMessage,
     NodeActivity,
@@ -45,8 +42,11 @@ def with_requests(view: ShiftView, session: Session, target: str, activity: Acti
     nodes = {node.name: NodeActivity(takes_requests=node.name in members) for node in view.nodes}
     for name, own in {own.request.node: own for own in sent}.items():
         is_recent = own.operation.ended is None or own.operation.ended >= since_us
+        answer = current_answer(view, service, own.operation)
+        if activity is not None and not (is_recent or answer.verdict):  # the strip has it
+            continue
         label = describe_request(own.request) + ("" if has_one_key else f" ({own.request.key})")
-        nodes[name] = NodeActivity(label, _answer(view, service, own), is_recent)
+        nodes[name] = NodeActivity(label, answer, is_recent)
     requests = RequestsView(list_buttons(service.workload), target if target in members else members[0], nodes)
     if activity is None:
         if sent and nodes[name := sent[-1].request.node].is_recent:  # its chip may be too small for the answer
@@ -73,7 +73,7 @@ def as_past_experiment(view: ShiftView, session: Session) -> ShiftView:
     assert past.requests is not None
     return replace(
         past,
-        requests=replace(past.requests, buttons=(), target="", next_step=""),
+        requests=replace(past.requests, buttons=(), target="", next_step="", strip=StepStrip(activity).view()),
         headline=(past.headline if activity.steps_taken or activity.last_move else view.headline)._replace(
             suggestions=()
         ),
@@ -110,13 +110,6 @@ def list_buttons(workload: Workload) -> tuple[Button, ...]:
     keyed = [*zip((WRITE_KEY, OTHER_UPDATE_KEY), updates, strict=False)]
     keyed += [(READ_KEY, name) for name in simple if name in READ_OPERATIONS][:1]
     return tuple(Button(key, name, operation_verb(name)) for key, name in keyed)
-
-
-def _answer(view: ShiftView, service: Service, sent: SentRequest) -> Answer:
-    answer = describe_answer(sent.operation, service.requests.anomaly_of(sent.operation))
-    if is_seen_lost(view, service, sent.operation):
-        return answer._replace(harm=FailureMode.WRONG, verdict=tr("requests.lost"))
-    return answer
 
 
 def _with_mechanism(nodes: dict[str, NodeActivity], activity: Activity) -> dict[str, NodeActivity]:
