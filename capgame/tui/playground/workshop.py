@@ -182,6 +182,10 @@ class Workshop:
         self._text = text
         self._update_script()
 
+    async def go_to(self, stage: PlaygroundState) -> None:
+        """Continue from another state. Undo returns to this one."""
+        await self._replay(stage, (*self._undo_stack, self.stage))
+
     async def lengthen(self) -> None:
         """Go on with an experiment that has reached the end of its shift."""
         stage = self.stage
@@ -387,7 +391,13 @@ class Workshop:
                 fault = fault_form(screen, self._text, self.state.chosen_node)
                 self._show_form(fault, preset, lambda answers: self._add_by_form(fault.updated_text(answers)))
             case "request":
-                request = RequestForm(self._text, screen.live.session, self.state.chosen_node, self.time_for_step)
+                request = RequestForm(
+                    self._text,
+                    screen.live.session,
+                    self.state.chosen_node,
+                    self.time_for_step,
+                    self.state.request_client,
+                )
                 self._show_form(request, preset, lambda answers: self._send_request(request.updated_text(answers)))
             case "setup" | "strategy":
                 self._open_setup_form(SetupForm if command == "setup" else StrategyForm, row)
