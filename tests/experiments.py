@@ -1,6 +1,7 @@
 """Drives an experiment as the playground does, without a screen."""
 
 from capgame.game.config import configure_run
+from capgame.game.message_selection import identify
 from capgame.game.session import Session
 from capgame.playground.cluster_form import NEW_PLAYGROUND, level_text_from_form
 from capgame.playground.extension import extend_session, extended_level
@@ -41,6 +42,13 @@ class Experiment:
         run_stepped(self.pacer.begin_step())
         return self
 
+    def take(self, kind, message):
+        """Lose, hold or repeat a message that is in flight."""
+        at, target = identify(self.session.service, message.sent)
+        step = StartFault(kind, str(target))
+        self.level = extended_level(self.level, step, at)
+        extend_session(self.session, configure_run(with_unlimited_moves(self.level)), step, at)
+
     def do(self, *actions):
         for action in actions:
             run_stepped(self.begin(action).pacer.finish())
@@ -60,6 +68,6 @@ class Experiment:
     def _step(self, verb, target):
         if verb == "heal":
             return EndFaults(tuple(self.session.nemesis.active))
-        if verb in ("cut", "crash", "pause"):
+        if verb in ("cut", "crash", "pause", "time-out"):
             return StartFault(verb, target)
         return button_request(self.session.service, target, verb)

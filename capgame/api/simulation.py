@@ -105,6 +105,8 @@ class Simulation:
         for fault in new[len(old) :]:
             if fault.unseen_us or fault.warn_us:  # the first changes what a move reveals; the second may page now
                 return False
+            if fault.takes_message:  # the messages so far were not traced
+                return False
             if fault.at == self.now and not self._is_quiet_instant():
                 return False
             if fault.at > self.now and any(active.fault.flap for active in self.session.nemesis.active):

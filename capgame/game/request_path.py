@@ -193,6 +193,8 @@ class RequestPath:
                     self.messages.setdefault(message, False)
 
     def _is_lost(self, message: SentMessage) -> bool:
+        if message.is_discarded or message.is_held:
+            return message.is_discarded
         if message.received or message.dropped or message.target_was_down:
             return not message.received
         machine = self._cluster.machines.get(message.target)

@@ -14,6 +14,7 @@ from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from capgame.checkers.anomaly import Anomaly
@@ -27,7 +28,8 @@ from capgame.history.operation import Operation
 from capgame.i18n import tr
 from capgame.levels.level import Level
 from capgame.levels.sections.requests import ManualRequest
-from capgame.sim.causality import MessageTracer, SentMessage
+from capgame.nemesis.faults import Fault
+from capgame.sim.causality import MessageTracer, SentMessage, trace_messages
 from capgame.sim.clients import ManualClient, RequestClients
 from capgame.sim.cluster import Cluster
 from capgame.sim.group import ClientGroup
@@ -39,6 +41,7 @@ from capgame.values.sequential import CAS
 # position in the order as one that was in the level from the start.
 REQUEST_RANK = RANK_ARRIVAL + 1
 PRUNING_INTERVAL_US = 100_000  # asking at every message whether a path is finished costs more than following it
+MAX_LOGGED_MESSAGES = 4_000  # several steps' worth, with their heartbeats
 MAX_TRACED_REQUESTS = 16  # requests whose replication is still followed; an update may never reach some replicas
 RESIDENT_NAMES = "ann", "bob", "cara", "dan", "eve", "finn", "gus", "hana", "ivy"  # level files refer to them
 
@@ -73,6 +76,7 @@ class RequestReport:
     replicas: tuple[ReplicaValue, ...]
     sender: str = ""  # "Ann"
     fate: Fate = field(default=Fate.UNKNOWN, compare=False)  # only the playground looks for it
+    unmet: tuple[Fault, ...] = ()  # in the table of steps: the faults of its column that met no message
 
 
 class SentRequest(NamedTuple):
@@ -103,6 +107,9 @@ class RequestSender:
         self._listener: MessageListener | None = None
         self._open_paths: list[RequestPath] = []
         self._tracer: MessageTracer | None = None
+        self.operation_ids: dict[int, list[int]] = {}  # by the time of their requests
+        self._log: deque[SentMessage] = deque(maxlen=MAX_LOGGED_MESSAGES)
+        self._traced_since_us = 0
 
     def why_not_addable(self, request: ManualRequest) -> Problem | None:
         """Return why a request cannot be added to this run although it could be in a new one, or None."""
@@ -135,9 +142,10 @@ class RequestSender:
             return
         operations = self._judge.history.operations
         path = RequestPath(self._cluster, operations, len(operations) + 1)
+        self.operation_ids.setdefault(request.at, []).append(len(operations) + 1)
         if self.traces_paths:
             self._open_paths = [*self._open_paths[1 - MAX_TRACED_REQUESTS :], path]
-            self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
+            self._trace(request.at)
         operation, processes = self._invoke(request)
         number = processes.index(operation.process) + 1
         self.senders[index] = f"{self.client_for(request).capitalize()}{number if number > 1 else ''}"
@@ -176,17 +184,27 @@ class RequestSender:
     def listen(self, listener: MessageListener) -> None:
         """Pass on the messages of the requests that are still traced, and every message from now on."""
         self._listener = listener
-        self._tracer = self._tracer or MessageTracer(self._cluster, self._observe)
+        self._trace(self._cluster.timeline.now + 1)
         for path in self._open_paths:
             for message in filter(path.is_advanced_by, path.messages):
                 listener(message, [path])
 
+    def messages_since(self, at: int) -> list[SentMessage]:
+        """Return all messages that were sent from `at` on, or none if some are not known."""
+        recent = list(takewhile(lambda message: message.sent_us >= at, reversed(self._log)))
+        return recent[::-1] if self._traced_since_us <= at and len(recent) < MAX_LOGGED_MESSAGES else []
+
+    def _trace(self, since_us: int) -> None:
+        if self._tracer is None:
+            self._tracer, self._traced_since_us = trace_messages(self._cluster, self._observe), since_us
+
     def tap_links(self) -> None:
         """Go on following requests after the links' watchers were replaced."""
-        if self._tracer is not None:
-            self._tracer.tap_links()
+        if self._cluster.observer is not None:
+            self._cluster.observer.tap_links()
 
     def _observe(self, message: SentMessage) -> None:
+        self._log.append(message)
         if message.sent_us >= self._next_pruning_us:
             self._next_pruning_us = message.sent_us + PRUNING_INTERVAL_US
             self._open_paths = [path for path in self._open_paths if not path.finished]
@@ -195,7 +213,8 @@ class RequestSender:
         if self._listener is not None:
             self._listener(message, [path for path in self._open_paths if path.is_advanced_by(message)])
         elif self._tracer is not None and not self._open_paths:
-            self._tracer.stop()
+            self._tracer.remove_listener(self._observe)
+            self._log.clear()
             self._tracer = None
 
     def report(self, index: int) -> RequestReport | None:

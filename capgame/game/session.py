@@ -21,6 +21,7 @@ from capgame.game import events
 from capgame.game.attribution import describe_circumstances, is_link_affected
 from capgame.game.config import RunConfig
 from capgame.game.fog import DelayedTallies, FaultDiscovery
+from capgame.game.message_faults import MessageFaults
 from capgame.game.operator.console import MoveResponse, Operator
 from capgame.game.operator.rules import offered_moves, supports_verb
 from capgame.game.requests import RequestReport, RequestSender, with_requests
@@ -90,6 +91,8 @@ class Session:
             lambda word, target: self.operator.effects.attempt(word, target),
             self._workers,
         )
+        self.message_faults = MessageFaults(self.services, self.nemesis)
+        self.nemesis.await_message = self.message_faults.add
         self.operator = Operator(config, self.services, self.nemesis, self._on_move_finished)
         self.pages: tuple[PageCall, ...] = page_calls(self.level)
         self.delayed_tallies = DelayedTallies(self.services)  # the delayed budgets that are shown in fog
@@ -423,7 +426,7 @@ class Session:
 
 
 def _scheduled_end(active: ActiveFault, duration: int) -> int:
-    return active.began + (active.fault.for_us or duration)
+    return active.fault.at + (active.fault.for_us or duration)
 
 
 def _is_same_recovery(logged: ActiveFault, active: ActiveFault, machines: tuple[str, ...]) -> bool:

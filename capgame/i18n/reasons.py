@@ -111,6 +111,7 @@ class ReasonCode(StrEnum):
     CANNOT_HAND_OVER = "cannot-hand-over"
     NONE_CAN_HAND_OVER = "none-can-hand-over"
     NOT_ANSWERING = "not-answering"
+    NO_TIMER = "reasons.no-timer"
 
 
 # The texts that have no catalogue entry. They are shown in English, and never parsed.

@@ -11,6 +11,7 @@ from capgame.levels.nights import draw_night, force_cause, resolve_play
 from capgame.levels.spellings import describe_as_written, normalize_level
 from capgame.levels.validation.cross_checks import check_third_stars
 from capgame.levels.validation.endings import check_endings
+from capgame.levels.validation.message_faults import check_message_faults
 from capgame.levels.validation.nouns import check_nouns
 from capgame.levels.validation.plays import check_plays
 from capgame.levels.validation.products import read_products
@@ -66,6 +67,7 @@ def _check_whole_level(level: Level, tree: YamlMapping, name: str) -> None:
         check_endings,
         check_nouns,
         check_requests,
+        check_message_faults,
         _check_size_of_each_cause,
     )
     problems: list[Problem] = []

@@ -3,7 +3,7 @@
 - `kinds`: `FaultKind` and the table of fault kinds. Start here.
 - `faults` and `variation`: one scripted fault, and the parts of it that the seed decides.
 - `parser` and `serialization`: between a level's YAML keys and `Fault`.
-- `partitions`: the language for cuts and links.
+- `partitions`: the language for cuts and links. `message_target`: that for single messages.
 - `runner` and `machine_faults`: apply a script. Only these two change a running cluster.
 - `descriptions` and `diagnostics`: sentences about faults, and what a probe sees of them.
 - `swarm`: random scripts.

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from capgame.i18n import current_language, group_names, join_names, punctuate, tr
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import TargetKind
+from capgame.nemesis.message_target import parse_message_target
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
 from capgame.nemesis.partitions.resolution import has_placeholders, resolve_links
 from capgame.nemesis.partitions.syntax import (
@@ -28,6 +29,7 @@ from capgame.nemesis.partitions.syntax import (
 )
 from capgame.nemesis.partitions.topology import Topology
 from capgame.sim.requests import CLIENT_PREFIX, MONITOR_PREFIX
+from capgame.values.units import format_seconds
 
 if TYPE_CHECKING:
     from capgame.nemesis.runner import ActiveFault
@@ -115,6 +117,8 @@ def fault_clause(fault: Fault, target: str = "") -> str:
         names = subject.split()
     elif kind is TargetKind.CUT:
         names = [describe_cut(subject)]
+    elif kind is TargetKind.MESSAGE:
+        names = [parse_message_target(subject).label]
     else:
         names = [subject]
     return tr(f"faults.{fault.word}-say", target=join_names(names), count=len(names))
@@ -123,6 +127,8 @@ def fault_clause(fault: Fault, target: str = "") -> str:
 def describe_fault_end(active: ActiveFault, *, still_cut: bool = False) -> str:
     """Return the pager sentence for a fault's end. `still_cut` says that another cut still blocks its links."""
     word = active.fault.word
+    if active.fault.takes_message:
+        return tr("faults.hold-over", target=parse_message_target(active.target).label)
     if active.fault.spec.target is TargetKind.MACHINES:
         return tr(f"faults.{word}-over", target=join_names(active.machines), count=len(active.machines))
     if active.fault.degrades_links:
@@ -139,6 +145,11 @@ def describe_fault_end(active: ActiveFault, *, still_cut: bool = False) -> str:
     )
 
 
+def describe_unmet(fault: Fault) -> str:
+    """Return a sentence for a fault on a message that was not sent."""
+    return tr("faults.unmet", fault=fault_label(fault), at=format_seconds(fault.at))
+
+
 def fault_label(fault: Fault, target: str = "") -> str:
     """Return a short label for the timeline: `n3 cut off`, `n1 down`."""
     return _cached_label(fault, target or fault.target, current_language())
@@ -153,6 +164,8 @@ def _cached_label(fault: Fault, subject: str, _language: str) -> str:
             return tr("faults.link-label", link=fault_tag(fault), road=_describe_link_text(subject))
         case TargetKind.MACHINES:
             subject = _list_side(parse_machines(subject, fault.word))
+        case TargetKind.MESSAGE:
+            subject = parse_message_target(subject).label
     return tr(f"faults.{_message_kind(fault)}-label", target=subject)
 
 
@@ -239,6 +252,8 @@ def describe_past_fault(active: ActiveFault, called: Sequence[str] = (), tell: C
             effects = link_effects(fault)
             effect = effects[0] if len(effects) == 1 else "suffered"
             return tell(f"faults.messages-{effect}", road=_describe_link_text(active.target))
+        case TargetKind.MESSAGE:
+            return tell(f"faults.{fault.word}-past", target=parse_message_target(active.target).label)
         case _:
             names = called or active.machines
             return tell(

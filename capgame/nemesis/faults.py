@@ -125,6 +125,10 @@ class Fault:
         return self.spec.target is TargetKind.LINK
 
     @property
+    def takes_message(self) -> bool:
+        return self.spec.target is TargetKind.MESSAGE
+
+    @property
     def is_one_way_cut(self) -> bool:
         return self.cuts_links and isinstance(parse_cut(self.target), OneWayCut)
 

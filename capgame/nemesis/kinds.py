@@ -45,6 +45,10 @@ class FaultKind(Keyword):
     LOAD = "load"
     TRANSFER = "transfer"
     STALE_PLAN = "stale-plan"
+    LOSE = "lose"
+    HOLD = "hold"
+    REPEAT = "repeat"
+    TIME_OUT = "time-out"
 
 
 class FaultStyle(Keyword):
@@ -70,6 +74,7 @@ class TargetKind(Enum):
     MACHINES = "a node, or several"
     NODE = "one node"
     INSTANT = "a time of the shift before it"
+    MESSAGE = "one message"
 
 
 class HasOptions(Protocol):
@@ -117,7 +122,7 @@ class FaultSpec:
     help: str
     example: str  # an example target
     _: KW_ONLY
-    key: str  # its keyboard shortcut: upper case, because lower case is for moves
+    key: str  # its keyboard shortcut, if any: upper case, because lower case is for moves
     symptom: str  # the text of its early warning
     drawn_as: FaultStyle
     options: tuple[FaultOption, ...] = ()
@@ -135,6 +140,7 @@ class FaultSpec:
     shifts_clock: bool = False
     harms_disk: bool = False  # it changes how its machines' disks behave
     delays: bool = True  # it can keep clients from being served in time
+    random: bool = True  # random scripts may have it
     revealed_by: MoveKind | None = None  # a move, other than a probe, that discovers it while it is hidden
 
     @property
@@ -357,6 +363,50 @@ FAULTS: dict[str, FaultSpec] = {
             drawn_as=FaultStyle.ORDER,
             lasts=False,
             defies=tr_lazy("faults.stale-plan-defies"),
+        ),
+        FaultSpec(
+            FaultKind.LOSE,
+            TargetKind.MESSAGE,
+            tr_lazy("faults.lose-help"),
+            key="",
+            example="answer n1 -> client",
+            symptom=tr_lazy("faults.link-symptom"),
+            drawn_as=FaultStyle.LINK,
+            lasts=False,
+            random=False,
+        ),
+        FaultSpec(
+            FaultKind.HOLD,
+            TargetKind.MESSAGE,
+            tr_lazy("faults.hold-help"),
+            key="",
+            example="copy n1 -> n2",
+            symptom=tr_lazy("faults.link-symptom"),
+            drawn_as=FaultStyle.LINK,
+            random=False,
+        ),
+        FaultSpec(
+            FaultKind.REPEAT,
+            TargetKind.MESSAGE,
+            tr_lazy("faults.repeat-help"),
+            key="",
+            example="ack n2 -> n1",
+            symptom=tr_lazy("faults.link-symptom"),
+            drawn_as=FaultStyle.LINK,
+            lasts=False,
+            delays=False,
+            random=False,
+        ),
+        FaultSpec(
+            FaultKind.TIME_OUT,
+            TargetKind.NODE,
+            tr_lazy("faults.time-out-help"),
+            key="",
+            example="n2",
+            symptom=tr_lazy("faults.clock-symptom"),
+            drawn_as=FaultStyle.ORDER,
+            lasts=False,
+            random=False,
         ),
     )
 }

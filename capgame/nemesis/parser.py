@@ -14,6 +14,7 @@ from capgame.errors import BadInput, Problem, close_matches, suggest_name
 from capgame.i18n import tr, tr_lazy
 from capgame.nemesis.faults import Fault, Flap
 from capgame.nemesis.kinds import COMMON_KEYS, FAULTS, FLAP_KEYS, FaultOption, FaultSpec, OptionKind, TargetKind
+from capgame.nemesis.message_target import check_message_target
 from capgame.nemesis.partitions.parser import parse_cut, parse_link, parse_machines
 from capgame.nemesis.partitions.topology import Topology
 from capgame.nemesis.partitions.validation import check_cut, check_machines, check_node
@@ -144,6 +145,8 @@ class _FaultReader:
                 return check_machines(side, self.topology, spec.word, workers=spec.workers)
             case TargetKind.NODE:
                 return check_node(parse_machines(text, spec.word), self.topology, spec.word)
+            case TargetKind.MESSAGE:
+                return list(check_message_target(text, self.topology, spec.word))
             case TargetKind.INSTANT:
                 return self._check_earlier_time(spec, text)
 

@@ -7,6 +7,7 @@
    resolves to nobody ends immediately.
 4. Faults that need the strategy (`transfer`, `stale-plan`) are attempted, and a rejection is recorded with its reason.
 5. Every change of reachability is kept in `changes`, for the availability bounds.
+6. A fault on one message is handed to `await_message`, and starts only when that message arrives.
 """
 
 from __future__ import annotations
@@ -65,6 +66,7 @@ class ActiveFault:
     ended: int | None = None
     in_vain: bool = False  # the strategy rejected it
     why: str = ""  # the reason for that rejection
+    release: Callable[[], None] | None = field(default=None, compare=False, repr=False)  # lets a held message go
 
     @property
     def stopped_nodes(self) -> tuple[str, ...]:
@@ -129,6 +131,7 @@ class Nemesis:
     workers: Mapping[str, FaultTarget] = field(default_factory=dict)  # the lock workers, by name
     begun: list[ActiveFault] = field(default_factory=list)  # every fault that has started, oldest first
     changes: list[ReachabilityChange] = field(default_factory=lambda: [ReachabilityChange(0, frozenset(), ())])
+    await_message: Callable[[Fault], None] = field(init=False)  # set by the session, which knows the strategy
     _machine_faults: MachineFaults = field(init=False)
     _stopped: bool = False
     _frozen: bool = False
@@ -146,7 +149,9 @@ class Nemesis:
 
     def add(self, fault: Fault) -> None:
         """Append a fault that starts in the future, or at this instant with the next advance."""
-        assert fault.at >= self.cluster.timeline.now, "a fault can only be added before its start"
+        assert fault.takes_message or fault.at >= self.cluster.timeline.now, (
+            "a fault can only be added before its start"
+        )
         self.faults = (*self.faults, fault)
         self._schedule_start(fault)
 
@@ -154,7 +159,29 @@ class Nemesis:
         """End a running fault at a future time, as if its script had said so."""
         self._schedule(at, RANK_FAULT_END, self._expire, active)
 
+    def begin_on_message(self, fault: Fault, release: Callable[[], None]) -> ActiveFault:
+        """Start a fault whose message has arrived. If it lasts, its end calls `release`."""
+        active = ActiveFault(fault, self.cluster.timeline.now, fault.target)
+        self.begun.append(active)
+        self._record_transition("begins", active, f"{fault.word} {fault.target}")
+        if fault.spec.lasts:
+            active.release = release
+        else:
+            active.ended = active.began
+        if fault.for_us is not None:
+            self._schedule(fault.at + fault.for_us, RANK_FAULT_END, self._expire, active)
+        self._record_reachability()
+        return active
+
+    @property
+    def has_stopped(self) -> bool:
+        """Whether no more of the script's faults start."""
+        return self._stopped
+
     def _schedule_start(self, fault: Fault) -> None:
+        if fault.takes_message:
+            self.await_message(fault)
+            return
         self._pending_starts[fault.at] += 1
         self._schedule(fault.at, RANK_FAULT, self._begin, fault)
 
@@ -189,7 +216,8 @@ class Nemesis:
         """
         self._stopped = self._frozen = True
         for fault in starts:
-            self._schedule(fault.at, RANK_FAULT, self._activate, fault)
+            if not fault.takes_message:
+                self._schedule(fault.at, RANK_FAULT, self._activate, fault)
         for index, at in ends:
             self._schedule(at, RANK_FAULT_END, self._end, self.begun[index])
 
@@ -261,6 +289,9 @@ class Nemesis:
         active.ended = self.cluster.timeline.now
         fault = active.fault
         self._undo_link_effects(active, list(active.pairs))
+        if active.release is not None:
+            active.release()
+            active.release = None
         for name in active.machines:
             self._machine_faults.end(fault, name)
         target = fault.target if fault.degrades_links else active.target  # the same text as at its start

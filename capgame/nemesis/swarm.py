@@ -206,7 +206,7 @@ _CUSTOM_MAKERS: dict[str, tuple[str, FaultMaker]] = {
 }
 FAULT_MAKERS: dict[str, FaultMaker] = {
     **{kind: make for kind, (_, make) in _CUSTOM_MAKERS.items()},
-    **{word: _maker_from_spec(row) for word, row in FAULTS.items() if word not in _CUSTOM_MAKERS},
+    **{word: _maker_from_spec(row) for word, row in FAULTS.items() if row.random and word not in _CUSTOM_MAKERS},
 }
 
 

@@ -19,7 +19,7 @@ from capgame.levels.nights import varies_by_night
 from capgame.levels.sections.requests import ManualRequest
 from capgame.levels.yaml.writer import format_flow
 from capgame.nemesis.faults import Fault
-from capgame.playground.quick_faults import EndFaults
+from capgame.playground.quick_faults import EndFaults, StartFault
 from capgame.playground.state import PlaygroundState
 from capgame.playground.step_edits import NewStep, duration_for
 from capgame.values.units import format_duration
@@ -27,8 +27,12 @@ from capgame.views.experiment.steps import list_steps
 
 
 def extended_level(level: Level, step: NewStep, at: int) -> Level | None:
-    """Return None unless this is the last step, nothing refers to the steps, and each has a line of its own."""
-    is_last = all(other.at < at for other in list_steps(level)[-1:])
+    """Return None unless this is the last step, nothing refers to the steps, and each has a line of its own.
+
+    A fault on a message in flight has the time of its cause, and need not be the last.
+    """
+    takes_message = isinstance(step, StartFault) and Fault(at, step.kind, step.target).takes_message
+    is_last = takes_message or all(other.at < at for other in list_steps(level)[-1:])
     if not is_last or level.plays or level.products or level.forecast or varies_by_night(level):
         return None
     try:

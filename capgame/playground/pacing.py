@@ -115,9 +115,11 @@ class Pacer:
             not self._has_ended() and self._milestones() == before and (was_counting or not self.activity.countdown())
         ):
             await self._advance_one_event(inf)
-        new = [own.sent for own in self.activity.in_flight if own.sent.sent_us > since]
-        if new:
-            await self._session.advance(min(self._limit, *((sent.sent_us + sent.arrives_us) // 2 for sent in new)))
+        while new := [own.sent for own in self.activity.in_flight if own.sent.sent_us > since]:
+            halfway = min(self._limit, *((sent.sent_us + sent.arrives_us) // 2 for sent in new))
+            if min(halfway, self._session.duration) <= self._session.now:
+                break
+            await self._advance_one_event(halfway)  # a quicker message may be sent meanwhile
         self._stop_if_ended()
 
     def _milestones(self) -> tuple[int, ...]:

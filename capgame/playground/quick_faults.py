@@ -96,6 +96,7 @@ def faults_to_start(node: str, active: Sequence[ActiveFault], kinds: Container[s
         offers.append(StartFault(FaultKind.CRASH.value, node))
     if not any(node in fault.stopped_nodes for fault in active):
         offers.append(StartFault(FaultKind.PAUSE.value, node))
+        offers.append(StartFault(FaultKind.TIME_OUT.value, node))
     begun = [StartFault(fault.fault.word, fault.target) for fault in active]
     return [offer for offer in offers if offer.kind in kinds and offer not in begun]
 

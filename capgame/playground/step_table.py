@@ -48,13 +48,16 @@ def list_columns(level: Level) -> list[StepColumn]:
     columns = []
     before: tuple[Step, ...] = ()
     steps = list_steps(level)
-    for previous, step in zip([None, *steps], steps, strict=False):
+    previous: Step | None = None
+    for step in steps:
         if isinstance(step.event, ManualRequest):
             race_us = step.at - previous.at if previous and step.at - previous.at < SECOND_US else None
             columns.append(StepColumn(step, before, subjects[step.position] if differ else "", race_us))
             before = ()
         else:
             before += (step,)
+        if isinstance(step.event, ManualRequest) or step.ends or not step.event.takes_message:
+            previous = step
     return columns
 
 
@@ -98,10 +101,16 @@ def _run_steps(moves: tuple[str, ...], level: Level, offer: str) -> StepReports:
         if moves or any(_may_change(report, session) for report in early):
             await runner.advance(session.duration)
         await session.settle()
-        return tuple(
+        row = [
             replace(final, path=report.path, fate=fates[index]) if report.operation.completion else final
             for index, report, final in zip(positions, early, reports(), strict=True)
-        )
+        ]
+        if not row:
+            return ()
+        for fault in session.message_faults.unmet:
+            index = next((index for index, report in enumerate(row) if report.request.at >= fault.at), -1)
+            row[index] = replace(row[index], unmet=(*row[index].unmet, fault))
+        return tuple(row)
 
     return run_headless(session.timeline, main)
 

@@ -81,5 +81,7 @@ def _advance_and_collect_flights(
     for (source, target), link in service.cluster.network.links.items():
         if source in service.cluster.machines and target in service.cluster.machines:
             link.watcher = flights.append
+    if any(fault.takes_message for fault in session.level.faults):
+        service.requests.tap_links()
     advance_with_moves(session, moves, until)
     return flights

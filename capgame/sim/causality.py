@@ -41,6 +41,8 @@ class SentMessage:
     is_late: bool = False  # a reply that came after its call had ended
     local_reply: Any = None  # the reply, if the node sent it to itself
     target_was_down: bool = False  # when it was sent
+    is_discarded: bool = False  # by a fault on this message, as it arrived
+    is_held: bool = False  # by such a fault; its release sets a new `arrives_us`
 
     @property
     def payload(self) -> Any:
@@ -102,7 +104,7 @@ class MessageTracer:
 
     def __init__(self, cluster: Cluster, on_message: Callable[[SentMessage], None]) -> None:
         assert cluster.observer is None, "the cluster is already being traced"
-        self._cluster, self._timeline, self._on_message = cluster, cluster.timeline, on_message
+        self._cluster, self._timeline, self._listeners = cluster, cluster.timeline, [on_message]
         shared = self._timeline.observer
         self._context = shared if isinstance(shared, CausalContext) else CausalContext(self._timeline)
         self._calls: dict[tuple[int, str], SentMessage] = {}  # by call id and target
@@ -112,6 +114,19 @@ class MessageTracer:
         self._forget_at = self._timeline.now + MEMORY_US
         self._timeline.observer, cluster.observer = self._context, self
         self.tap_links()
+
+    def add_listener(self, listener: Callable[[SentMessage], None]) -> None:
+        self._listeners = [*self._listeners, listener]
+
+    def remove_listener(self, listener: Callable[[SentMessage], None]) -> None:
+        """Tracing stops with the last one."""
+        self._listeners = [other for other in self._listeners if other != listener]
+        if not self._listeners:
+            self.stop()
+
+    def _on_message(self, message: SentMessage) -> None:
+        for listener in self._listeners:
+            listener(message)
 
     def stop(self) -> None:
         self._cluster.observer = None
@@ -128,7 +143,8 @@ class MessageTracer:
     def on_receive(self, node: str, source: str, body: Any, *, is_late: bool) -> None:
         now = self._timeline.now
         copies = (sent for sent in reversed(self._sent.get((type(body), source, node), ())) if sent.body is body)
-        message = next((copy for copy in copies if copy.arrives_us <= now and not copy.dropped), None)
+        arrived = (copy for copy in copies if copy.arrives_us <= now)
+        message = next((copy for copy in arrived if not (copy.dropped or copy.is_discarded or copy.is_held)), None)
         if message is not None:
             message.is_late = message.is_late or (is_late and not message.received)
             message.received += (now,)
@@ -170,8 +186,17 @@ class MessageTracer:
         paused = [name for name, machine in self._cluster.machines.items() if machine.paused]
 
         def is_needed(message: SentMessage) -> bool:
-            return message.target in paused or max((message.arrives_us, *message.received)) > now - MEMORY_US
+            is_waiting = message.is_held or message.target in paused
+            return is_waiting or max((message.arrives_us, *message.received)) > now - MEMORY_US
 
         self._calls = {key: call for key, call in self._calls.items() if is_needed(call)}
         self._sent = {key: list(filter(is_needed, messages)) for key, messages in self._sent.items()}
         self._forget_at = now + MEMORY_US
+
+
+def trace_messages(cluster: Cluster, listener: Callable[[SentMessage], None]) -> MessageTracer:
+    """Add a listener to the cluster's tracer, which is started if there is none."""
+    if isinstance(cluster.observer, MessageTracer):
+        cluster.observer.add_listener(listener)
+        return cluster.observer
+    return MessageTracer(cluster, listener)

@@ -91,6 +91,12 @@ class SiteMonitor(NodeComponent):
         self.node.broadcast(Ping(), [name for name in machines if name != self.node.name])
         self.node.broadcast(self.report(), [site for site in self.seats if site != self.node.name])
 
+    def give_up_on_leader(self) -> None:
+        """Count the leader as unseen for `detect`, until it next answers."""
+        self._leader_seen_at = min(self._leader_seen_at, self.node.now - self.detect_us)
+        self.look()
+        self.watch()
+
     def watch(self) -> None:
         """Act on the current observations. The default does nothing."""
 

@@ -178,6 +178,10 @@ class Link:
                 envelope,
             )
 
+    def deliver_at(self, when: int, envelope: Envelope) -> None:
+        """Deliver a message that was sent earlier, if the link is up then."""
+        self._timeline.at(when, RANK_MESSAGE, self._timeline.world, self._deliver, envelope)
+
     def _reserve_slot(self, bandwidth_milli: int) -> int:
         """Return the wait for a transmission slot, in microseconds, and reserve it unless the queue is full."""
         now = self._timeline.now

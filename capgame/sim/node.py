@@ -144,6 +144,14 @@ class Node:
     def turned(self, knob: str) -> None:
         """React to the operator changing `knob`, for example by restarting a timer. The default does nothing."""
 
+    def expire_timer(self) -> bool:
+        """Act as if the node's timer had run out; return False if it has none. By default, its calls time out."""
+        calls = [call for call in self._calls.values() if not call.over]
+        for call in calls:
+            call.grace_us = 0
+            self._expire(call)
+        return bool(calls)
+
     def vitals(self) -> Vitals:
         """Return the status that this node reports to the monitor."""
         return Vitals()

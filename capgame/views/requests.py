@@ -13,6 +13,7 @@ from capgame.values.units import format_ms
 
 WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY = "w", "k", "r"
 TRY_KEY = "e"
+MESSAGE_KEY = "m"
 
 
 class Button(NamedTuple):
@@ -62,6 +63,8 @@ class LabelledMessage(NamedTuple):
     label: str
     progress: float
     lost: bool
+    held: bool = False
+    name: str = ""  # for clicks
 
 
 class StripCell(NamedTuple):

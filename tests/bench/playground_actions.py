@@ -9,6 +9,7 @@ import gc
 import sys
 import tempfile
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parents[1]))
@@ -18,10 +19,11 @@ from players import playing
 from capgame.tui.playground.start import open_new_playground
 
 ROUND = "wrcwrwrhwr"
+MESSAGE_ROUND = ("wml", "rmd")  # each loses or repeats its request, which makes two steps
 LIMIT = 2.0
 
 
-async def measure(count: int) -> list[float]:
+async def measure(count: int, actions: Sequence[str] = ROUND) -> list[float]:
     """Return each action's cost in seconds."""
     costs = []
     with tempfile.TemporaryDirectory() as saves:
@@ -29,21 +31,21 @@ async def measure(count: int) -> list[float]:
             for index in range(count):
                 gc.collect()
                 started_at = time.process_time()
-                await player.press(ROUND[index % len(ROUND)])
+                await player.press(*actions[index % len(actions)])
                 costs.append(time.process_time() - started_at)
                 while player.shift.live.running:
                     await player.frames(1, 10_000_000)
-            assert len(player.shift.live.pacer.activity.steps) == count
+            assert len(player.shift.live.pacer.activity.steps) == count * (1 if actions is ROUND else 2)
     return costs
 
 
-def main() -> int:
-    asyncio.run(measure(len(ROUND)))  # loads the modules
-    costs = asyncio.run(measure(100 + len(ROUND) - 1))
+def compare(actions: Sequence[str]) -> int:
+    asyncio.run(measure(len(ROUND), actions))  # loads the modules
+    costs = asyncio.run(measure(100 + len(ROUND) - 1, actions))
     first, late = (sum(costs[start : start + len(ROUND)]) / len(ROUND) for start in (0, 99))
     print(f"from the first: {first * 1000:.0f} ms; from the hundredth: {late * 1000:.0f} ms; ratio {late / first:.2f}")
     return int(late / first > LIMIT)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(max(compare(ROUND), compare(MESSAGE_ROUND)))

@@ -91,4 +91,6 @@ def test_fault_details_show_the_pager_text_for_the_example_target(word, capsys):
     assert run(["faults", word]) == 0
     output = capsys.readouterr().out
     spelt = {"link": quote("faults.between", sides="n1 … n3"), "cut": quote("faults.out-of-reach", side="n3")}
-    assert quote(f"faults.{word}-say", target=spelt.get(word, FAULTS[word].example)) in QuotableText(output)
+    assert quote(
+        f"faults.{word}-say", target=spelt.get(word, FAULTS[word].example.replace(" -> ", "→"))
+    ) in QuotableText(output)

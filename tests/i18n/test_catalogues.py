@@ -85,4 +85,4 @@ def test_messages_that_go_into_digests_are_unchanged() -> None:
         if "never reword it" in entry.comment or entry.msgctxt.startswith("reasons.")
     ]
     frozen.remove(i18n.catalogue("reasons")["reasons.cannot-decline"][0])  # in histories, but in no digest
-    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (78, 240663507)
+    assert (len(frozen), zlib.crc32("".join(frozen).encode())) == (79, 4216076092)

@@ -114,7 +114,7 @@ def test_fault_glyph_has_an_ascii_substitute(row: FaultSpec) -> None:
 @every_word
 def test_random_nemesis_can_generate_the_fault(row: FaultSpec) -> None:
     """Every numeric option needs a range."""
-    assert row.word in {fault_keyword(kind) for kind in swarm_kinds(defying=True)}
+    assert (row.word in {fault_keyword(kind) for kind in swarm_kinds(defying=True)}) == row.random
     for option in row.options:
         assert (option.range is None) == (option.kind is OptionKind.CHOICE)
         if option.range is not None:
@@ -127,8 +127,8 @@ def test_fault_table_uses_exactly_the_defined_glyphs() -> None:
     assert {row.drawn_as for row in FAULTS.values()} == set(FAULT_GLYPHS)
 
 
-def test_every_kind_has_its_own_key_in_the_playground() -> None:
+def test_every_kind_has_its_own_key_in_the_playground_unless_a_menu_offers_it() -> None:
     from capgame.tui.playground.screen import PlaygroundScreen
 
     bound = [key for binding in PlaygroundScreen.BINDINGS for key in binding.key.split(",")]
-    assert [bound.count(row.key) for row in FAULTS.values()] == [1] * len(FAULTS)
+    assert [word for word, row in FAULTS.items() if bound.count(row.key) != 1] == ["lose", "hold", "repeat", "time-out"]

@@ -49,7 +49,9 @@ def played(offer: str, kernel: str, cuts: int) -> tuple[Session, RunResult]:
 
 
 def test_level_has_every_fault_kind() -> None:
-    assert {fault.word for fault in LEVEL.faults if fault.word in FAULTS} == set(FAULTS)
+    assert {fault.word for fault in LEVEL.faults if fault.word in FAULTS} == {
+        word for word, row in FAULTS.items() if row.random
+    }
     assert (LEVEL.cluster.capacity_milli, LEVEL.cluster.queue_us) == (150_000, 300_000)
 
 

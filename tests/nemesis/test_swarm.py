@@ -35,7 +35,9 @@ def test_every_fault_keyword_and_option_is_generated() -> None:
         for fault in script:
             seen.add((fault.word, ""))
             seen.update((fault.word, name) for name, _ in fault.options)
-    assert seen == {(word, name) for word, row in FAULTS.items() for name in ("", *(o.name for o in row.options))}
+    assert seen == {
+        (word, name) for word, row in FAULTS.items() if row.random for name in ("", *(o.name for o in row.options))
+    }
 
 
 def test_generated_script_uses_a_limited_subset_of_fault_kinds() -> None:
@@ -48,7 +50,12 @@ def test_generated_script_uses_a_limited_subset_of_fault_kinds() -> None:
 def test_faults_that_break_protocol_assumptions_are_opt_in() -> None:
     gentle = {fault_keyword(kind) for kind in swarm_kinds()}
     assert not any(FAULTS[word].defies for word in gentle)
-    assert {fault_keyword(kind) for kind in swarm_kinds(defying=True)} == set(FAULTS)
+    assert {fault_keyword(kind) for kind in swarm_kinds(defying=True)} == set(FAULTS) - {
+        "lose",
+        "hold",
+        "repeat",
+        "time-out",
+    }
     assert set(swarm_kinds()) < set(FAULT_MAKERS)
 
 

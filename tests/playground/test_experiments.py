@@ -73,10 +73,10 @@ def test_a_write_at_a_follower_shows_each_hop_and_no_heartbeat():
     experiment = Experiment().begin("write n3")
     views = list(experiment.frames())
     assert routes(views) == [
-        ("n3", "n1", "forward"), ("n1", "n2", "copy"), ("n1", "n3", "copy"), ("n2", "n1", "ack"),
-        ("n1", "n3", "answer"), ("n3", "n1", "ack"),
+        ("c:eu", "n3", "request"), ("n3", "n1", "forward"), ("n1", "n2", "copy"), ("n1", "n3", "copy"),
+        ("n2", "n1", "ack"), ("n1", "n3", "answer"), ("n3", "n1", "ack"), ("n3", "c:eu", "answer"),
     ]  # fmt: skip
-    assert 30 < len(views) < 50
+    assert 46 < len(views) < 66
     assert "acks ●●○ needs 2" in experiment.screen()
 
 
@@ -119,6 +119,8 @@ def test_a_strategy_that_describes_nothing_still_shows_its_messages(monkeypatch)
     monkeypatch.setattr(Crdt, "inspector_class", ReplicaInspector)
     shown = routes(Experiment(strategy="crdt").begin("write n3").frames())
     assert [(source, target, label) for source, target, label in shown] == [
+        ("c:eu", "n3", "request"),
+        ("n3", "c:eu", "answer"),
         ("n3", "n1", "DeltaBatch"),
         ("n3", "n2", "DeltaBatch"),
     ]
@@ -248,7 +250,8 @@ def test_the_overlap_names_the_last_acknowledged_write_however_old():
 @pytest.mark.slow
 def test_a_cut_stops_the_messages_that_are_on_their_way():
     experiment = Experiment(strategy="crdt").begin("write n3")
-    assert [message.lost for message in next(experiment.frames()).requests.messages] == [False, False]
+    gossip = next(view for view in experiment.frames() if "copies" in view.requests.caption)
+    assert [message.lost for message in gossip.requests.messages] == [False, False]
     assert [message.lost for message in experiment.begin(CUT).view.requests.messages] == [True, True]
     run_stepped(experiment.pacer.finish())
     assert experiment.view.copy_at("n1").values[0] == "x = 0"

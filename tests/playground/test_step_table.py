@@ -72,3 +72,11 @@ def test_columns_are_in_time_order_with_the_faults_before_them() -> None:
     ]  # fmt: skip
     assert [column.label for column in list_columns(load_text(RACE))][:2] == ["n1: write 1 (x)", "n3: read (x)"]
     assert [column.race_us for column in list_columns(load_text(RACE))] == [None, 10_000, 1_000, None]
+
+
+def test_a_cell_says_that_its_fault_met_no_message() -> None:
+    text = f"""{NO_STEPS}faults: [{{at: 1s, lose: answer n1 -> client}}, {{at: 3s, lose: hint n1 -> n2}}]
+requests: [{{at: 1s, to: n1, op: write, key: x, value: 7}}, {{at: 3s, to: n1, op: read, key: x}}]
+"""
+    assert own_row(PlaygroundState(text)) == ["unknown", "7 (no such message)"]
+    assert [column.race_us for column in list_columns(load_text(text))] == [None, None]

@@ -99,7 +99,9 @@ async def test_every_prefix_of_a_move(tmp_path, strategy):
             await send(player, ["escape"])
 
 
-@pytest.mark.parametrize("key", soak_except(("W", "N", "R", "ctrl+s", *(spec.key for spec in FAULTS.values())), "R"))
+@pytest.mark.parametrize(
+    "key", soak_except(("W", "N", "R", "ctrl+s", *(spec.key for spec in FAULTS.values() if spec.key)), "R")
+)
 async def test_every_prefix_in_a_forms_fields(tmp_path, monkeypatch, key):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(FormScreen, "_validate_soon", FormScreen._validate)

@@ -24,8 +24,10 @@ from capgame.game.expectations import ExpectationChecker
 from capgame.game.headless import HeadlessRun
 from capgame.game.rerun import rerun_command_for_run
 from capgame.game.results.serialization import as_json
-from capgame.i18n import tr, tr_lazy
+from capgame.i18n import tr, tr_lazy, tr_reason
 from capgame.levels.validation.claims import claim_warnings
+from capgame.nemesis.descriptions import describe_unmet, fault_label
+from capgame.nemesis.kinds import FaultKind
 from capgame.real import SIMULATOR
 from capgame.runtime.named_files import write_text
 from capgame.values.units import format_seconds, parse_instant
@@ -83,12 +85,21 @@ def run_headless(options: argparse.Namespace) -> int:
             print_if_interactive(tr("cli.saved", path=Path(options.save).absolute()))
     for at, node in sorted(abort for service in run.session.services for abort in service.cluster.aborts):
         print_error(tr("crashes.at", at=format_seconds(at), event=tr("crashes.aborted", node=node)))
+    for notice in _faults_without_effect(run):
+        print_error(notice)
     failed = claims.failed(run.result)
     for judgement in failed:
         print_error(f"{judgement}\n  {rerun_command_for_run(run)}")
     if failed and (advice := resolved.pin_advice()):
         print_error(advice)
     return 1 if failed else 0
+
+
+def _faults_without_effect(run: HeadlessRun) -> Iterator[str]:
+    yield from map(describe_unmet, run.session.message_faults.unmet)
+    for active in run.session.nemesis.begun:
+        if active.in_vain and active.fault.word == FaultKind.TIME_OUT:
+            yield tr("console.fault-failed", fault=fault_label(active.fault), why=tr_reason(active.why))
 
 
 def _run_with_progress(

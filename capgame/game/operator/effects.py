@@ -16,6 +16,7 @@ from capgame.i18n import ENGLISH, Reason, ReasonCode, join_names, join_with_and,
 from capgame.moves import Move
 from capgame.moves.verbs import RequiredReach
 from capgame.nemesis.kinds import FaultKind
+from capgame.sim.node import Node
 from capgame.values.units import parse_instant
 
 
@@ -67,7 +68,16 @@ class MoveEffects(MoveContext):
             for cluster in clusters:
                 cluster.scripted = False
 
+    def _time_out(self, name: str) -> str | None:
+        if not self.machine(name).up:
+            return Reason(ReasonCode.NOT_ANSWERING, target=name)
+        nodes = (service.cluster.machines[name].node for service in self.services)
+        expired = [node.expire_timer() for node in nodes if isinstance(node, Node) and node.ready]
+        return None if any(expired) else Reason(ReasonCode.NO_TIMER, target=name)
+
     def _attempt(self, kind: str, target: str) -> str | None:
+        if kind == FaultKind.TIME_OUT:
+            return self._time_out(target)
         if kind == FaultKind.STALE_PLAN:
             since = parse_instant(target)
             return combine_refusals(

@@ -15,7 +15,7 @@ from capgame.render.map.customers import draw_customers
 from capgame.render.map.cut_targets import draw_border_labels, draw_cut_targets
 from capgame.render.map.layout import MapLayout, compute_layout
 from capgame.render.map.links import draw_chain_arrows, draw_links, draw_round_trips, message_glyphs
-from capgame.render.map.message_labels import labelled_messages
+from capgame.render.map.message_labels import click_margins, labelled_messages
 from capgame.render.map.routes import draw_route_preview, draw_routes
 from capgame.render.map.walls import draw_wall_labels, draw_walls
 from capgame.render.map.workload_panel import draw_workload_strip
@@ -66,7 +66,10 @@ class CachedMap:
         ]
         if view.requests is not None and not state.drawer:
             visible += labelled_messages(self._canvas, view.requests.messages, self._layout, still=state.reduced_motion)
-        canvas = self._canvas.copy({y for _, y, _ in visible})
+        margins = [own for own in click_margins(visible, self._layout) if 0 <= own[0].y < self._canvas.height]
+        canvas = self._canvas.copy({y for _, y, _ in visible} | {cell.y for cell, _ in margins})
+        for cell, target in margins:
+            canvas.set_click_target(cell, target)
         for x, y, glyph in visible:
             canvas.put_spans(x, y, glyph)
         return canvas

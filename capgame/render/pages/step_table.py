@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import zip_longest
 
 from capgame.game.requests import RequestReport
-from capgame.i18n import tr
+from capgame.i18n import punctuate, tr
 from capgame.playground.comparison import Candidate, CandidateSource, NotMeasured
 from capgame.playground.step_table import StepColumn, StepReports
 from capgame.render.canvas import Span
@@ -60,4 +60,6 @@ def answer_cell(report: RequestReport, *, brief: bool = False) -> Span:
     """Return `ok, 84 ms`. With `brief`, a wrong answer's mark takes the place of its latency."""
     answer = describe_answer(report.operation, report.anomaly)
     text = answer.marked if brief and answer.verdict else answer.wordings[0]
+    if report.unmet:
+        text = punctuate("{} ({})", answer.marked, tr("compare.none-sent"))
     return Span(text, HARM_COLOURS[answer.harm], bold=bool(answer.verdict))

@@ -179,6 +179,16 @@ class Chain(Strategy):
         self.after(HEARTBEAT_US, self.beat)
         self.detector.beat(self.extension.is_caught_up)
 
+    def expire_timer(self) -> bool:
+        """Suspect the member that has been silent for longest, until its next heartbeat."""
+        heard = self.detector.heard
+        members = [peer for peer in heard if peer in self.register.configuration.chain]
+        if not members or not self.knob(DETECT):
+            return super().expire_timer()
+        heard[min(members, key=heard.__getitem__)] = self.now - self.knob(DETECT)
+        self.detector.beat(self.extension.is_caught_up)
+        return True
+
     def adopt(self, known: ChainConfiguration) -> None:
         """Apply a new configuration, given the previous one: change role if needed, and resynchronize the successor."""
         configuration = self.register.configuration

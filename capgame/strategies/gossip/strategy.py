@@ -27,6 +27,10 @@ class GossipStrategy(Strategy):
     async def main(self) -> None:
         await self.gossip.run()
 
+    def expire_timer(self) -> bool:
+        self.gossip.beat.set(0)
+        return True
+
     def turned(self, knob: str) -> None:
         self.gossip.hurry()
 

@@ -174,6 +174,13 @@ class PrimaryBackup(Strategy):
     def salvage(self, key: str) -> State:
         return self.copy_of(key)  # a backup has applied its whole log, and a primary all acknowledged writes
 
+    def expire_timer(self) -> bool:
+        site = self.part(FailoverController)
+        if site is None or not site.may_fail_over or self.vitals().leads:
+            return super().expire_timer()
+        site.give_up_on_leader()
+        return True
+
     def view(self) -> NodeStatus:
         primary = isinstance(self.role, Primary)
         revoked = primary and self.machine.fenced

@@ -151,6 +151,12 @@ class Quorum(Strategy):
                 last_comparison = self.now
                 self.anti_entropy.compare_with_followers()
 
+    def expire_timer(self) -> bool:
+        self.handoff.hand_off()
+        if self.knob(ANTI_ENTROPY_EVERY):
+            self.anti_entropy.compare_with_followers()
+        return True
+
     @on(ReplicaAck)
     def hear_ack(self, source: str, ack: ReplicaAck) -> None:
         if not self.handoff.delivered(ack.poll):

@@ -183,6 +183,14 @@ class Raft(Strategy):
     def peers(self) -> tuple[str, ...]:
         return self.log.peers
 
+    def expire_timer(self) -> bool:
+        if isinstance(self.role, Leader) or not self.server.is_voter:
+            return super().expire_timer()
+        self.server.election_timer.set(0)
+        if isinstance(self.role, Candidate):
+            super().expire_timer()  # it may be waiting for votes
+        return True
+
     def turned(self, knob: str) -> None:
         """Apply a knob change now: a leader sends a heartbeat, and others restart their timer if it has changed."""
         self.server.reload_timeout()

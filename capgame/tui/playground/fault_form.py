@@ -11,6 +11,7 @@ from capgame.i18n import as_sentence, punctuate, tr, tr_lazy
 from capgame.levels.loader import load_text
 from capgame.levels.schema.vocabulary import TOLD_KEYS
 from capgame.nemesis.kinds import FAULTS, FaultOption, FaultSpec, OptionKind, TargetKind
+from capgame.nemesis.message_target import CLIENT
 from capgame.nemesis.partitions.topology import HOLDER, Topology
 from capgame.nemesis.serialization import format_option
 from capgame.playground.cleanup import describe_first_problem
@@ -92,6 +93,11 @@ class FaultForm:
                 yield from (*filter(nodes.__contains__, first), *reversed(nodes))
             case TargetKind.INSTANT:
                 yield from ("0s", "5s", "10s", "20s")
+            case TargetKind.MESSAGE:
+                for node in (*filter(nodes.__contains__, first), *nodes):
+                    yield from (f"answer {node} -> {CLIENT}", f"request {CLIENT} -> {node}")
+                    for peer in (peer for peer in nodes if peer != node):
+                        yield from (f"copy {node} -> {peer}", f"ack {peer} -> {node}")
 
     def reset_dependents(self, answers: dict[str, str], name: str) -> dict[str, str]:
         """When the fault's kind changes, drop its target and options."""
@@ -166,6 +172,7 @@ TARGET_HELP = {
     TargetKind.MACHINES: tr_lazy("sandbox.machines-help"),
     TargetKind.NODE: tr_lazy("sandbox.node-help"),
     TargetKind.INSTANT: tr_lazy("sandbox.instant-help"),
+    TargetKind.MESSAGE: tr_lazy("sandbox.message-help"),
 }
 
 

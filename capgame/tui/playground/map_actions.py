@@ -33,10 +33,11 @@ from capgame.tui.shift.move_draft import effective_verb
 from capgame.tui.shift.screen_state import INSPECT_DRAWER
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.builder import with_messages, with_requests
-from capgame.views.requests import RequestsView
+from capgame.views.requests import MESSAGE_KEY, RequestsView
 from capgame.views.shift.view import NodeView, ShiftView
 
 PARTITION_KEY, ALL_ACTIONS_KEY = "H", "A"
+TIME_OUT_KEY = "T"  # in a node's menu
 MORE_ACTION = (ALL_ACTIONS_KEY, tr_lazy("playground.more"))
 
 
@@ -55,6 +56,11 @@ class MapActions:
         return self._shift.live.session.nemesis.active
 
     @property
+    def _has_messages(self) -> bool:
+        pacer = self._shift.live.pacer
+        return pacer is not None and bool(pacer.activity.on_map)
+
+    @property
     def _is_idle(self) -> bool:
         return self._shift.move_input.state.mode is InputMode.IDLE
 
@@ -71,9 +77,10 @@ class MapActions:
         return with_requests(replace(view, verbs=verbs), self._shift.live.session, self._state.chosen_node, activity)
 
     def common_actions(self, *others: tuple[str, str]) -> KeyHints:
-        """Return the action bar: the cut or the heal, the nodes, `others`, and the key for everything else."""
+        """Return the action bar: the cut or the heal, the nodes or the messages, `others`, and the key for the rest."""
         fault = (HEAL_KEY, tr("experiment.heal")) if self._active else (CUT_KEY, tr("experiment.cut"))
-        return fault, ("tab", tr("playground.a-node")), *others, MORE_ACTION
+        subject = (MESSAGE_KEY, tr("experiment.message")) if self._has_messages else ("tab", tr("playground.a-node"))
+        return fault, subject, *others, MORE_ACTION
 
     def send_by_key(self, key: str) -> None:
         if button := next((button for button in self._requests.buttons if button.key == key), None):
@@ -137,6 +144,8 @@ class MapActions:
         if target is not None and self._is_idle:
             if change := change_for_click(*target, self._active):
                 tip = tr("playground.click-to", action=describe_change(change))
+            elif target[0] == "message":
+                tip = tr("experiment.click-message")
             elif target[0] == "node":
                 tip = tr("playground.click-node", node=target[1])
         self._state.tip = tip
@@ -180,7 +189,7 @@ class MapActions:
             MenuEntry(tr("sandbox.title")),
             *(self._key_entry(key, label) for key, label in own),
             MenuEntry(tr("playground.heading-faults")),
-            *(self._key_entry(spec.key, spec.word, as_sentence(spec.help)) for spec in faults),
+            *(self._key_entry(spec.key, spec.word, as_sentence(spec.help)) for spec in faults if spec.key),
             MenuEntry(tr("playground.heading-moves")),
             *(self._move_entry(VERBS[verb.verb]) for verb in verbs),
         ]
@@ -228,7 +237,8 @@ class MapActions:
         ]
         for start in faults_to_start(node, self._active, self._kinds):
             label, description = (tr(f"playground.node-{start.kind}{suffix}") for suffix in ("", "-help"))
-            entries.append(MenuEntry(label, partial(self._apply, start), FAULTS[start.kind].key, description))
+            key = TIME_OUT_KEY if start.kind == FaultKind.TIME_OUT else FAULTS[start.kind].key
+            entries.append(MenuEntry(label, partial(self._apply, start), key, description))
         return [*entries, self._key_entry("F", tr("playground.node-fault"), tr("playground.node-fault-help"), node)]
 
     def _node_queries(self, node: str) -> list[MenuEntry]:

@@ -19,7 +19,7 @@ from capgame.tui.widgets.overlay_screen import OverlayScreen
 from capgame.tui.widgets.text import Text, heading
 from capgame.tui.widgets.text_list import TextList
 
-MAP_TARGETS = ("node", "link", "border", "cut", "send")
+MAP_TARGETS = ("node", "link", "border", "cut", "send", "message")
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,12 +7,12 @@ from textual.binding import Binding
 from capgame.i18n import tr, tr_lazy
 from capgame.render.shift.playground_top import STRATEGY_KEY
 from capgame.tui.preferences.keys import HELP_KEY, HOME_KEY, KeyHints
-from capgame.views.requests import OTHER_UPDATE_KEY, READ_KEY, TRY_KEY, WRITE_KEY
+from capgame.views.requests import MESSAGE_KEY, OTHER_UPDATE_KEY, READ_KEY, TRY_KEY, WRITE_KEY
 from capgame.views.shift.view import ShiftView
 
 CUT_KEY, HEAL_KEY, SHARE_KEY = "c", "h", "y"
 JUST_AFTER_KEY, FOLLOW_KEY, CLEAR_KEY = ",", "U", "0"
-TAKEN_KEYS = (WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY, CUT_KEY, HEAL_KEY, TRY_KEY, SHARE_KEY)
+TAKEN_KEYS = (WRITE_KEY, OTHER_UPDATE_KEY, READ_KEY, CUT_KEY, HEAL_KEY, TRY_KEY, SHARE_KEY, MESSAGE_KEY)
 
 REQUEST_BINDINGS = (
     Binding(WRITE_KEY, f"send('{WRITE_KEY}')", tr_lazy("experiment.key-write"), id="build.write"),

@@ -36,6 +36,7 @@ from capgame.tui.playground.banners import draft_restored_banner, replaying_bann
 from capgame.tui.playground.experiment_clock import ExperimentClock
 from capgame.tui.playground.map_actions import ALL_ACTIONS_KEY, PARTITION_KEY, MapActions
 from capgame.tui.playground.menus import drafts_menu, try_menu
+from capgame.tui.playground.message_actions import MESSAGE_BINDING, MessageActions
 from capgame.tui.playground.replaying import new_run_at, replay_draft
 from capgame.tui.playground.request_keys import (
     CLEAR_KEY,
@@ -57,7 +58,7 @@ from capgame.tui.shift.screen import ShiftScreen
 from capgame.tui.widgets.canvas_widget import click_target
 from capgame.tui.widgets.confirm_screen import ConfirmScreen
 from capgame.values.units import SECOND_US
-from capgame.views.requests import TRY_KEY
+from capgame.views.requests import MESSAGE_KEY, TRY_KEY
 from capgame.views.shift.view import ShiftView
 
 AUTOSAVE_INTERVAL_S = 5.0
@@ -65,6 +66,7 @@ DRAFTS_PER_MENU = 9
 OWN_ACTIONS = (
     (TRY_KEY, tr_lazy("experiment.key-try")),
     (SHARE_KEY, tr_lazy("experiment.key-share")),
+    (MESSAGE_KEY, tr_lazy("experiment.key-message")),
     ("]", tr_lazy("experiment.key-details")),
     (JUST_AFTER_KEY, tr_lazy("experiment.key-just-after")),
     (FOLLOW_KEY, tr_lazy("experiment.key-follow")),
@@ -81,7 +83,7 @@ OWN_ACTIONS = (
     ("ctrl+s", tr_lazy("keys.save-it-as-a-level")),
     ("E", tr_lazy("playground.key-drafts")),
 )
-_FAULT_SPECS = tuple(FAULTS.values())
+_FAULT_SPECS = tuple(spec for spec in FAULTS.values() if spec.key)
 
 
 class PlaygroundScreen(ShiftScreen):
@@ -97,6 +99,7 @@ class PlaygroundScreen(ShiftScreen):
     }
     BINDINGS = [
         *REQUEST_BINDINGS,
+        MESSAGE_BINDING,
         Binding(TRY_KEY, "try", tr_lazy("experiment.key-try"), id="build.try"),
         Binding(SHARE_KEY, "share", tr_lazy("experiment.key-share"), id="build.share"),
         Binding("comma", "just_after", tr_lazy("experiment.key-just-after"), id="build.just_after"),
@@ -153,7 +156,10 @@ class PlaygroundScreen(ShiftScreen):
         workshop.attach(self, switch_to_run)
         self._state = workshop.state
         self._request_panel = RequestPanel()
-        self._map = actions = MapActions(workshop.backdrop, FAULTS, StepAdder(self, workshop).add)
+        adder = StepAdder(self, workshop)
+        self._messages = MessageActions(workshop, adder)
+        self.action_messages = self._messages.choose
+        self._map = actions = MapActions(workshop.backdrop, FAULTS, adder.add)
         self.action_send, self.action_next_node = actions.send_by_key, actions.choose_next_node
         self.action_cut, self.action_heal, self.action_partition = actions.cut, actions.heal, actions.toggle_partition
         self._clock = ExperimentClock(self, workshop)
@@ -301,6 +307,9 @@ class PlaygroundScreen(ShiftScreen):
             self.move_input.set_note(tr("playground.no-drafts"), refused=True)
             self.repaint()
 
+    def on_mouse_down(self, event: events.MouseDown) -> None:
+        self._messages.press(click_target(event.style))
+
     def on_mouse_move(self, event: events.MouseMove) -> None:
         self._map.hover(click_target(event.style))
 
@@ -341,7 +350,7 @@ class PlaygroundScreen(ShiftScreen):
     def handle_click(self, target: ClickTarget, clicks: int) -> None:
         """Select a fault, or edit it if already selected. A click on a future second adds a fault there."""
         kind, name = target
-        if self._map.click(target):
+        if self._messages.click(target) or self._map.click(target):
             return
         if kind == "knob" and self.move_input.state.mode is InputMode.IDLE:
             self.run_before_input(self.workshop.run_command("strategy", row=name))

@@ -37,12 +37,12 @@ class StepAdder:
         at, workshop.selected_fault = workshop.time_for_step, None
         if at >= DURATION_MAX_US:
             workshop.set_note(tr("experiment.out-of-time"), refused=True)
-        elif live.pacer is not None and not live.over and self._extend_run(step, at):
+        elif live.pacer is not None and not live.over and self.extend_run(step, at):
             await workshop.play_next_step()
         else:
             await self._replay_with(step, at, was_running=was_running)
 
-    def _extend_run(self, step: NewStep, at: int) -> bool:
+    def extend_run(self, step: NewStep, at: int) -> bool:
         """Return False if the step needs a replay."""
         screen, stage = self._screen, self._workshop.stage
         level = self._level if self._level is not None and self._level.source == stage.text else stage.level

@@ -7,6 +7,7 @@ from textual.binding import Binding
 
 from capgame.game.requests import RequestReport
 from capgame.i18n import join_names, tr, tr_lazy
+from capgame.nemesis.descriptions import describe_unmet
 from capgame.playground.comparison import (
     NotMeasured,
 )
@@ -100,7 +101,8 @@ class StepComparisonScreen(CandidatesScreen[StepReports]):
         else:
             verdict = Span(result.reason if isinstance(result, NotMeasured) else tr("tradeoff.running"), "muted")
         name = f"{self._selected.name} · {self._columns[self.rows.cursor_column - 1].label}"
-        self._verdict.update([Span(name, "you", bold=True), "  ", verdict])
+        unmet = [Span(f"{describe_unmet(fault)} ", "fault") for fault in report.unmet] if report else []
+        self._verdict.update([Span(name, "you", bold=True), "  ", *unmet, verdict])
 
     async def _run(self, run: RunKey) -> StepReports | NotMeasured | None:
         job = self._stage.text, run[0]

@@ -21,6 +21,7 @@ from capgame.playground.cluster_form import FORM_DEFAULTS, apply_form, form_from
 from capgame.playground.comparison import tuned_setting
 from capgame.playground.drafts import DraftStore
 from capgame.playground.fault_list import raw_faults
+from capgame.playground.message_edits import follow_causes
 from capgame.playground.own_levels import register_own_level
 from capgame.playground.quick_faults import apply_change, toggle_partition
 from capgame.playground.request_list import without_requests
@@ -79,6 +80,7 @@ class Workshop:
         self.shows_everything = False  # the player has asked for all details
         self.stays_paused = False  # the next screen opens paused, although it has no banner to be read
         self.plays_next = False  # the next screen begins with the step that was added
+        self.plays_on = False  # the next screen plays the rest of the step that is under way
         self._text_with_traffic = ""  # from before the traffic was last turned off
         self._result: RunResult | None = None  # of the night on screen, once it is over
         self.state = ShiftScreenState()
@@ -105,6 +107,11 @@ class Workshop:
         if self.plays_next:
             self.plays_next = False
             await self.play_next_step()
+        if self.plays_on and (pacer := self._screen.live.pacer) is not None:
+            if not pacer.is_playing:
+                pacer.begin_move()
+            self._screen.attempt.set_running(True)
+        self.plays_on = False
         if self._compares_next:
             self._compares_next = False
             await self.run_command("compare")
@@ -366,6 +373,7 @@ class Workshop:
         if since <= self._screen.live.session.now or self._screen.live.pacer is not None:
             await self.apply_text(text)
             return
+        text = follow_causes(self._text, text)
         warning = banners.plays_removed_banner(describe_dropped(self._text, text))
         self.remember(self.stage)
         self._text, self._stale = text, True
@@ -474,6 +482,7 @@ class Workshop:
 
     async def apply_text(self, text: str, at: int | None = None) -> None:
         """Continue with another text. `at` defaults to now or, with traffic, to where the change is visible."""
+        text = follow_causes(self._text, text)
         unread = (
             self.state.banner if banners.is_plays_removed_banner(self.state.banner) else None
         )  # keep a warning that may not have been read yet

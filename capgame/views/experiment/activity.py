@@ -3,6 +3,7 @@
 1. A message on a request's path matters until the answer, and afterwards if it brings the update to a replica.
 2. Any other matters if it is part of an election, or follows a fault or a move. Heartbeats and their acks never do.
 3. A repeat matters only after the next fault or move, or a node that is cut off would slow every later step.
+4. A message that a fault loses, holds or repeats always matters.
 """
 
 from __future__ import annotations
@@ -13,12 +14,15 @@ from collections.abc import Hashable, Sequence
 from itertools import pairwise, takewhile
 from typing import NamedTuple
 
-from capgame.game.inspection import ask, message_kind
+from capgame.game.inspection import ask
+from capgame.game.message_selection import kind_of
 from capgame.game.operator.console import MoveRecord
 from capgame.game.request_path import RequestPath
 from capgame.game.session import Session
 from capgame.levels.sections.requests import ManualRequest
+from capgame.nemesis.kinds import FaultKind
 from capgame.sim.causality import SentMessage
+from capgame.sim.requests import CLIENT_PREFIX
 from capgame.strategies.progress import ELECTION_KINDS, MessageKind, Timer
 from capgame.values.units import TENTH_US
 from capgame.views.experiment.steps import Step, list_steps
@@ -35,6 +39,11 @@ class ShownMessage(NamedTuple):
         return self.sent.dropped or self.sent.target_was_down
 
     @property
+    def name(self) -> str:
+        """Tells it from the other recent messages."""
+        return f"{self.sent.source} {self.sent.target} {self.sent.sent_us} {self.sent.arrives_us}"
+
+    @property
     def class_name(self) -> str:
         return type(self.sent.payload).__name__
 
@@ -46,6 +55,7 @@ class Activity:
         self.session, self.service = session, session.service
         self.message_count = 0
         self._messages: deque[ShownMessage] = deque(maxlen=MAX_MESSAGES)
+        self._recent: deque[ShownMessage] = deque(maxlen=MAX_MESSAGES)  # including those that have arrived
         self._level, self._steps = session.level, list_steps(session.level)
         self._changes = self._count_changes()
         self._seen: set[Hashable] = set()  # membership tests only
@@ -104,7 +114,28 @@ class Activity:
         now = self.session.now
         while self._messages and self._messages[0].sent.arrives_us <= now:
             self._messages.popleft()
-        return [message for message in self._messages if message.sent.arrives_us > now]
+        taken = self.session.message_faults.taken
+        flights = (own.second_flight or own.message for own in taken.values() if own.service is self.service)
+        return [
+            *(own for own in self._messages if own.sent.arrives_us > now and own.sent not in taken),
+            *(self._show(sent) for sent in flights if sent.arrives_us > now),
+        ]
+
+    @property
+    def on_map(self) -> list[ShownMessage]:
+        """The messages that are held, and those in flight."""
+        taken = self.session.message_faults.taken.values()
+        held = (own.message for own in taken if own.message.is_held and own.service is self.service)
+        return [*map(self._show, held), *self.in_flight]
+
+    @property
+    def since_last_step(self) -> list[ShownMessage]:
+        action = self.last_move or self.last_step
+        return [own for own in self._recent if action and own.sent.sent_us >= action.at and not own.is_lost]
+
+    def is_held(self, message: ShownMessage) -> bool:
+        """Return whether it is held, or will be before it arrives."""
+        return self._is_taken_by(FaultKind.HOLD, message)
 
     @property
     def unanswered(self) -> int:
@@ -113,7 +144,9 @@ class Activity:
     def will_be_lost(self, message: ShownMessage) -> bool:
         """A fault may also have begun since it was sent."""
         cluster, sent = self.service.cluster, message.sent
-        is_down = cluster.machines[sent.target].node is None
+        is_down = sent.target in cluster.machines and cluster.machines[sent.target].node is None
+        if self._is_taken_by(FaultKind.LOSE, message):
+            return True
         return bool(sent.dropped or is_down or cluster.network.links[sent.source, sent.target].down)
 
     def countdown(self) -> Timer | None:
@@ -130,9 +163,10 @@ class Activity:
 
     def _observe(self, message: SentMessage, paths: Sequence[RequestPath]) -> None:
         ends = {message.source, message.target}
-        if len(ends & self.service.cluster.machines.keys()) < 2:
+        has_client = bool(paths) and any(end.startswith(CLIENT_PREFIX) for end in ends)
+        if len(ends & self.service.cluster.machines.keys()) < 2 and not has_client:
             return
-        shown = ShownMessage(message, self._kind_of(message))
+        shown = self._show(message)
         if not (paths or self._matters_by_itself(shown)):
             return
         self._forget_after_change()
@@ -141,13 +175,21 @@ class Activity:
         request = self.steps_taken if self.unanswered and shown.kind not in ELECTION_KINDS else None
         keys: list[Hashable] = [(route, path) for path in paths]
         keys = keys or [(route, ballot, request)]
-        if self._seen.issuperset(keys):
+        if self._seen.issuperset(keys) and not has_client:
             return
         self._seen.update(keys, [(route, ballot, request)])
         if shown.kind in ELECTION_KINDS and message.trigger is None:
             self._candidates.add(message.source)
         self._messages.append(shown)
+        self._recent.append(shown)
         self.message_count += 1
+
+    def _show(self, message: SentMessage) -> ShownMessage:
+        return ShownMessage(message, self._kind_of(message))
+
+    def _is_taken_by(self, kind: FaultKind, message: ShownMessage) -> bool:
+        taken = self.session.message_faults.taken.get(message.sent)
+        return taken is not None and taken.fault.word == kind
 
     def _matters_by_itself(self, message: ShownMessage) -> bool:
         question = message.sent.trigger if message.kind is MessageKind.ACK else message.sent
@@ -158,7 +200,7 @@ class Activity:
         return message.kind in ELECTION_KINDS or self.follows_change
 
     def _kind_of(self, message: SentMessage) -> MessageKind:
-        return message_kind(self.service.inspector, message.payload)
+        return kind_of(self.service, message)
 
     def _count_changes(self) -> tuple[int, int]:
         return len(self.session.nemesis.changes), len(self.session.operator.records)

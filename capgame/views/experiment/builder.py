@@ -12,6 +12,7 @@ from capgame.values.units import SECOND_US
 from capgame.views.experiment.activity import Activity
 from capgame.views.experiment.answers import current_answer
 from capgame.views.experiment.headline import experiment_headline
+from capgame.views.experiment.messages import label_messages, message_caption
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
 from capgame.views.experiment.steps import describe_request, operation_verb
 from capgame.views.experiment.strip import StepStrip
@@ -20,12 +21,10 @@ from capgame.views.requests import (
     READ_KEY,
     WRITE_KEY,
     Button,
-    LabelledMessage,
     NodeActivity,
     RequestsView,
 )
 from capgame.views.shift.view import ReplicaStatus, ShiftView
-from capgame.views.wording.messages import describe_sending, message_label
 from capgame.workloads.base import ArgumentKind, Workload
 
 RECENT_US = 5 * SECOND_US
@@ -84,21 +83,7 @@ def as_past_experiment(view: ShiftView, session: Session) -> ShiftView:
 def with_messages(view: ShiftView, activity: Activity) -> ShiftView:
     """Update only the messages in flight. They replace the unlabelled ones, unless the player has asked for all."""
     assert view.requests is not None, "`with_requests` comes first"
-    shown, caption = activity.in_flight, ""
-    messages = tuple(
-        LabelledMessage(
-            own.sent.source, own.sent.target, message_label(own.kind, own.class_name),
-            (view.now - own.sent.sent_us) / (own.sent.arrives_us - own.sent.sent_us), activity.will_be_lost(own),
-        )
-        for own in shown
-    )  # fmt: skip
-    if shown:
-        last = shown[-1]
-        alike = [own for own in shown if (own.sent.source, own.kind) == (last.sent.source, last.kind)]
-        caption = describe_sending(
-            last.kind, last.class_name, last.sent.source, sorted({own.sent.target for own in alike})
-        )
-    requests = replace(view.requests, messages=messages, caption=caption)
+    requests = replace(view.requests, messages=label_messages(activity), caption=message_caption(activity))
     return replace(view, requests=requests, flights=view.flights if view.shows_everything else ())
 
 

@@ -10,6 +10,7 @@ from capgame.levels.sections.requests import ManualRequest, format_request_value
 from capgame.nemesis.descriptions import fault_label
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FaultKind
+from capgame.nemesis.message_target import parse_message_target
 from capgame.values.sequential import CANCEL, RESERVE
 from capgame.views.wording.regions import capitalize_regions
 
@@ -39,6 +40,8 @@ class Step(NamedTuple):
         label = capitalize_regions(fault_label(event), event.target, self.regions)
         if not self.ends:
             return label
+        if event.takes_message:
+            return tr("experiment.released", message=parse_message_target(event.target).label)
         if event.word in (FaultKind.CRASH, FaultKind.PAUSE):
             return tr("experiment.back", nodes=event.target)
         return tr("experiment.heal") if self.is_heal else tr("playground.would-end", faults=label)

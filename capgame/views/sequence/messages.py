@@ -17,7 +17,7 @@ from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.moves import Move
 from capgame.sim.auditor import AUDITOR_ENDPOINT
-from capgame.sim.causality import MessageTracer, SentMessage
+from capgame.sim.causality import SentMessage, trace_messages
 from capgame.sim.requests import Write
 from capgame.sim.stepped import run_headless
 from capgame.sim.stream import StreamAck
@@ -63,7 +63,7 @@ def record_messages(
     async def main() -> None:
         if since_us > 0:
             await runner.advance(min(since_us, end_us) - 1)
-        MessageTracer(session.services[product].cluster, messages.append)
+        trace_messages(session.services[product].cluster, messages.append)
         await runner.advance(min(until_us, end_us))
         if until_us > end_us:
             await session.settle()

@@ -12,7 +12,7 @@ from capgame.game.service import Service
 from capgame.game.session import Session
 from capgame.history.operation import Operation
 from capgame.runtime import gc
-from capgame.sim.causality import MessageTracer, SentMessage
+from capgame.sim.causality import SentMessage, trace_messages
 from capgame.sim.stepped import run_headless
 
 FOLLOW_US = 1_000_000
@@ -35,7 +35,7 @@ def trace_requests(run: HeadlessRun, product: int, ops: Sequence[Operation]) -> 
         service = session.services[product]
         operations = service.judge.history.operations
         paths.update({op.id: RequestPath(service.cluster, operations, op.id) for op in ops})
-        MessageTracer(service.cluster, partial(observe, operations))
+        trace_messages(service.cluster, partial(observe, operations))
 
     _repeat(run, [(max(0, min(end_us, *(op.at for op in ops)) - 1), start_tracing)], max(until.values()))
     return {number: path.hops for number, path in paths.items()}
