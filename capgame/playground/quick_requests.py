@@ -8,7 +8,7 @@ from capgame.game.requests import RESIDENT_NAMES
 from capgame.game.service import Service
 from capgame.i18n import tr
 from capgame.levels.sections.requests import ManualRequest, RequestValue
-from capgame.views.experiment.steps import operation_verb
+from capgame.views.wording.operation_labels import operation_verb
 from capgame.views.wording.values import followed_key
 from capgame.workloads.base import ArgumentKind
 

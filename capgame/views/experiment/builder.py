@@ -14,7 +14,7 @@ from capgame.views.experiment.answers import current_answer
 from capgame.views.experiment.headline import experiment_headline
 from capgame.views.experiment.messages import label_messages, message_caption
 from capgame.views.experiment.quorums import acknowledgements, last_quorums
-from capgame.views.experiment.steps import describe_request, operation_verb
+from capgame.views.experiment.steps import describe_request
 from capgame.views.experiment.strip import StepStrip
 from capgame.views.requests import (
     OTHER_UPDATE_KEY,
@@ -25,6 +25,7 @@ from capgame.views.requests import (
     RequestsView,
 )
 from capgame.views.shift.view import ReplicaStatus, ShiftView
+from capgame.views.wording.operation_labels import operation_verb
 from capgame.workloads.base import ArgumentKind, Workload
 
 RECENT_US = 5 * SECOND_US

@@ -6,18 +6,13 @@ from typing import NamedTuple
 
 from capgame.i18n import tr
 from capgame.levels.level import Level
-from capgame.levels.sections.requests import ManualRequest, format_request_value
+from capgame.levels.sections.requests import ManualRequest
 from capgame.nemesis.descriptions import fault_label
 from capgame.nemesis.faults import Fault
 from capgame.nemesis.kinds import FaultKind
 from capgame.nemesis.message_target import parse_message_target
-from capgame.values.sequential import CANCEL, RESERVE
+from capgame.views.wording.operation_labels import operation_label
 from capgame.views.wording.regions import capitalize_regions
-
-_VERBS = (
-    "read", "write", "add", "remove", "view", "post", "deposit", "withdraw", "balance", "reserve", "cancel", "list",
-    "work",
-)  # fmt: skip
 
 
 class Step(NamedTuple):
@@ -62,11 +57,5 @@ def list_steps(level: Level) -> list[Step]:
     return sorted((step for step in steps if step.at < level.duration_us), key=lambda step: step.at)
 
 
-def operation_verb(operation: str) -> str:
-    return tr(f"experiment.verb-{operation}") if operation in _VERBS else operation
-
-
 def describe_request(request: ManualRequest) -> str:
-    """Return `write 7`. A ticket's number is marked, or it would be read as an amount."""
-    mark = "#" if request.operation in (RESERVE, CANCEL) else ""
-    return f"{operation_verb(request.operation)} {mark}{format_request_value(request.value)}".strip()
+    return operation_label(request.operation, request.value)
